@@ -16,7 +16,7 @@ if [ "$1" = git ]; then
   "${install[@]}" --locked --git "file://$work/$name" fencepost-model fencepost-conformance
 else
   cargo package --quiet --workspace --no-verify --manifest-path "$work/$name/Cargo.toml" --target-dir "$work/$name/target"
-  for crate in fixtures reference model conformance; do
+  for crate in fixtures reference core model conformance; do
     mkdir -p "$work/packages/$crate"
     tar -xmzf "$work/$name/target/package/fencepost-$crate"-*.crate --strip-components 1 -C "$work/packages/$crate"
   done
@@ -24,6 +24,7 @@ else
     # A package lacks the workspace's profiles, so a release build would optimise every dependency.
     CARGO_PROFILE_DEV_DEBUG=false "${install[@]}" --debug --path "$work/packages/$crate" \
       --config "patch.crates-io.fencepost-fixtures.path='$work/packages/fixtures'" \
+      --config "patch.crates-io.fencepost-core.path='$work/packages/core'" \
       --config "patch.crates-io.fencepost-reference.path='$work/packages/reference'"
   done
 fi

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares the public API of the four crates with the releases, by the rules for a minor release. The arguments are a folder
+# Compares the public API of the crates with the releases, by the rules for a minor release. The arguments are a folder
 # that keeps their APIs between runs, and their commits.
 #
 # cargo-semver-checks would resolve and compile the dependencies once per crate and side. Generating the rustdoc JSON
@@ -7,6 +7,7 @@
 set -euo pipefail
 cache=$1
 shift
+released=$PWD/.ci/released
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -20,6 +21,7 @@ document() {
   RUSTDOC=$work/rustdoc \
     RUSTDOCFLAGS="-Zunstable-options --output-format=json --document-private-items --document-hidden-items $1" \
     cargo doc --workspace --lib --no-deps --locked --quiet --target-dir target "${@:2}"
+  [ ! -d model/core ] || python3 "$released/merge_core.py" target/doc
 }
 
 baseline() { echo "$cache/api-$1-$(rustc --version | cut -d ' ' -f 2)"; }
@@ -43,4 +45,4 @@ for release in "$@"; do
       --baseline-rustdoc "$(baseline "$release")/fencepost_$crate.json" --current-rustdoc "target/doc/fencepost_$crate.json"
   done
 done
-python3 .ci/released/signatures.py "$(baseline "${*: -1}")" target/doc
+python3 "$released/signatures.py" "$(baseline "${*: -1}")" target/doc

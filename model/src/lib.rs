@@ -15,16 +15,17 @@ mod cause;
 pub mod check;
 pub mod cli;
 mod commands;
-pub mod engine;
+mod embedded;
 mod explorer;
 pub mod export;
-pub mod findings;
 mod hunt;
 pub mod matrix;
 pub mod measure;
-pub mod protocols;
-pub mod registry;
 mod released;
 pub mod render;
+mod settings;
 
+use fencepost_core::drawing;
+#[doc(inline)]
+pub use fencepost_core::{engine, findings, protocols, registry};
 pub use released::*;

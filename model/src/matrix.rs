@@ -105,7 +105,7 @@ impl Matrix {
 
     /// The matrix that was compiled in. It is empty for a protocol that is defined outside this crate.
     pub(crate) fn embedded(protocol: &str) -> Self {
-        crate::registry::shipped::Shipped::named(protocol).map_or_else(Self::default, |files| {
+        crate::embedded::Files::of(protocol).map_or_else(Self::default, |files| {
             yaml::from_checked_str(files.matrix).expect("the shipped matrix is valid")
         })
     }

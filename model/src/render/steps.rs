@@ -2,8 +2,8 @@
 
 use std::fmt::Write;
 
-use super::canvas::wrap;
 use crate::check::report::numbered;
+use crate::drawing::canvas::wrap;
 use crate::engine::path::{Indices, PathError};
 use crate::engine::story::Story;
 use crate::registry::Subject;

@@ -5,12 +5,12 @@ use fencepost_fixtures::variants::history::Bug;
 
 use crate::cause::{Lab, Repair};
 use crate::engine::limits::Limits;
-use crate::findings::settings::{Check, Effect, Settings};
 use crate::findings::{Finding, terms};
 use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::release::Release;
 use crate::registry::{Registry, variant_of_release};
+use crate::settings::{Check, Effect, Settings};
 
 /// A search for a finding's counterexample under another release's rules gives up after this many states.
 const EVIDENCE_STATES: u64 = 40_000;

@@ -16,9 +16,9 @@ use self::assessment::{Assessment, Bound, Given};
 use super::{CliError, print, warn};
 use crate::engine::keys::About;
 use crate::findings::Finding;
-use crate::findings::settings::Setting;
 use crate::registry::custom::{Question, key_and_value};
 use crate::registry::{GENERAL, Registry, UnknownName};
+use crate::settings::Setting;
 
 /// The output of `kafka-configs.sh --describe --all` has about 5 kB per topic.
 const MAX_FILE_BYTES: u64 = 256 << 20;

@@ -9,10 +9,10 @@ use indexmap::IndexMap;
 use super::assessment::{Assessment, Entry, Given, Source};
 use crate::engine::program;
 use crate::findings::Finding;
-use crate::findings::settings::{Check, Effect};
 use crate::registry::release::closest;
-use crate::registry::shipped::SHIPPED;
+use crate::registry::shipped::Shipped;
 use crate::render::check::paragraph;
+use crate::settings::{Check, Effect};
 
 /// The size of a summary.
 const LINES: usize = 40;
@@ -98,7 +98,7 @@ fn compare<'a>(old: &'a Assessment, new: &'a Assessment, is_brief: bool) -> (Vec
     rest += &names(&format!("Possible in both, but with evidence only in {to}"), with_evidence((false, true)));
     rest += &names(&format!("Possible in both, but with evidence only in {from}"), with_evidence((true, false)));
     let mut changes = String::new();
-    for shipped in SHIPPED.iter().filter(|_| !is_brief) {
+    for shipped in Shipped::all().iter().filter(|_| !is_brief) {
         let variants = (shipped.variants)();
         let [before, after] = [from, to].map(|release| closest(shipped.name, &variants, release));
         if let Some((before, after)) = before.zip(after).filter(|(before, after)| before.name != after.name) {

@@ -12,7 +12,7 @@ const COLUMNS: usize = 100;
 
 /// Wraps text, indented by two spaces.
 pub(crate) fn paragraph(text: &str) -> String {
-    format!("  {}\n", super::canvas::wrap(text, COLUMNS - 2).join("\n  "))
+    format!("  {}\n", crate::drawing::canvas::wrap(text, COLUMNS - 2).join("\n  "))
 }
 
 /// What the models of the named releases assume. Empty if no release needs that.

@@ -1,0 +1,82 @@
+//! Turns the files in `findings` into Rust statics. The released `FINDINGS` is a static slice, so it cannot be parsed at
+//! run time.
+//!
+//! `findings` is a link to `model/findings`, because a package holds only the files below its own folder.
+//!
+//! Each key of a file becomes the field of the same name, so the compiler rejects an unknown key or a wrong type.
+
+use std::error::Error;
+use std::fmt::Write as _;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use serde_json::{Map, Value};
+
+/// The keys that are fields of `Finding`. All others are fields of `Notes`.
+const OF_FINDING: [&str; 7] =
+    ["alias", "title", "impact", "configuration", "smaller_configuration", "properties", "path"];
+const REQUIRED: [&str; 7] = ["rank", "title", "impact", "protocol", "conditions", "cause", "fix"];
+/// The keys whose fields have the type `Option`.
+const OPTIONAL: [&str; 10] = [
+    "alias",
+    "page",
+    "smaller_configuration",
+    "rule",
+    "workaround",
+    "since",
+    "demo",
+    "patch",
+    "patch_variant",
+    "patch_protocol",
+];
+
+fn main() -> Result<(), Box<dyn Error>> {
+    println!("cargo::rerun-if-changed=findings");
+    let mut findings = Vec::new();
+    for entry in fs::read_dir("findings")? {
+        let path = entry?.path();
+        if path.extension().is_some_and(|extension| extension == "json") {
+            findings.push(read(&path).map_err(|error| format!("model/{}: {error}", path.display()))?);
+        }
+    }
+    findings.sort();
+    let [mut modelled, mut unmodelled] = [String::new(), String::new()];
+    for (_, is_modelled, literal) in findings {
+        writeln!(if is_modelled { &mut modelled } else { &mut unmodelled }, "{literal},")?;
+    }
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    fs::write(out.join("modelled.rs"), format!("&[\n{modelled}]\n"))?;
+    Ok(fs::write(out.join("unmodelled.rs"), format!("&[\n{unmodelled}]\n"))?)
+}
+
+/// Returns the finding's rank, whether a model shows it, and its Rust expression.
+fn read(path: &Path) -> Result<(Option<u64>, bool, String), Box<dyn Error>> {
+    let keys: Map<String, Value> = serde_json::from_str(&fs::read_to_string(path)?)?;
+    if let Some(missing) = REQUIRED.iter().find(|key| !keys.contains_key(**key)) {
+        return Err(format!("the key `{missing}` is missing").into());
+    }
+    let [mut own, mut notes] = [String::new(), String::new()];
+    for (key, value) in &keys {
+        let value = match value {
+            Value::Array(pair) if key == "rule" => format!("({})", items(pair)),
+            other => literal(other),
+        };
+        let value = if OPTIONAL.contains(&key.as_str()) { format!("Some({value})") } else { value };
+        write!(if OF_FINDING.contains(&key.as_str()) { &mut own } else { &mut notes }, "{key}: {value}, ")?;
+    }
+    let name = path.file_stem().unwrap_or_default().to_string_lossy();
+    let finding = format!("Finding {{ name: {name:?}, {own}notes: Notes {{ {notes}..EMPTY.notes }}, ..EMPTY }}");
+    Ok((keys["rank"].as_u64(), keys.contains_key("configuration"), finding))
+}
+
+fn literal(value: &Value) -> String {
+    match value {
+        Value::String(text) => format!("{text:?}"),
+        Value::Array(values) => format!("&[{}]", items(values)),
+        other => other.to_string(),
+    }
+}
+
+fn items(values: &[Value]) -> String {
+    values.iter().map(literal).collect::<Vec<_>>().join(", ")
+}

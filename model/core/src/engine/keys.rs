@@ -1,0 +1,261 @@
+//! The bounds that users can change. Each is a *key*: a named setting with its allowed values.
+
+use std::fmt::Display;
+use std::ops::RangeInclusive;
+
+use serde_json::{Value, json};
+
+use super::events::Fault;
+
+/// Converts the value of a Kafka setting to a value of the corresponding bound, given the bound's current value.
+type Translate = fn(&str, &Value) -> String;
+/// Stores a value. Returns `None`, and changes nothing, if the value is not allowed.
+type Store<'a> = Box<dyn FnMut(&str) -> Option<()> + 'a>;
+
+/// A bound that users can set by name, with access to the field that stores it.
+#[non_exhaustive]
+pub struct Key<'a> {
+    pub(crate) about: About,
+    pub(crate) store: Store<'a>,
+}
+
+/// The description of a bound that users can set by name.
+#[derive(Clone)]
+#[doc(hidden)]
+pub struct About {
+    pub name: String,
+    pub kafka_name: Option<(&'static str, Translate)>,
+    pub help: String,
+    pub allowed: String,
+    pub schema: Value,
+    /// The bound's value at the time when this description was created.
+    pub value: Value,
+    pub(crate) faults: Vec<Fault>,
+}
+
+impl About {
+    /// True if `name` is this key's own name or Kafka's, in any letter case and with `-` for `_`.
+    #[must_use]
+    pub fn is_named(&self, name: &str) -> bool {
+        self.name == name.to_ascii_lowercase().replace('-', "_") || self.has_kafka_name(name)
+    }
+
+    /// Converts a value that was given under the name `name` into the key's own terms.
+    #[must_use]
+    pub fn translated(&self, name: &str, value: &str) -> String {
+        let translate = self.kafka_name.filter(|_| self.has_kafka_name(name));
+        translate.map_or_else(|| value.to_owned(), |(_, translate)| translate(value, &self.value))
+    }
+
+    #[must_use]
+    pub fn has_kafka_name(&self, name: &str) -> bool {
+        self.kafka_name.is_some_and(|(kafka, _)| kafka.eq_ignore_ascii_case(name))
+    }
+}
+
+/// A value as it is written on the command line.
+#[doc(hidden)]
+pub fn text(value: &Value) -> String {
+    match value {
+        Value::String(text) => text.clone(),
+        Value::Array(items) if !items.is_empty() => items.iter().map(text).collect::<Vec<_>>().join(","),
+        Value::Array(_) | Value::Null => "none".to_owned(),
+        other => other.to_string(),
+    }
+}
+
+/// False for 0, `false`, `none`, and a list that has nothing else.
+#[doc(hidden)]
+#[must_use]
+pub fn is_on(value: &Value) -> bool {
+    !text(value).split(',').all(|part| matches!(part, "0" | "false" | "none"))
+}
+
+fn items(text: &str) -> impl Iterator<Item = &str> {
+    let list = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).unwrap_or(text);
+    list.split(',').map(str::trim).filter(move |_| !matches!(list, "" | "none"))
+}
+
+fn position(names: &[impl AsRef<str>], text: &str) -> Option<usize> {
+    names.iter().position(|name| name.as_ref().eq_ignore_ascii_case(text))
+}
+
+fn integers(range: &RangeInclusive<u8>) -> (String, Value) {
+    let (least, most) = (range.start(), range.end());
+    (format!("{least} to {most}"), json!({"type": "integer", "minimum": least, "maximum": most}))
+}
+
+impl<'a> Key<'a> {
+    fn new(name: &str, help: &str, (allowed, schema): (String, Value), value: Value, store: Store<'a>) -> Self {
+        let (name, help) = (name.to_owned(), help.to_owned());
+        Self { about: About { name, kafka_name: None, help, allowed, schema, value, faults: Vec::new() }, store }
+    }
+
+    /// A number in `range`. `help` describes it in `--print-config`.
+    pub fn number(name: &str, field: &'a mut u8, range: RangeInclusive<u8>, help: &str) -> Self {
+        let (allowed, value) = (integers(&range), json!(*field));
+        let store = move |text: &str| text.parse().ok().filter(|new| range.contains(new)).map(|new| *field = new);
+        Self::new(name, help, allowed, value, Box::new(store))
+    }
+
+    pub(crate) fn optional(name: &str, field: &'a mut Option<u8>, range: RangeInclusive<u8>, help: &str) -> Self {
+        let (allowed, schema) = integers(&range);
+        let numbers = range.map(|number| (json!(number), Some(number)));
+        let mut key = Self::choice(name, field, numbers.chain([(json!("none"), None)]), help);
+        key.about.allowed = format!("{allowed}, or none");
+        key.about.schema = json!({"anyOf": [schema, {"enum": ["none", null]}]});
+        key
+    }
+
+    /// `true` or `false`.
+    pub fn flag(name: &str, field: &'a mut bool, help: &str) -> Self {
+        Self::choice(name, field, [(true, true), (false, false)], help)
+    }
+
+    /// One of `options`, each of which is a name and the value that it stands for.
+    ///
+    /// # Panics
+    /// If the field's current value is not among them.
+    pub fn choice<T: Clone + PartialEq + 'a>(
+        name: &str,
+        field: &'a mut T,
+        options: impl IntoIterator<Item = (impl Into<Value>, T)>,
+        help: &str,
+    ) -> Self {
+        let (shown, values): (Vec<Value>, Vec<T>) =
+            options.into_iter().map(|(shown, value)| (shown.into(), value)).unzip();
+        let names: Vec<String> = shown.iter().map(text).collect();
+        let current = values.iter().position(|value| value == field).expect("the current value is an option");
+        let allowed = (names.join(", "), json!({"enum": shown}));
+        let store = move |text: &str| position(&names, text).map(|at| *field = values[at].clone());
+        Self::new(name, help, allowed, shown[current].clone(), Box::new(store))
+    }
+
+    /// A set of names, stored as one bit each.
+    pub(crate) fn set(name: &str, field: &'a mut u8, members: &'static [&str], help: &str) -> Self {
+        let chosen = (0..members.len()).filter(|at| *field >> at & 1 == 1).collect::<Vec<_>>();
+        let members = members.iter().map(ToString::to_string).collect();
+        Self::subset(name, &chosen, members, help, |chosen| *field = chosen.iter().map(|at| 1 << at).sum())
+    }
+
+    /// A set of names. `store` receives their positions in ascending order.
+    pub(crate) fn subset(
+        name: &str,
+        chosen: &[usize],
+        members: Vec<String>,
+        help: &str,
+        mut store: impl FnMut(&[usize]) + 'a,
+    ) -> Self {
+        let value = chosen.iter().map(|at| members[*at].clone()).collect();
+        let allowed =
+            (format!("a list of {}", members.join(", ")), json!({"type": "array", "items": {"enum": members}}));
+        let store = move |text: &str| {
+            let mut chosen = items(text).map(|item| position(&members, item)).collect::<Option<Vec<_>>>()?;
+            chosen.sort_unstable();
+            chosen.dedup();
+            store(&chosen);
+            Some(())
+        };
+        Self::new(name, help, allowed, value, Box::new(store))
+    }
+
+    /// One number per broker. A single number applies to all; a longer list is padded with zeros.
+    pub(crate) fn per_broker(name: &str, field: &'a mut [u8], most: u8, help: &str) -> Self {
+        let ((range, number), value) = (integers(&(0..=most)), json!(field));
+        let list = json!({"type": "array", "items": number, "minItems": 1, "maxItems": field.len()});
+        let allowed = (
+            format!("{range} for every broker, or a list of up to {} that starts with A's", field.len()),
+            json!({"anyOf": [number, list]}),
+        );
+        let store = move |text: &str| {
+            let numbers = items(text).map(|item| item.parse().ok().filter(|number| *number <= most));
+            let numbers =
+                numbers.collect::<Option<Vec<u8>>>().filter(|list| (1..=field.len()).contains(&list.len()))?;
+            field.fill(if numbers.len() == 1 && !text.starts_with('[') { numbers[0] } else { 0 });
+            field[..numbers.len()].copy_from_slice(&numbers);
+            Some(())
+        };
+        Self::new(name, help, allowed, value, Box::new(store))
+    }
+
+    /// Replaces a long list of allowed values by a description.
+    pub(crate) fn allowing(mut self, allowed: &str) -> Self {
+        allowed.clone_into(&mut self.about.allowed);
+        self
+    }
+
+    /// Declares a fault that the key enables unless it is 0, `false` or `none`. It has occurred once a step has `event`.
+    /// Reports call it `words`.
+    pub(crate) fn fault(self, event: impl Into<&'static str>, words: &'static str) -> Self {
+        let enabled = is_on(&self.about.value);
+        self.fault_if(enabled, event, words)
+    }
+
+    /// Like [`Self::fault`], where the key's value alone does not say if the user asked for the fault.
+    pub(crate) fn fault_if(mut self, enabled: bool, event: impl Into<&'static str>, words: &'static str) -> Self {
+        let key = self.about.name.clone();
+        self.about.faults.push(Fault { event: event.into(), words, key, enabled, unblocked: true, needs: None });
+        self
+    }
+
+    /// Says what else the last fault needs. `met` is false if the other keys certainly rule that out.
+    pub(crate) fn needs(mut self, met: bool, what: &'static str) -> Self {
+        let fault = self.about.faults.last_mut().expect("the key has a fault");
+        (fault.unblocked, fault.needs) = (met, Some(what));
+        self
+    }
+
+    /// Adds the name of the Kafka setting that has the same meaning.
+    pub(crate) fn kafka(self, name: &'static str) -> Self {
+        self.kafka_as(name, |value, _| value.to_owned())
+    }
+
+    pub(crate) fn kafka_as(mut self, name: &'static str, translate: Translate) -> Self {
+        self.about.kafka_name = Some((name, translate));
+        self
+    }
+
+    /// Adds the name of a Kafka setting that switches on the events that this bound limits.
+    pub(crate) fn kafka_switch(self, name: &'static str) -> Self {
+        self.kafka_as(name, |value, budget| match value.to_ascii_lowercase().as_str() {
+            "true" => budget.as_u64().unwrap_or(0).max(1).to_string(),
+            "false" => "0".to_owned(),
+            _ => value.to_owned(),
+        })
+    }
+}
+
+/// Checks that `value`, which is computed from several bounds, lies in `range`.
+pub(crate) fn within(what: impl Display, value: u8, range: RangeInclusive<u8>) -> Result<(), String> {
+    require(range.contains(&value), format_args!("{what} is {value}; allowed: {}", integers(&range).0))
+}
+
+pub(crate) fn require(condition: bool, problem: impl Display) -> Result<(), String> {
+    if condition { Ok(()) } else { Err(problem.to_string()) }
+}
+
+/// Refuses a bound that singles out a broker that does not exist, because it would have no effect. `sets` have one bit per
+/// broker, and `budgets` one number. A value that is the same for all of `names` singles out none.
+pub(crate) fn only_existing_brokers(
+    names: &[&str],
+    brokers: u8,
+    sets: &[(&str, u8)],
+    budgets: &[(&str, &[u8])],
+) -> Result<(), String> {
+    let check = |key: &str, value: &dyn Fn(usize) -> u8| {
+        let uniform = (0..names.len()).all(|id| value(id) == value(0));
+        match (usize::from(brokers)..names.len()).find(|id| !uniform && value(*id) != 0) {
+            Some(id) => {
+                Err(format!("{key} includes broker {}, which does not exist with brokers={brokers}", names[id]))
+            }
+            None => Ok(()),
+        }
+    };
+    sets.iter().try_for_each(|(key, set)| check(key, &|id| set >> id & 1))?;
+    budgets.iter().try_for_each(|(key, budget)| check(key, &|id| budget[id]))
+}
+
+/// Translates a Kafka setting that turns a feature off with 0.
+pub(crate) fn positive(value: &str, _: &Value) -> String {
+    value.parse::<u64>().map_or_else(|_| value.to_owned(), |number| (number > 0).to_string())
+}

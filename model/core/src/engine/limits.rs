@@ -1,0 +1,197 @@
+//! The time, state and memory limits of a search, and the loop that enforces them.
+//!
+//! Stateright has its own limits, but a search that reaches one reports that it is complete. So this module enforces
+//! the limits instead. A search that reaches one is *cut short*, whatever it found.
+
+use std::fmt;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::time::{Duration, Instant};
+
+use serde::{Deserialize, Serialize};
+use stateright::Checker;
+
+use crate::engine::path::Indices;
+use crate::engine::protocol::Protocol;
+use crate::engine::world::{Control, World};
+
+/// How often [`watch`] checks the limits and reports progress.
+const INTERVAL: Duration = Duration::from_millis(50);
+
+/// The reason why a search stopped before it was complete.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[expect(clippy::exhaustive_enums, reason = "released")]
+pub enum Cut {
+    /// The user pressed Ctrl-C.
+    Interrupted,
+    /// The time limit expired.
+    Time,
+    /// The search found more unique states than the limit allows.
+    States,
+    /// The process used more memory than the limit allows.
+    Memory,
+    /// The protocol's code panicked, which is a bug in the model.
+    Panicked,
+}
+
+impl fmt::Display for Cut {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::Interrupted => "interrupted",
+            Self::Time => "time limit",
+            Self::States => "state limit",
+            Self::Memory => "memory limit",
+            Self::Panicked => "the model panicked",
+        })
+    }
+}
+
+/// The resource limits of a command, and the flag that Ctrl-C sets. `None` means no limit.
+#[derive(Clone, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
+pub struct Limits {
+    /// The signal handler sets this flag on Ctrl-C.
+    pub interrupted: Arc<AtomicBool>,
+    /// The time at which the command must stop.
+    pub deadline: Option<Instant>,
+    /// The maximum number of unique states per search.
+    pub states: Option<u64>,
+    /// The maximum resident memory of the process, in bytes.
+    pub memory_bytes: Option<u64>,
+}
+
+impl Limits {
+    /// Returns the limit that has been reached, if any, given that the search has found `unique` states.
+    #[must_use]
+    pub fn reached(&self, unique: u64) -> Option<Cut> {
+        self.stopped().or(self.exceeded(unique)).or_else(|| {
+            let limit = self.memory_bytes?;
+            (resident_bytes()? > limit).then_some(Cut::Memory)
+        })
+    }
+
+    /// Checks only the signal and the clock, which is cheap.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stopped(&self) -> Option<Cut> {
+        if self.interrupted.load(Ordering::Relaxed) {
+            return Some(Cut::Interrupted);
+        }
+        self.deadline.filter(|deadline| Instant::now() >= *deadline).map(|_| Cut::Time)
+    }
+
+    /// Checks only the state limit.
+    ///
+    /// It also applies to a finished search. Otherwise the result would depend on whether the search finished between
+    /// two checks.
+    #[must_use]
+    pub fn exceeded(&self, unique: u64) -> Option<Cut> {
+        self.states.is_some_and(|limit| unique > limit).then_some(Cut::States)
+    }
+}
+
+/// Returns the resident memory of the process in bytes, or `None` on a system without Linux's `/proc/self/status`.
+#[must_use]
+pub fn resident_bytes() -> Option<u64> {
+    status_bytes("VmRSS:")
+}
+
+/// Returns the peak resident memory of the process in bytes, or `None` if the system does not report it.
+#[must_use]
+pub fn peak_bytes() -> Option<u64> {
+    status_bytes("VmHWM:")
+}
+
+fn status_bytes(key: &str) -> Option<u64> {
+    let status = std::fs::read_to_string("/proc/self/status").ok()?;
+    let line = status.lines().find_map(|line| line.strip_prefix(key))?;
+    let kibibytes: u64 = line.split_whitespace().next()?.parse().ok()?;
+    Some(kibibytes * 1024)
+}
+
+/// The counters of a search.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
+pub struct Progress {
+    /// The number of distinct states found.
+    pub unique: u64,
+    /// The number of states generated, including duplicates and the initial state. This is the number of transitions
+    /// plus one.
+    pub generated: u64,
+    /// The number of states on the longest path so far. Random walks count steps instead.
+    pub depth: u64,
+}
+
+/// Receives the progress of one search.
+pub trait Observer: Sync {
+    /// Called periodically, and once when the search ends.
+    fn progress(&self, progress: Progress);
+
+    /// Called as soon as the search has a counterexample for the property with this index. A search that starts again with
+    /// another engine does not repeat the call. Stateright's checkers do not make it.
+    fn violation(&self, property: usize, path: &Indices) {
+        let _ = (property, path);
+    }
+}
+
+/// An [`Observer`] that ignores all progress.
+#[derive(Clone, Copy, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
+pub struct Silent;
+
+impl Observer for Silent {
+    fn progress(&self, _: Progress) {}
+}
+
+fn count(number: usize) -> u64 {
+    u64::try_from(number).unwrap_or(u64::MAX)
+}
+
+/// Waits for a Stateright checker to finish, and stops it if it reaches a limit.
+///
+/// Returns the final counters and the reason for an early stop, if any.
+pub fn watch<P: Protocol>(
+    checker: &mut impl Checker<World<P>>,
+    control: &Control,
+    limits: &Limits,
+    observer: &dyn Observer,
+) -> (Progress, Option<Cut>) {
+    let handles = checker.handles();
+    let (sender, ended) = mpsc::channel();
+    let waiter = std::thread::spawn(move || {
+        let panicked = handles.into_iter().filter_map(|handle| handle.join().err()).count() > 0;
+        // The send fails only if the calling thread has panicked.
+        let _ = sender.send(panicked);
+    });
+    let mut cut = None;
+    let look = |checker: &dyn Checker<World<P>>| Progress {
+        unique: count(checker.unique_state_count()),
+        generated: count(checker.state_count()),
+        depth: count(checker.max_depth()),
+    };
+    loop {
+        match ended.recv_timeout(INTERVAL) {
+            Ok(false) => break,
+            Ok(true) | Err(RecvTimeoutError::Disconnected) => {
+                cut = Some(Cut::Panicked);
+                break;
+            }
+            Err(RecvTimeoutError::Timeout) => {
+                let progress = look(checker);
+                observer.progress(progress);
+                if cut.is_none() {
+                    cut = limits.reached(progress.unique);
+                    if cut.is_some() {
+                        control.stop.store(true, Ordering::Relaxed);
+                    }
+                }
+            }
+        }
+    }
+    let _ = waiter.join();
+    let progress = look(checker);
+    observer.progress(progress);
+    (progress, cut.or_else(|| limits.exceeded(progress.unique)))
+}

@@ -1,0 +1,364 @@
+//! The traits that a protocol implements for the checker, the explorer and the exporter.
+//!
+//! [`Protocol`] is the model: its actors, messages, timers, properties and text descriptions. [`Catalogue`] lists its
+//! configurations, and the violations and steps to export as traces. [`Exported`] converts a path of the model into a
+//! trace.
+
+use std::borrow::Cow;
+use std::fmt;
+use std::hash::Hash;
+
+use fencepost_fixtures::trace::{Header, TraceId};
+use fencepost_fixtures::{Document, KafkaError, open};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use stateright::actor::{Actor, Id, Out};
+
+use crate::engine::condition::Condition;
+use crate::engine::events::{Events, Fault};
+use crate::engine::keys::Key;
+use crate::engine::scene::{Harm, Scene};
+use crate::engine::world::{ActionOf, World, WorldState};
+
+/// The states of a path, each with the action taken from it, as in Stateright's `Path::into_vec`. The last state has no
+/// action.
+pub type Walk<P> = [(WorldState<P>, Option<ActionOf<P>>)];
+
+/// A protocol model with a specific variant, optional mutant and bounds. One value defines one state space.
+pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
+    /// A message between actors. Add new variants only at the end, because stored paths depend on the order.
+    type Msg: Copy + Ord + Hash + fmt::Debug + Serialize + DeserializeOwned + Send + Sync;
+    /// A timer, or any other action that an actor starts without a message. Add new variants only at the end.
+    type Timer: Copy + Ord + Hash + fmt::Debug + Serialize + DeserializeOwned + Send + Sync;
+    /// The local state of an actor. One type covers all kinds of actor.
+    type ActorState: Clone + PartialEq + Hash + fmt::Debug;
+    /// An actor. One type covers all kinds of actor.
+    type Actor: Actor<Msg = Self::Msg, Timer = Self::Timer, State = Self::ActorState, Random = (), Storage = ()>
+        + Clone
+        + fmt::Debug
+        + Send
+        + Sync;
+    /// The local states of all actors, packed together. Every generated state is hashed, so `Hash` should write only a
+    /// few packed words.
+    type Actors: Clone + Eq + Hash + Serialize + DeserializeOwned + Send + Sync;
+
+    /// The protocol's name, as it appears in configuration names.
+    const NAME: &'static str;
+    /// Descriptive names for the properties, as pairs of id and name. A property without one is shown by its id.
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = &[];
+
+    /// Returns the actors. An actor's id is its index in this list.
+    fn actors(&self) -> &[Self::Actor];
+    /// Packs the local states, which are given in the order of the actors.
+    fn pack(&self, states: Vec<Self::ActorState>) -> Self::Actors;
+    /// Extracts the local state of the actor `id`.
+    fn actor_state(&self, actors: &Self::Actors, id: u8) -> Self::ActorState;
+    /// Replaces the local state of the actor `id`.
+    fn set_actor_state(&self, actors: &mut Self::Actors, id: u8, state: Self::ActorState);
+    /// Calls `each` for every timer that is set at the actor `id`, in ascending order.
+    ///
+    /// The timers must be a pure function of the actor's state and the configuration.
+    fn timers(&self, actors: &Self::Actors, id: u8, each: &mut dyn FnMut(Self::Timer));
+    /// Runs the handler of the actor `id` for a message. A released actor cannot gain a field, so a model overrides this
+    /// to pass the parameters that it added later.
+    #[doc(hidden)]
+    fn handle_msg(
+        &self,
+        id: Id,
+        state: &mut Cow<'_, Self::ActorState>,
+        src: Id,
+        msg: Self::Msg,
+        out: &mut Out<Self::Actor>,
+    ) {
+        self.actors()[usize::from(id)].on_msg(id, state, src, msg, out);
+    }
+    /// Like [`Self::handle_msg`], for a timer.
+    #[doc(hidden)]
+    fn handle_timer(
+        &self,
+        id: Id,
+        state: &mut Cow<'_, Self::ActorState>,
+        timer: &Self::Timer,
+        out: &mut Out<Self::Actor>,
+    ) {
+        self.actors()[usize::from(id)].on_timeout(id, state, timer, out);
+    }
+    /// Returns true if the network can drop messages.
+    fn lossy(&self) -> bool {
+        false
+    }
+
+    /// Returns the properties, in the order of the specification.
+    ///
+    /// The index of a step property in this list is its bit in [`WorldState::violated`].
+    fn properties(&self) -> &'static [Claim<Self>];
+    /// Returns the events, such as an unclean election, after which some properties are no longer checked. Empty after
+    /// [`Self::without_conditions`].
+    fn conditions(&self) -> &'static [Condition<Self>] {
+        &[]
+    }
+    /// Returns a copy of this configuration that checks every property in every state, even after an event such as an
+    /// unclean election.
+    #[must_use]
+    fn without_conditions(&self) -> Self {
+        self.clone()
+    }
+    /// The faults that the bounds rule out, in words, such as "broker crashes".
+    fn impossible_faults(&self) -> Vec<&'static str> {
+        self.events().map(|events| events.observed(self).words(&Fault::is_ruled_out)).unwrap_or_default()
+    }
+    /// Where the searches record the faults and the work that occur.
+    #[doc(hidden)]
+    fn events(&self) -> Option<&Events<Self>> {
+        None
+    }
+    /// Returns the step properties that this step violates, one bit each.
+    ///
+    /// A step property constrains a transition instead of a single state.
+    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
+        let _ = (before, action, after);
+        0
+    }
+    /// Returns true if the system is at rest. Liveness properties are checked only in such states.
+    ///
+    /// No message is in flight, and no fault or environment step remains. Each periodic action, together with its
+    /// response, leads back to the same state.
+    fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool;
+
+    /// True if the system may stay in this state's cycle forever without becoming quiescent. `audit` accepts such a cycle.
+    fn may_never_rest(world: &World<Self>, state: &WorldState<Self>) -> bool {
+        let _ = (world, state);
+        false
+    }
+
+    /// Returns the names of the coverage labels, at most 256. A label names a handler, a rule or a state change.
+    ///
+    /// The list includes the labels of all configurations, so that `check` can report a label that none reaches.
+    fn label_names(&self) -> &'static [&'static str];
+    /// Returns the labels of a step, as indices into [`Self::label_names`].
+    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> Vec<u16>;
+
+    /// Formats a state for the explorer, for example `member a: epoch 2, stable, owns t-0@1`.
+    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result;
+    /// Describes an action in a few words, for example `a heartbeats, owning t-0`.
+    fn describe_action(&self, action: &ActionOf<Self>) -> String;
+    /// Describes a step and its effect in one or two lines.
+    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String;
+    /// Returns the name of the actor `id` in diagrams, such as `coordinator`, `a` or `b`.
+    fn actor_name(&self, id: u8) -> String;
+    /// Returns the columns of a sequence diagram. The default is one per actor, but an actor that models several
+    /// brokers can have several.
+    fn lanes(&self) -> Vec<String> {
+        (0..self.actors().len()).map(|id| self.actor_name(u8::try_from(id).unwrap_or(u8::MAX))).collect()
+    }
+    /// Returns the diagram column in which the actor `id` sends or receives `msg`.
+    fn lane(&self, id: u8, msg: &Self::Msg) -> u8 {
+        let _ = msg;
+        id
+    }
+    /// Returns the diagram column in which `timer` fires at the actor `id`.
+    fn lane_of_timer(&self, id: u8, timer: &Self::Timer) -> u8 {
+        let _ = timer;
+        id
+    }
+    /// Describes a message for an arrow in a diagram, for example `heartbeat 2 {t-0}`.
+    fn describe_message(&self, msg: &Self::Msg) -> String;
+    /// Returns the last state of a path as a table of named values. It is used to draw the state and to list what a
+    /// step changed.
+    fn scene(&self, _walk: &Walk<Self>) -> Scene {
+        Scene::default()
+    }
+    /// How the last step of a path violated the property with this id, in concrete values.
+    fn harm(&self, _walk: &Walk<Self>, _property: &str) -> Option<Harm> {
+        None
+    }
+    /// The picture of a path's last state and its sequence diagram, as SVG.
+    fn diagram(&self, walk: &Walk<Self>) -> Option<String> {
+        crate::drawing::diagram::svg(self, walk)
+    }
+}
+
+/// A property: an invariant that must hold in every reachable state.
+#[expect(clippy::exhaustive_structs, reason = "released")]
+pub struct Claim<P: Protocol> {
+    /// The property's id in the specification, such as `S3`.
+    pub id: &'static str,
+    /// The property as a one-line statement.
+    pub statement: &'static str,
+    /// The condition under which the property is expected to hold. Empty if it is unconditional.
+    pub assumption: &'static str,
+    /// Returns true if the property holds in a state. A step property tests its bit of [`WorldState::violated`].
+    pub holds: fn(&World<P>, &WorldState<P>) -> bool,
+    /// Returns true if a state meets the property's antecedent, that is, the property is not trivially true there.
+    ///
+    /// If no state does, `check` reports the property as not exercised.
+    pub applies: fn(&World<P>, &WorldState<P>) -> bool,
+}
+
+impl<P: Protocol> Claim<P> {
+    /// Its descriptive name, such as `no-acked-record-lost`.
+    #[must_use]
+    pub fn name(&self) -> &'static str {
+        P::PROPERTY_NAMES.iter().find(|(id, _)| *id == self.id).map_or(self.id, |(_, name)| name)
+    }
+}
+
+/// The size class of a configuration, which decides when `check` runs it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
+pub enum Tier {
+    /// A small configuration, which `check` runs by default.
+    Smoke,
+    /// A large configuration, which `check` runs only with `--all` or when given its full name.
+    Full,
+}
+
+/// Lists a protocol's configurations, and the violations and steps that `export` writes as traces.
+pub trait Catalogue: Protocol {
+    /// Returns the configurations, in the order of the report.
+    fn configurations() -> Vec<Configuration<Self>>;
+    /// Returns the violations and labelled steps for which `export` writes traces.
+    fn goals() -> Vec<Goal>;
+    /// Returns the fields that `--set` can change and `hunt` varies. A hunt raises each number from its value in the
+    /// variant's first configuration.
+    fn adjustable(&mut self) -> Vec<Key<'_>> {
+        Vec::new()
+    }
+    /// Rebuilds whatever depends on those fields, such as the actors. The error says why their values do not fit
+    /// together.
+    fn adjusted(self) -> Result<Self, String> {
+        Ok(self)
+    }
+}
+
+/// A named instance of a protocol that `check` can run.
+#[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
+pub struct Configuration<P> {
+    /// The name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
+    pub name: String,
+    /// Decides if `check` runs this configuration by default.
+    pub tier: Tier,
+    /// A one-line description of what the bounds are chosen to test.
+    pub reason: &'static str,
+    /// The random walks to take if the state space is too large to search. `None` means an exhaustive search.
+    pub walks: Option<Walks>,
+    /// The model, with its variant, mutant and bounds.
+    pub protocol: P,
+}
+
+impl<P> Configuration<P> {
+    /// The same configuration with another model.
+    pub(crate) fn map<Q>(self, convert: impl FnOnce(P) -> Q) -> Configuration<Q> {
+        let Self { name, tier, reason, walks, protocol } = self;
+        Configuration { name, tier, reason, walks, protocol: convert(protocol) }
+    }
+}
+
+/// The parameters of a sample by random walks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
+pub struct Walks {
+    /// The seed of the random number generator.
+    pub seed: u64,
+    /// The number of walks.
+    pub number: u64,
+    /// The maximum number of steps per walk.
+    pub steps: u64,
+}
+
+/// A violation or labelled step for which `export` writes a trace.
+#[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
+pub struct Goal {
+    /// The id of the exported trace.
+    pub id: TraceId,
+    /// The title of the exported trace.
+    pub title: String,
+    /// The name of the configuration to search.
+    pub configuration: String,
+    /// The violation or step that ends the trace.
+    pub aim: Aim,
+    /// The sources that the trace cites, such as KIPs, Jira issues or sections of the manual.
+    pub rests_on: Vec<String>,
+    /// For a counterexample, the id of its twin: the trace with the same inputs under the fixed variant.
+    pub twin: Option<TraceId>,
+}
+
+/// The state or step that a goal searches for. The shortest path to it becomes the trace.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
+pub enum Aim {
+    /// A state that violates the property with this id.
+    Violation(&'static str),
+    /// A step that has all of these labels.
+    Label(Vec<&'static str>),
+}
+
+/// Converts paths of the model into traces.
+///
+/// A protocol without traces can use the defaults. Exporting a trace then fails, and all other commands work.
+pub trait Exported: Catalogue {
+    /// Returns the errors that the protocol's responses can carry. `export` reports those that appear in no trace.
+    #[must_use]
+    fn errors() -> &'static [KafkaError] {
+        KafkaError::ALL
+    }
+    /// Returns the reason why a label or error deliberately appears in no trace, for the report of `export`.
+    ///
+    /// `None` means that the gap is not intended.
+    #[must_use]
+    fn unreached(label: &str) -> Option<&'static str> {
+        let _ = label;
+        None
+    }
+    /// Converts a path into a trace. The caller sets `origin`, `twin` and `holds_for` in the header.
+    ///
+    /// If a counterexample violates a property about messages that are still in flight, the trace ends with the harmful
+    /// delivery. A step can also list requests that the target must reject, if the trace has not yet tested that kind
+    /// of rejection.
+    fn trace(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        let _ = (goal, world, walk);
+        Err(format!("the protocol {} does not export traces", Self::NAME))
+    }
+    /// Builds the twin of a counterexample, which repeats its choices under the fixed variant. The caller sets
+    /// `holds_for` in the header.
+    fn twin(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        let _ = (goal, world, walk);
+        Err(format!("the protocol {} does not export traces", Self::NAME))
+    }
+    /// Replaces [`Self::trace`], [`Self::twin`] and [`Self::behaviour`] if the traces need format version 1. The origin in
+    /// `header` says which is wanted. The protocol sets the variant, the mutant, `holds_for` and the decisive step.
+    #[doc(hidden)]
+    fn open_trace(header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<open::Document> {
+        let _ = (header, world, walk);
+        None
+    }
+    /// Returns the name of the fixed variant, and this configuration with that variant's rules.
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        None
+    }
+    /// True if two actions under different rules stand for the same choice, such as delivering the next fetch response.
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        one == other
+    }
+    /// Returns the names of the variants that pass the trace.
+    #[must_use]
+    fn holds_for(document: &Document) -> Vec<String> {
+        let _ = document;
+        Vec::new()
+    }
+    /// Converts a random path into a trace, for `simulate`. The caller sets `origin` and `holds_for` in the header.
+    fn behaviour(
+        id: TraceId,
+        configuration: &str,
+        seed: u64,
+        number: u64,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Result<Document, String> {
+        let _ = (id, configuration, seed, number, world, walk);
+        Err(format!("the protocol {} does not export traces", Self::NAME))
+    }
+}

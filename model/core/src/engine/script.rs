@@ -1,0 +1,84 @@
+//! Follows the actions of a path under other bounds or rules, where some of them may differ or not exist.
+
+use std::any::Any;
+use std::mem::discriminant;
+use std::sync::Arc;
+
+use stateright::Model;
+
+use super::path::{Indices, walk};
+use super::protocol::{Exported, Protocol};
+use super::repeat::same_kind;
+use super::world::{Action, ActionOf, World};
+
+/// The actions of a path. Unlike its indices, they keep their meaning in other configurations of the protocol.
+#[derive(Clone)]
+pub struct Script(Arc<dyn Any + Send + Sync>);
+
+impl Script {
+    pub(crate) fn of<P: Protocol>(world: &World<P>, path: &Indices) -> Self {
+        let states = walk(world, path).expect("the path comes from this configuration");
+        Self(Arc::new(states.into_iter().filter_map(|(_, action)| action).collect::<Vec<_>>()))
+    }
+
+    pub(crate) fn actions<P: Protocol>(&self) -> &[ActionOf<P>] {
+        self.0.downcast_ref::<Vec<ActionOf<P>>>().expect("the script comes from this protocol")
+    }
+
+    /// Returns the path up to the first violation of the property with this index, if the actions lead to one.
+    pub(crate) fn follow<P: Exported>(&self, world: &World<P>, property: usize) -> Option<Indices> {
+        follow(world, self.actions::<P>(), property).map(|(_, path)| path)
+    }
+
+    /// Leaves out every action that the violation does not need.
+    pub(crate) fn shortened<P: Exported>(&self, world: &World<P>, property: usize) -> Self {
+        let (mut actions, mut improved) = (self.actions::<P>().to_vec(), true);
+        while std::mem::take(&mut improved) {
+            for length in [8, 3, 1] {
+                let mut end = actions.len();
+                while end >= length {
+                    match follow(world, &[&actions[..end - length], &actions[end..]].concat(), property) {
+                        Some((shorter, _)) => {
+                            (end, actions, improved) = (shorter.len().min(end - length), shorter, true);
+                        }
+                        None => end -= 1,
+                    }
+                }
+            }
+        }
+        Self(Arc::new(actions))
+    }
+}
+
+/// Takes the enabled action that is most like each of `actions`, and skips those without one.
+fn follow<P: Exported>(
+    world: &World<P>,
+    actions: &[ActionOf<P>],
+    property: usize,
+) -> Option<(Vec<ActionOf<P>>, Indices)> {
+    let holds = world.protocol.properties()[property].holds;
+    let (mut state, mut taken, mut path, mut enabled) = (world.initial(), Vec::new(), Indices(vec![0]), Vec::new());
+    let mut actions = actions.iter();
+    while holds(world, &state) {
+        enabled.clear();
+        world.actions(&state, &mut enabled);
+        let index = actions.find_map(|action| {
+            let same = enabled.iter().position(|other| other == action);
+            let same = same.or_else(|| enabled.iter().position(|other| P::same_choice(action, other)));
+            same.or_else(|| enabled.iter().rposition(|other| similar(action, other)))
+        })?;
+        state = world.next_state(&state, enabled[index])?;
+        taken.push(enabled[index]);
+        path.0.push(index);
+    }
+    Some((taken, path))
+}
+
+fn similar<M, T: PartialEq>(one: &Action<M, T>, other: &Action<M, T>) -> bool {
+    match (one, other) {
+        (Action::Timeout(id, timer), Action::Timeout(other_id, other_timer)) => {
+            id == other_id && discriminant(timer) == discriminant(other_timer)
+        }
+        _ => same_kind(one, other),
+    }
+}

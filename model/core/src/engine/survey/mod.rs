@@ -1,0 +1,307 @@
+//! One breadth-first pass that gives the counts, every shortest violation, the labels and the exercised properties.
+//!
+//! States are numbered in the order in which a sequential breadth-first search finds them, however many threads take
+//! part. So the paths are those of Stateright's checker on one thread.
+//!
+//! | module | subject |
+//! |---|---|
+//! | `pass` | the search, in batches that several threads can share |
+//! | `visited`, `tree` | the set of state keys, and the path to each state |
+//! | `space` | what the search needs from a representation of states |
+//! | `uncached` | whole states, for any protocol |
+//! | `single` | the state of the only actor |
+//! | `cached` | interned local states and cached handlers, for a protocol that implements [`Reads`] |
+//! | `strategy` | hands a large search over to the symbolic engine |
+//! | `audit` | compares a representation with [`World`] |
+//! | `rest` | checks that every run can reach a quiescent state |
+
+mod audit;
+mod cached;
+mod pass;
+mod rest;
+mod single;
+mod space;
+mod strategy;
+mod tree;
+mod uncached;
+mod visited;
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::atomic::AtomicUsize;
+use std::time::Instant;
+
+pub use cached::reads::{Reads, Scope};
+#[doc(hidden)]
+pub use space::Facts;
+#[doc(hidden)]
+pub use strategy::Strategy;
+#[doc(hidden)]
+pub use tree::ones;
+
+pub use super::symbolic::Hints;
+pub(crate) use super::symbolic::Lean;
+
+use super::limits::{Cut, Limits, Observer, Progress, Silent};
+use super::path::Indices;
+use super::protocol::Protocol;
+use super::runs::{Cost, Counted, Shortest};
+use super::symbolic::{Findings, Symbolic};
+use super::world::World;
+use space::{Space, StepAt};
+
+/// The reachable states of a configuration, in the representation that the search uses.
+#[non_exhaustive]
+pub struct StateSpace {
+    explicit: Box<dyn Searchable>,
+    /// The error says why the symbolic search does not apply.
+    symbolic: Result<Symbolic, &'static str>,
+}
+
+trait Searchable {
+    fn search(&self, request: &Request<'_>, survey: &mut Survey);
+    fn audit(&self, states: usize, rest: bool) -> Result<usize, String>;
+}
+
+impl<S: Space> Searchable for S {
+    fn search(&self, request: &Request<'_>, survey: &mut Survey) {
+        pass::run(self.initial(), &|| Box::new(self.expander()), request, survey);
+        survey.ignored = self.world().control.ignored.get().cloned();
+    }
+
+    fn audit(&self, states: usize, rest: bool) -> Result<usize, String> {
+        audit::run(self, states, rest)
+    }
+}
+
+impl StateSpace {
+    /// Whole states, identified by 64-bit fingerprints. Every handler runs at every step.
+    pub fn uncached<P: Protocol>(protocol: &P) -> Self {
+        let explicit = Box::new(uncached::Uncached(World::new(protocol.clone())));
+        Self { explicit, symbolic: Err("its protocol does not implement `Reads`") }
+    }
+
+    /// Interned local states with exact keys. Handlers and properties are cached as far as [`Reads`] allows.
+    ///
+    /// # Panics
+    /// If the protocol has a lossy network or more than six actors.
+    pub fn cached<P: Reads>(protocol: &P) -> Self {
+        Self {
+            explicit: Box::new(cached::Tables::new(World::new(protocol.clone()))),
+            symbolic: Symbolic::new(protocol),
+        }
+    }
+
+    /// Like [`Self::uncached`], with the symbolic search. It suits actors whose states rarely repeat.
+    pub(crate) fn unshared<P: Reads>(protocol: &P) -> Self {
+        Self { symbolic: Symbolic::new(protocol), ..Self::uncached(protocol) }
+    }
+
+    /// For a configuration with one actor, no messages and no step violations.
+    pub(crate) fn single<P: Protocol<ActorState: Send>>(protocol: &P) -> Self {
+        assert_eq!(protocol.actors().len(), 1, "the configuration has one actor");
+        Self {
+            explicit: Box::new(single::Single(World::new(protocol.clone()))),
+            symbolic: Err("it has only one actor"),
+        }
+    }
+
+    /// Compares the successors, labels and property results of the first `states` states with the uncached ones, and
+    /// tests the protocol's [`Hints`] on those states. Returns the number of states compared, or the first difference.
+    pub fn audit(self, states: usize) -> Result<usize, String> {
+        self.audit_both(states, false)
+    }
+
+    /// Like [`Self::audit`], and also checks that each of those states can reach a quiescent one.
+    #[doc(hidden)]
+    pub fn audit_with_quiescence(self, states: usize) -> Result<usize, String> {
+        self.audit_both(states, true)
+    }
+
+    fn audit_both(&self, states: usize, rest: bool) -> Result<usize, String> {
+        let compared = self.explicit.audit(states, rest)?;
+        let Ok(symbolic) = &self.symbolic else { return Ok(compared) };
+        let (limits, within) = (Limits::default(), RefCell::new(Vec::new()));
+        let enough = |survey: &Survey| {
+            let (Progress { unique, depth, .. }, mut within) = (survey.progress, within.borrow_mut());
+            if depth == within.len() as u64 && unique <= compared as u64 {
+                within.push(unique);
+            }
+            unique > compared as u64
+        };
+        let mut explicit = Survey::default();
+        self.explicit.search(&Request { enough: &enough, ..Request::new(&limits, &Silent) }, &mut explicit);
+        symbolic.audit(&within.borrow())?;
+        if let Some(unchecked) = symbolic.lean.filter(|_| explicit.complete) {
+            let mut lean = Survey::default();
+            self.run(
+                &Request { strategy: Strategy::Symbolic, lean: true, ..Request::new(&limits, &Silent) },
+                &mut lean,
+            );
+            let [explicit, lean] = [explicit, lean].map(|survey| survey.counted());
+            if ((explicit.failed ^ lean.failed) | (explicit.applied ^ lean.applied)) & !unchecked != 0 {
+                return Err("the lean search has other property results; it drops data that a step reads".to_owned());
+            }
+        }
+        Ok(compared)
+    }
+
+    /// Why the symbolic search cannot explore this configuration.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn symbolic_obstacle(&self) -> Option<&'static str> {
+        self.symbolic.as_ref().err().copied()
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn can_be_lean(&self) -> bool {
+        self.symbolic.as_ref().is_ok_and(|symbolic| symbolic.lean.is_some())
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn survey(self, request: &Request<'_>) -> Survey {
+        let start = Instant::now();
+        let mut survey = Survey::default();
+        if catch_unwind(AssertUnwindSafe(|| self.run(request, &mut survey))).is_err() {
+            survey.cut = Some(Cut::Panicked);
+        }
+        survey.cost = Cost::since(start);
+        request.observer.progress(survey.progress);
+        survey
+    }
+}
+
+/// The settings of one breadth-first search.
+#[doc(hidden)]
+#[expect(clippy::exhaustive_structs, reason = "hidden")]
+pub struct Request<'a> {
+    /// The properties to check, one bit each.
+    pub properties: u64,
+    /// Labels are collected at least until this many states are known.
+    pub label_states: usize,
+    /// Returns true if the results so far are sufficient, which ends the search early.
+    pub enough: &'a dyn Fn(&Survey) -> bool,
+    /// The number of idle threads. The pass borrows them for one batch at a time.
+    pub spare_threads: Option<&'a AtomicUsize>,
+    pub strategy: Strategy,
+    /// True if the symbolic search may merge states that differ only in data that no later step reads.
+    pub lean: bool,
+    pub limits: &'a Limits,
+    pub observer: &'a dyn Observer,
+}
+
+impl<'a> Request<'a> {
+    /// All states and all properties, without labels, on one thread.
+    pub fn new(limits: &'a Limits, observer: &'a dyn Observer) -> Self {
+        Self {
+            properties: u64::MAX,
+            label_states: 0,
+            enough: &|_| false,
+            spare_threads: None,
+            strategy: Strategy::Explicit,
+            lean: false,
+            limits,
+            observer,
+        }
+    }
+}
+
+/// The results of one breadth-first search.
+#[derive(Default)]
+#[doc(hidden)]
+pub struct Survey {
+    /// The state counts. Its `depth` counts only the depths at which all states were checked.
+    pub(crate) progress: Progress,
+    pub cut: Option<Cut>,
+    tree: tree::Tree,
+    /// The first state that violates each property.
+    violations: BTreeMap<usize, u32>,
+    /// The counterexamples that are not in `tree`, because an earlier or a symbolic search found them. Each comes with the
+    /// number of states within its length.
+    kept: BTreeMap<usize, (Indices, u64)>,
+    /// The properties that the symbolic search has proven to fail, even if it has not found their counterexamples.
+    proven: u64,
+    /// The properties whose counterexample the observer has received.
+    announced: u64,
+    applied: u64,
+    /// The first step with each set of labels.
+    steps: BTreeMap<Vec<u16>, StepAt>,
+    ignored: Option<String>,
+    cost: Cost,
+    /// True if the explicit search has visited every state.
+    complete: bool,
+    /// The results of the symbolic (decision diagram) search, if it took over from the state-by-state search.
+    pub symbolic: Option<Findings>,
+}
+
+impl Survey {
+    /// Returns the shortest path to a violation of the property with this index, if one was found.
+    #[must_use]
+    pub fn violation(&self, property: usize) -> Option<Indices> {
+        self.shortest(property).path
+    }
+
+    /// The shortest path whose last step has all these labels.
+    pub(crate) fn step_with(&self, wanted: &[u16]) -> Option<Indices> {
+        let matching = self.steps.iter().filter(|(labels, _)| wanted.iter().all(|label| labels.contains(label)));
+        let step = matching.map(|(_, step)| step).min()?;
+        let mut path = self.tree.path(step.state);
+        path.0.push(step.action);
+        Some(path)
+    }
+
+    /// For each of `count` labels, whether a step had it before `bound` states were known. This does not depend on how
+    /// far the last batch went beyond the bound.
+    #[must_use]
+    pub fn labels(&self, count: usize, bound: usize) -> Vec<bool> {
+        let last = self.tree.step_to(bound.saturating_sub(1)).map_or(u32::MAX, |step| step.state);
+        let early = || self.steps.iter().filter(|(_, step)| bound > 1 && step.state <= last);
+        (0..).take(count).map(|label| early().any(|(labels, _)| labels.contains(&label))).collect()
+    }
+
+    #[must_use]
+    pub fn counted(&self) -> Counted {
+        Counted {
+            progress: self.progress,
+            failed: self.proven | self.with_paths(),
+            applied: self.applied,
+            ignored: self.ignored.clone(),
+            cut: self.cut,
+            cost: self.cost,
+        }
+    }
+
+    /// The properties that have a counterexample.
+    fn with_paths(&self) -> u64 {
+        self.violations.keys().chain(self.kept.keys()).fold(0, |failed, property| failed | 1 << property)
+    }
+
+    /// Passes the new counterexamples to the observer.
+    fn announce(&mut self, observer: &dyn Observer) {
+        for property in ones(self.with_paths() & !self.announced) {
+            observer.violation(property, &self.violation(property).expect("it has a path"));
+            self.announced |= 1 << property;
+        }
+    }
+
+    /// Moves the counterexamples out of the search tree, so that they outlive it.
+    fn keep_violations(&mut self) {
+        for (property, state) in std::mem::take(&mut self.violations) {
+            self.kept.insert(property, (self.tree.path(state), u64::from(state) + 1));
+        }
+    }
+
+    #[must_use]
+    pub fn shortest(&self, property: usize) -> Shortest {
+        let explicit = self.violations.get(&property).map(|state| (self.tree.path(*state), u64::from(*state) + 1));
+        let Some((path, unique)) = explicit.or_else(|| self.kept.get(&property).cloned()) else {
+            return Shortest { path: None, progress: self.progress, cut: self.cut, cost: self.cost };
+        };
+        // A violation that was found before a limit is still the shortest.
+        let progress = Progress { unique, depth: path.0.len() as u64, ..self.progress };
+        Shortest { path: Some(path), progress, cut: None, cost: self.cost }
+    }
+}

@@ -1,0 +1,101 @@
+//! Chooses between the explicit search, which visits states one by one, and the symbolic search on decision diagrams.
+//!
+//! The explicit search is the faster one for small state spaces and shallow bugs, so it always starts. If the space turns
+//! out to be large, the symbolic search takes over. If that one exceeds its limits, the explicit search gets the rest of
+//! the time, because it reports every violation up to the depth that it reaches. No change of engine drops a violation.
+
+use std::time::Instant;
+
+use super::{Request, StateSpace, Survey};
+use crate::engine::limits::{Cut, Limits, Progress};
+use crate::engine::symbolic::{Findings, Symbolic};
+
+/// Up to this many states, the explicit search is repeated if its count would differ from the symbolic one.
+const RECOUNT_STATES: u64 = 20_000_000;
+
+/// Which search decides.
+#[derive(Clone, Copy, PartialEq, Eq)]
+#[doc(hidden)]
+#[expect(clippy::exhaustive_enums, reason = "hidden")]
+pub enum Strategy {
+    Explicit,
+    /// Falls back to the explicit search only where the symbolic one does not apply.
+    Symbolic,
+    /// Switches to the symbolic search after this many states, if that search is expected to be faster for the model.
+    Beyond(u64),
+}
+
+impl StateSpace {
+    pub(super) fn run(&self, request: &Request<'_>, survey: &mut Survey) {
+        // A user who sets a state limit wants the first states in breadth-first order, so do not switch to the symbolic
+        // search.
+        let pays = |symbolic: &Symbolic| symbolic.pays && request.limits.states.is_none();
+        let (symbolic, first_states) = match (&self.symbolic, request.strategy) {
+            (Ok(symbolic), Strategy::Symbolic) => (symbolic, 0),
+            (Ok(symbolic), Strategy::Beyond(states)) if pays(symbolic) => (symbolic, states),
+            _ => return self.explicit.search(request, survey),
+        };
+        let forced = request.strategy == Strategy::Symbolic;
+        // Only the explicit search collects coverage labels, so it must visit at least `label_states` states first.
+        let first_states = first_states.max(request.label_states as u64);
+        let enough = |survey: &Survey| survey.progress.unique > first_states || (request.enough)(survey);
+        self.explicit.search(&Request { enough: &enough, ..*request }, survey);
+        if survey.cut.is_some() || !forced && (survey.complete || (request.enough)(survey)) {
+            return;
+        }
+        survey.keep_violations();
+        // If the user has chosen the symbolic search, it finds its own counterexamples.
+        let known = if forced { 0 } else { survey.with_paths() };
+        // A lean search is too large for the explicit one to repeat.
+        let last = forced || request.lean;
+        let limits = if last { request.limits.clone() } else { leaving_room(request.limits) };
+        let mut findings = Findings { lean: symbolic.lean.filter(|_| request.lean), ..Findings::default() };
+        let mut found = |property, path, states| {
+            survey.kept.insert(property, (path, states));
+            survey.announce(request.observer);
+            (request.enough)(survey)
+        };
+        let cut = symbolic.run((request.properties, known), &limits, request.observer, &mut findings, &mut found);
+        let recount = findings.complete && findings.unmarked && findings.progress.unique <= RECOUNT_STATES;
+        let satisfied = cut.is_none() && (request.enough)(survey);
+        let falls_back = !last && !satisfied && cut.map_or(recount, |cut| matches!(cut, Cut::Time | Cut::Memory));
+
+        survey.cut = cut;
+        let unique = if findings.complete { 0 } else { survey.progress.unique }.max(findings.progress.unique);
+        survey.progress = Progress { unique, ..findings.progress };
+        survey.proven = findings.facts.failed;
+        let applied = if forced { 0 } else { survey.applied };
+        survey.applied = (applied | findings.facts.applied) & !findings.lean.unwrap_or(0);
+        survey.ignored = survey.ignored.take().or(findings.ignored.take());
+        let complete = findings.complete;
+        survey.symbolic = Some(findings);
+        if falls_back {
+            self.fall_back(request, survey, complete, recount);
+        }
+    }
+
+    /// Repeats the search with the explicit engine. If the symbolic search has decided every property, and is right about
+    /// the count, this one only looks for the missing counterexamples.
+    fn fall_back(&self, request: &Request<'_>, survey: &mut Survey, decided: bool, recount: bool) {
+        let Survey { proven, announced, .. } = *survey;
+        let has_all_paths = |again: &Survey| proven & !again.with_paths() == 0;
+        let enough = |again: &Survey| decided && !recount && has_all_paths(again) || (request.enough)(again);
+        let again = Survey { kept: survey.kept.clone(), proven, announced, ..Survey::default() };
+        // The search writes to `survey`, so that its violations outlive a panic too.
+        let first = std::mem::replace(survey, again);
+        self.explicit.search(&Request { enough: &enough, ..*request }, survey);
+        if decided && !survey.complete {
+            survey.keep_violations();
+            let cut = survey.cut.filter(|_| !has_all_paths(survey));
+            *survey = Survey { kept: std::mem::take(&mut survey.kept), cut, ..first };
+        }
+    }
+}
+
+/// The limits of a symbolic search that the explicit one may follow. That one gets half of the time. It reuses the memory
+/// that the allocator has kept, but must not start above the limit.
+fn leaving_room(limits: &Limits) -> Limits {
+    let now = Instant::now();
+    let deadline = limits.deadline.map(|end| now + end.saturating_duration_since(now) / 2);
+    Limits { deadline, memory_bytes: limits.memory_bytes.map(|limit| limit - limit / 50), ..limits.clone() }
+}

@@ -1,0 +1,193 @@
+//! The bugs that fencepost has found in released Kafka. Each has a data file in `model/findings`, which `build.rs`
+//! embeds. The README there describes the keys.
+
+#[doc(hidden)]
+pub mod terms;
+
+use fencepost_fixtures::variants::KafkaRelease;
+use serde::Serialize;
+
+/// The findings for which the model has a counterexample, most harmful first.
+#[allow(clippy::needless_update, reason = "a file may have every key")]
+pub static FINDINGS: &[Finding] = include!(concat!(env!("OUT_DIR"), "/modelled.rs"));
+
+/// The findings that no model shows.
+static UNMODELLED: &[Finding] = include!(concat!(env!("OUT_DIR"), "/unmodelled.rs"));
+
+/// A bug in released Kafka.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Finding {
+    /// The name of its page, such as `lost-ack`.
+    pub name: &'static str,
+    /// The bug's short id in the protocol pages under `docs/`, if it has one.
+    pub alias: Option<&'static str>,
+    /// The bug in one line.
+    pub title: &'static str,
+    /// The consequence for users.
+    pub impact: &'static str,
+    /// The configuration that shows it best.
+    pub configuration: &'static str,
+    /// A smaller configuration that reaches the bug, but stops before its worst harm.
+    smaller_configuration: Option<&'static str>,
+    /// The ids of the properties that the bug violates in `configuration`. The first describes the harm to users.
+    pub properties: &'static [&'static str],
+    /// The shortest path to a violation of the first property.
+    pub path: &'static str,
+    #[doc(hidden)]
+    pub notes: Notes,
+}
+
+/// What an operator or a Kafka committer needs to know about a finding.
+#[derive(Debug, Serialize)]
+#[doc(hidden)]
+pub struct Notes {
+    /// Orders the findings by harm. Lower is worse.
+    rank: u16,
+    pub protocol: &'static str,
+    /// The name of a page that it shares with other findings.
+    page: Option<&'static str>,
+    /// The events that a path must have before it is attributed to this finding.
+    pub trigger: &'static [&'static str],
+    /// The one rule that fixes the bug, and its fixed value.
+    pub rule: Option<(&'static str, &'static str)>,
+    /// Terms on bounds and Kafka settings, without which the bug cannot happen. `model/causes/README.md` has the syntax.
+    pub needs: &'static str,
+    pub conditions: &'static str,
+    pub cause: &'static str,
+    pub workaround: Option<&'static str>,
+    pub fix: &'static str,
+    /// Related Jira issues. None of them reports the bug.
+    pub related: &'static [&'static str],
+    /// The releases whose classes showed the bug.
+    pub classes: &'static [&'static str],
+    /// The releases whose running brokers showed the bug.
+    pub cluster: &'static [&'static str],
+    /// The releases in which one running broker showed the bug, beside a scripted controller and scripted peers.
+    pub scripted: &'static [&'static str],
+    /// The argument of `conformance/drivers/kafka-broker/demo`, if a script shows the bug on running brokers.
+    pub(crate) demo: Option<&'static str>,
+    /// The ids of the features in Kafka's history that the bug needs.
+    pub features: &'static [&'static str],
+    /// The first release that has the bug, if it came later than those features.
+    pub(crate) since: Option<&'static str>,
+    /// True if the bug is in the Java client, so that the client's release matters instead of the broker's.
+    pub client: bool,
+    /// The settings that each prevent the bug.
+    pub ruled_out_by: &'static [&'static str],
+    /// The settings that each make the bug rarer or milder.
+    pub rarer_with: &'static [&'static str],
+    /// The settings that people expect to prevent the bug, but that do not.
+    pub despite: &'static [&'static str],
+    // Only the scripts in `conformance/drivers` read the remaining keys.
+    reproduce: &'static [&'static [&'static str]],
+    patch: Option<&'static str>,
+    patch_variant: Option<&'static str>,
+    patch_protocol: Option<&'static str>,
+}
+
+/// The values of the keys that a file leaves out.
+const EMPTY: Finding = Finding {
+    name: "",
+    alias: None,
+    title: "",
+    impact: "",
+    configuration: "",
+    smaller_configuration: None,
+    properties: &[],
+    path: "",
+    notes: Notes {
+        rank: 0,
+        protocol: "",
+        page: None,
+        trigger: &[],
+        rule: None,
+        needs: "",
+        conditions: "",
+        cause: "",
+        workaround: None,
+        fix: "",
+        related: &[],
+        classes: &[],
+        cluster: &[],
+        scripted: &[],
+        demo: None,
+        features: &[],
+        since: None,
+        client: false,
+        ruled_out_by: &[],
+        rarer_with: &[],
+        despite: &[],
+        reproduce: &[],
+        patch: None,
+        patch_variant: None,
+        patch_protocol: None,
+    },
+};
+
+impl Finding {
+    /// Looks a finding up by its name or short id, in any letter case.
+    #[must_use]
+    pub fn named(name: &str) -> Option<&'static Self> {
+        FINDINGS.iter().find(|finding| {
+            finding.alias.into_iter().chain([finding.name]).any(|known| known.eq_ignore_ascii_case(name))
+        })
+    }
+
+    /// All findings, most harmful first. Unlike [`FINDINGS`], they include those that no model shows.
+    #[doc(hidden)]
+    pub fn all() -> impl Iterator<Item = &'static Self> {
+        let mut all: Vec<_> = FINDINGS.iter().collect();
+        for finding in UNMODELLED {
+            all.insert(all.partition_point(|other| other.notes.rank <= finding.notes.rank), finding);
+        }
+        all.into_iter()
+    }
+
+    /// Its position in [`Self::all`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rank(&self) -> usize {
+        Self::all().take_while(|other| other.name != self.name).count()
+    }
+
+    /// True if the release has the code that the bug is in. That alone is no evidence of the bug.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn can_be_in(&self, release: KafkaRelease) -> bool {
+        let since = self.notes.since.map(|name| KafkaRelease::named(name).expect("a known release"));
+        self.notes.features.iter().all(|feature| release.has(feature)) && since.is_none_or(|since| since <= release)
+    }
+
+    /// The releases that showed the bug, in words.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn seen_in(&self) -> String {
+        let places = [
+            ("the classes of", self.notes.classes),
+            ("running brokers of", self.notes.cluster),
+            ("a running broker with a scripted controller on", self.notes.scripted),
+        ];
+        let places = places.iter().filter(|(_, releases)| !releases.is_empty());
+        places.map(|(place, releases)| format!("{place} {}", releases.join(", "))).collect::<Vec<_>>().join("; ")
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shows_in(&self, configuration: &str) -> bool {
+        self.configuration == configuration || self.smaller_configuration == Some(configuration)
+    }
+
+    /// Its page, relative to the repository's root.
+    #[must_use]
+    pub fn page(&self) -> String {
+        format!("docs/findings/{}", self.page_file())
+    }
+
+    /// Its page, relative to `docs/findings`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn page_file(&self) -> String {
+        format!("{}.md", self.notes.page.unwrap_or(self.name))
+    }
+}

@@ -1,0 +1,155 @@
+//! The faults of the compaction model, and the events that triggers name.
+
+use super::labels::{Label, Trail};
+use crate::engine::events::{Eventful, Fault, Marks};
+use crate::engine::protocol::Walk;
+use crate::engine::scene::last_step;
+use crate::engine::world::{Action, ActionOf};
+use crate::protocols::compaction::actors::ActorState;
+use crate::protocols::compaction::batch::{Batch, Kind, NONE};
+use crate::protocols::compaction::broker::Broker;
+use crate::protocols::compaction::message::Timer;
+use crate::protocols::compaction::{Compaction, log_selection, round};
+use crate::protocols::tunable::faults_of;
+
+#[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
+#[doc(hidden)]
+pub enum Event {
+    Written,
+    /// A cleaning round ends with its checkpoint.
+    Cleaned,
+    AbortedRound,
+    Crash,
+    LostSnapshots,
+    Truncation,
+    TruncationBelowWatermark,
+    LostEnd,
+    SnapshotReload,
+    ChangeDuringRound,
+    LostCheckpoint,
+    PolicyChange,
+    RetentionChange,
+    ProducerExpiry,
+    LaggingWatermark,
+    ClientHorizon,
+    LeaderChange,
+    Retention,
+    DeleteRecords,
+
+    /// A cleaning round ends without its checkpoint.
+    RoundInterrupted,
+    /// The clock advances during a cleaning round.
+    SlowRound,
+    /// A batch above the offset map gets its delete horizon. Unlike the label, this includes a swap that recovery completes.
+    StampedAboveMap,
+    /// A log has a marker of which only the header is left.
+    EmptiedMarker,
+    /// A log without producers is truncated, so Kafka does not replay it.
+    ReplaySkipped,
+    /// A truncation removes an ABORT marker.
+    AbortTruncated,
+    /// The other replica has not fetched the whole log of the one that takes the step.
+    Unreplicated,
+    /// A log is not eligible for cleaning, and has a tombstone or marker whose retention is over.
+    ExpiredInIdleLog,
+    /// A log has dirty segments, but its dirty ratio is too low and it is not overdue.
+    NotDirtyEnough,
+    /// A log is eligible, but the cleaner takes the other partition's log first.
+    Outranked,
+    /// A log is past `max.compaction.lag.ms`.
+    Overdue,
+}
+
+impl Eventful for Compaction {
+    type Event = Event;
+    type Label = Label;
+
+    const WORK: &'static [(Event, &'static str)] =
+        &[(Event::Written, "No record was written"), (Event::Cleaned, "The cleaner never cleaned the log")];
+
+    fn faults(&self) -> Vec<Fault> {
+        faults_of(self)
+    }
+
+    fn in_step(&self, before: &ActorState, action: &ActionOf<Self>, _: &ActorState, marks: &mut Marks<Event>) {
+        let (ActorState::Broker(old), Action::Timeout(_, timer)) = (before, action) else { return };
+        let reloads = |end: u8| self.added.bounds.snapshots && old.snapshots().0.iter().any(|one| one.offset <= end);
+        match *timer {
+            Timer::Write { .. } | Timer::WritePair { .. } | Timer::WriteUnkeyed => marks.add(Event::Written),
+            Timer::WriteStamped { .. } => {
+                marks.add(Event::Written);
+                marks.add(Event::ClientHorizon);
+            }
+            Timer::Clean { .. } | Timer::FinishRound => marks.add(Event::Cleaned),
+            Timer::AbortRound => marks.add(Event::AbortedRound),
+            Timer::Crash { replays, .. } => {
+                marks.add(Event::Crash);
+                marks.add_if(replays, Event::LostSnapshots);
+                marks.add_if(!replays && reloads(old.log.end), Event::SnapshotReload);
+            }
+            Timer::Truncate { to } => {
+                marks.add(Event::Truncation);
+                marks.add_if(to < old.log.high, Event::TruncationBelowWatermark);
+                marks.add_if(reloads(to), Event::SnapshotReload);
+                marks.add_if(old.round.is_some(), Event::ChangeDuringRound);
+            }
+            Timer::Lose { to } => {
+                marks.add(Event::LostEnd);
+                marks.add_if(reloads(to), Event::SnapshotReload);
+            }
+            Timer::SwitchPolicy => {
+                marks.add(Event::PolicyChange);
+                marks.add_if(old.round.is_some(), Event::ChangeDuringRound);
+            }
+            Timer::DeleteRecords { .. } => {
+                marks.add(Event::DeleteRecords);
+                marks.add_if(old.round.is_some(), Event::ChangeDuringRound);
+            }
+            Timer::Forget => marks.add(Event::LostCheckpoint),
+            Timer::Alter => marks.add(Event::RetentionChange),
+            Timer::Expire { .. } => marks.add(Event::ProducerExpiry),
+            Timer::RaiseHigh => marks.add(Event::LaggingWatermark),
+            Timer::Resign => marks.add(Event::LeaderChange),
+            Timer::DeleteOldest => marks.add(Event::Retention),
+            _ => {}
+        }
+    }
+
+    fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
+        for broker in walk[walk.len() - 1].0.actors.brokers() {
+            self.in_log(broker, marks);
+        }
+        let Some((before, Action::Timeout(id, timer), after)) = last_step(walk) else { return };
+        let Some((old, new)) = before.actors.brokers().zip(after.actors.brokers()).nth(usize::from(*id)) else {
+            return;
+        };
+        let has_ended = old.round.is_some() && new.round.is_none();
+        marks.add_if(has_ended && *timer != Timer::FinishRound, Event::RoundInterrupted);
+        marks.add_if(old.round.is_some() && *timer == Timer::Tick, Event::SlowRound);
+        marks.add_if(old.replicated != NONE && old.replicated < old.log.end, Event::Unreplicated);
+        let is_stamped =
+            |batch: &Batch| old.log.batches.iter().any(|was| was.base == batch.base && was.horizon < batch.horizon);
+        let mapped_end = old.round.as_ref().filter(|round| round.is_mapped()).map_or(NONE, |round| round.cleaned_to);
+        let mut unmapped = new.log.batches.iter().filter(|batch| batch.last() >= mapped_end);
+        marks.add_if(unmapped.any(is_stamped), Event::StampedAboveMap);
+        let is_reload = self.added.bounds.snapshots && matches!(timer, Timer::Truncate { .. });
+        marks.add_if(is_reload && old.log.producers.iter().all(|producer| !producer.exists), Event::ReplaySkipped);
+        let mut truncated = old.log.batches.iter().filter(|batch| batch.base >= new.log.end);
+        marks.add_if(truncated.any(|batch| batch.kind() == Kind::Abort), Event::AbortTruncated);
+    }
+}
+
+impl Compaction {
+    fn in_log(&self, broker: &Broker, marks: &mut Marks<Event>) {
+        let (setting, log, clock) = (&self.setting, &broker.log, broker.clock);
+        let (from, bound) = round::bounds_of(setting, log, clock, &mut Trail::default());
+        let is_eligible = round::choose(setting, log, clock, &mut Trail::default()).is_some();
+        let turn = log_selection::turn_with(setting, &self.added, broker);
+        let is_expired = |batch: &Batch| (1..=clock).contains(&batch.due);
+        marks.add_if(!is_eligible && log.batches.iter().any(is_expired), Event::ExpiredInIdleLog);
+        marks.add_if(!is_eligible && log_selection::Share::of(log, from, bound).dirty > 0, Event::NotDirtyEnough);
+        marks.add_if(is_eligible && turn.other && !turn.this, Event::Outranked);
+        marks.add_if(log.batches.iter().any(|batch| batch.is_control() && batch.is_empty()), Event::EmptiedMarker);
+        marks.add_if(log_selection::is_overdue(setting, log, from, clock), Event::Overdue);
+    }
+}

@@ -1,0 +1,76 @@
+//! The rules, mutants and bounds that were added after `Setting` was released. That struct cannot gain a field.
+
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::{self, CompactionRules, Rules, added};
+use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
+
+use super::bounds::Bounds;
+use super::mutant::Mutant;
+use crate::engine::protocol::Tier::Full;
+use crate::protocols::scenario::Scenarios;
+use crate::protocols::tunable::{AnyMutant, Bugs};
+
+/// The parameters of a run that are not in its [`Setting`](super::bounds::Setting). With the default, the model behaves
+/// as it did before they were added.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Added {
+    pub(crate) rules: added::CompactionRules,
+    pub(crate) mutant: Option<AddedMutant>,
+    /// The bugs of a release, besides the setting's mutant.
+    pub(crate) bugs: Bugs,
+    pub(crate) bounds: AddedBounds,
+}
+
+impl Added {
+    /// The values for callers that pass only released rules: the added rules of the variant that has them, or Kafka's.
+    pub(crate) fn implied_by(rules: CompactionRules) -> Self {
+        let variant = variants::of(Protocol::Compaction).find(|variant| variant.rules == Rules::Compaction(rules));
+        variant.map_or_else(Self::default, |variant| Self::of(variant.name))
+    }
+
+    /// The named variant's added rules, without a mutant and with the default bounds.
+    pub(crate) fn of(variant: &str) -> Self {
+        Self { rules: added::CompactionRules::of(variant), ..Self::default() }
+    }
+
+    pub(crate) fn has(&self, mutant: AddedMutant) -> bool {
+        self.mutant == Some(mutant)
+    }
+}
+
+/// The limits that are not in [`Bounds`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct AddedBounds {
+    /// True if the replica stores producer snapshots. Otherwise a truncation rebuilds the producers from the log alone.
+    pub(crate) snapshots: bool,
+    /// True if a truncation removes only records above the high watermark, as it does after a clean election.
+    pub(crate) above_watermark: bool,
+    /// True if truncations, policy changes and DeleteRecords can happen during a cleaning round.
+    pub(crate) round_events: bool,
+}
+
+/// The released bounds and the added ones.
+pub(crate) type AllBounds = (Bounds, AddedBounds);
+
+/// A planted bug. Each one-line comment is also the mutant's summary.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Display, EnumMessage, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+#[doc(hidden)]
+pub enum AddedMutant {
+    /// The cleaner numbers the remaining records of a batch from its base offset.
+    RecordsRenumbered,
+    /// The cleaner rewrites only the dirty segments, so older values stay in the clean ones.
+    CleanSegmentsSkipped,
+}
+
+/// The bounds that expose each added mutant.
+pub(in crate::protocols) fn scenarios(list: &mut Scenarios<AnyMutant<Mutant, AddedMutant>, AllBounds>) {
+    let pair = Bounds { keys: 2, pairs: true, offsets: 3, rolls: 1, clock: 1, ..Bounds::BASE };
+    list.add(Full, "pair-and-a-newer-record", (pair, AddedBounds::default()))
+        .about("a newer record supersedes the first of a batch's two records")
+        .mutant("kafka-4.4", AnyMutant::Added(AddedMutant::RecordsRenumbered));
+    list.add(Full, "two-rounds", (Bounds { offsets: 2, clock: 1, ..Bounds::BASE }, AddedBounds::default()))
+        .about("a second cleaning round maps the tombstone of a value that is already clean")
+        .mutant("kafka-4.4", AnyMutant::Added(AddedMutant::CleanSegmentsSkipped));
+}

@@ -1,0 +1,136 @@
+//! Truncation detection in the consumer (KIP-320, KIP-232, KIP-392; `docs/consumers.md`). The model has one consumer
+//! and its application. They read one partition from brokers that may still act as leaders after losing an election.
+//!
+//! # The problem
+//!
+//! After an unclean election, the new leader may lack records that a consumer has read, and may write others at the same
+//! offsets. A consumer that knows only its offset continues from there and silently skips the new records.
+//!
+//! # The algorithm
+//!
+//! 1. **Remember.** The consumer's *position* holds the next offset, the leader epoch of the last record that it read, and the
+//!    current leader with its epoch.
+//! 2. **Fence.** Requests carry the current leader epoch. A broker in another epoch rejects them, so the consumer cannot miss
+//!    an election and read on from the new leader.
+//! 3. **Validate.** When metadata names a new leader, the consumer stops fetching and asks where the epoch of its last record
+//!    ends in that leader's log (`OffsetsForLeaderEpoch`).
+//! 4. **Recover.** If the epoch ends below the position, records that were read are gone. The consumer moves back to that
+//!    end, or throws `LogTruncationException` if it has no reset policy.
+//! 5. **Commit.** A committed offset includes the epoch, so that the partition's next consumer can validate it too.
+//!
+//! The Java client has two gaps. In step 3 it checks the end offset of the response but not its epoch ([`rules::Check`]). It
+//! also accepts a late fetch response from the old leader after the validation ([`rules::Rules::late_fetch_checked`]).
+//!
+//! # The model
+//!
+//! | step of the model | in Kafka |
+//! |---|---|
+//! | metadata arrives | `Metadata#updateLatestMetadata`, `SubscriptionState#maybeValidatePositionForCurrentLeader` |
+//! | an `OffsetsForLeaderEpoch` response arrives | `OffsetsForLeaderEpochUtils`, `SubscriptionState#maybeCompleteValidation` |
+//! | a fetch response arrives | `FetchCollector#handleInitializeSuccess`, `#handleInitializeErrors` |
+//! | a `ListOffsets` response arrives | `OffsetFetcherUtils#resetPositionIfNeeded` |
+//! | the application seeks, commits or restarts | `KafkaConsumer` |
+//! | a broker responds | `Partition#fetchRecords`, `ReplicaManager#lastOffsetForLeaderEpoch` |
+//!
+//! Read [`message`], [`client`] and [`decisions`] first, then [`properties`]. [`configurations::scenarios`] lists the bounds, each
+//! with its reason.
+//!
+//! The actors are the consumer and the cluster. The cluster is one actor because a follower copies its leader's log in one step.
+//! Messages between a broker and the consumer are unordered and can be delayed without limit. Diagrams show each broker separately.
+//!
+//! A record stands for a batch. A fetch returns all available records at once. An application's call and the following poll are one
+//! step. The group coordinator responds at once, and a producer has one transaction.
+
+#![allow(
+    clippy::trivially_copy_pass_by_ref,
+    reason = "states and messages grow and shrink with the model; a signature should not change with their size"
+)]
+
+pub mod actors;
+pub mod broker;
+mod checker;
+pub mod client;
+pub mod cluster;
+pub mod configurations;
+pub mod decisions;
+pub mod display;
+pub mod enabled;
+pub mod export;
+pub mod log;
+pub mod message;
+#[doc(hidden)]
+pub mod monitor;
+pub mod properties;
+mod setting;
+
+use std::sync::Arc;
+
+use self::actors::Actor;
+use self::bounds::Setting;
+pub use self::checker::labels;
+use self::client::Effect;
+use self::cluster::Answered;
+use self::labels::Trail;
+use self::message::CONSUMER;
+pub use self::setting::{bounds, mutant, rules};
+use crate::engine::events::Events;
+use crate::engine::world::{Action, ActionOf, WorldState};
+
+/// The consumer model for one configuration.
+#[derive(Clone, Debug)]
+pub struct Consumer {
+    /// The rules, mutant and bounds of this model.
+    pub setting: Setting,
+    actors: Arc<[Actor; 2]>,
+    unconditional: bool,
+    events: Events<Self>,
+}
+
+/// The result of one step, by the actor that took it.
+#[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
+pub enum Done {
+    /// The cluster took the step.
+    Cluster(Answered),
+    /// The consumer took the step.
+    Consumer(Effect),
+}
+
+impl Consumer {
+    /// Creates the cluster and consumer actors for `setting`.
+    #[must_use]
+    pub fn new(setting: Setting) -> Self {
+        Self {
+            setting,
+            actors: Arc::new([false, true].map(|reads| Actor { reads, setting })),
+            unconditional: false,
+            events: Events::new(),
+        }
+    }
+
+    /// Repeats a step on a copy of `before` and returns its result. Returns `None` for a dropped message, which no
+    /// actor handles.
+    #[must_use]
+    pub fn done(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Option<Done> {
+        let setting = &self.setting;
+        Some(match action {
+            Action::Drop(_) => return None,
+            Action::Deliver(envelope) if envelope.dst == CONSUMER => {
+                Done::Consumer(before.actors.client.clone().receive(setting, envelope.msg))
+            }
+            Action::Deliver(envelope) => Done::Cluster(before.actors.cluster.clone().receive(setting, envelope.msg)),
+            Action::Timeout(CONSUMER, timer) => Done::Consumer(before.actors.client.clone().time_out(setting, *timer)),
+            Action::Timeout(_, timer) => Done::Cluster(before.actors.cluster.clone().time_out(setting, *timer)),
+        })
+    }
+
+    /// Returns the coverage labels of a step.
+    #[must_use]
+    pub fn trail(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Trail {
+        match self.done(before, action) {
+            None => Trail::default(),
+            Some(Done::Cluster(answered)) => answered.trail,
+            Some(Done::Consumer(effect)) => effect.trail,
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! The models of Kafka's protocols.
+//!
+//! Each folder has the same shape. Its top-level files are the protocol: actors, messages and properties.
+//!
+//! | subfolder | contents |
+//! |---|---|
+//! | `setting` | the parameters of a run: rules, mutants and bounds; `added.rs` has those that are not in the public API |
+//! | `checker` | the `Protocol` implementation, state hashes, coverage labels and events |
+//! | `configurations` | the variants and bounds that `check` runs |
+//! | `export` | which paths become traces, and how |
+//! | `display` | states and steps as text and pictures |
+//!
+//! `classic` and `gaps` are small, so most of these are single files there. [`tla`] ports the public TLA+ modules and shares no rules with the actors.
+
+pub(crate) mod classic;
+pub mod compaction;
+pub mod consumer;
+pub(crate) mod controller;
+mod exporter;
+pub mod fencing;
+pub(crate) mod gaps;
+mod goal_list;
+mod rendering;
+pub mod replication;
+mod scenario;
+pub mod tla;
+pub(crate) mod tunable;
+
+use crate::engine::keys;
+
+/// The name of each protocol's least bounds, to which a hunt adds work and faults.
+#[doc(hidden)]
+pub const GENERAL: &str = "general";

@@ -1,0 +1,104 @@
+//! The faults of the replication model, and the events that triggers name.
+
+use super::labels::Label;
+use crate::engine::events::{Eventful, Fault, Marks};
+use crate::engine::protocol::Walk;
+use crate::engine::scene::last_step;
+use crate::engine::world::{Action, ActionOf};
+use crate::protocols::replication::Replication;
+use crate::protocols::replication::actors::ActorState;
+use crate::protocols::replication::log::UNDEFINED;
+use crate::protocols::replication::message::{Election, Timer};
+use crate::protocols::tunable::faults_of;
+
+#[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
+#[doc(hidden)]
+pub enum Event {
+    /// A log has a record.
+    Written,
+    /// A high watermark is above a record.
+    Committed,
+    PreferredElection,
+    ChosenElection,
+    UncleanElection,
+    Fence,
+    Unfence,
+    Shutdown,
+    Crash,
+    CleanStop,
+    Restart,
+    LostRecords,
+    DamagedCheckpoint,
+    RequestTimeout,
+    FetchTimeout,
+    LagShrink,
+    Move,
+    DiskOutage,
+
+    /// A log has a record without a leader epoch.
+    RecordWithoutEpoch,
+    /// A broker with an old message format takes the step.
+    OldFormatBroker,
+    /// In a cluster of mixed versions, a broker of the other version takes the step.
+    OtherVersion,
+    /// The broker's latest cached epoch falls.
+    EpochLost,
+}
+
+impl Eventful for Replication {
+    type Event = Event;
+    type Label = Label;
+
+    const WORK: &'static [(Event, &'static str)] =
+        &[(Event::Written, "No record was written"), (Event::Committed, "No record was committed")];
+
+    fn faults(&self) -> Vec<Fault> {
+        faults_of(self)
+    }
+
+    fn in_step(&self, before: &ActorState, action: &ActionOf<Self>, after: &ActorState, marks: &mut Marks<Event>) {
+        let timer = if let Action::Timeout(_, timer) = action { Some(*timer) } else { None };
+        match (before, after) {
+            (ActorState::Broker(old), ActorState::Broker(new)) => {
+                marks.add_if(new.log.end > 0, Event::Written);
+                marks.add_if(new.high > 0, Event::Committed);
+                marks.add_if(new.up && !old.up, Event::Restart);
+                marks.add_if(!old.up && new.log.end < old.log.end, Event::LostRecords);
+                marks.add_if(timer == Some(Timer::ShrinkIsr) && new.pending != old.pending, Event::LagShrink);
+            }
+            // With eligible leader replicas, the controller also elects the last known leader uncleanly by itself.
+            (ActorState::Controller(old), ActorState::Controller(new)) => {
+                marks.add_if(new.unclean && !old.unclean, Event::UncleanElection);
+            }
+            _ => {}
+        }
+        marks.add(match timer {
+            Some(Timer::Elect(Election::Preferred)) => Event::PreferredElection,
+            Some(Timer::Elect(Election::Chosen(_))) => Event::ChosenElection,
+            Some(Timer::Fence(_)) => Event::Fence,
+            Some(Timer::Unfence(_)) => Event::Unfence,
+            Some(Timer::ShutDown(_)) => Event::Shutdown,
+            Some(Timer::Crash) => Event::Crash,
+            Some(Timer::Stop) => Event::CleanStop,
+            Some(Timer::StartDamaged(_)) => Event::DamagedCheckpoint,
+            Some(Timer::Fail { .. }) => Event::RequestTimeout,
+            Some(Timer::Expire { .. }) => Event::FetchTimeout,
+            Some(Timer::AlterLogDirs) => Event::Move,
+            Some(Timer::DiskOffline) => Event::DiskOutage,
+            _ => return,
+        });
+    }
+
+    fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
+        let brokers = walk[walk.len() - 1].0.actors.brokers();
+        let mut records = brokers.iter().flat_map(|broker| broker.log.iter());
+        marks.add_if(records.any(|(_, record)| record.epoch() == UNDEFINED), Event::RecordWithoutEpoch);
+        let Some((before, action, _)) = last_step(walk) else { return };
+        let id = usize::from(action.actor());
+        if let Some((old, new)) = before.actors.brokers().get(id).zip(brokers.get(id)) {
+            marks.add_if(self.setting.is_old_format(action.actor()), Event::OldFormatBroker);
+            marks.add_if(self.setting.others[id].is_some(), Event::OtherVersion);
+            marks.add_if(new.epochs.latest() < old.epochs.latest(), Event::EpochLost);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+//! A model of one partition's replication (KIP-101, KIP-279, KIP-320, KIP-497, KIP-595, KIP-903 and KIP-966).
+//!
+//! # The problem
+//!
+//! One replica of a partition leads and the others copy its log. A leader can fail with records that only some followers
+//! have, and the next leader writes different records at those offsets. The replicas must discard the diverging records
+//! without losing any that were acknowledged.
+//!
+//! # The algorithm
+//!
+//! 1. **Elect.** The controller picks a leader from the *in-sync replicas* (ISR) and gives it a new *leader epoch*. Each
+//!    broker learns of this in its own time.
+//! 2. **Append.** The leader stamps records with its epoch. An epoch has one leader, so an epoch and an offset identify a
+//!    record. Every replica remembers the offset at which each epoch starts.
+//! 3. **Commit.** A follower's fetch offset tells the leader what the follower has. The *high watermark* is the lowest log end
+//!    in the ISR. Records below it are acknowledged, because every possible next leader has them.
+//! 4. **Truncate.** A follower must first remove what its new leader lacks. Originally it truncated to its own high
+//!    watermark, which lags and so loses committed records. With KIP-101 it asks the leader where its latest epoch ends. With
+//!    KIP-279 it repeats that until both know the epoch. With KIP-595 the leader makes the comparison on every fetch.
+//! 5. **Fence.** Requests carry the sender's leader epoch and fail if the receiver's differs (KIP-320). Otherwise a follower
+//!    that missed an election could fetch without truncating.
+//! 6. **Change the ISR.** The leader proposes changes and the controller decides (KIP-497). Until it knows the result, the
+//!    leader waits for both the old and the proposed members, because the controller may elect from either set.
+//!
+//! # The model
+//!
+//! | step of the model | in Kafka |
+//! |---|---|
+//! | a broker applies metadata records | `TopicDelta#localChanges`, `Partition#makeLeader`, `#makeFollower` |
+//! | a follower polls, times out or handles a response | `AbstractFetcherThread`, `ReplicaFetcherThread` |
+//! | a leader handles a fetch, or a delayed fetch expires | `Partition#fetchRecords`, `DelayedFetch` |
+//! | `OffsetsForLeaderEpoch`, `ListOffsets` | `ReplicaManager#lastOffsetForLeaderEpoch`, `Partition#fetchOffsetForTimestamp` |
+//! | a client produces | `Partition#appendRecordsToLeader`, `DelayedProduce` |
+//! | `replica.lag.time.max.ms` elapses | `Partition#maybeShrinkIsr` |
+//! | a leader proposes an ISR | `AlterPartitionManager`, `ReplicationControlManager#alterPartition` |
+//! | an election, fencing, shutdown or registration | `PartitionChangeBuilder`, `ReplicationControlManager` |
+//! | a broker crashes or starts | `LogManager`, `LogLoader`, `LeaderEpochFileCache` |
+//! | a replica moves to another disk, which can go offline | `ReplicaAlterLogDirsThread` |
+//!
+//! Read [`message`], [`epochs`], [`leader`], [`follower`] and [`controller`] first, then [`properties`].
+//! [`configurations::scenarios`] and [`configurations::combined`] list the bounds, each with its reason.
+//!
+//! The actors are up to four brokers and the controller. Messages are unordered and can be delayed without limit. A message is lost
+//! if its sender times out first, or if it reaches a broker that is down. It still reaches a broker that has restarted. A broker
+//! applies any number of the controller's records in one step, which models both lag and batching ([`bounds::Metadata`]).
+//!
+//! A batch has one or two records and no compression, and the log start never moves. A client uses `acks=all`, and sends only
+//! requests that the broker can accept. A fetch returns all available records. As in Kafka, a higher high watermark alone does
+//! not complete a delayed fetch. A broker's message format never changes, and a broker that moves its replica does not crash.
+//! Fetch sessions (3.8), consumers and transactions are left out.
+//!
+//! A result says nothing about larger bounds, real time or bytes. Three brokers with all faults are only sampled.
+
+#![allow(
+    clippy::trivially_copy_pass_by_ref,
+    reason = "states and messages grow and shrink with the model; a signature should not change with their size"
+)]
+#![allow(clippy::doc_markdown, reason = "comments double as user-facing text, which has no backticks")]
+
+pub mod actors;
+pub mod broker;
+mod checker;
+pub mod configurations;
+pub mod controller;
+pub mod display;
+pub mod enabled;
+pub mod epochs;
+pub mod export;
+pub mod follower;
+pub mod future_replica;
+pub mod leader;
+pub mod log;
+pub mod message;
+pub mod metadata;
+#[doc(hidden)]
+pub mod monitor;
+pub mod properties;
+mod recovery;
+pub mod replica_state;
+mod setting;
+mod truncation;
+
+use std::sync::Arc;
+
+use self::actors::{Actor, ActorState, Part};
+use self::bounds::Setting;
+use self::broker::Effect;
+pub(crate) use self::checker::SplitFetch;
+pub use self::checker::labels;
+use self::controller::Ruling;
+use self::labels::Trail;
+use self::setting::added::{self, Added};
+pub use self::setting::{bounds, mutant, rules};
+use crate::engine::events::Events;
+use crate::engine::protocol::Protocol;
+use crate::engine::world::{Action, ActionOf, WorldState};
+
+/// The replication model for one configuration.
+#[derive(Clone, Debug)]
+pub struct Replication {
+    /// The rules, mutant and bounds of the run.
+    pub setting: Setting,
+    added: Added,
+    actors: Arc<[Actor]>,
+    unconditional: bool,
+    events: Events<Self>,
+}
+
+/// The outputs of one step.
+#[derive(Clone, Debug)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
+pub enum Done {
+    /// The outputs of a broker's step.
+    Broker(Effect),
+    /// The outputs of the controller's step.
+    Controller(Ruling),
+}
+
+impl Done {
+    fn trail(&self) -> Trail {
+        match self {
+            Self::Broker(effect) => effect.trail,
+            Self::Controller(ruling) => ruling.trail,
+        }
+    }
+}
+
+impl Replication {
+    /// Creates the model with one actor per broker and one for the controller.
+    #[must_use]
+    pub fn new(setting: Setting) -> Self {
+        Self::with_added(setting, Added::implied_by(&setting))
+    }
+
+    fn with_added(setting: Setting, added: Added) -> Self {
+        let parts = (0..setting.bounds.brokers).map(Part::Broker).chain([Part::Controller]);
+        Self {
+            setting,
+            added,
+            actors: parts.map(|part| Actor { part, setting }).collect(),
+            unconditional: false,
+            events: Events::new(),
+        }
+    }
+
+    /// Returns the broker or controller that has the actor index `id`.
+    #[must_use]
+    pub fn part(&self, id: u8) -> Part {
+        self.actors[usize::from(id)].part
+    }
+
+    /// Runs `action` on a copy of its actor and returns the outputs. Returns `None` if the action drops a message.
+    #[must_use]
+    pub fn done(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Option<Done> {
+        let setting = &self.setting;
+        Some(match action {
+            Action::Drop(_) => return None,
+            Action::Deliver(envelope) => match self.actor_state(&before.actors, envelope.dst) {
+                ActorState::Broker(mut broker) => {
+                    Done::Broker(broker.receive_with(setting, &self.added, envelope.dst, envelope.src, envelope.msg))
+                }
+                ActorState::Controller(mut controller) => {
+                    Done::Controller(controller.receive_with(setting, &self.added, envelope.src, envelope.msg))
+                }
+            },
+            Action::Timeout(id, timer) => match self.actor_state(&before.actors, *id) {
+                ActorState::Broker(mut broker) => Done::Broker(broker.time_out_with(setting, &self.added, *id, *timer)),
+                ActorState::Controller(mut controller) => Done::Controller(controller.time_out(setting, *timer)),
+            },
+        })
+    }
+
+    /// Returns the coverage labels that `action` reaches from the state `before`.
+    #[must_use]
+    pub fn trail(&self, before: &WorldState<Self>, action: &ActionOf<Self>) -> Trail {
+        self.done(before, action).map(|done| done.trail()).unwrap_or_default()
+    }
+
+    /// True if [`SplitFetch`] must run this configuration.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn splits_fetches(&self) -> bool {
+        self.added.split_fetches
+    }
+}

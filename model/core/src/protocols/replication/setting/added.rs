@@ -1,0 +1,93 @@
+//! The rules and mutants that were added after [`Setting`] was released. That struct cannot gain a field.
+
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::added::{MovedEpoch, ReplicationRules};
+use fencepost_fixtures::variants::{self, Variant};
+use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
+
+use super::bounds::{Bounds, Setting, led_by};
+use super::mutant::Mutant;
+use super::rules::{ORACLE, Rules};
+use crate::engine::protocol::Tier::Full;
+use crate::protocols::replication::log::MAX_BROKERS;
+use crate::protocols::scenario::Scenarios;
+use crate::protocols::tunable::{AnyMutant, Bugs};
+
+/// The parameters of a run that are not in its [`Setting`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Added {
+    /// The added rules of each broker, indexed by broker id.
+    pub(crate) rules: [ReplicationRules; MAX_BROKERS],
+    pub(crate) mutant: Option<AddedMutant>,
+    /// The bugs of a release, besides the setting's mutant.
+    pub(crate) bugs: Bugs,
+    /// A leader reads a fetch and records its position in two steps.
+    pub(crate) split_fetches: bool,
+}
+
+impl Added {
+    /// Gives `rules` to every broker, except for those that run another variant in a cluster of mixed versions.
+    pub(crate) fn new(setting: &Setting, rules: ReplicationRules, mutant: Option<AddedMutant>) -> Self {
+        Self {
+            rules: setting.others.map(|other| other.map_or(rules, ReplicationRules::of)),
+            mutant,
+            bugs: Bugs::default(),
+            split_fetches: false,
+        }
+    }
+
+    /// The values for callers that pass only a [`Setting`]. Each broker gets the added rules of the variant that has
+    /// its released rules. Without such a variant, it behaves as it did before the rules were added.
+    pub(crate) fn implied_by(setting: &Setting) -> Self {
+        let of_broker = |rules: Rules| {
+            let has_them =
+                |variant: &&Variant| matches!(variant.rules, variants::Rules::Replication(own) if rules == own.into());
+            let before = ReplicationRules { moved_epoch: MovedEpoch::Kept, ..ReplicationRules::default() };
+            variants::of(Protocol::Replication)
+                .find(has_them)
+                .map_or(before, |variant| ReplicationRules::of(variant.name))
+        };
+        Self { rules: setting.rules.map(of_broker), mutant: None, bugs: Bugs::default(), split_fetches: false }
+    }
+
+    pub(crate) fn rules(&self, broker: u8) -> ReplicationRules {
+        self.rules[usize::from(broker)]
+    }
+
+    /// True if the bug is the setting's mutant, or another bug of the release.
+    pub(crate) fn has_bug(&self, setting: &Setting, bug: Mutant) -> bool {
+        setting.mutant == bug || self.bugs.contains(bug as u8)
+    }
+
+    pub(crate) fn has(&self, mutant: AddedMutant) -> bool {
+        self.mutant == Some(mutant)
+    }
+}
+
+/// A planted bug. Each one-line comment is also the mutant's summary.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Display, EnumMessage, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+#[doc(hidden)]
+pub enum AddedMutant {
+    /// A follower sets its high watermark to its log end offset instead of the leader's high watermark.
+    WatermarkAtLogEnd,
+    /// A leader that loses an election takes the new leader epoch, but does not become a follower.
+    LeaderKeepsRole,
+    /// A leader writes its records with the epoch of its last record instead of its own leader epoch.
+    AppendKeepsLastEpoch,
+    /// A leader applies a metadata record that is older than its last AlterPartition response.
+    OldMetadataApplied,
+}
+
+/// The bounds that expose each added mutant.
+pub(in crate::protocols) fn scenarios(list: &mut Scenarios<AnyMutant<Mutant, AddedMutant>, Bounds>) {
+    let election = Bounds { start: led_by(0, 1, 0b11), chosen: 1, epochs: 1, writes: [1, 1, 0, 0], ..Bounds::BASE };
+    list.add(Full, "one-election", election)
+        .about("two leaders in turn append a record to a log that already has one")
+        .mutant(ORACLE, AnyMutant::Added(AddedMutant::WatermarkAtLogEnd))
+        .mutant(ORACLE, AnyMutant::Added(AddedMutant::LeaderKeepsRole))
+        .mutant(ORACLE, AnyMutant::Added(AddedMutant::AppendKeepsLastEpoch));
+    list.add(Full, "expand-then-shrink", Bounds { start: led_by(0, 0, 0b01), shrinks: 1, ..Bounds::BASE })
+        .about("a leader changes the ISR twice before it applies the first change's metadata")
+        .mutant(ORACLE, AnyMutant::Added(AddedMutant::OldMetadataApplied));
+}

@@ -1,0 +1,155 @@
+//! What a protocol provides so that users can combine its variants, mutants and bounds freely.
+
+use std::fmt;
+
+use fencepost_fixtures::trace::Protocol as TraceProtocol;
+use fencepost_fixtures::variants::added::{self, AllRules};
+use fencepost_fixtures::variants::{self, Rules};
+use schemars::JsonSchema;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+
+use super::keys::Key;
+use crate::engine::events::Fault;
+use crate::engine::protocol::{Configuration, Exported, Goal};
+
+pub trait Tunable: Exported {
+    type Bounds;
+    type Mutant: Copy;
+    /// The protocol's rules, as a struct of flags and enums. Its JSON schema defines the names that `--rule` accepts.
+    type Rules: DeserializeOwned + JsonSchema;
+
+    /// The fixed variant.
+    const FIXED: &'static str;
+
+    /// Returns the protocol's variants. By default, they are those that the trace format defines for the protocol of
+    /// the same name.
+    fn variants() -> Vec<Variant> {
+        let convert = |variant: &variants::Variant| {
+            let name = variant.name;
+            let rules = match variant.rules {
+                Rules::Fencing(released) => json!(AllRules { released, added: added::FencingRules::of(name) }),
+                Rules::Compaction(released) => json!(AllRules { released, added: added::CompactionRules::of(name) }),
+                Rules::Replication(released) => json!(AllRules { released, added: added::ReplicationRules::of(name) }),
+                Rules::Consumer(rules) => json!(rules),
+            };
+            Variant { name, summary: variant.summary, kafka: variant.kafka, rules }
+        };
+        let protocol = TraceProtocol::ALL.into_iter().find(|protocol| protocol.name() == Self::NAME);
+        variants::of(protocol.expect("the protocol has traces")).map(convert).collect()
+    }
+    /// The configurations whose bounds a name can select.
+    fn templates() -> Vec<Configuration<Self>> {
+        Self::configurations()
+    }
+    /// Like `Catalogue::goals`, for traces of format version 1. Released programs expect only version 0 there.
+    fn open_goals() -> Vec<Goal> {
+        Vec::new()
+    }
+    /// Returns each planted bug (mutant) with its name and summary. The first entry stands for no bug.
+    fn mutants() -> Vec<(Self::Mutant, String, &'static str)>;
+    fn bounds(&self) -> Self::Bounds;
+    /// Returns the fields of `bounds` that users can set by name. Each allows only values that fit the model's packed
+    /// state.
+    fn keys(bounds: &mut Self::Bounds) -> Vec<Key<'_>>;
+    /// Checks the limits that involve several bounds at once.
+    fn validate(_: &Self::Bounds, _: Self::Mutant) -> Result<(), String> {
+        Ok(())
+    }
+    /// Returns a copy of this configuration with the given variant, rules, mutant and bounds.
+    fn rebuilt(&self, variant: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Self::Bounds) -> Self;
+    /// Plants all bugs of a release, given a configuration whose mutant is the first of them.
+    ///
+    /// # Panics
+    /// By default, if there are several.
+    fn with_bugs(self, bugs: &[Self::Mutant]) -> Self {
+        assert!(bugs.len() <= 1, "the model of {} holds one mutant", Self::NAME);
+        self
+    }
+}
+
+/// A set of mutants of a released enum, by their numbers. A `Setting` holds only one, but an old release has many bugs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Bugs(u64);
+
+impl Bugs {
+    pub(crate) fn of(mutants: impl IntoIterator<Item = u8>) -> Self {
+        Self(mutants.into_iter().fold(0, |bits, mutant| bits | 1 << mutant))
+    }
+
+    pub(crate) fn contains(self, mutant: u8) -> bool {
+        self.0 >> mutant & 1 == 1
+    }
+
+    pub(crate) fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+}
+
+/// The faults on a configuration's keys.
+pub(crate) fn faults_of<P: Tunable>(model: &P) -> Vec<Fault> {
+    P::keys(&mut model.bounds()).into_iter().flat_map(|key| key.about.faults).collect()
+}
+
+/// A variant of any protocol.
+pub struct Variant {
+    pub name: &'static str,
+    pub summary: &'static str,
+    /// The Kafka releases that behave like this variant.
+    pub kafka: &'static [&'static str],
+    pub rules: Value,
+}
+
+pub(crate) fn mutants<M: Copy + ToString + strum::VariantArray + strum::EnumMessage>() -> Vec<(M, String, &'static str)>
+{
+    M::VARIANTS.iter().map(|mutant| (*mutant, mutant.to_string(), mutant.get_documentation().unwrap_or(""))).collect()
+}
+
+/// A mutant from a protocol's released enum, or from its private enum of added mutants. The default is no mutant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AnyMutant<R, A> {
+    Released(R),
+    Added(A),
+}
+
+impl<R: Copy + Default, A: Copy> AnyMutant<R, A> {
+    /// Returns the released mutant and the added one. At most one of them is a bug.
+    pub(crate) fn split(self) -> (R, Option<A>) {
+        match self {
+            Self::Released(released) => (released, None),
+            Self::Added(added) => (R::default(), Some(added)),
+        }
+    }
+}
+
+impl<R: Default, A> Default for AnyMutant<R, A> {
+    fn default() -> Self {
+        Self::Released(R::default())
+    }
+}
+
+impl<R, A> From<R> for AnyMutant<R, A> {
+    fn from(released: R) -> Self {
+        Self::Released(released)
+    }
+}
+
+impl<R: fmt::Display, A: fmt::Display> fmt::Display for AnyMutant<R, A> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Released(released) => released.fmt(formatter),
+            Self::Added(added) => added.fmt(formatter),
+        }
+    }
+}
+
+/// Like [`mutants`], for a protocol that has added mutants. They follow the released ones.
+pub(crate) fn any_mutants<R, A>() -> Vec<(AnyMutant<R, A>, String, &'static str)>
+where
+    R: Copy + ToString + strum::VariantArray + strum::EnumMessage,
+    A: Copy + ToString + strum::VariantArray + strum::EnumMessage,
+{
+    let released = mutants().into_iter().map(|(mutant, name, summary)| (AnyMutant::Released(mutant), name, summary));
+    let added = mutants().into_iter().map(|(mutant, name, summary)| (AnyMutant::Added(mutant), name, summary));
+    released.chain(added).collect()
+}

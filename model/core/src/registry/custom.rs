@@ -1,0 +1,334 @@
+//! Configurations that users put together.
+//!
+//! A name says everything about such a configuration, so it can travel in a trace or to another machine:
+//! `PROTOCOL/VARIANT[+MUTANT]/BOUNDS[:KEY=VALUE]...[:rule.KEY=VALUE]...[:unconditional=true][:walks=NUMBER,SEED,STEPS]`.
+
+use std::fmt::Write;
+use std::sync::Arc;
+
+use fencepost_fixtures::variants::KafkaRelease;
+use serde_json::{Value, json};
+
+use super::names::Name;
+use super::release::{self, Release};
+use super::shipped::Shipped;
+use super::typed::Typed;
+use super::{Entry, GENERAL, Registry, Subject, UnknownName};
+use crate::engine::keys::{About, Key, text};
+use crate::engine::protocol::{Configuration, Tier, Walks};
+use crate::engine::survey::StateSpace;
+use crate::protocols::replication::{Replication, SplitFetch};
+use crate::protocols::tunable::{Tunable, Variant};
+
+/// A configuration's name with changes. A later value replaces an earlier one.
+#[derive(Clone, Debug, Default)]
+#[expect(clippy::exhaustive_structs, reason = "hidden")]
+pub struct Question {
+    pub base: String,
+    pub bounds: Vec<(String, String)>,
+    pub rules: Vec<(String, String)>,
+    /// The random walks to take instead of a search. A count of zero forces an exhaustive search.
+    pub walks: Option<Walks>,
+    /// True to check every property in every state, even after an event that it excludes, such as an unclean election.
+    pub unconditional: bool,
+}
+
+/// The longest walk. Each step of a counterexample is kept in memory.
+pub const MAX_WALK_STEPS: u64 = 100_000;
+
+/// A user-defined configuration, built from a name and the user's changes to its bounds and rules.
+#[derive(Clone)]
+#[expect(clippy::exhaustive_structs, reason = "hidden")]
+pub struct Custom<S = Arc<dyn Subject>> {
+    pub subject: S,
+    pub protocol: &'static str,
+    pub bounds: Vec<About>,
+    pub rules: Vec<About>,
+    /// If the question names a Kafka release, what the model has of it and where it is not faithful.
+    pub assumptions: Option<String>,
+}
+
+impl Custom {
+    /// The value of the bound with this name.
+    #[must_use]
+    pub fn bound(&self, name: &str) -> Option<Value> {
+        self.bounds.iter().find(|key| key.name == name).map(|key| key.value.clone())
+    }
+}
+
+#[derive(Debug, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "hidden")]
+pub enum QuestionError {
+    #[error(transparent)]
+    Unknown(#[from] UnknownName),
+    #[error("{0}")]
+    Invalid(String),
+}
+
+pub fn key_and_value(text: &str) -> Result<(String, String), String> {
+    let (key, value) = text.split_once('=').ok_or_else(|| format!("`{text}` is not KEY=VALUE"))?;
+    Ok((key.trim().to_owned(), value.trim().to_owned()))
+}
+
+impl Question {
+    /// The walks that force a search.
+    pub const EXHAUSTIVE: Walks = Walks { seed: 0, number: 0, steps: 0 };
+
+    pub fn parse(name: &str) -> Result<Self, QuestionError> {
+        let mut parts = name.split(':');
+        let mut question = Self { base: parts.next().unwrap_or("").to_owned(), ..Self::default() };
+        for part in parts {
+            let (key, value) = key_and_value(part).map_err(QuestionError::Invalid)?;
+            if let Some(rule) = key.strip_prefix("rule.") {
+                question.rules.push((rule.to_owned(), value));
+            } else if key == "walks" {
+                let [Ok(number), Ok(seed), Ok(steps)] = value.split(',').map(str::parse).collect::<Vec<_>>()[..] else {
+                    return Err(QuestionError::Invalid(format!("`{part}` is not walks=NUMBER,SEED,STEPS")));
+                };
+                question.walks = Some(Walks { seed, number, steps });
+            } else if key == "unconditional" {
+                let invalid = |_| QuestionError::Invalid(format!("`{part}` is not unconditional=true or false"));
+                question.unconditional = value.parse().map_err(invalid)?;
+            } else {
+                question.bounds.push((key, value));
+            }
+        }
+        Ok(question)
+    }
+}
+
+impl Registry {
+    /// The configuration of this name, registered or not.
+    #[doc(hidden)]
+    pub fn resolve(&self, name: &str) -> Result<Arc<dyn Subject>, QuestionError> {
+        match self.subjects().find(|subject| subject.name() == self.unaliased(name)) {
+            Some(subject) => Ok(Arc::clone(subject)),
+            None => Ok(self.customize(&Question::parse(name)?)?.subject),
+        }
+    }
+
+    #[doc(hidden)]
+    pub fn customize(&self, question: &Question) -> Result<Custom, QuestionError> {
+        if question.walks.is_some_and(|walks| walks.number > 0 && walks.steps == 0) {
+            return Err(QuestionError::Invalid("a walk needs at least 1 step".to_owned()));
+        }
+        if let Some(Walks { steps, .. }) = question.walks.filter(|walks| walks.steps > MAX_WALK_STEPS) {
+            return Err(QuestionError::Invalid(format!("a walk has at most {MAX_WALK_STEPS} steps, not {steps}")));
+        }
+        let mut custom = self.with_changes(question)?;
+        if question.unconditional && !custom.subject.conditions().is_empty() {
+            let name = format!("{}:unconditional=true", custom.subject.name());
+            let refused = || QuestionError::Invalid(format!("{} does not support --unconditional", question.base));
+            custom.subject = custom.subject.without_conditions(name).ok_or_else(refused)?;
+        }
+        if let Some(walks @ Walks { seed, number, steps }) = question.walks
+            && let wanted = (number > 0).then_some(walks)
+            && wanted != custom.subject.walks()
+        {
+            let name = format!("{}:walks={number},{seed},{steps}", custom.subject.name());
+            let refused = || QuestionError::Invalid(format!("{} does not support --walks", question.base));
+            custom.subject = custom.subject.with_walks(name, wanted).ok_or_else(refused)?;
+        }
+        Ok(custom)
+    }
+
+    fn with_changes(&self, question: &Question) -> Result<Custom, QuestionError> {
+        let question = &Question { base: self.unaliased(&question.base).to_owned(), ..question.clone() };
+        let name = Name::of(&question.base);
+        let having = |test: &dyn Fn(Name<'_>) -> bool| -> Option<&Entry> {
+            let fits = |other: Name<'_>| other.protocol == name.protocol && test(other);
+            self.protocols.iter().find(|entry| entry.subjects.iter().any(|subject| fits(Name::of(subject.name()))))
+        };
+        // The TLA+ modules share a prefix, so the variant decides between them.
+        let entry = having(&|other| other.variant == name.variant).or_else(|| having(&|_| true));
+        if let Some(shipped) = entry.and_then(|entry| Shipped::named(entry.name)) {
+            return (shipped.customize)(question);
+        }
+        let subject = Arc::clone(self.find(&question.base)?);
+        let unchanged = Question { base: question.base.clone(), ..Question::default() };
+        if let Some(internal) = subject.internal()
+            && !internal.adjusted(&unchanged)?.bounds.is_empty()
+        {
+            return internal.adjusted(question);
+        }
+        if !question.bounds.is_empty() || !question.rules.is_empty() {
+            return Err(QuestionError::Invalid(format!("{} has no keys for --set or --rule", question.base)));
+        }
+        let protocol = entry.expect("a registered configuration has a protocol").name;
+        Ok(Custom { subject, protocol, bounds: Vec::new(), rules: Vec::new(), assumptions: None })
+    }
+}
+
+pub(super) fn build<P: Tunable>(question: &Question, space: fn(&P) -> StateSpace) -> Result<Custom, QuestionError> {
+    let Custom { subject, protocol, bounds, rules, assumptions } = configure(question)?;
+    Ok(Custom { subject: Arc::new(Typed(subject, space)), protocol, bounds, rules, assumptions })
+}
+
+/// Like [`build`]. The key `split_fetches` selects another model.
+pub(super) fn build_replication(question: &Question) -> Result<Custom, QuestionError> {
+    let Custom { subject, protocol, bounds, rules, assumptions } = configure::<Replication>(question)?;
+    let subject: Arc<dyn Subject> = if subject.protocol.splits_fetches() {
+        Arc::new(Typed(subject.map(SplitFetch::around), StateSpace::cached))
+    } else {
+        Arc::new(Typed(subject, StateSpace::cached))
+    };
+    Ok(Custom { subject, protocol, bounds, rules, assumptions })
+}
+
+pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration<P>>, QuestionError> {
+    let mut name = Name::of(&question.base);
+    let (variants, mutants, configurations) = (P::variants(), P::mutants(), P::templates());
+    let registered: Vec<_> = configurations.iter().map(|configuration| Name::of(&configuration.name)).collect();
+    let release = Release::named(P::NAME, &variants, name.variant);
+    let mut release = if name.mutant.is_some() { release.map(Release::without_mutants) } else { release };
+    let wanted = if name.variant == "fixed" { P::FIXED } else { name.variant };
+    let variant = find_variant(P::NAME, &variants, release.as_ref().map_or(wanted, |release| release.variant))?;
+    name.variant = variant.name;
+    let find_mutant = |wanted| {
+        let unknown = || UnknownName::new("mutant", wanted, mutants[1..].iter().map(|mutant| mutant.1.clone()));
+        mutants[1..].iter().find(|mutant| mutant.1 == wanted).map(|mutant| mutant.0).ok_or_else(unknown)
+    };
+    let mutant = name.mutant.map_or(Ok(mutants[0].0), find_mutant)?;
+    let schema = schemars::schema_for!(P::Rules).to_value();
+    let first_template = &configurations[template(&registered, name)?];
+    let (mut bounds, mut rules) = (first_template.protocol.bounds(), variant.rules.clone());
+    if let Some(release) = &release {
+        apply(&release.changes, &mut P::keys(&mut bounds), &mut rule_keys(&schema, &mut rules))?;
+    }
+    let of_release = (about(P::keys(&mut bounds)), about(rule_keys(&schema, &mut rules)));
+    {
+        let (mut bounds, mut rules) = (P::keys(&mut bounds), rule_keys(&schema, &mut rules));
+        rules.extend(release.iter_mut().flat_map(Release::keys));
+        apply(question, &mut bounds, &mut rules)?;
+    }
+    P::validate(&bounds, mutant).map_err(QuestionError::Invalid)?;
+    let mut described = (about(P::keys(&mut bounds)), about(rule_keys(&schema, &mut rules)));
+    let assumptions = release.as_ref().and_then(|release| release.assumptions(&described.0));
+    let bugs = release.iter().flat_map(|release| release.mutants(&described.0)).map(find_mutant);
+    let bugs = bugs.collect::<Result<Vec<_>, _>>()?;
+
+    // A release keeps its name if no variant has its bugs. A hunt starts from the general bounds and then raises them,
+    // so there it also keeps the bugs that have no effect yet.
+    let has_own_bugs =
+        |release: &Release| !bugs.is_empty() || name.bounds == GENERAL && !release.mutants(&[]).is_empty();
+    let (full_name, variant, template) = if let Some(mut release) = release.filter(has_own_bugs) {
+        let mut full_name = Name { variant: &release.version.to_string(), ..name }.to_string();
+        append_changes(&mut full_name, "", &of_release.0, &described.0);
+        append_changes(&mut full_name, "rule.", &of_release.1, &described.1);
+        for key in about(release.keys()) {
+            if key.value == release::FIXED {
+                let _ = write!(full_name, ":rule.{}={}", key.name, release::FIXED);
+            }
+            described.1.push(key);
+        }
+        (full_name, variant, first_template)
+    } else {
+        // If the changed rules equal those of a known variant, use that variant's name. fencepost's reference
+        // implementation needs it to replay the traces.
+        let variant = std::iter::once(variant).chain(&variants).find(|known| known.rules == rules).unwrap_or(variant);
+        name.variant = variant.name;
+        let (template, mut full_name) = (&configurations[template(&registered, name)?], name.to_string());
+        append_changes(&mut full_name, "", &about(P::keys(&mut template.protocol.bounds())), &described.0);
+        append_changes(&mut full_name, "rule.", &about(rule_keys(&schema, &mut variant.rules.clone())), &described.1);
+        (full_name, variant, template)
+    };
+    let rules = serde_json::from_value(rules).expect("the values come from the rules' schema");
+    let protocol = template.protocol.rebuilt(variant.name, rules, bugs.first().copied().unwrap_or(mutant), bounds);
+    let Configuration { reason, walks, .. } = *template;
+    let subject =
+        Configuration { name: full_name, tier: Tier::Full, reason, walks, protocol: protocol.with_bugs(&bugs) };
+    Ok(Custom { subject, protocol: P::NAME, bounds: described.0, rules: described.1, assumptions })
+}
+
+fn find_variant<'a>(protocol: &str, variants: &'a [Variant], name: &str) -> Result<&'a Variant, QuestionError> {
+    variants.iter().find(|variant| variant.name == name).ok_or_else(|| {
+        let oldest =
+            variants.iter().flat_map(|variant| variant.kafka).filter_map(|name| KafkaRelease::named(name)).min();
+        match KafkaRelease::named(name).zip(oldest) {
+            Some((release, oldest)) => QuestionError::Invalid(format!(
+                "there is no variant `{name}`: the {protocol} model starts with Kafka {}, and does not cover {release}",
+                oldest.minor()
+            )),
+            None => UnknownName::new("variant", name, variants.iter().map(|variant| variant.name.to_owned())).into(),
+        }
+    })
+}
+
+/// Returns the index of the registered configuration from which to copy the bounds in `name`. If several use that
+/// bounds name, the one most similar to `name` wins.
+fn template(registered: &[Name<'_>], name: Name<'_>) -> Result<usize, UnknownName> {
+    let same_bounds = registered.iter().enumerate().filter(|(_, other)| other.bounds == name.bounds);
+    let closest = same_bounds
+        .min_by_key(|(_, other)| (other.mutant != name.mutant, other.mutant.is_some(), other.variant != name.variant));
+    closest.map(|(at, _)| at).ok_or_else(|| {
+        let mut unknown =
+            UnknownName::new("configuration", name.bounds, registered.iter().map(|other| other.bounds.to_owned()));
+        for bounds in unknown.nearest.iter_mut().chain([&mut unknown.name]) {
+            *bounds = Name { bounds, ..name }.to_string();
+        }
+        unknown
+    })
+}
+
+fn rule_keys<'a>(schema: &Value, rules: &'a mut Value) -> Vec<Key<'a>> {
+    let key = |(name, value): (&String, &'a mut Value)| {
+        let field = &schema["properties"][name];
+        let definition = field["$ref"].as_str().and_then(|reference| schema.pointer(&reference[1..]));
+        let options = match definition.and_then(|definition| definition["oneOf"].as_array()) {
+            Some(options) => options.iter().map(|option| option["const"].clone()).collect(),
+            None => vec![json!(true), json!(false)],
+        };
+        let help = field["description"].as_str().unwrap_or("").trim_end_matches('.');
+        Key::choice(name, value, options.into_iter().map(|option| (option.clone(), option)), help)
+    };
+    rules.as_object_mut().expect("rules are a struct").iter_mut().map(key).collect()
+}
+
+pub(super) fn apply<'a>(
+    question: &Question,
+    bounds: &mut [Key<'a>],
+    rules: &mut [Key<'a>],
+) -> Result<(), QuestionError> {
+    let changes = question.bounds.iter().map(|change| (change, false));
+    for ((name, value), is_rule) in changes.chain(question.rules.iter().map(|change| (change, true))) {
+        let is_kafka = |key: &Key<'_>| key.about.has_kafka_name(name);
+        // A key that is a Kafka setting is accepted by both `--set` and `--rule`.
+        let is_rule = is_rule && !bounds.iter().any(is_kafka);
+        let (keys, others) = if is_rule { (&mut *rules, &*bounds) } else { (&mut *bounds, &*rules) };
+        let Some(key) = keys.iter_mut().find(|key| key.about.is_named(name)) else {
+            let (kind, other) = if is_rule { ("rule", "a bound; use --set") } else { ("bound", "a rule; use --rule") };
+            if others.iter().any(|key| key.about.is_named(name)) {
+                return Err(QuestionError::Invalid(format!("`{name}` is {other}")));
+            }
+            let kafka = keys.iter().filter_map(|key| Some(key.about.kafka_name?.0.to_owned()));
+            let unknown = UnknownName::new(kind, name, keys.iter().map(|key| key.about.name.clone()).chain(kafka));
+            let mut text = format!("{unknown}\n`check {} --print-config` lists the keys", question.base);
+            if is_rule && !keys.is_empty() {
+                let names: Vec<&str> = keys.iter().map(|key| key.about.name.as_str()).collect();
+                text = format!(
+                    "{text}\nThe rules are {}.\nTo model another, see CONTRIBUTING.md#add-a-rule",
+                    names.join(", ")
+                );
+            }
+            return Err(QuestionError::Invalid(text));
+        };
+        let translated = release::among_values(&key.about, value).unwrap_or_else(|| key.about.translated(name, value));
+        if (key.store)(&translated).is_none() {
+            let About { name: own, help, allowed, .. } = &key.about;
+            return Err(QuestionError::Invalid(format!(
+                "{name}={value} is not allowed\n{own}: {help}; allowed: {allowed}"
+            )));
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn about(keys: Vec<Key<'_>>) -> Vec<About> {
+    keys.into_iter().map(|key| key.about).collect()
+}
+
+pub(super) fn append_changes(name: &mut String, prefix: &str, before: &[About], after: &[About]) {
+    for (_, changed) in before.iter().zip(after).filter(|(before, after)| before.value != after.value) {
+        let _ = write!(name, ":{prefix}{}={}", changed.name, text(&changed.value));
+    }
+}

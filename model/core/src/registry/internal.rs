@@ -1,0 +1,146 @@
+//! What the commands need from a configuration beyond the released methods of [`Subject`].
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::trace::Header;
+use stateright::Model;
+
+use super::Subject;
+use super::custom::{self, Custom, Question, QuestionError};
+use super::typed::Typed;
+use crate::engine::events::Observed;
+use crate::engine::limits::Limits;
+use crate::engine::path::{Indices, PathError, walk};
+use crate::engine::protocol::{Configuration, Exported, Tier};
+use crate::engine::repeat::Repetition;
+use crate::engine::script::Script;
+use crate::engine::simulate::{Random, random_path};
+use crate::engine::story::Story;
+use crate::engine::survey::Facts;
+use crate::engine::swarm::{self, Sample};
+use crate::engine::world::World;
+
+/// Lets the public trait [`Subject`] return the private trait [`Internal`].
+pub struct Handle<'a>(pub(super) &'a dyn Internal);
+
+/// Properties are given by their index.
+#[doc(hidden)]
+pub trait Internal {
+    fn script(&self, path: &Indices) -> Script;
+    /// See [`Script::follow`].
+    fn follow(&self, script: &Script, property: usize) -> Option<Indices>;
+    /// See [`Script::shortened`].
+    fn shortened(&self, script: &Script, property: usize) -> Script;
+    /// Repeats a script with the same step numbers.
+    fn repeated(&self, script: &Script) -> Story;
+    /// See [`swarm::sample`].
+    fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample;
+    /// The faults and the work in all steps that were taken in this configuration. `None` if the model records none.
+    fn observed(&self) -> Option<Observed>;
+    /// Every name that a trigger can use.
+    fn event_names(&self) -> Vec<String>;
+    /// The names of the events in the initial state of a path, and then in each step.
+    fn events_on(&self, path: &Indices) -> Vec<Vec<String>>;
+    /// The violations, preconditions and left conditions in the state to which a script leads.
+    fn facts_after(&self, script: &Script) -> Facts;
+    /// Like [`Subject::serve`]. After the properties, the status has an example for each bit of [`Facts::applied`].
+    fn serve_with_scope(&self, address: SocketAddr);
+    /// See [`random_path`].
+    fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices;
+    /// See [`Exported::open_trace`].
+    fn open_trace(&self, header: Header, path: &Indices) -> Result<Option<Document>, PathError>;
+    /// Changes the bounds of a protocol from another crate.
+    fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError>;
+}
+
+impl dyn Subject + '_ {
+    /// `None` if another crate implements [`Subject`] itself.
+    #[doc(hidden)]
+    pub fn internal(&self) -> Option<&dyn Internal> {
+        self.handle().map(|handle| handle.0)
+    }
+
+    /// See [`Internal::observed`].
+    #[doc(hidden)]
+    pub fn observed(&self) -> Option<Observed> {
+        self.internal()?.observed()
+    }
+}
+
+impl<P: Exported> Typed<P> {
+    fn world(&self) -> World<P> {
+        World::new(self.0.protocol.clone())
+    }
+}
+
+impl<P: Exported> Internal for Typed<P> {
+    fn script(&self, path: &Indices) -> Script {
+        Script::of(&self.world(), path)
+    }
+
+    fn follow(&self, script: &Script, property: usize) -> Option<Indices> {
+        script.follow(&self.world(), property)
+    }
+
+    fn shortened(&self, script: &Script, property: usize) -> Script {
+        script.shortened(&self.world(), property)
+    }
+
+    fn repeated(&self, script: &Script) -> Story {
+        Story::new(&self.0.protocol, &Repetition::aligned(&self.world(), script.actions::<P>()))
+    }
+
+    fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample {
+        swarm::sample(&self.world(), start, random, steps, unmet, limits)
+    }
+
+    fn observed(&self) -> Option<Observed> {
+        self.0.protocol.events().map(|events| events.observed(&self.0.protocol))
+    }
+
+    fn event_names(&self) -> Vec<String> {
+        self.0.protocol.events().map(|events| events.names(&self.0.protocol)).unwrap_or_default()
+    }
+
+    fn events_on(&self, path: &Indices) -> Vec<Vec<String>> {
+        let states = walk(&self.world(), path).expect("the path comes from this configuration");
+        self.0.protocol.events().map(|events| events.of_path(&self.0.protocol, &states)).unwrap_or_default()
+    }
+
+    fn facts_after(&self, script: &Script) -> Facts {
+        let world = self.world();
+        let states = Repetition::aligned(&world, script.actions::<P>());
+        Facts { failed: u64::MAX, applied: u64::MAX }.of(&world, &states[states.len() - 1].0)
+    }
+
+    fn serve_with_scope(&self, address: SocketAddr) {
+        let mut world = self.observing_world();
+        // Stateright finds a property's result by its name. The process serves one model, so this leaks only once.
+        for (index, example) in world.properties.iter_mut().enumerate().skip(self.0.protocol.properties().len()) {
+            example.name = format!("example {index}").leak();
+        }
+        world.checker().serve(address);
+    }
+
+    fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices {
+        random_path(&self.0.protocol, seed, number, depth)
+    }
+
+    fn open_trace(&self, header: Header, path: &Indices) -> Result<Option<Document>, PathError> {
+        let world = self.world();
+        Ok(P::open_trace(header, &world, &walk(&world, path)?))
+    }
+
+    fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError> {
+        let (mut protocol, mut name) = (self.0.protocol.clone(), self.0.name.clone());
+        custom::apply(question, &mut protocol.adjustable(), &mut [])?;
+        let bounds = custom::about(protocol.adjustable());
+        custom::append_changes(&mut name, "", &custom::about(self.0.protocol.clone().adjustable()), &bounds);
+        let protocol = protocol.adjusted().map_err(QuestionError::Invalid)?;
+        let tier = if name == self.0.name { self.0.tier } else { Tier::Full };
+        let subject = Arc::new(Self(Configuration { name, tier, protocol, ..self.0.clone() }, self.1));
+        Ok(Custom { subject, protocol: P::NAME, bounds, rules: Vec::new(), assumptions: None })
+    }
+}

@@ -1,0 +1,145 @@
+//! The registry of all protocols and configurations. It hides their types, so that the commands work with any protocol.
+
+#[doc(hidden)]
+pub mod custom;
+#[cfg(test)]
+mod custom_tests;
+mod internal;
+#[doc(hidden)]
+pub mod names;
+#[doc(hidden)]
+pub mod release;
+#[doc(hidden)]
+pub mod shipped;
+mod shorthand;
+mod subject;
+mod traces;
+mod typed;
+
+use std::sync::Arc;
+
+use fencepost_fixtures::KafkaError;
+
+pub use self::names::{UnknownName, matches};
+#[doc(hidden)]
+pub use self::shorthand::variant_of_release;
+pub use self::subject::{Property, RenderError, Subject};
+use self::typed::Typed;
+use crate::engine::protocol::{Exported, Goal};
+use crate::engine::survey::{Reads, StateSpace};
+#[doc(hidden)]
+pub use crate::protocols::GENERAL;
+
+/// A registered protocol.
+#[expect(clippy::exhaustive_structs, reason = "released")]
+pub struct Entry {
+    /// The protocol's name.
+    pub name: &'static str,
+    /// The protocol's configurations, in the order of the report.
+    pub subjects: Vec<Arc<dyn Subject>>,
+    /// The violations and labelled steps for which `export` writes traces.
+    pub goals: Vec<Goal>,
+    /// The errors that the protocol's responses can carry.
+    pub errors: &'static [KafkaError],
+    /// Returns the reason why a label or error deliberately appears in no trace.
+    pub unreached: fn(&str) -> Option<&'static str>,
+}
+
+impl Entry {
+    /// The goals whose traces have format version 1.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn open_goals(&self) -> Vec<Goal> {
+        let shipped = shipped::Shipped::named(self.name).filter(|_| self.goals.is_empty());
+        shipped.map(|shipped| (shipped.open_goals)()).unwrap_or_default()
+    }
+
+    /// Returns the configuration with this full name.
+    #[must_use]
+    pub fn subject(&self, name: &str) -> Option<&Arc<dyn Subject>> {
+        self.subjects.iter().find(|subject| subject.name() == name)
+    }
+}
+
+/// The protocols that the commands can run.
+#[derive(Default)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
+pub struct Registry {
+    /// The protocols, in the order of the report.
+    pub protocols: Vec<Entry>,
+}
+
+impl Registry {
+    /// Returns a registry with all of fencepost's built-in protocols.
+    #[must_use]
+    pub fn shipped() -> Self {
+        shipped::SHIPPED.iter().fold(Self::default(), |registry, protocol| (protocol.register)(registry))
+    }
+
+    /// Adds a protocol, which is searched without caching.
+    #[must_use]
+    pub fn with<P: Exported>(self) -> Self {
+        self.with_space(StateSpace::uncached::<P>)
+    }
+
+    /// Adds a protocol whose handlers and properties can be cached; see [`StateSpace::cached`].
+    #[must_use]
+    pub fn with_cached<P: Exported + Reads>(self) -> Self {
+        self.with_space(StateSpace::cached::<P>)
+    }
+
+    /// Adds the configurations of a second model to the protocol that was added last.
+    fn with_more_configurations<P: Exported + Reads>(mut self) -> Self {
+        let more = Self::default().with_cached::<P>();
+        self.protocols.last_mut().expect("a protocol precedes them").subjects.extend(more.subjects().cloned());
+        self
+    }
+
+    fn with_space<P: Exported>(mut self, space: fn(&P) -> StateSpace) -> Self {
+        let subjects = P::configurations().into_iter().map(|configuration| {
+            let subject: Arc<dyn Subject> = Arc::new(Typed(configuration, space));
+            subject
+        });
+        self.protocols.push(Entry {
+            name: P::NAME,
+            subjects: subjects.collect(),
+            goals: P::goals(),
+            errors: P::errors(),
+            unreached: P::unreached,
+        });
+        self
+    }
+
+    /// The protocols whose traces have format version 1, with the goals of those traces.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_open_goals(&self) -> Self {
+        let open = |entry: &Entry| Entry { subjects: entry.subjects.clone(), goals: entry.open_goals(), ..*entry };
+        Self { protocols: self.protocols.iter().map(open).filter(|entry| !entry.goals.is_empty()).collect() }
+    }
+
+    /// Iterates over the configurations of all protocols.
+    pub fn subjects(&self) -> impl Iterator<Item = &Arc<dyn Subject>> {
+        self.protocols.iter().flat_map(|entry| &entry.subjects)
+    }
+
+    /// Returns the configuration with this full name, or an error that suggests similar names.
+    pub fn find(&self, name: &str) -> Result<&Arc<dyn Subject>, UnknownName> {
+        self.subjects().find(|subject| subject.name() == name).ok_or_else(|| {
+            UnknownName::new("configuration", name, self.subjects().map(|subject| subject.name().to_owned()))
+        })
+    }
+
+    /// Returns the configurations that match any of the globs, or all if `globs` is empty. A glob without a match is an
+    /// error.
+    pub fn select(&self, globs: &[String]) -> Result<Vec<Arc<dyn Subject>>, UnknownName> {
+        for glob in globs {
+            if !self.subjects().any(|subject| matches(glob, subject.name())) {
+                let names = self.subjects().map(|subject| subject.name().to_owned());
+                return Err(UnknownName::new("configuration", glob, names));
+            }
+        }
+        let chosen = |name: &str| globs.is_empty() || globs.iter().any(|glob| matches(glob, name));
+        Ok(self.subjects().filter(|subject| chosen(subject.name())).cloned().collect())
+    }
+}

@@ -1,0 +1,74 @@
+//! The one list of the protocols that fencepost ships.
+
+use super::Registry;
+use super::custom::{self, Custom, Question, QuestionError};
+use crate::engine::protocol::Goal;
+use crate::engine::survey::StateSpace;
+use crate::protocols::classic::Classic;
+use crate::protocols::compaction::Compaction;
+use crate::protocols::consumer::Consumer;
+use crate::protocols::controller::Controller;
+use crate::protocols::fencing::Fencing;
+use crate::protocols::gaps::Gaps;
+use crate::protocols::replication::{Replication, SplitFetch};
+use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
+use crate::protocols::tunable::{Tunable, Variant};
+
+/// A built-in protocol.
+pub struct Shipped {
+    pub name: &'static str,
+    pub(crate) open_goals: fn() -> Vec<Goal>,
+    pub fixed: &'static str,
+    pub variants: fn() -> Vec<Variant>,
+    /// Returns the name and summary of each of the protocol's mutants (planted bugs).
+    pub mutants: fn() -> Vec<(String, &'static str)>,
+    pub(super) register: fn(Registry) -> Registry,
+    pub(super) customize: fn(&Question) -> Result<Custom, QuestionError>,
+}
+
+macro_rules! shipped {
+    ($name:literal, $protocol:ty, $space:expr) => {
+        Shipped {
+            name: $name,
+            open_goals: <$protocol>::open_goals,
+            fixed: <$protocol>::FIXED,
+            variants: <$protocol>::variants,
+            mutants: || <$protocol>::mutants().into_iter().skip(1).map(|(_, name, summary)| (name, summary)).collect(),
+            register: |registry| registry.with_space::<$protocol>($space),
+            customize: |question| custom::build::<$protocol>(question, $space),
+        }
+    };
+}
+
+// This is a `const`, because a `static` would compile every protocol's searches into the unit tests too.
+pub(super) const SHIPPED: &[Shipped] = &[
+    shipped!("fencing", Fencing, StateSpace::cached),
+    shipped!("compaction", Compaction, Compaction::state_space),
+    Shipped {
+        register: |registry| registry.with_cached::<Replication>().with_more_configurations::<SplitFetch>(),
+        customize: custom::build_replication,
+        ..shipped!("replication", Replication, StateSpace::cached)
+    },
+    shipped!("consumer", Consumer, StateSpace::cached),
+    shipped!("tla-parity", Tla<tla::variants::Replication>, StateSpace::single),
+    shipped!("tla-parity-async-isr", Tla<AsyncIsr>, StateSpace::single),
+    shipped!("classic", Classic, StateSpace::cached),
+    shipped!("gaps", Gaps, StateSpace::single),
+    shipped!("controller", Controller, StateSpace::unshared),
+];
+
+// Inlining `all` would compile every search again in the calling crate, which is not optimised.
+impl Shipped {
+    /// In the order of the report.
+    #[inline(never)]
+    #[must_use]
+    pub fn all() -> &'static [Self] {
+        SHIPPED
+    }
+
+    /// Returns `None` for a protocol that is defined outside this crate.
+    #[must_use]
+    pub fn named(protocol: &str) -> Option<&'static Self> {
+        Self::all().iter().find(|shipped| shipped.name == protocol)
+    }
+}

@@ -1,0 +1,136 @@
+//! The short names that people type: a finding for its configuration, and a Kafka release for its variant.
+
+use fencepost_fixtures::variants::KafkaRelease;
+
+use super::custom::{Question, QuestionError};
+use super::names::Name;
+use super::release::{Release, closest};
+use super::shipped::Shipped;
+use super::{GENERAL, Registry, UnknownName, matches};
+use crate::engine::protocol::Tier;
+use crate::findings::Finding;
+
+/// The variant with this name, or the one that is closest to this release.
+#[doc(hidden)]
+#[must_use]
+pub fn variant_of_release(protocol: &str, name: &str) -> Option<&'static str> {
+    let variants = (Shipped::named(protocol)?.variants)();
+    let named = variants.iter().find(|variant| variant.name == name);
+    Some(named.or_else(|| closest(protocol, &variants, KafkaRelease::named(name)?))?.name)
+}
+
+/// What a glob selects.
+#[derive(Default)]
+#[doc(hidden)]
+pub struct Expanded {
+    /// Globs over the registered configurations.
+    pub globs: Vec<String>,
+    /// Configurations of a release, which are not registered.
+    pub names: Vec<String>,
+    /// See [`Custom::assumptions`](super::custom::Custom::assumptions).
+    pub assumptions: Vec<String>,
+}
+
+impl Registry {
+    /// The finding with this name, if its configuration is registered.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn finding(&self, name: &str) -> Option<&'static Finding> {
+        Finding::named(name).filter(|finding| self.subjects().any(|subject| subject.name() == finding.configuration))
+    }
+
+    /// Replaces the name of a finding by that of its configuration.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unaliased<'a>(&self, name: &'a str) -> &'a str {
+        self.finding(name).map_or(name, |finding| finding.configuration)
+    }
+
+    /// Replaces a release, or `fixed`, in a glob by each protocol's variant. Any other glob stays as it is.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn expand(&self, glob: &str) -> Vec<String> {
+        let mut parts = glob.splitn(3, '/');
+        let (protocols, rules, bounds) = (parts.next().unwrap_or(""), parts.next().unwrap_or(""), parts.next());
+        let (variant, mutant) = rules.split_at(rules.find('+').unwrap_or(rules.len()));
+        let expanded = self.protocols.iter().filter(|entry| matches(protocols, entry.name)).filter_map(|entry| {
+            let fixed = Shipped::named(entry.name).filter(|_| variant == "fixed").map(|shipped| shipped.fixed);
+            let variant = fixed.or_else(|| variant_of_release(entry.name, variant))?;
+            Some(format!("{}/{variant}{mutant}/{}", entry.name, bounds.unwrap_or("")))
+        });
+        let selects = |glob: &String| self.subjects().any(|subject| matches(glob, subject.name()));
+        let mut globs: Vec<_> = expanded.filter(selects).collect();
+        // Keep the glob itself if it selects more, or for the error message.
+        let is_missed = |name: &str| matches(glob, name) && !globs.iter().any(|other| matches(other, name));
+        if globs.is_empty() || self.subjects().any(|subject| is_missed(subject.name())) {
+            globs.push(glob.to_owned());
+        }
+        globs
+    }
+
+    /// Like [`Self::expand`], but a release that differs from its variant selects its own configurations.
+    ///
+    /// Those have the bounds that the variant is checked with, and the bounds that show the release's bugs. Of the former,
+    /// the large ones need `all`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn expand_releases(&self, glob: &str, all: bool) -> Expanded {
+        let mut parts = glob.splitn(3, '/');
+        let [protocols, rules, bounds] = [(); 3].map(|()| parts.next().unwrap_or(""));
+        let mut expanded = Expanded { globs: self.expand(glob), ..Expanded::default() };
+        for entry in self.protocols.iter().filter(|entry| matches(protocols, entry.name)) {
+            let Some(release) = Release::of(entry.name, rules) else { continue };
+            let is_selected = |name: &&str| bounds.is_empty() || matches(bounds, name);
+            let registered = entry.subjects.iter().map(|subject| (Name::of(subject.name()), subject.tier()));
+            let registered = registered.filter(|(name, _)| name.variant == release.variant && name.mutant.is_none());
+            let bugs = release.version.bugs().filter(|bug| bug.protocol == entry.name && !bug.alone);
+            let of_bugs = bugs.filter_map(|bug| Some((bug.shown_by.as_ref()?[0].as_str(), Tier::Smoke)));
+            let (mut names, mut differs) = (Vec::new(), false);
+            for (bounds, tier) in
+                registered.map(|(name, tier)| (name.bounds, tier)).chain(of_bugs).filter(|(name, _)| is_selected(name))
+            {
+                let base = format!("{}/{rules}/{bounds}", entry.name);
+                let Ok(custom) = Question::parse(&base).and_then(|question| self.customize(&question)) else {
+                    continue;
+                };
+                let of_variant = format!("{}/{}/{bounds}", entry.name, release.variant);
+                differs |= custom.subject.name() != of_variant || entry.subject(&of_variant).is_none();
+                expanded.assumptions.extend(custom.assumptions);
+                if !names.contains(&base) && (all || tier == Tier::Smoke) {
+                    names.push(base);
+                }
+            }
+            if differs && !names.is_empty() {
+                expanded.globs.retain(|other| other != glob && !other.starts_with(&format!("{}/", entry.name)));
+                expanded.names.extend(names);
+            }
+        }
+        expanded.assumptions.dedup();
+        expanded
+    }
+
+    /// Completes `PROTOCOL/VARIANT[+MUTANT]` with the bounds from which a hunt starts.
+    #[doc(hidden)]
+    pub fn least_bounds(&self, design: &str) -> Result<String, QuestionError> {
+        let Some((protocol, _)) = design.split_once('/').filter(|(_, rest)| !rest.contains('/')) else {
+            return Err(QuestionError::Invalid(format!(
+                "`{design}` is not PROTOCOL/VARIANT[+MUTANT]; the hunt chooses the bounds"
+            )));
+        };
+        let Some(entry) = self.protocols.iter().find(|entry| entry.name == protocol) else {
+            return Err(UnknownName::new(
+                "protocol",
+                protocol,
+                self.protocols.iter().map(|entry| entry.name.to_owned()),
+            )
+            .into());
+        };
+        let names = || entry.subjects.iter().map(|subject| subject.name());
+        if Shipped::named(protocol).is_some() && names().any(|name| Name::of(name).bounds == GENERAL) {
+            return Ok(format!("{design}/{GENERAL}"));
+        }
+        let designs = || names().filter_map(|name| Some((name.rsplit_once('/')?.0, name)));
+        let unknown = || UnknownName::new("variant", design, designs().map(|(design, _)| design.to_owned())).into();
+        designs().find(|(known, _)| *known == design).map(|(_, name)| name.to_owned()).ok_or_else(unknown)
+    }
+}

@@ -1,0 +1,173 @@
+//! A configuration of any protocol, as the commands see it.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use fencepost_fixtures::Document;
+use timely::worker::Worker;
+
+use super::UnknownName;
+use super::internal::Handle;
+use crate::engine::condition::ConditionScope;
+use crate::engine::distributed::fingerprint::Width;
+use crate::engine::distributed::live::{Live, Stopped};
+use crate::engine::distributed::settle::Explored;
+use crate::engine::goals::{AimError, MissError, Sought};
+use crate::engine::limits::{Limits, Observer};
+use crate::engine::path::{Indices, PathError};
+use crate::engine::protocol::{Aim, Claim, Goal, Protocol, Tier, Walks};
+use crate::engine::runs::{Counted, Order, Shortest};
+use crate::engine::search::Labels;
+use crate::engine::story::{FixedStory, Story};
+use crate::engine::survey::StateSpace;
+
+/// The description of a property, for reports.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "released")]
+pub struct Property {
+    /// The property's id in the specification, such as `S3`.
+    pub id: &'static str,
+    /// The property as a one-line statement.
+    pub statement: &'static str,
+    /// The condition under which the property is expected to hold. Empty if it is unconditional.
+    pub assumption: &'static str,
+}
+
+impl Property {
+    pub(super) fn of<P: Protocol>(claim: &Claim<P>) -> Self {
+        Self { id: claim.id, statement: claim.statement, assumption: claim.assumption }
+    }
+}
+
+/// A configuration of any protocol, as a trait object.
+pub trait Subject: Send + Sync {
+    /// Returns the full name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
+    fn name(&self) -> &str;
+    /// Returns the size class, which decides if `check` runs it by default.
+    fn tier(&self) -> Tier;
+    /// Returns a one-line description of what the bounds are chosen to test.
+    fn reason(&self) -> &'static str;
+    /// Returns the random walks that replace an exhaustive search, if any.
+    fn walks(&self) -> Option<Walks>;
+    /// Returns the properties, in the order of their bits in [`Counted`].
+    fn properties(&self) -> Vec<Property>;
+    /// Returns the names of the coverage labels that steps can have.
+    fn label_names(&self) -> &'static [&'static str];
+    /// Searches all states on `threads` threads, or takes the random walks, and checks every property.
+    fn count(&self, order: Order, threads: usize, limits: &Limits, observer: &dyn Observer) -> Counted;
+    /// Finds the shortest path to a violation of the property with this index.
+    fn shortest(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest;
+    /// Collects the labels of the steps among the first `bound` states.
+    fn labels(&self, bound: usize, limits: &Limits) -> Labels;
+    /// Describes each step of a path in one or two lines.
+    fn narrate(&self, path: &Indices) -> Result<Vec<String>, PathError>;
+    /// Returns the properties that the last state of a path violates.
+    fn violated(&self, path: &Indices) -> Result<Vec<Property>, PathError>;
+    /// Draws a path as SVG. Returns `None` if there is nothing to draw.
+    fn svg(&self, path: &Indices) -> Result<Option<String>, PathError>;
+    /// Returns the sequence diagram of a path as Mermaid text.
+    fn mermaid(&self, path: &Indices) -> Result<String, PathError>;
+    /// Finds the shortest path to each of `aims`, which are property violations or steps with given coverage labels.
+    fn seek(&self, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError>;
+    /// Returns the number of steps after which `path` first reaches the violation or step `aim`, or `None` if it never
+    /// does.
+    fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError>;
+    /// Returns the names of the labels of all steps of a path.
+    fn labels_on(&self, path: &Indices) -> Result<Vec<&'static str>, PathError>;
+    /// Converts the path to a goal into a trace.
+    fn trace(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError>;
+    /// Builds the twin of a counterexample: the trace with the same inputs under the fixed variant.
+    fn twin(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError>;
+    /// Returns random path `number` of a seed as a trace, with at most `depth` steps.
+    fn simulated(&self, seed: u64, number: u64, depth: usize) -> Result<Document, RenderError>;
+    /// Runs one worker's share of a distributed search.
+    fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped>;
+    /// Returns a hash of the bounds, rules, properties and first encoded states.
+    ///
+    /// The processes of a distributed search compare it, to check that they have the same model.
+    fn identity(&self) -> u64;
+    /// Serves Stateright's explorer, and blocks while it runs.
+    fn serve(&self, address: SocketAddr);
+
+    /// The descriptive name of the property with this id.
+    fn property_name(&self, id: &'static str) -> &'static str {
+        id
+    }
+    /// A path with the picture of each state. Returns `None` if the path does not fit.
+    fn story(&self, _path: &Indices) -> Option<Story> {
+        None
+    }
+    /// Repeats a path's actions in the fixed variant, if the protocol has one.
+    fn fixed_story(&self, _path: &Indices) -> Option<FixedStory> {
+        None
+    }
+    /// Returns the state representation for fencepost's own breadth-first search. With `None`, a check uses
+    /// [`Self::count`] and [`Self::shortest`].
+    fn state_space(&self) -> Option<StateSpace> {
+        None
+    }
+    /// Like [`Self::shortest`], but with Stateright's checker.
+    fn shortest_by_stateright(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest {
+        self.shortest(property, limits, observer)
+    }
+    /// Returns a copy of this configuration called `name`. It is checked by `walks`, or by an exhaustive search if that
+    /// is `None`.
+    fn with_walks(&self, name: String, walks: Option<Walks>) -> Option<Arc<dyn Subject>> {
+        let _ = (name, walks);
+        None
+    }
+    /// Returns the events after which some properties are not checked, in the order of their bits in
+    /// [`Counted::applied`].
+    fn conditions(&self) -> Vec<ConditionScope> {
+        Vec::new()
+    }
+    /// The same configuration under another name, with every property claimed in every state.
+    fn without_conditions(&self, name: String) -> Option<Arc<dyn Subject>> {
+        let _ = name;
+        None
+    }
+    /// Gives fencepost's own commands access to the model.
+    #[doc(hidden)]
+    fn handle(&self) -> Option<Handle<'_>> {
+        None
+    }
+    /// The faults that its bounds rule out, in words.
+    fn impossible_faults(&self) -> Vec<&'static str> {
+        Vec::new()
+    }
+}
+
+impl dyn Subject + '_ {
+    /// The index of the property with this id or name. Letter case matters only between ids that differ in nothing else.
+    #[doc(hidden)]
+    pub fn find_property(&self, text: &str) -> Result<usize, UnknownName> {
+        let known: Vec<_> =
+            self.properties().iter().map(|property| [property.id, self.property_name(property.id)]).collect();
+        let exact = known.iter().position(|names| names.contains(&text));
+        exact
+            .or_else(|| known.iter().position(|names| names.iter().any(|name| name.eq_ignore_ascii_case(text))))
+            .ok_or_else(|| UnknownName::new("property", text, known.iter().flatten().map(ToString::to_string)))
+    }
+
+    /// A property as people read it: `no-acked-record-lost (P1d)`.
+    #[doc(hidden)]
+    pub fn property_title(&self, id: &str) -> String {
+        let property = self.properties().into_iter().find(|property| property.id == id);
+        match property.map(|property| self.property_name(property.id)) {
+            Some(name) if name != id => format!("{name} ({id})"),
+            _ => id.to_owned(),
+        }
+    }
+}
+
+/// An error from converting a path into a trace.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[expect(clippy::exhaustive_enums, reason = "released")]
+pub enum RenderError {
+    /// The path is not valid in the model.
+    #[error(transparent)]
+    Path(#[from] PathError),
+    /// The protocol cannot express the path as a trace.
+    #[error("{0}")]
+    Trace(String),
+}
