@@ -12,6 +12,7 @@ use std::{env, fs};
 
 use serde_json::{Map, Value};
 
+const NO_LINK: &str = "model/core/findings must be a symbolic link to model/findings";
 /// The keys that are fields of `Finding`. All others are fields of `Notes`.
 const OF_FINDING: [&str; 7] =
     ["alias", "title", "impact", "configuration", "smaller_configuration", "properties", "path"];
@@ -33,7 +34,7 @@ const OPTIONAL: [&str; 10] = [
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=findings");
     let mut findings = Vec::new();
-    for entry in fs::read_dir("findings")? {
+    for entry in fs::read_dir("findings").map_err(|error| format!("{NO_LINK}: {error}"))? {
         let path = entry?.path();
         if path.extension().is_some_and(|extension| extension == "json") {
             findings.push(read(&path).map_err(|error| format!("model/{}: {error}", path.display()))?);

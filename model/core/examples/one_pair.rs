@@ -5,14 +5,14 @@
 //! each with a path.
 //!
 //! ```console
-//! $ cargo run --release -p fencepost-model --example one_pair
+//! $ cargo run --release -p fencepost-core --example one_pair
 //! ```
 
-use fencepost_model::engine::limits::Limits;
-use fencepost_model::engine::protocol::Catalogue;
-use fencepost_model::engine::search::{Number, Visit, search};
-use fencepost_model::engine::world::{World, WorldState};
-use fencepost_model::protocols::consumer::Consumer;
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::protocol::Catalogue;
+use fencepost_core::engine::search::{Number, Visit, search};
+use fencepost_core::engine::world::{World, WorldState};
+use fencepost_core::protocols::consumer::Consumer;
 
 /// The highest counts of records read twice and missed, each with the first state that has it.
 #[derive(Default)]

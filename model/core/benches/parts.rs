@@ -7,11 +7,11 @@
 use std::hint::black_box;
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
-use fencepost_model::engine::limits::Limits;
-use fencepost_model::engine::protocol::Catalogue;
-use fencepost_model::engine::search::{Number, Visit, search};
-use fencepost_model::engine::world::{World, WorldState};
-use fencepost_model::protocols::fencing::Fencing;
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::protocol::Catalogue;
+use fencepost_core::engine::search::{Number, Visit, search};
+use fencepost_core::engine::world::{World, WorldState};
+use fencepost_core::protocols::fencing::Fencing;
 use stateright::Model;
 
 const STATES: usize = 4_000;
