@@ -26,15 +26,14 @@ def merge(model: Json, core: Json) -> None:
     # Each file numbers its items and crates from 0, which is the documented crate.
     shift = max(map(int, [*model["index"], *model["paths"]])) + 1
     crate_shift = max(map(int, model["external_crates"]))
-    defined = {
-        (entry["kind"], *entry["path"]): int(number) + shift
-        for number, entry in core["paths"].items()
-        if entry["crate_id"] == 0
-    }
+    # An item that both files know, such as a trait of the standard library, must have one id.
+    in_core = {(entry["kind"], *entry["path"]): int(number) + shift for number, entry in core["paths"].items()}
     moved = {
-        int(number): defined.get((entry["kind"], *entry["path"]), int(number))
+        int(number): in_core[key]
         for number, entry in model["paths"].items()
+        if (key := (entry["kind"], *entry["path"])) in in_core
     }
+    model["paths"] = {number: entry for number, entry in model["paths"].items() if int(number) not in moved}
     model["index"] = renumbered(model["index"], lambda number: moved.get(number, number))
     core["index"] = renumbered(core["index"], lambda number: number + shift)
     for table in ("index", "paths"):

@@ -1,7 +1,7 @@
 //! What happened in a run or on a path.
 //!
 //! A model lists its *events* in one enum and implements [`Eventful`]. A key names the event of each fault that it allows
-//! ([`Key::fault`](super::keys::Key::fault)), and the triggers of findings and known limits name events and labels.
+//! (`Key::fault`), and the triggers of findings and known limits name events and labels.
 //!
 //! Every search runs its steps through [`World`](super::world::World), which records their events in the model's
 //! [`Events`]. So no search needs code of its own for that, and no state grows.
@@ -22,7 +22,7 @@ const LAST: &str = "Last";
 
 /// A model that reports events. It also needs an [`Events`] field, which [`Protocol::events`] returns.
 ///
-/// A property that looks ahead must use [`World::peek`](super::world::World::peek), because its steps do not happen.
+/// A property that looks ahead must use `World::peek`, because its steps do not happen.
 pub trait Eventful: Protocol {
     /// An enum with at most 64 cases.
     type Event: Copy + PartialEq + VariantArray + Into<&'static str>;

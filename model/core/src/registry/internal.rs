@@ -62,7 +62,7 @@ impl dyn Subject + '_ {
         self.handle().map(|handle| handle.0)
     }
 
-    /// See [`Internal::observed`].
+    /// See `Internal::observed`.
     #[doc(hidden)]
     pub fn observed(&self) -> Option<Observed> {
         self.internal()?.observed()

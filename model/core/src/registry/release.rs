@@ -73,7 +73,7 @@ impl Release {
         Some(Self { version, protocol, variant: variant.name, changes, bugs: planted.map(|bug| (bug, true)).collect() })
     }
 
-    /// Like [`Self::named`], for a protocol that is given by its name.
+    /// Like `Self::named`, for a protocol that is given by its name.
     #[must_use]
     pub fn of(protocol: &str, name: &str) -> Option<Self> {
         let shipped = Shipped::named(protocol)?;

@@ -176,7 +176,7 @@ impl Replication {
         self.done(before, action).map(|done| done.trail()).unwrap_or_default()
     }
 
-    /// True if [`SplitFetch`] must run this configuration.
+    /// True if `SplitFetch` must run this configuration.
     #[doc(hidden)]
     #[must_use]
     pub fn splits_fetches(&self) -> bool {
