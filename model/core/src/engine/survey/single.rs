@@ -1,8 +1,11 @@
 //! A configuration with one actor. No local state recurs, so nothing is cached, but a step needs only one copy of it.
+//!
+//! A whole block of states goes through each phase in turn. Neighbouring states are alike, so the processor predicts
+//! the branches of one phase better than those of all phases in a row.
 
 use super::space::{Expand, Facts, Key, LabelSets, Space, Successors, fingerprint};
 use crate::engine::protocol::Protocol;
-use crate::engine::world::{Action, World, WorldState};
+use crate::engine::world::{Action, ActionOf, World, WorldState};
 
 pub(super) struct Single<P: Protocol>(pub(super) World<P>);
 
@@ -20,7 +23,7 @@ impl<P: Protocol<ActorState: Send>> Space for Single<P> {
     }
 
     fn expander(&self) -> impl Expand<P::ActorState> {
-        Expander { world: &self.0, before: self.0.initial(), after: self.0.initial() }
+        Expander { world: &self.0, states: Vec::new(), after: self.0.initial(), actions: Vec::new() }
     }
 
     fn state(&self, node: &P::ActorState) -> WorldState<P> {
@@ -32,8 +35,10 @@ impl<P: Protocol<ActorState: Send>> Space for Single<P> {
 
 struct Expander<'a, P: Protocol> {
     world: &'a World<P>,
-    before: WorldState<P>,
+    states: Vec<WorldState<P>>,
     after: WorldState<P>,
+    /// The block's actions, each with the index of its state.
+    actions: Vec<(usize, ActionOf<P>)>,
 }
 
 impl<P: Protocol> Expand<P::ActorState> for Expander<'_, P> {
@@ -44,24 +49,30 @@ impl<P: Protocol> Expand<P::ActorState> for Expander<'_, P> {
         labels: &mut LabelSets,
         next: &mut Successors<P::ActorState>,
     ) {
-        let Self { world, before, after } = self;
+        let Self { world, states, after, actions } = self;
         let protocol = &world.protocol;
-        for local in locals {
-            let start = next.nodes.len();
-            protocol.set_actor_state(&mut before.actors, 0, local.clone());
-            protocol.timers(&before.actors, 0, &mut |timer| {
-                let action = Action::Timeout(0, timer);
-                next.nodes.push(
-                    world.react(local, &action, |_| unreachable!("a single actor sends no messages")).into_owned(),
-                );
-                next.labels.push(labels.number(|| {
-                    protocol.set_actor_state(&mut after.actors, 0, next.nodes[next.nodes.len() - 1].clone());
-                    protocol.labels(before, &action, after)
-                }));
-            });
-            next.counts.push(next.nodes.len() - start);
-            next.facts.push(open.of(world, before));
+        states.resize(states.len().max(locals.len()), after.clone());
+        let states = &mut states[..locals.len()];
+        for (state, local) in states.iter_mut().zip(locals) {
+            protocol.set_actor_state(&mut state.actors, 0, local.clone());
         }
-        next.keys.extend(next.nodes[next.keys.len()..].iter().map(fingerprint));
+        open.of_each(world, states, &mut next.facts);
+
+        actions.clear();
+        for (parent, state) in states.iter().enumerate() {
+            let start = actions.len();
+            protocol.timers(&state.actors, 0, &mut |timer| actions.push((parent, Action::Timeout(0, timer))));
+            next.counts.push(actions.len() - start);
+        }
+        let (start, send) = (next.nodes.len(), |_| unreachable!("a single actor sends no messages"));
+        let step = |(parent, action): &(usize, _)| world.react(&locals[*parent], action, send).into_owned();
+        next.nodes.extend(actions.iter().map(step));
+        if labels.wanted {
+            for ((parent, action), new) in actions.iter().zip(&next.nodes[start..]) {
+                protocol.set_actor_state(&mut after.actors, 0, new.clone());
+                next.labels.push(labels.number(|| protocol.labels(&states[*parent], action, after)));
+            }
+        }
+        next.keys.extend(next.nodes[start..].iter().map(fingerprint));
     }
 }

@@ -112,12 +112,31 @@ impl Facts {
     /// Evaluates in `state` the violations and preconditions whose bits are set in `self`, and returns those that are
     /// true.
     pub(crate) fn of<P: Protocol>(self, world: &World<P>, state: &WorldState<P>) -> Self {
+        let mut facts = [Self::default()];
+        self.add_to(world, std::slice::from_ref(state), &mut facts);
+        facts[0]
+    }
+
+    /// Appends the result of [`Self::of`] for each state to `facts`.
+    pub(super) fn of_each<P: Protocol>(self, world: &World<P>, states: &[WorldState<P>], facts: &mut Vec<Self>) {
+        let start = facts.len();
+        facts.resize(start + states.len(), Self::default());
+        self.add_to(world, states, &mut facts[start..]);
+    }
+
+    /// Takes one property at a time, which is faster than one state at a time.
+    #[inline]
+    fn add_to<P: Protocol>(self, world: &World<P>, states: &[WorldState<P>], facts: &mut [Self]) {
         let claims = world.protocol.properties();
-        let unviolated = ones(self.failed).map_while(|index| Some((index, claims.get(index)?)));
-        let unmet = ones(self.applied).map_while(|index| Some((index, observation(&world.protocol, index)?)));
-        Self {
-            failed: unviolated.map(|(index, claim)| u64::from(!(claim.holds)(world, state)) << index).sum(),
-            applied: unmet.map(|(index, test)| u64::from(test(world, state)) << index).sum(),
+        for (index, claim) in ones(self.failed).map_while(|index| Some((index, claims.get(index)?))) {
+            for (state, facts) in states.iter().zip(&mut *facts) {
+                facts.failed |= u64::from(!(claim.holds)(world, state)) << index;
+            }
+        }
+        for (index, test) in ones(self.applied).map_while(|index| Some((index, observation(&world.protocol, index)?))) {
+            for (state, facts) in states.iter().zip(&mut *facts) {
+                facts.applied |= u64::from(test(world, state)) << index;
+            }
         }
     }
 }

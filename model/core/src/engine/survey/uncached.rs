@@ -43,10 +43,10 @@ impl<P: Protocol> Expand<WorldState<P>> for Expander<'_, P> {
         labels: &mut LabelSets,
         next: &mut Successors<WorldState<P>>,
     ) {
+        open.of_each(self.world, states, &mut next.facts);
         for state in states {
             self.world.actions(state, &mut self.actions);
             next.counts.push(self.actions.len());
-            next.facts.push(open.of(self.world, state));
             for action in self.actions.drain(..) {
                 let after = self.world.next_state(state, action).expect("a listed action can be taken");
                 let labels = labels.number(|| self.world.protocol.labels(state, &action, &after));

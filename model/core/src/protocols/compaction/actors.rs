@@ -42,7 +42,9 @@ pub struct Actors {
 impl Actors {
     /// Returns the replicas in order of their ids.
     pub fn brokers(&self) -> impl Iterator<Item = &Broker> {
-        std::iter::once(&self.broker).chain(self.other.as_deref())
+        // Every property loops over this, and a `Chain` would compile each loop's body twice.
+        let (mut next, mut last) = (Some(&self.broker), self.other.as_deref());
+        std::iter::from_fn(move || std::mem::replace(&mut next, last.take()))
     }
 
     /// Returns the current leader. The iterator is empty while the leadership moves between replicas.

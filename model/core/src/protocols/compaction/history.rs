@@ -134,7 +134,7 @@ impl Truth {
                 self.slack[usize::from(key)] = 0;
             }
         }
-        if alone {
+        if alone && self.aborted != 0 {
             let mut there = 0_u16;
             for batch in log.batches.iter().filter(|batch| batch.is_transactional_data()) {
                 there |= bit(batch);

@@ -185,8 +185,8 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
     let segment = log.segments[first].base;
     // Kafka's offset index lookup finds the last batch that ends at or below the first dirty offset. That is an earlier
     // batch if the offset is in a gap.
-    let floor = log.batches_of(first).map(Batch::last).take_while(|last| *last <= round.from).last();
-    let reads_from = floor.filter(|_| setting.bounds.indexed).unwrap_or(segment);
+    let floor = || log.batches_of(first).map(Batch::last).take_while(|last| *last <= round.from).last();
+    let reads_from = setting.bounds.indexed.then(floor).flatten().unwrap_or(segment);
     if setting.bounds.indexed && round.from > segment && round.from < round.bound {
         trail.mark(Label::MapInside);
     }
