@@ -76,3 +76,25 @@ impl<P: Protocol> Expand<P::ActorState> for Expander<'_, P> {
         next.keys.extend(next.nodes[start..].iter().map(fingerprint));
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::engine::limits::{Limits, Silent};
+    use crate::engine::protocol::Catalogue;
+    use crate::engine::survey::{Request, StateSpace};
+    use crate::protocols::compaction::Compaction;
+
+    /// The audit expands one state at a time, so it cannot see a result that goes to another state of the block.
+    #[test]
+    fn labels_and_violations_are_found_at_the_same_states_as_without_blocks() {
+        let mut all = Compaction::configurations().into_iter();
+        let model = all.find(|one| one.name == "compaction/kafka-4.4/idle").expect("it is built in").protocol;
+        let limits = Limits::default();
+        let request = Request { label_states: usize::MAX, ..Request::new(&limits, &Silent) };
+        let [single, whole] = [StateSpace::single, StateSpace::uncached].map(|space| space(&model).survey(&request));
+        assert!(single.complete && !single.violations.is_empty() && !single.steps.is_empty());
+        assert!(single.steps == whole.steps, "a set of labels first occurs at another step");
+        assert_eq!((single.progress, single.applied), (whole.progress, whole.applied));
+        assert_eq!(single.violations, whole.violations);
+    }
+}
