@@ -1,8 +1,6 @@
 //! Turns the files in `findings` into Rust statics. The released `FINDINGS` is a static slice, so it cannot be parsed at
 //! run time.
 //!
-//! `findings` is a link to `model/findings`, because a package holds only the files below its own folder.
-//!
 //! Each key of a file becomes the field of the same name, so the compiler rejects an unknown key or a wrong type.
 
 use std::error::Error;
@@ -12,7 +10,6 @@ use std::{env, fs};
 
 use serde_json::{Map, Value};
 
-const NO_LINK: &str = "model/core/findings must be a symbolic link to model/findings";
 /// The keys that are fields of `Finding`. All others are fields of `Notes`.
 const OF_FINDING: [&str; 7] =
     ["alias", "title", "impact", "configuration", "smaller_configuration", "properties", "path"];
@@ -34,10 +31,10 @@ const OPTIONAL: [&str; 10] = [
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=findings");
     let mut findings = Vec::new();
-    for entry in fs::read_dir("findings").map_err(|error| format!("{NO_LINK}: {error}"))? {
+    for entry in fs::read_dir("findings").map_err(|error| format!("model/core/findings: {error}"))? {
         let path = entry?.path();
         if path.extension().is_some_and(|extension| extension == "json") {
-            findings.push(read(&path).map_err(|error| format!("model/{}: {error}", path.display()))?);
+            findings.push(read(&path).map_err(|error| format!("model/core/{}: {error}", path.display()))?);
         }
     }
     findings.sort();

@@ -1,4 +1,4 @@
-"""Answer the shell scripts' queries about the data files in model/findings.
+"""Answer the shell scripts' queries about the data files in model/core/findings.
 
   names             every finding
   name NAME         the finding with this name or short id
@@ -14,7 +14,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-FOLDER = Path(__file__).resolve().parents[4] / "model/findings"
+FOLDER = Path(__file__).resolve().parents[4] / "model/core/findings"
 
 
 def findings() -> dict[str, dict[str, Any]]:

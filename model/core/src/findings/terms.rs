@@ -1,4 +1,4 @@
-//! Conditions on a model's bounds. `model/findings/README.md` gives the syntax.
+//! Conditions on a model's bounds. `model/core/findings/README.md` gives the syntax.
 
 /// True if the values meet all the terms in `terms`. A term about a key without a value is met.
 pub fn meet(terms: &str, value_of: &dyn Fn(&str) -> Option<String>) -> bool {
