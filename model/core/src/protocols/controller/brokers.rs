@@ -236,7 +236,21 @@ impl Brokers {
                 self.lose_records(id);
                 (self.at(id).failed, self.at(id).leader) = (true, None);
             }
-            _ => unreachable!("{step:?} is the controller's step"),
+            Step::AlterPartition(_)
+            | Step::Heartbeat { .. }
+            | Step::AssignDisk { .. }
+            | Step::Expire(_)
+            | Step::ElectMissing
+            | Step::Register { .. }
+            | Step::Stop { .. }
+            | Step::Fence(_)
+            | Step::ElectPreferred
+            | Step::Reassign(_)
+            | Step::Cancel
+            | Step::SetMinimum(_)
+            | Step::SetDefaultMinimum
+            | Step::SwitchElr
+            | Step::DeleteTopic => unreachable!("{step:?} is the controller's step"),
         }
         self.history.last_copy_lost = self.history.has_lost_last_copy(&self.latest);
     }

@@ -3,7 +3,7 @@
 
 use super::brokers::{Broker, Brokers, Process};
 use super::labels::Labels;
-use super::message::Step;
+use super::message::{Step, broker_step};
 use super::metadata::Set;
 use super::quorum::Quorum;
 use super::setting::{Mutant, Setting};
@@ -100,7 +100,16 @@ impl Quorum {
             Step::Cancel => &mut left.cancellations,
             Step::SetMinimum(_) | Step::SetDefaultMinimum => &mut left.settings,
             Step::SwitchElr => &mut left.switches,
-            _ => return,
+            // These need no budget. A topic can be deleted only once.
+            Step::AlterPartition(_)
+            | Step::Heartbeat { .. }
+            | Step::AssignDisk { .. }
+            | Step::Expire(_)
+            | Step::ElectMissing
+            | Step::Register { .. }
+            | Step::Stop { repairs: true, .. }
+            | Step::DeleteTopic => return,
+            broker_step!() => unreachable!("{step:?} is a broker's step"),
         } -= 1;
     }
 }

@@ -70,7 +70,16 @@ impl Eventful for Controller {
             Step::SwitchElr => Event::Switch,
             Step::DeleteRecords { .. } => Event::DeleteRecords,
             Step::DeleteTopic => Event::DeleteTopic,
-            _ => return,
+            Step::AlterPartition(_)
+            | Step::Heartbeat { .. }
+            | Step::AssignDisk { .. }
+            | Step::Expire(_)
+            | Step::ElectMissing
+            | Step::Register { .. }
+            | Step::Stop { repairs: true, .. }
+            | Step::Fetch(_)
+            | Step::FetchWaits(_)
+            | Step::Write(_) => return,
         });
     }
 

@@ -87,6 +87,22 @@ pub(crate) enum Step {
     FailDisk(u8),
 }
 
+/// The pattern of every step that the brokers take. A `match` on the controller's steps ends with it, not with `_`, so
+/// that a new step does not compile until it is handled.
+macro_rules! broker_step {
+    () => {
+        Step::Apply(_)
+            | Step::Fetch(_)
+            | Step::FetchWaits(_)
+            | Step::Write(_)
+            | Step::Shrink { .. }
+            | Step::DeleteRecords { .. }
+            | Step::Crash { .. }
+            | Step::FailDisk(_)
+    };
+}
+pub(super) use broker_step;
+
 impl Step {
     /// True if the step happens sooner or later. Faults, restarts and the requests of clients and operators may not.
     pub(super) fn is_due(self) -> bool {

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::change::{Change, merged};
 use super::labels::{Label, Labels};
-use super::message::{Error, Proposal, Step, Update};
+use super::message::{Error, Proposal, Step, Update, broker_step};
 use super::metadata::{Image, LastLeader, MOST_BROKERS, Partition, Registration, Replicas, Set};
 use super::setting::{ControllerBudget, Mutant, Setting};
 
@@ -123,7 +123,7 @@ impl Quorum {
                 self.delete_topic(setting, &change.new, labels);
                 Ok(())
             }
-            _ => unreachable!("{step:?} is a broker's step"),
+            (broker_step!(), _) => unreachable!("{step:?} is a broker's step"),
         }
     }
 

@@ -12,7 +12,7 @@ use fencepost_fixtures::trace::{self, Behaviour};
 use crate::protocols::controller::cluster::prelude;
 use crate::protocols::controller::display;
 use crate::protocols::controller::labels::Labels;
-use crate::protocols::controller::message::{Error, Step};
+use crate::protocols::controller::message::{Error, Step, broker_step};
 use crate::protocols::controller::metadata::{Image, Set};
 use crate::protocols::controller::quorum::Quorum;
 use crate::protocols::controller::setting::Setting;
@@ -111,7 +111,7 @@ fn control(request: Step, after: &Image) -> Control {
         Step::SetDefaultMinimum => Control::SetDefaultMinIsr(minimum(1)),
         Step::SwitchElr => Control::SetElr(after.elr),
         Step::DeleteTopic => Control::DeleteTopic(NoFields {}),
-        _ => unreachable!("{request:?} is a broker's step"),
+        broker_step!() => unreachable!("{request:?} is a broker's step"),
     }
 }
 
