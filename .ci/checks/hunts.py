@@ -15,8 +15,9 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+from models import model_names
+
 ROOT = Path(__file__).resolve().parents[2]
-PROTOCOLS = ["fencing", "compaction", "replication", "consumer", "classic", "gaps", "controller"]
 MISSED_MUTANTS = 6
 # docs/coverage.md names them.
 MISSED_FINDINGS = 4
@@ -34,7 +35,7 @@ def mutants(protocol: str) -> dict[str, list[str]]:
 
 def findings(protocol: str) -> list[str]:
     """Returns the findings that the protocol's model shows, most harmful first."""
-    files = {path.stem: json.loads(path.read_text()) for path in (ROOT / "model/findings").glob("*.json")}
+    files = {path.stem: json.loads(path.read_text()) for path in (ROOT / "model/core/findings").glob("*.json")}
     modelled = [name for name, keys in files.items() if keys["protocol"] == protocol and "configuration" in keys]
     return sorted(modelled, key=lambda name: files[name]["rank"])
 
@@ -57,12 +58,13 @@ def hunt(args: argparse.Namespace, design: str, cause: str) -> dict[str, Any]:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("protocols", nargs="*", default=PROTOCOLS)
+    parser.add_argument("protocols", nargs="*", help="default: all")
     parser.add_argument("--model", default="target/release/fencepost-model")
     parser.add_argument("--seconds", type=int, default=60)
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     args = parser.parse_args()
+    args.protocols = args.protocols or model_names(args.model)
 
     def missed_findings(protocol: str) -> list[str]:
         found: set[str] = set()

@@ -22,14 +22,15 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-PROTOCOLS = ["fencing", "compaction", "replication", "consumer", "classic", "gaps", "controller"]
+from models import model_names
+
 COMPARED_STATES = 20_000
 # The questions on which the engines agreed.
 COMPARED: list[str] = []
 HANG_SECONDS = 120
 # Every fifth question about a protocol has a mutant.
 MUTANT_PERIOD = 5
-FINDINGS = Path(__file__).resolve().parents[2] / "model/findings"
+FINDINGS = Path(__file__).resolve().parents[2] / "model/core/findings"
 Json = dict[str, Any]
 
 
@@ -206,7 +207,7 @@ def ask(number: int, protocols: list[Protocol], args: argparse.Namespace) -> str
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("protocols", nargs="*", default=PROTOCOLS)
+    parser.add_argument("protocols", nargs="*", help="default: all")
     parser.add_argument("--model", default="target/release/fencepost-model")
     parser.add_argument("--conformance", default="target/release/fencepost-conformance")
     parser.add_argument("--seed", type=int, default=secrets.randbits(32), help="default: a fresh one")
@@ -218,6 +219,7 @@ def main() -> int:
     parser.add_argument("--verbose", action="store_true", help="also print why a question has no trace or no verdict")
     parser.add_argument("--pinned", type=Path, help="a JSON file with the counts that this seed must give")
     args = parser.parse_args()
+    args.protocols = args.protocols or model_names(args.model)
     print(f"seed {args.seed}, {args.count} questions", flush=True)
     protocols = [Protocol.read(args.model, name) for name in args.protocols]
     numbers = range(-len(fixes(protocols)), args.count)

@@ -7,17 +7,8 @@ use serde::Deserialize;
 
 use super::trigger::Trigger;
 use super::{Case, Repair};
+use crate::embedded::{MODELS, Model};
 use crate::engine::keys::text;
-
-const FILES: [(&str, &str); 7] = [
-    ("fencing", include_str!("../../causes/fencing.yaml")),
-    ("compaction", include_str!("../../causes/compaction.yaml")),
-    ("replication", include_str!("../../causes/replication.yaml")),
-    ("controller", include_str!("../../causes/controller.yaml")),
-    ("consumer", include_str!("../../causes/consumer.yaml")),
-    ("classic", include_str!("../../causes/classic.yaml")),
-    ("gaps", include_str!("../../causes/gaps.yaml")),
-];
 
 /// `model/causes/README.md` describes the fields.
 #[derive(Debug, Deserialize)]
@@ -32,10 +23,13 @@ pub(crate) struct Limit {
 
 impl Limit {
     pub(crate) fn all(protocol: &str) -> &'static [Self] {
-        static LIMITS: LazyLock<[Vec<Limit>; FILES.len()]> = LazyLock::new(|| {
-            FILES.map(|(name, text)| yaml::from_str(text).unwrap_or_else(|error| panic!("{name}: {}", error.message)))
+        static LIMITS: LazyLock<Vec<Vec<Limit>>> = LazyLock::new(|| {
+            let read = |model: &Model| {
+                yaml::from_str(model.limits).unwrap_or_else(|error| panic!("{}: {}", model.name(), error.message))
+            };
+            MODELS.iter().map(read).collect()
         });
-        FILES.iter().position(|(name, _)| *name == protocol).map_or(&[], |index| &LIMITS[index])
+        MODELS.iter().position(|model| model.name() == protocol).map_or(&[], |index| &LIMITS[index])
     }
 
     /// The limits that have the case's property and rules, and whose events are on its path.

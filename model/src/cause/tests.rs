@@ -39,7 +39,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
 #[test]
 fn every_name_exists_and_each_finding_has_its_trigger_on_its_path() {
     let registry = Registry::shipped();
-    for protocol in ["fencing", "compaction", "replication", "controller", "consumer", "classic", "gaps"] {
-        all_names_exist(&registry, protocol);
+    for model in crate::embedded::MODELS {
+        all_names_exist(&registry, model.name());
     }
 }

@@ -9,20 +9,12 @@ use super::{
     CliError, PROGRAM, audit, check, completions, explore, export, findings, gallery, hunt, listings, measure, show,
     simulate, warn,
 };
+use crate::embedded::MODELS;
 use crate::engine::{OTHER_PROGRAM, program};
 use crate::registry::Registry;
 use crate::registry::shipped::Shipped;
 
-const OVERVIEW: &str = "\
-Protocols:
-  replication  leader epochs, the ISR and the high watermark
-  gaps         leader epochs on a log that is compacted or loses its start
-  controller   reassignments, eligible leader replicas, settings and disks
-  consumer     how a consumer detects a truncated log
-  compaction   the log cleaner, tombstones and transaction markers
-  fencing      offset commits in consumer groups (KIP-848)
-  classic      offset commits in classic groups
-
+const EXAMPLES: &str = "\
 Examples:
   fencepost-model check 'replication/kafka-4.4/*'
   fencepost-model show lost-ack
@@ -35,7 +27,7 @@ Exit codes: 0 all as expected, 1 a property or a trace is not as expected, 2 usa
 /// Model-checks the protocols that protect data in Kafka, shows counterexamples and exports traces.
 #[derive(Debug, Parser)]
 #[command(name = PROGRAM, version, max_term_width = 120, arg_required_else_help = true)]
-#[command(after_help = format!("{OVERVIEW}\n\n{EXIT_CODES}"))]
+#[command(after_help = format!("{}\n\n{EXAMPLES}\n\n{EXIT_CODES}", protocols()))]
 struct Program {
     #[command(subcommand)]
     command: Command,
@@ -90,6 +82,11 @@ enum Command {
         /// The shell
         shell: clap_complete::Shell,
     },
+}
+
+fn protocols() -> String {
+    let lines: Vec<_> = MODELS.iter().map(|model| format!("  {:11}  {}", model.name(), model.summary)).collect();
+    format!("Protocols:\n{}", lines.join("\n"))
 }
 
 /// The description of all commands and flags.

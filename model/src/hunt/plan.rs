@@ -5,6 +5,7 @@ use indexmap::IndexMap;
 use serde::Deserialize;
 use serde_json::Value;
 
+use crate::embedded::Model;
 use crate::engine::keys::{About, text};
 use crate::engine::simulate::Random;
 use crate::registry::custom::{Custom, Question, key_and_value};
@@ -104,17 +105,7 @@ impl Plan {
     }
 
     fn stored(protocol: &str) -> Option<Self> {
-        let text = match protocol {
-            "fencing" => include_str!("../../hunt/fencing.yaml"),
-            "compaction" => include_str!("../../hunt/compaction.yaml"),
-            "replication" => include_str!("../../hunt/replication.yaml"),
-            "controller" => include_str!("../../hunt/controller.yaml"),
-            "consumer" => include_str!("../../hunt/consumer.yaml"),
-            "classic" => include_str!("../../hunt/classic.yaml"),
-            "gaps" => include_str!("../../hunt/gaps.yaml"),
-            _ => return None,
-        };
-        Some(yaml::from_str(text).expect("the built-in plans are valid"))
+        Some(yaml::from_str(Model::named(protocol)?.plan).expect("the built-in plans are valid"))
     }
 
     /// For a protocol without a file: every number rises, and every choice takes its other values.
@@ -162,7 +153,7 @@ mod tests {
     #[test]
     fn each_plan_covers_every_key_and_each_fault_fits_a_size() {
         let registry = Registry::shipped();
-        for protocol in ["fencing", "compaction", "replication", "consumer", "classic", "gaps", "controller"] {
+        for protocol in crate::embedded::MODELS.iter().map(Model::name) {
             let (plan, base) = (Plan::stored(protocol).expect("a plan"), format!("{protocol}/fixed/general"));
             let build = |change: Change| {
                 registry.customize(&Question { base: base.clone(), bounds: change.0, ..Question::default() })

@@ -21,8 +21,6 @@ from unit_tests import added_tests, kafkas_tests
 
 DRIVER = HERE.parent
 ROOT = DRIVER.parents[2]
-# The models whose traces belong to another protocol.
-TRACES = {"controller": "replication", "gaps": "replication", "classic": "fencing"}
 
 
 @dataclass(frozen=True)
@@ -36,12 +34,19 @@ class Scope:
     demo: str | None = None
 
 
+def traces_of(model: str) -> str:
+    """A private model exports its traces to a folder of the protocol that they belong to."""
+    if (ROOT / "fixtures/generated" / model).is_dir():
+        return model
+    return next(ROOT.glob(f"fixtures/generated-v1/*/{model}*/")).parent.name
+
+
 def scope_of(fix: str) -> Scope:
     """The most harmful finding with this fix says how to test it."""
     finding = findings()[findings_by_fix()[fix][0]]
     # `finding` already runs a demo that is the finding's only reproduction.
     runs_demo = any(kind in ("consumer_demo", "scenario") for kind, *_ in finding.get("reproduce", []))
-    protocol = finding.get("patch_protocol", TRACES.get(finding["protocol"], finding["protocol"]))
+    protocol = finding.get("patch_protocol", traces_of(finding["protocol"]))
     return Scope(protocol, finding.get("patch_variant"), None if runs_demo else finding.get("demo"))
 
 

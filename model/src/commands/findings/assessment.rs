@@ -4,6 +4,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::Bug;
 
 use crate::cause::{Lab, Repair};
+use crate::embedded::{MODELS, Model};
 use crate::engine::limits::Limits;
 use crate::findings::{Finding, terms};
 use crate::registry::custom::Question;
@@ -14,17 +15,6 @@ use crate::settings::{Check, Effect, Settings};
 
 /// A search for a finding's counterexample under another release's rules gives up after this many states.
 const EVIDENCE_STATES: u64 = 40_000;
-
-/// The protocols, each with its subject in words, and the settings that each switch it off.
-const PROTOCOLS: [(&str, &str, &[&str]); 7] = [
-    ("replication", "replication", &["replication.factor is 1"]),
-    ("gaps", "logs with gaps", &["replication.factor is 1"]),
-    ("controller", "the controller", &[]),
-    ("compaction", "compaction", &["cleanup.policy lacks compact", "log.cleaner.enable is false"]),
-    ("consumer", "the consumer", &[]),
-    ("fencing", "the consumer group protocol", &["group.protocol is classic"]),
-    ("classic", "classic groups", &["group.protocol is consumer"]),
-];
 
 /// What the user has said, apart from the release.
 #[derive(Default)]
@@ -105,8 +95,7 @@ impl Assessment {
             entries.push(Entry { source, name, title, impact, evidence, checks, ruled_out });
         }
         for bug in release.bugs().filter(|bug| bug.shown_by.is_some() && is_modelled(&bug.protocol)) {
-            let of_protocol =
-                PROTOCOLS.iter().filter(|(name, ..)| *name == bug.protocol).flat_map(|(.., off)| off.iter().copied());
+            let of_protocol = Model::named(&bug.protocol).into_iter().flat_map(|model| model.off_if.iter().copied());
             let conditions: Vec<_> = of_protocol.chain(bug.ruled_out_by.iter().map(String::as_str)).collect();
             let (checks, evidence) = (checks(&conditions, Effect::RulesOut), vec!["model".to_owned()]);
             let (Bug { id: name, title, impact, .. }, ruled_out) = (bug, reason(&checks));
@@ -129,16 +118,16 @@ impl Assessment {
     /// The subjects for which the models do not cover this release.
     pub(super) fn not_modelled(&self) -> Vec<&'static str> {
         let version = self.release.to_string();
-        let missing = PROTOCOLS.iter().filter(|(protocol, ..)| variant_of_release(protocol, &version).is_none());
-        missing.map(|(_, subject, _)| *subject).collect()
+        let missing = MODELS.iter().filter(|model| variant_of_release(model.name(), &version).is_none());
+        missing.map(|model| model.subject).collect()
     }
 
     /// Where the models are not faithful to this release: each protocol with its sentences.
     pub(super) fn assumptions(&self) -> Vec<(&'static str, String)> {
         let version = self.release.to_string();
-        let modelled = PROTOCOLS.iter().filter(|(protocol, ..)| variant_of_release(protocol, &version).is_some());
-        let all = modelled
-            .map(|(protocol, ..)| (*protocol, self.release.assumptions(protocol).collect::<Vec<_>>().join(" ")));
+        let modelled = MODELS.iter().filter(|model| variant_of_release(model.name(), &version).is_some());
+        let all =
+            modelled.map(|model| (model.name(), self.release.assumptions(model.name()).collect::<Vec<_>>().join(" ")));
         all.filter(|(_, text)| !text.is_empty()).collect()
     }
 
