@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 """Check the manual's references, without using the network.
 
-Links and anchors must resolve, and every page must be linked from another.
+Links and anchors must resolve, and every page but a pointer must be linked from another.
 Traces and configurations that a page names must exist. So must the pages and
 numbered sections that code and traces cite, as in `docs/fencing.md 3.3`.
-A cited section may be on a page that the cited one links to in a paragraph
-that starts with "The numbering continues". No page may exceed 5,000 words.
+Released traces and schemas cite the specifications by that path, where a pointer
+to `docs/protocols/` stands. A cited section may be on a page that the cited one
+links to in a paragraph that starts with "The numbering continues". No page may
+exceed 5,000 words.
 """
 
 import re
@@ -19,7 +21,10 @@ ROOT = Path(__file__).resolve().parents[2]
 CODE_BLOCK = re.compile(r"^```.*?^```", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)")
 NAME = re.compile(r"[` ]((?:fencing|compaction|replication|consumer)/[a-z0-9][a-z0-9/.+-]*)(?=[`\s])")
-CITATION = re.compile(r"\b(docs/[a-z-]+\.md|docs/findings/[a-z]+-[a-z-]+\.md)`?(?: (\d+(?:\.\d+)?)\b)?")
+CITATION = re.compile(
+    r"\b(docs/(?:protocols/|internals/)?[a-z-]+\.md|docs/findings/[a-z]+-[a-z-]+\.md)`?(?: (\d+(?:\.\d+)?)\b)?"
+)
+POINTER = re.compile(r"\AMoved to \[[^]]+\]\(([^)#]+)[^)]*\)\.\n\Z")
 CONTINUATION = re.compile(r"^The numbering continues.*(?:\n.+)*", re.MULTILINE)
 MAX_WORDS = 5000
 
@@ -38,6 +43,8 @@ def headings(page: Path) -> list[str]:
 @cache
 def sections(page: Path) -> set[str]:
     """Return the section numbers of a page and of the pages that continue it."""
+    if pointer := POINTER.match(read(page)):
+        return sections(page.parent / pointer[1])
     links = LINK.findall("".join(CONTINUATION.findall(read(page))))
     parts = [page, *(page.parent / path for path, _ in links)]
     return {heading.split()[0] for part in parts if part.is_file() for heading in headings(part)}
@@ -61,7 +68,7 @@ def link_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
             if target != page:
                 linked.add(target)
     for page in pages:
-        if page not in linked and page.is_relative_to(ROOT / "docs"):
+        if page not in linked and page.is_relative_to(ROOT / "docs") and not POINTER.match(read(page)):
             yield page, "no other page links to this one"
 
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A function-level driver for fencepost: the three decisions of fencing, written from docs/fencing.md.
+"""A function-level driver for fencepost: the three decisions of fencing, written from docs/protocols/fencing.md.
 
 It is what docs/writing-a-driver.md arrives at. It needs no group and no requests: each trace gives the members and
 asks for one decision, and this answers. Python 3.9 or later, standard library only.
@@ -30,7 +30,7 @@ class Skipped(Exception):
 
 
 def epoch_check(member, epoch, owned):
-    """docs/fencing.md 2.3: may a heartbeat with this epoch go on?"""
+    """docs/protocols/fencing.md 2.3: may a heartbeat with this epoch go on?"""
     if epoch == 0:  # row 1
         return {"accepted": []}
     if epoch > member["epoch"]:  # row 2
@@ -45,7 +45,7 @@ def epoch_check(member, epoch, owned):
 
 
 def commit_check(members, name, epoch, partitions, transactional, version, instance):
-    """docs/fencing.md 3.3, with ownership also asked for where the epoch is the member epoch."""
+    """docs/protocols/fencing.md 3.3, with ownership also asked for where the epoch is the member epoch."""
     accepted = {"accepted": sorted(partitions)}
     if epoch < 0 and not members:  # row 1
         return accepted
@@ -69,7 +69,7 @@ def commit_check(members, name, epoch, partitions, transactional, version, insta
 
 
 def next_assignment(member, epoch, target_epoch, target, owned, taken):
-    """NEXT of docs/fencing.md 2.5: one safe step towards the target."""
+    """NEXT of docs/protocols/fencing.md 2.5: one safe step towards the target."""
     keep = {p: a for p, a in member["assigned"].items() if p in target}
     revoke = {p: a for p, a in member["assigned"].items() if p not in target}
     if revoke and (owned is None or any(partition in owned for partition in revoke)):

@@ -2,7 +2,7 @@
 //! with `cargo bench -p fencepost-reference --bench clean`. Both use the system's temporary directory.
 //!
 //! It first prints a round's peak memory use next to the unavoidable minimum, which is the offset map and two buffers
-//! (docs/compaction.md 2.4 and 2.5).
+//! (docs/protocols/compaction.md 2.4 and 2.5).
 
 use std::path::Path;
 use std::sync::Arc;

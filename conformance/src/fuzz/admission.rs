@@ -1,4 +1,5 @@
-//! Batches and markers for the compaction workload that the log may have to reject (docs/compaction-producers.md).
+//! Batches and markers for the compaction workload that the log may have to reject
+//! (docs/protocols/compaction-producers.md).
 
 use fencepost_fixtures::open::compaction::State;
 use serde_json::{Value, json};

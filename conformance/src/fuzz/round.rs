@@ -29,7 +29,7 @@ impl Round {
         }
     }
 
-    /// The round after `operation` has run on a log with the state `before` (docs/compaction.md 2.7).
+    /// The round after `operation` has run on a log with the state `before` (docs/protocols/compaction.md 2.7).
     pub(super) fn after(self, operation: &Operation, answer: Option<&Answer>, before: &State, limit: usize) -> Self {
         let active = before.segments.iter().flatten().last();
         match (self, operation) {

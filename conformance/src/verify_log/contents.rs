@@ -1,4 +1,5 @@
-//! Checks the records of intact batches against the rules of transactions and compaction (docs/compaction.md 7).
+//! Checks the records of intact batches against the rules of transactions and compaction
+//! (docs/protocols/compaction.md 7).
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

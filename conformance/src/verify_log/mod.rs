@@ -33,9 +33,9 @@ pub use report::Report;
 #[serde(rename_all = "kebab-case")]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Rule {
-    /// Every record batch is well formed (docs/compaction.md 1).
+    /// Every record batch is well formed (docs/protocols/compaction.md 1).
     Batch,
-    /// Every batch has a valid CRC (docs/compaction.md 1.5).
+    /// Every batch has a valid CRC (docs/protocols/compaction.md 1.5).
     Checksum,
     /// Offsets increase and stay within their segment (part of `records-unaltered`).
     Offsets,

@@ -1,5 +1,5 @@
 //! Tracks the open transactions while a log is scanned, and checks that data batches, markers and the transaction index
-//! agree (docs/compaction.md 3). See [`Rule::S8`], [`Rule::S9`] and [`Rule::S11`].
+//! agree (docs/protocols/compaction.md 3). See [`Rule::S8`], [`Rule::S9`] and [`Rule::S11`].
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;

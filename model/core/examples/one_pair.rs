@@ -1,5 +1,5 @@
 //! Compares the ways in which a consumer can resume if one offset and epoch cannot locate the log divergence
-//! (`docs/consumers.md` 7).
+//! (`docs/protocols/consumers.md` 7).
 //!
 //! For each variant with the bounds `several-truncations`, it prints the most records missed and the most read twice,
 //! each with a path.

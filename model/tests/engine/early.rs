@@ -10,7 +10,8 @@ use crate::program::Folder;
 use crate::questions::{expect, read};
 
 const SMALL: &str = "fencing/kafka-4.4/rebalance-timer";
-/// Without fencing, a zombie commit takes 11 steps (`docs/fencing.md` 8). These bounds have billions of states.
+/// Without fencing, a zombie commit takes 11 steps (`docs/protocols/fencing.md` 8). These bounds have billions of
+/// states.
 const HUGE: &str = "fencing/no-fencing/two-members-two-targets:members=3:commits=3";
 const REPORTS: &str = "--report r.json --junit j --markdown m";
 
@@ -51,7 +52,7 @@ fn a_limit_keeps_the_violations_of_every_search() {
 #[test]
 #[cfg(target_os = "linux")]
 fn the_memory_limit_holds_and_a_change_of_engine_keeps_the_violations() {
-    // Before KIP-1251, an owner's commit is rejected in 6 steps (`docs/fencing.md` 8).
+    // Before KIP-1251, an owner's commit is rejected in 6 steps (`docs/protocols/fencing.md` 8).
     let huge = HUGE.replace("no-fencing", "kafka-4.2");
     for engine in ["symbolic", "auto"] {
         let folder = Folder::new();

@@ -26,7 +26,7 @@ fn the_fixed_replication_variant_violates_nothing_outside_its_known_limits() {
     let matrix = matrix("replication");
     // The exceptions: no variant protects against a damaged leader epoch checkpoint. No variant fixes the stalled
     // high watermark after a rejected ISR expansion. Safe truncation is not guaranteed if either replica uses a
-    // message format without leader epochs (`docs/replication.md` 2.12).
+    // message format without leader epochs (`docs/protocols/replication.md` 2.12).
     let said =
         ["-damaged", "/proposal-taken-back", "-old-format", "-old-formats", "/format-goes-back", "/middle-of-a-batch"];
     let of_oracle = |name: &str| {

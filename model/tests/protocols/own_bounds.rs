@@ -51,7 +51,7 @@ fn a_jump_to_the_log_end_excuses_the_records_below_it() {
 }
 
 /// The log starts empty, so the reset skips nothing. A consumer without epochs then misses a replaced record
-/// (`docs/consumers.md`, the first example).
+/// (`docs/protocols/consumers.md`, the first example).
 #[test]
 fn a_jump_to_the_log_end_excuses_no_later_skip() {
     let start = Start { ends: [0; 3], high: 0, ..UNREAD.start };
@@ -167,7 +167,7 @@ fn a_fail_over_may_not_lose_a_member_that_was_never_removed() {
     assert!(world.violations(&after).any(|claim| claim.id == "S10"));
 }
 
-/// A static leave resets the assignment epochs to 0 (`docs/fencing.md` 2.6).
+/// A static leave resets the assignment epochs to 0 (`docs/protocols/fencing.md` 2.6).
 #[test]
 fn a_static_members_return_revives_a_commit_from_an_earlier_ownership() {
     let bounds = FencingBounds { targets: 2, commits: 1, statics: 1, leaves: 1, returns: 1, ..ONE_PARTITION };

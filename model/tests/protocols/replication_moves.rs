@@ -1,4 +1,4 @@
-//! Step-by-step tests of future replicas and of truncation inside a batch (`docs/replication.md` 2.8, 2.10).
+//! Step-by-step tests of future replicas and of truncation inside a batch (`docs/protocols/replication.md` 2.8, 2.10).
 
 use fencepost_model::engine::world::{Action, World, WorldState};
 use fencepost_model::protocols::replication::Replication;

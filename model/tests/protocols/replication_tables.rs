@@ -1,5 +1,5 @@
 //! Tests the model's leader epoch cache with the cases of Kafka's `LeaderEpochFileCacheTest`, listed in
-//! `docs/replication.md` 1.3.
+//! `docs/protocols/replication.md` 1.3.
 
 use fencepost_model::protocols::replication::epochs::{EpochEnd, Epochs};
 use fencepost_model::protocols::replication::labels::Trail;

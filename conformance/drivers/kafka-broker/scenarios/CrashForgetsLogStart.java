@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A crash restores deleted records, but not their leader epochs. See docs/gaps.md. */
+/** A crash restores deleted records, but not their leader epochs. See docs/protocols/gaps.md. */
 public final class CrashForgetsLogStart extends Scenario {
     @Override
     protected void run() throws Exception {

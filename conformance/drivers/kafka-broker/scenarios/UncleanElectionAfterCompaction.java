@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A truncation removes the record for which the cleaner has removed an older value. See docs/gaps.md. */
+/** A truncation removes the record for which the cleaner has removed an older value. See docs/protocols/gaps.md. */
 public final class UncleanElectionAfterCompaction extends Scenario {
     @Override
     protected void run() throws Exception {

@@ -1,5 +1,5 @@
-//! Handles fetch responses, and selects the records that the application receives (docs/consumers.md 4 and 9; Kafka's
-//! `FetchCollector` and `CompletedFetch`).
+//! Handles fetch responses, and selects the records that the application receives (docs/protocols/consumers.md 4 and 9;
+//! Kafka's `FetchCollector` and `CompletedFetch`).
 
 use std::collections::BTreeSet;
 
@@ -42,7 +42,7 @@ pub enum OnFetchReply {
     FetchAgain,
     /// Forget the preferred replica, and fetch from the leader.
     LeaveReplica,
-    /// Validate the position, because the leader reported a truncation (docs/consumers.md 7a).
+    /// Validate the position, because the leader reported a truncation (docs/protocols/consumers.md 7a).
     Validate,
     /// Reset the position with this strategy.
     Reset(ResetStrategy),
@@ -50,7 +50,7 @@ pub enum OnFetchReply {
     ThrowOutOfRange,
 }
 
-/// Decides how to handle a fetch response (docs/consumers.md 4). `error` is `None` for a successful one.
+/// Decides how to handle a fetch response (docs/protocols/consumers.md 4). `error` is `None` for a successful one.
 #[must_use]
 pub fn on_fetch_reply(rules: Rules, fetching: Fetching<'_>, error: Option<ReadError>) -> OnFetchReply {
     // A reset or validation has started since the request, so the response is obsolete.

@@ -1,5 +1,5 @@
-//! A client-side cache of the epochs of consumed records (docs/consumers.md 7c). With it, the client finds the exact
-//! divergence as a follower does under KIP-279 (docs/replication.md 2.5).
+//! A client-side cache of the epochs of consumed records (docs/protocols/consumers.md 7c). With it, the client finds
+//! the exact divergence as a follower does under KIP-279 (docs/protocols/replication.md 2.5).
 
 use super::names::{LeaderEpoch, Offset};
 use crate::storage::epoch_cache::{EpochCache, EpochEnd, EpochEntry};

@@ -1,6 +1,6 @@
 //! A simplified broker for testing consumers: a log, an epoch cache, a high watermark and the client-facing requests
-//! (docs/consumers.md 2 to 4 and 9; docs/replication.md 3.1 to 3.5). The caller replicates records between brokers
-//! directly.
+//! (docs/protocols/consumers.md 2 to 4 and 9; docs/protocols/replication.md 3.1 to 3.5). The caller replicates records
+//! between brokers directly.
 
 use std::collections::BTreeMap;
 
@@ -93,9 +93,9 @@ pub struct Followed {
     pub high_watermark: Offset,
 }
 
-/// Implements the leader-side check in a draft of KIP-320 (docs/consumers.md 7a). `last_epoch` is the epoch of the
-/// client's record before `offset`. If a later epoch starts below `offset`, the leader has a different record there,
-/// and this returns [`ReadError::LogTruncation`].
+/// Implements the leader-side check in a draft of KIP-320 (docs/protocols/consumers.md 7a). `last_epoch` is the epoch
+/// of the client's record before `offset`. If a later epoch starts below `offset`, the leader has a different record
+/// there, and this returns [`ReadError::LogTruncation`].
 pub fn detect_truncation(
     epochs: &EpochCache,
     offset: Offset,

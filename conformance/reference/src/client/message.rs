@@ -1,4 +1,4 @@
-//! The messages between a consumer and brokers (docs/consumers.md 3 and 4; Kafka's `FetchRequest`,
+//! The messages between a consumer and brokers (docs/protocols/consumers.md 3 and 4; Kafka's `FetchRequest`,
 //! `OffsetsForLeaderEpochRequest` and `ListOffsetsRequest`).
 
 use super::names::{BrokerId, Correlation, LeaderEpoch, Offset, TopicId};
@@ -40,7 +40,7 @@ pub struct Fetch {
     /// The leader epoch in the client's metadata.
     pub current_leader_epoch: Option<LeaderEpoch>,
     /// The epoch of the record before `offset`. Only variants in which the leader detects truncation send it
-    /// (docs/consumers.md 7a).
+    /// (docs/protocols/consumers.md 7a).
     pub last_epoch: Option<LeaderEpoch>,
     /// The topic id, if the variant sends one.
     pub topic: Option<TopicId>,
@@ -122,7 +122,7 @@ pub enum ReadError {
     #[error("{0}")]
     Kafka(#[from] ErrorCode),
     /// A later epoch starts below the fetch offset. A draft of KIP-320 proposed this error, but it was never released
-    /// (docs/consumers.md 7a).
+    /// (docs/protocols/consumers.md 7a).
     #[error("LOG_TRUNCATION")]
     LogTruncation,
     /// `REPLICA_NOT_AVAILABLE`. The client handles it, but the reference's brokers never return it.

@@ -1,4 +1,4 @@
-//! The client's metadata about the partition's leader (docs/consumers.md 2 and 8; Kafka's
+//! The client's metadata about the partition's leader (docs/protocols/consumers.md 2 and 8; Kafka's
 //! `Metadata#updateLatestMetadata`, `#updateLastSeenEpochIfNewer` and `#currentLeader`; KIP-232 and KIP-516).
 
 use super::names::{BrokerId, LeaderEpoch, TopicId};

@@ -1,5 +1,5 @@
-//! A consumer of one partition, and simplified brokers for it, as specified in docs/consumers.md. It implements
-//! KIP-320, the alternatives from that KIP's discussion, and a fixed variant.
+//! A consumer of one partition, and simplified brokers for it, as specified in docs/protocols/consumers.md. It
+//! implements KIP-320, the alternatives from that KIP's discussion, and a fixed variant.
 //!
 //! The decisions are pure functions, with one module per subject:
 //!

@@ -1,5 +1,6 @@
-//! Changes the client's position after a seek, a committed offset, a leader change or a reset (docs/consumers.md 2 and
-//! 5; Kafka's `SubscriptionState#seekUnvalidated`, `#maybeValidatePositionForCurrentLeader` and `#requestOffsetReset`).
+//! Changes the client's position after a seek, a committed offset, a leader change or a reset
+//! (docs/protocols/consumers.md 2 and 5; Kafka's `SubscriptionState#seekUnvalidated`,
+//! `#maybeValidatePositionForCurrentLeader` and `#requestOffsetReset`).
 
 use super::names::{LeaderEpoch, Offset};
 use super::reader::{Client, Exception, Place, Returned};
@@ -37,7 +38,7 @@ impl Client {
     }
 
     /// Returns an offset epoch for a seek that has none. It comes from the epoch history, or from the last consumed
-    /// record if the leader detects truncation (docs/consumers.md 7a to 7d).
+    /// record if the leader detects truncation (docs/protocols/consumers.md 7a to 7d).
     fn epoch_of_sought(&self, offset: Offset) -> Option<LeaderEpoch> {
         let partition = self.partition.as_ref()?;
         match self.setup.rules.detection {
@@ -115,7 +116,7 @@ impl Client {
     }
 
     /// Detects a recreated topic, which has none of the consumed records. The client then resets its position or throws
-    /// (docs/consumers.md 8).
+    /// (docs/protocols/consumers.md 8).
     fn follow_topic(&mut self) -> Option<Returned> {
         let known = self.metadata.topic()?;
         let has_topic = self.setup.rules.position_has_topic();

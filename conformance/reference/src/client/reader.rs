@@ -1,4 +1,4 @@
-//! A consumer of one partition, as a state machine (docs/consumers.md 1 to 5).
+//! A consumer of one partition, as a state machine (docs/protocols/consumers.md 1 to 5).
 //!
 //! ```text
 //!  Input ──▶ Client ──▶ Effects: requests, and what the application's poll returns
@@ -53,16 +53,16 @@ pub enum Input {
     Assign {
         /// The group's committed offset, if any.
         committed: Option<Place>,
-        /// The epoch history that the application has stored (docs/consumers.md 7d).
+        /// The epoch history that the application has stored (docs/protocols/consumers.md 7d).
         history: Vec<EpochEntry>,
     },
     /// The application calls `seek`.
     Seek(Place),
     /// The application requests a reset, as with `seekToBeginning` or `seekToEnd`.
     SeekTo(ResetStrategy),
-    /// The application calls the proposed `seekToNearest` (docs/consumers.md 7g).
+    /// The application calls the proposed `seekToNearest` (docs/protocols/consumers.md 7g).
     SeekToNearest(Place),
-    /// The application calls the proposed `findOffsets` to learn where to resume (docs/consumers.md 7e).
+    /// The application calls the proposed `findOffsets` to learn where to resume (docs/protocols/consumers.md 7e).
     FindOffset(Place),
     /// The application calls `poll`.
     Poll,
@@ -150,10 +150,10 @@ pub(super) struct Partition {
     /// True if the client is waiting for a response, so that the end of a backoff does not end the wait. After an error
     /// it waits only for the backoff.
     pub(super) in_flight: bool,
-    /// An earlier position that the client is validating to find the exact divergence (docs/consumers.md 7c).
+    /// An earlier position that the client is validating to find the exact divergence (docs/protocols/consumers.md 7c).
     pub(super) walk: Option<Position>,
     pub(super) preferred: Option<BrokerId>,
-    /// True if the position comes from `seekToNearest` (docs/consumers.md 7g).
+    /// True if the position comes from `seekToNearest` (docs/protocols/consumers.md 7g).
     pub(super) nearest: bool,
     pub(super) history: History,
 }

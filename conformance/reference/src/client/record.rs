@@ -1,4 +1,4 @@
-//! A record as a consumer sees it (docs/consumers.md 4 and 9).
+//! A record as a consumer sees it (docs/protocols/consumers.md 4 and 9).
 
 use super::names::{LeaderEpoch, Offset};
 

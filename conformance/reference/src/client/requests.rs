@@ -1,5 +1,5 @@
-//! Sends the client's requests and applies their responses (docs/consumers.md 3 to 5; Kafka's `OffsetFetcher` and
-//! `Fetcher`).
+//! Sends the client's requests and applies their responses (docs/protocols/consumers.md 3 to 5; Kafka's `OffsetFetcher`
+//! and `Fetcher`).
 
 use super::fetching::{Fetching, OnFetchReply, consume, on_fetch_reply};
 use super::history::{History, divergence};
@@ -82,8 +82,8 @@ impl Client {
         self.ask(to, Asked::Records(sent), Question::Fetch(question));
     }
 
-    /// Sends the request for a pending `findOffsets` call (docs/consumers.md 7e). Each call by the application gets its
-    /// own request.
+    /// Sends the request for a pending `findOffsets` call (docs/protocols/consumers.md 7e). Each call by the
+    /// application gets its own request.
     pub(super) fn look_up(&mut self) {
         let Some(place) = self.lookup else { return };
         let known = self.metadata.current_leader();

@@ -1,5 +1,5 @@
-//! Chooses the offset at which a client resumes after it drops its position (docs/consumers.md 5 and 7; Kafka's
-//! `OffsetFetcher#resetPositionIfNeeded` and `AutoOffsetResetStrategy`).
+//! Chooses the offset at which a client resumes after it drops its position (docs/protocols/consumers.md 5 and 7;
+//! Kafka's `OffsetFetcher#resetPositionIfNeeded` and `AutoOffsetResetStrategy`).
 
 use super::names::{LeaderEpoch, Offset};
 use super::record::{Record, timestamp};
@@ -50,7 +50,7 @@ pub const fn by_policy(policy: ResetPolicy) -> Option<ResetStrategy> {
     }
 }
 
-/// A guess of where to resume when one offset and epoch cannot locate the divergence (docs/consumers.md 7j).
+/// A guess of where to resume when one offset and epoch cannot locate the divergence (docs/protocols/consumers.md 7j).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ResetChoice {

@@ -1,5 +1,5 @@
-//! The rules that differ between released and proposed clients (docs/consumers.md 3, 4, 7 and 8; KIP-320 and its
-//! discussion).
+//! The rules that differ between released and proposed clients (docs/protocols/consumers.md 3, 4, 7 and 8; KIP-320 and
+//! its discussion).
 
 use super::slip::Slip;
 
@@ -11,9 +11,9 @@ pub enum Detection {
     None,
     /// The client asks each new leader where its offset epoch ends (KIP-320).
     Validation,
-    /// Each fetch has the previous record's epoch, and the leader checks it (docs/consumers.md 7a).
+    /// Each fetch has the previous record's epoch, and the leader checks it (docs/protocols/consumers.md 7a).
     Leader,
-    /// Like [`Detection::Leader`], but a fetch after `seek(offset)` has no epoch (docs/consumers.md 7b).
+    /// Like [`Detection::Leader`], but a fetch after `seek(offset)` has no epoch (docs/protocols/consumers.md 7b).
     LeaderNotAfterSeek,
 }
 
@@ -43,9 +43,9 @@ pub enum LateFetch {
 pub enum EpochMemory {
     /// Only the last record's epoch.
     LastRecord,
-    /// All epochs, until the client restarts (docs/consumers.md 7c).
+    /// All epochs, until the client restarts (docs/protocols/consumers.md 7c).
     UntilRestart,
-    /// All epochs, which the application stores across restarts (docs/consumers.md 7d).
+    /// All epochs, which the application stores across restarts (docs/protocols/consumers.md 7d).
     Kept,
 }
 
@@ -55,9 +55,9 @@ pub enum EpochMemory {
 pub enum Lookup {
     /// One `seek` sets both the offset and the epoch.
     SeekWithEpoch,
-    /// The application looks up the offset, and then seeks to it without an epoch (docs/consumers.md 7e).
+    /// The application looks up the offset, and then seeks to it without an epoch (docs/protocols/consumers.md 7e).
     FindThenSeek,
-    /// `seekToNearest` moves to the divergence without an exception (docs/consumers.md 7g).
+    /// `seekToNearest` moves to the divergence without an exception (docs/protocols/consumers.md 7g).
     SeekToNearest,
 }
 
@@ -67,11 +67,11 @@ pub enum Lookup {
 pub enum ResetEpoch {
     /// The new position has no offset epoch, because the client has consumed nothing there.
     Dropped,
-    /// The epoch in the `ListOffsets` response becomes the position's offset epoch (docs/consumers.md 7h).
+    /// The epoch in the `ListOffsets` response becomes the position's offset epoch (docs/protocols/consumers.md 7h).
     Taken,
 }
 
-/// The way in which the client distinguishes a recreated topic from its predecessor (docs/consumers.md 8).
+/// The way in which the client distinguishes a recreated topic from its predecessor (docs/protocols/consumers.md 8).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum TopicIdentity {
@@ -86,7 +86,7 @@ pub enum TopicIdentity {
 }
 
 /// The offset at which to resume if the leader returns a lower epoch than requested, which leaves the divergence
-/// unknown (docs/consumers.md 7j).
+/// unknown (docs/protocols/consumers.md 7j).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum UnknownDivergence {

@@ -1,5 +1,5 @@
-//! The mutants of the consumer and its brokers. Each disables one check or reverts one fix (docs/consumers.md 10;
-//! docs/replication-scenarios.md 8.5).
+//! The mutants of the consumer and its brokers. Each disables one check or reverts one fix
+//! (docs/protocols/consumers.md 10; docs/protocols/replication-scenarios.md 8.5).
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
@@ -10,7 +10,7 @@ use strum::{Display, IntoStaticStr, VariantArray};
 #[strum(serialize_all = "kebab-case", const_into_str)]
 #[non_exhaustive]
 pub enum Slip {
-    // Positions and metadata (docs/consumers.md 1 and 2).
+    // Positions and metadata (docs/protocols/consumers.md 1 and 2).
     /// Metadata is accepted although its leader epoch is below the last seen one.
     OlderMetadataTaken,
     /// The epoch of a committed offset, a seek or a `ListOffsets` response does not raise the last seen epoch.
@@ -28,7 +28,7 @@ pub enum Slip {
     ResetKeepsPosition,
     /// The client keeps its preferred replica after a leader change.
     PreferredReplicaKept,
-    // Validation (docs/consumers.md 3).
+    // Validation (docs/protocols/consumers.md 3).
     /// The client sends `OffsetsForLeaderEpoch` to brokers that lack the required version (KAFKA-8422).
     #[strum(serialize = "version-ignored")]
     OldBrokersAsked,
@@ -49,7 +49,7 @@ pub enum Slip {
     EndAtPositionDiverges,
     /// An error response counts as a successful validation.
     RefusedValidationConfirms,
-    // Fetching and transactions (docs/consumers.md 4 and 9).
+    // Fetching and transactions (docs/protocols/consumers.md 4 and 9).
     /// The client fetches while its position awaits validation.
     FetchesWhileValidating,
     /// Records that were fetched for an earlier position are returned.
@@ -64,7 +64,7 @@ pub enum Slip {
     AbortedHandedOut,
     /// A producer's records after its ABORT marker are also skipped as aborted.
     MarkerDoesNotEnd,
-    // Commits and resets (docs/consumers.md 5).
+    // Commits and resets (docs/protocols/consumers.md 5).
     /// An offset is committed without its epoch (KAFKA-19902).
     CommitsWithoutEpoch,
     /// A `ListOffsets` response resets the position although the application has sought since the request.

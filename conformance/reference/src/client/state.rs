@@ -1,5 +1,5 @@
-//! A partition's fetch state and position (docs/consumers.md 1; Kafka's `SubscriptionState`, `FetchPosition` and
-//! `FetchStates`).
+//! A partition's fetch state and position (docs/protocols/consumers.md 1; Kafka's `SubscriptionState`, `FetchPosition`
+//! and `FetchStates`).
 
 use super::names::{BrokerId, LeaderEpoch, Offset, TopicId};
 

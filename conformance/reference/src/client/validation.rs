@@ -1,6 +1,6 @@
-//! Validates a position after a leader change, to detect that consumed records were truncated (docs/consumers.md 2 and
-//! 3; KIP-320; Kafka's `SubscriptionState#maybeValidatePosition`, `#maybeCompleteValidation` and
-//! `OffsetsForLeaderEpochUtils`).
+//! Validates a position after a leader change, to detect that consumed records were truncated
+//! (docs/protocols/consumers.md 2 and 3; KIP-320; Kafka's `SubscriptionState#maybeValidatePosition`,
+//! `#maybeCompleteValidation` and `OffsetsForLeaderEpochUtils`).
 
 use super::history::{History, divergence};
 use super::message::ReadError;
@@ -75,11 +75,11 @@ pub struct Validating<'a> {
     pub policy: ResetPolicy,
     /// The epochs of the consumed records. Only some variants use them.
     pub history: &'a History,
-    /// True if the position comes from `seekToNearest`, which accepts a move without an exception (docs/consumers.md
-    /// 7g).
+    /// True if the position comes from `seekToNearest`, which accepts a move without an exception
+    /// (docs/protocols/consumers.md 7g).
     pub nearest: bool,
     /// True if a truncation is already known, and the client is checking earlier epochs to report its exact offset
-    /// (docs/consumers.md 7c).
+    /// (docs/protocols/consumers.md 7c).
     pub walking: bool,
 }
 
@@ -95,7 +95,8 @@ pub enum OnValidationReply {
     Fetch,
     /// Move to this offset and offset epoch, and start fetching.
     MoveTo(Offset, Option<LeaderEpoch>),
-    /// Continue the search for the divergence by validating this earlier offset and epoch (docs/consumers.md 7c).
+    /// Continue the search for the divergence by validating this earlier offset and epoch
+    /// (docs/protocols/consumers.md 7c).
     AskAt(Offset, Option<LeaderEpoch>),
     /// Reset the position with this strategy.
     Reset(ResetStrategy),
@@ -103,7 +104,7 @@ pub enum OnValidationReply {
     Throw(Option<EpochEnd>),
 }
 
-/// Decides how to handle an `OffsetsForLeaderEpoch` response (docs/consumers.md 3).
+/// Decides how to handle an `OffsetsForLeaderEpoch` response (docs/protocols/consumers.md 3).
 ///
 /// The client asks where the epoch of its last consumed record ends. The leader returns its largest epoch up to that
 /// one, and that epoch's end offset.

@@ -1,4 +1,4 @@
-//! Deterministic versions of Kafka's `uniform` and `range` assignors (docs/fencing.md 2.10).
+//! Deterministic versions of Kafka's `uniform` and `range` assignors (docs/protocols/fencing.md 2.10).
 //!
 //! Kafka's `uniform` visits members in hash map order. This one sorts them by member id. No safety property depends on
 //! the order.

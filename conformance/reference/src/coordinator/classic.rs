@@ -1,5 +1,5 @@
-//! Members of a consumer group that use the classic protocol (docs/fencing.md 2.11). Kafka has such members while a
-//! group migrates between the two protocols.
+//! Members of a consumer group that use the classic protocol (docs/protocols/fencing.md 2.11). Kafka has such members
+//! while a group migrates between the two protocols.
 //!
 //! A classic member's generation is its member epoch. `JoinGroup` acts as a full heartbeat, and `REBALANCE_IN_PROGRESS`
 //! makes the member rejoin.

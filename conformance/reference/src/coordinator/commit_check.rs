@@ -1,9 +1,9 @@
-//! Decides if a member of a consumer group may commit offsets (docs/fencing.md 3.3; Kafka's
+//! Decides if a member of a consumer group may commit offsets (docs/protocols/fencing.md 3.3; Kafka's
 //! `ConsumerGroup#validateOffsetCommit`). This covers the check of KIP-1251, the earlier check, and an alternative that
 //! the KIP rejected.
 //!
 //! The check has two stages. [`commit_check`] rejects the request or returns a [`CommitValidator`], which then checks
-//! each partition. One rejected partition fails the whole request (docs/fencing.md 3.2, row 6).
+//! each partition. One rejected partition fails the whole request (docs/protocols/fencing.md 3.2, row 6).
 //!
 //! A commit with epoch `e` is safe if the member has owned the partition ever since `e`:
 //! `assignment epoch <= e <= member epoch`. In this example the member epoch is 5:

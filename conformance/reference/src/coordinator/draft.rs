@@ -2,7 +2,7 @@
 //! written.
 //!
 //! Dropping a draft changes nothing, so a request can fail at any point (`rejection-changes-nothing`). All records of a
-//! draft form one atomic batch (docs/fencing.md 2.4).
+//! draft form one atomic batch (docs/protocols/fencing.md 2.4).
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;

@@ -1,4 +1,4 @@
-//! Writing, replicating and loading the coordinator's log, and failover (docs/fencing.md 3.8 and 4.3; Kafka's
+//! Writing, replicating and loading the coordinator's log, and failover (docs/protocols/fencing.md 3.8 and 4.3; Kafka's
 //! `CoordinatorRuntime`).
 //!
 //! A write changes the state at once, but its response waits until the high watermark passes it. An error is returned
@@ -219,7 +219,7 @@ impl Coordinator {
     }
 
     /// Gives each member a full session timeout after a load, and each UNREVOKED member a full rebalance timeout
-    /// (docs/fencing.md 2.9).
+    /// (docs/protocols/fencing.md 2.9).
     fn start_timers(&mut self) {
         let mut timers = Timers::default();
         for (group_id, group) in &self.state.groups {

@@ -1,4 +1,4 @@
-//! Checks a heartbeat's member epoch (docs/fencing.md 2.3; Kafka's
+//! Checks a heartbeat's member epoch (docs/protocols/fencing.md 2.3; Kafka's
 //! `GroupMetadataManager#throwIfConsumerGroupMemberEpochIsInvalid`).
 //!
 //! The check tolerates one lost response. It accepts the previous epoch if every partition that the member reports is

@@ -1,5 +1,5 @@
-//! Changes that no client request triggers: member timeouts (docs/fencing.md 2.9), offset expiry, removing a deleted
-//! topic's offsets, and resolving regex subscriptions.
+//! Changes that no client request triggers: member timeouts (docs/protocols/fencing.md 2.9), offset expiry, removing a
+//! deleted topic's offsets, and resolving regex subscriptions.
 
 use std::collections::BTreeSet;
 use std::ops::Range;

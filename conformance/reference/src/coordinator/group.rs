@@ -1,4 +1,4 @@
-//! The in-memory state of a consumer group and its members (docs/fencing.md 1.1 and 1.2).
+//! The in-memory state of a consumer group and its members (docs/protocols/fencing.md 1.1 and 1.2).
 //!
 //! All of it is derived from the log. Only the `replay` module changes it.
 
@@ -13,7 +13,7 @@ use crate::coordinator::records::{
 };
 use crate::coordinator::topics::Topics;
 
-/// A group's progress towards its target assignment (docs/fencing.md 1.1).
+/// A group's progress towards its target assignment (docs/protocols/fencing.md 1.1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum GroupState {

@@ -1,5 +1,5 @@
-//! Handles `ConsumerGroupHeartbeat` (docs/fencing.md 2.4; Kafka's `GroupMetadataManager#consumerGroupHeartbeat`). A
-//! classic member's `JoinGroup` shares most of this code.
+//! Handles `ConsumerGroupHeartbeat` (docs/protocols/fencing.md 2.4; Kafka's
+//! `GroupMetadataManager#consumerGroupHeartbeat`). A classic member's `JoinGroup` shares most of this code.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! The invariants of a coordinator that wrote its own log (docs/fencing.md 1). They hold in every variant.
+//! The invariants of a coordinator that wrote its own log (docs/protocols/fencing.md 1). They hold in every variant.
 
 use std::collections::BTreeMap;
 

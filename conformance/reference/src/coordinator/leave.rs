@@ -1,4 +1,4 @@
-//! Leaving a group, permanently or temporarily, and removing members (docs/fencing.md 2.6 and 2.8).
+//! Leaving a group, permanently or temporarily, and removing members (docs/protocols/fencing.md 2.6 and 2.8).
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use crate::coordinator::rules::EmptyGroup;
 use crate::coordinator::target;
 
 /// Handles a heartbeat with epoch -1 (leave) or -2 (leave temporarily). There is no epoch check, so a delayed leave
-/// removes a member that has since rejoined. This is a known Kafka hazard (docs/fencing.md 7).
+/// removes a member that has since rejoined. This is a known Kafka hazard (docs/protocols/fencing.md 7).
 pub(crate) fn leave(
     context: &Context<'_>,
     draft: &mut Draft<'_>,

@@ -1,5 +1,5 @@
-//! The log of one `__consumer_offsets` partition: records, transaction markers and a high watermark (docs/fencing.md
-//! 4.3).
+//! The log of one `__consumer_offsets` partition: records, transaction markers and a high watermark
+//! (docs/protocols/fencing.md 4.3).
 //!
 //! Replaying this log gives the coordinator's state. A failover can lose the entries above the high watermark.
 

@@ -231,7 +231,7 @@ impl Coordinator {
     }
 
     /// Validates a heartbeat, finds or creates its group, and handles it as a leave or a regular heartbeat
-    /// (docs/fencing.md 2.1 and 2.2).
+    /// (docs/protocols/fencing.md 2.1 and 2.2).
     fn heartbeat(&mut self, request: &HeartbeatRequest) -> Result<Output, ErrorCode> {
         validate(&self.rules, request)?;
         let group_id = &request.group_id;

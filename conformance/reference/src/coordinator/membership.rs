@@ -1,4 +1,5 @@
-//! Finds the member that sent a heartbeat, and decides if it may join or stay in the group (docs/fencing.md 2.2).
+//! Finds the member that sent a heartbeat, and decides if it may join or stay in the group
+//! (docs/protocols/fencing.md 2.2).
 
 use crate::coordinator::commit_check::Protocol;
 use crate::coordinator::draft::{Context, Draft};

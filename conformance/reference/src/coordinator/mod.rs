@@ -1,5 +1,5 @@
-//! A group coordinator for consumer groups (KIP-848), as specified in docs/fencing.md. It implements the rules of Kafka
-//! 4.4.0, those of earlier releases, and proposed fixes.
+//! A group coordinator for consumer groups (KIP-848), as specified in docs/protocols/fencing.md. It implements the
+//! rules of Kafka 4.4.0, those of earlier releases, and proposed fixes.
 //!
 //! ```text
 //!              Request ──▶ Coordinator ──▶ Output: a response or an error, and the written records
@@ -9,7 +9,7 @@
 //!                             Log (records in Kafka's format, and a high watermark)
 //! ```
 //!
-//! Each section of docs/fencing.md has its own modules:
+//! Each section of docs/protocols/fencing.md has its own modules:
 //!
 //! | Section | Module |
 //! | --- | --- |

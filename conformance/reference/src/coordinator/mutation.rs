@@ -12,7 +12,7 @@ use strum::{Display, IntoStaticStr, VariantArray};
 #[strum(serialize_all = "kebab-case", const_into_str)]
 #[non_exhaustive]
 pub enum Mutation {
-    // Request validation and membership (docs/fencing.md 2.1 and 2.2).
+    // Request validation and membership (docs/protocols/fencing.md 2.1 and 2.2).
     /// Heartbeats with missing or inconsistent fields are accepted.
     RequestsNotValidated,
     /// The group's size limit is ignored.
@@ -21,7 +21,7 @@ pub enum Mutation {
     InstanceIdNeverUnreleased,
     /// A replaced static member's heartbeat does not get `FENCED_INSTANCE_ID`.
     InstanceIdNotFenced,
-    // The heartbeat's epoch check (docs/fencing.md 2.3).
+    // The heartbeat's epoch check (docs/protocols/fencing.md 2.3).
     /// A rejoin with epoch 0 is treated like any older epoch (KAFKA-19233).
     RejoinFenced,
     /// A heartbeat with an epoch above the member epoch is accepted.
@@ -34,7 +34,7 @@ pub enum Mutation {
     EpochCheckAcceptsAbsentOwned,
     /// A heartbeat with the previous epoch is accepted although it reports partitions pending revocation.
     EpochCheckCountsPending,
-    // Handling an accepted heartbeat (docs/fencing.md 2.4).
+    // Handling an accepted heartbeat (docs/protocols/fencing.md 2.4).
     /// A member that rejoins with epoch 0 loses its partitions.
     RejoinForgetsAssignment,
     /// A subscription change does not bump the group epoch.
@@ -45,7 +45,7 @@ pub enum Mutation {
     AssignmentIntervalIgnored,
     /// Only the response to a join includes the assignment.
     AssignmentNotSent,
-    // Reconciliation (docs/fencing.md 2.5).
+    // Reconciliation (docs/protocols/fencing.md 2.5).
     /// A newer target assignment restarts a revocation, and the member's acknowledgement is ignored (KAFKA-16249).
     AcknowledgementMissed,
     /// A member cannot regain a partition directly from its own pending revocations (KAFKA-19449).
@@ -74,7 +74,7 @@ pub enum Mutation {
     RegrantKeepsEpoch,
     /// Setting the member epoch does not update the previous member epoch.
     PreviousEpochNotKept,
-    // Leaving, static members, removal and timers (docs/fencing.md 2.6 to 2.9).
+    // Leaving, static members, removal and timers (docs/protocols/fencing.md 2.6 to 2.9).
     /// A static member that leaves temporarily keeps its partitions pending revocation.
     LeaveKeepsPending,
     /// A static member that leaves temporarily keeps its assignment epochs.
@@ -105,12 +105,12 @@ pub enum Mutation {
     TimersNotArmed,
     /// A group's description omits the partitions pending revocation (KAFKA-20431).
     PendingNotDescribed,
-    // Classic members (docs/fencing.md 2.11).
+    // Classic members (docs/protocols/fencing.md 2.11).
     /// A classic member's generation is not checked.
     GenerationNotChecked,
     /// `SyncGroup` succeeds for a classic member that is behind the target assignment.
     ClassicMemberNotRebalanced,
-    // `OffsetCommit` (docs/fencing.md 3.2).
+    // `OffsetCommit` (docs/protocols/fencing.md 3.2).
     /// A commit with a member epoch creates its group if the group does not exist.
     CommitCreatesGroup,
     /// A commit is stored although its metadata string exceeds the limit.
@@ -123,7 +123,7 @@ pub enum Mutation {
     PartialCommit,
     /// A commit's leader epoch is not stored (Redpanda issue 17260).
     LeaderEpochLost,
-    // The commit check (docs/fencing.md 3.3).
+    // The commit check (docs/protocols/fencing.md 3.3).
     /// A commit without a member epoch is accepted although the group has members.
     AnonymousCommitAccepted,
     /// A transactional commit without a member id is rejected (KAFKA-18060).
@@ -148,7 +148,7 @@ pub enum Mutation {
     PendingRefused,
     /// A classic member's commit gets `STALE_MEMBER_EPOCH`, which classic clients do not understand (Kafka PR 16145).
     ClassicCommitStale,
-    // Transactions (docs/fencing.md 3.4).
+    // Transactions (docs/protocols/fencing.md 3.4).
     /// A transaction's offset overwrites a non-transactional commit that is later in the log (KAFKA-5247, KAFKA-14505).
     MarkerWins,
     /// An aborted transaction's offsets are committed.
@@ -161,7 +161,7 @@ pub enum Mutation {
     ProducerEpochNotChecked,
     /// A group expires although it has offsets in an open transaction (KAFKA-19163).
     ExpiryForgetsTransactions,
-    // `OffsetFetch` (docs/fencing.md 3.6).
+    // `OffsetFetch` (docs/protocols/fencing.md 3.6).
     /// An offset fetch is accepted with any member epoch.
     FetchNotFenced,
     /// An offset fetch is accepted with an older member epoch.
@@ -172,7 +172,7 @@ pub enum Mutation {
     UnstableOffsetAnswered,
     /// A fetch that does not require stable offsets returns unreplicated commits.
     FetchReadsUnreplicated,
-    // Loading and durability (docs/fencing.md 3.7, 3.8 and 4).
+    // Loading and durability (docs/protocols/fencing.md 3.7, 3.8 and 4).
     /// A record without assignment epochs is loaded with epoch 0 instead of the member epoch.
     MissingEpochsAreZero,
     /// Stored assignment epochs are ignored when the log is loaded.
@@ -197,7 +197,7 @@ pub enum Mutation {
     HighWatermarkAfterLeadership,
     /// A transactional commit is written although its transaction has ended (KAFKA-15449).
     TransactionNotVerified,
-    // Commits in a classic group (docs/fencing.md 6.2).
+    // Commits in a classic group (docs/protocols/fencing.md 6.2).
     /// A classic group accepts a commit from an unknown member that has the current generation.
     ClassicMemberNotChecked,
     /// A classic group accepts a commit from a replaced static member.

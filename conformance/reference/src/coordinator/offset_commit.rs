@@ -1,4 +1,4 @@
-//! Decides `OffsetCommit` and `TxnOffsetCommit` requests (docs/fencing.md 3.1, 3.2 and 3.4; Kafka's
+//! Decides `OffsetCommit` and `TxnOffsetCommit` requests (docs/protocols/fencing.md 3.1, 3.2 and 3.4; Kafka's
 //! `OffsetMetadataManager#commitOffset` and `#commitTransactionalOffset`).
 
 use crate::coordinator::classic_group;

@@ -1,4 +1,4 @@
-//! Handles `OffsetFetch` (docs/fencing.md 3.6; Kafka's `OffsetMetadataManager#fetchOffsets`).
+//! Handles `OffsetFetch` (docs/protocols/fencing.md 3.6; Kafka's `OffsetMetadataManager#fetchOffsets`).
 //!
 //! A member's fetch must have exactly its member epoch. KIP-1251 relaxed only the check for commits.
 

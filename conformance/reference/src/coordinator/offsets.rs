@@ -1,5 +1,5 @@
-//! Stores committed offsets and the pending offsets of open transactions (docs/fencing.md 3.4 and 4.2; Kafka's
-//! `OffsetMetadataManager`).
+//! Stores committed offsets and the pending offsets of open transactions (docs/protocols/fencing.md 3.4 and 4.2;
+//! Kafka's `OffsetMetadataManager`).
 //!
 //! Of two commits for a partition, the one whose record is later in the log wins, even if it has a lower offset. For a
 //! transactional commit, the position of its record counts, not that of its marker.

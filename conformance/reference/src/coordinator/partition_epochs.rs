@@ -1,4 +1,4 @@
-//! Tracks the owner of each partition (docs/fencing.md 1.1; Kafka's `ConsumerGroup#addPartitionEpochs` and
+//! Tracks the owner of each partition (docs/protocols/fencing.md 1.1; Kafka's `ConsumerGroup#addPartitionEpochs` and
 //! `#removePartitionEpochs`).
 //!
 //! Replay derives this table from the members' current assignments. Kafka stores only the owner's epoch. This table

@@ -1,4 +1,4 @@
-//! Moves a member towards its target assignment, one step per heartbeat (docs/fencing.md 2.5; Kafka's
+//! Moves a member towards its target assignment, one step per heartbeat (docs/protocols/fencing.md 2.5; Kafka's
 //! `CurrentAssignmentBuilder`).
 //!
 //! A partition must never have two owners. The coordinator therefore asks the old owner to revoke it, waits until a
@@ -16,7 +16,7 @@
 //! ```
 //!
 //! [`reconcile`] chooses the step. [`next`] moves towards the target, and [`strip`] revokes the partitions of
-//! unsubscribed topics. docs/fencing.md 2.5 calls these actions NEXT and STRIP.
+//! unsubscribed topics. docs/protocols/fencing.md 2.5 calls these actions NEXT and STRIP.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -64,7 +64,7 @@ impl MemberState {
     }
 }
 
-/// A member's epochs, state and partitions (docs/fencing.md 1.2).
+/// A member's epochs, state and partitions (docs/protocols/fencing.md 1.2).
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CurrentAssignment {
@@ -210,7 +210,7 @@ pub fn reconcile(
     })
 }
 
-/// Moves the member one step towards its target (NEXT in docs/fencing.md 2.5).
+/// Moves the member one step towards its target (NEXT in docs/protocols/fencing.md 2.5).
 ///
 /// If the member still holds partitions outside the target, they become pending revocation and its epoch becomes `e`.
 /// Otherwise it gets the free target partitions and moves to the target's epoch.
@@ -285,8 +285,8 @@ fn is_free(rules: &Rules, member: &CurrentAssignment, partition: TopicPartition,
         || rules.slips(Mutation::GrantedAtOnce)
 }
 
-/// Revokes the partitions of unsubscribed topics without waiting for a new target (STRIP in docs/fencing.md 2.5; since
-/// Kafka 4.2). The member epoch stays the same.
+/// Revokes the partitions of unsubscribed topics without waiting for a new target (STRIP in
+/// docs/protocols/fencing.md 2.5; since Kafka 4.2). The member epoch stays the same.
 #[must_use]
 pub fn strip(rules: &Rules, member: &CurrentAssignment, inputs: &Inputs<'_>) -> CurrentAssignment {
     let (assigned, stripped): (BTreeMap<_, _>, BTreeMap<_, _>) = member

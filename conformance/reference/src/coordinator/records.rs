@@ -1,4 +1,4 @@
-//! Encodes and decodes the records of `__consumer_offsets` in Kafka's format (docs/fencing.md 4.1).
+//! Encodes and decodes the records of `__consumer_offsets` in Kafka's format (docs/protocols/fencing.md 4.1).
 //!
 //! A [`Record`] has a key and a value. A tombstone has no value. The key starts with a two-byte record type, here
 //! called its *kind*, and the value with a two-byte schema version.
@@ -19,7 +19,8 @@
 //! error                       encoding and decoding errors
 //! ```
 //!
-//! This module applies only the schemas' own defaults. The coordinator interprets the records (docs/fencing.md 4.2).
+//! This module applies only the schemas' own defaults. The coordinator interprets the records
+//! (docs/protocols/fencing.md 4.2).
 
 mod classic_group;
 mod consumer_group;
@@ -54,7 +55,7 @@ use wire::{Reader, Writer};
 /// Selects the record schemas from before or after Kafka 4.3, which added tagged fields.
 ///
 /// Both formats use the same schema versions, and each can read the other. This allows upgrades and rollbacks
-/// (docs/fencing.md 3.8).
+/// (docs/protocols/fencing.md 3.8).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum RecordFormat {
@@ -262,7 +263,7 @@ impl Record {
     /// Returns the record without the tagged fields that `format` lacks.
     ///
     /// An older coordinator sees a newer one's records this way, and loses those fields when it rewrites them
-    /// (docs/fencing.md 3.8).
+    /// (docs/protocols/fencing.md 3.8).
     #[must_use]
     pub fn known_to(mut self, format: RecordFormat) -> Self {
         match (format, &mut self) {
@@ -294,7 +295,7 @@ impl Record {
         }
     }
 
-    /// Returns the record type with which the encoded key starts (docs/fencing.md 4.1).
+    /// Returns the record type with which the encoded key starts (docs/protocols/fencing.md 4.1).
     #[must_use]
     pub fn kind(&self) -> i16 {
         match self {

@@ -1,4 +1,4 @@
-//! Applies records to a group's in-memory state (docs/fencing.md 4.2).
+//! Applies records to a group's in-memory state (docs/protocols/fencing.md 4.2).
 //!
 //! Compaction can remove earlier records, even while the log is being loaded. Therefore any record creates its group or
 //! member, and a tombstone for something absent is ignored. A group or member exists only while it has a record.
@@ -179,8 +179,8 @@ impl CurrentAssignment {
     /// Converts a record value to an assignment.
     ///
     /// If the assignment epochs are missing or their count is wrong, the member epoch (at least 0) replaces them
-    /// (docs/fencing.md 3.7). It is never below the true assignment epoch, so the fallback can only reject more
-    /// commits.
+    /// (docs/protocols/fencing.md 3.7). It is never below the true assignment epoch, so the fallback can only reject
+    /// more commits.
     pub(crate) fn from_value(rules: &Rules, value: &ConsumerGroupCurrentMemberAssignmentValue) -> Self {
         // Mutant: `MissingEpochsAreZero` uses 0 for missing assignment epochs, which accepts commits from before the
         // member got the partition.

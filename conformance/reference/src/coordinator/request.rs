@@ -12,23 +12,23 @@ use crate::coordinator::records::{ClassicProtocol, Uuid};
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Request {
-    /// `ConsumerGroupHeartbeat`, which joins, stays in or leaves a group (docs/fencing.md 2).
+    /// `ConsumerGroupHeartbeat`, which joins, stays in or leaves a group (docs/protocols/fencing.md 2).
     Heartbeat(HeartbeatRequest),
-    /// `OffsetCommit` (docs/fencing.md 3.2).
+    /// `OffsetCommit` (docs/protocols/fencing.md 3.2).
     OffsetCommit(OffsetCommitRequest),
-    /// `TxnOffsetCommit` (docs/fencing.md 3.4).
+    /// `TxnOffsetCommit` (docs/protocols/fencing.md 3.4).
     TxnOffsetCommit(TxnOffsetCommitRequest),
-    /// `WriteTxnMarkers` for the group's partition (docs/fencing.md 3.4).
+    /// `WriteTxnMarkers` for the group's partition (docs/protocols/fencing.md 3.4).
     EndTxn(EndTxnRequest),
-    /// `OffsetFetch` (docs/fencing.md 3.6).
+    /// `OffsetFetch` (docs/protocols/fencing.md 3.6).
     OffsetFetch(OffsetFetchRequest),
-    /// `JoinGroup` from a classic member of a consumer group (docs/fencing.md 2.11).
+    /// `JoinGroup` from a classic member of a consumer group (docs/protocols/fencing.md 2.11).
     JoinGroup(JoinGroupRequest),
     /// `SyncGroup` from a classic member.
     SyncGroup(SyncGroupRequest),
     /// `Heartbeat` from a classic member.
     ClassicHeartbeat(ClassicHeartbeatRequest),
-    /// `LeaveGroup` from a classic member or an admin client (docs/fencing.md 2.8 and 2.11).
+    /// `LeaveGroup` from a classic member or an admin client (docs/protocols/fencing.md 2.8 and 2.11).
     LeaveGroup(LeaveGroupRequest),
 }
 
@@ -132,7 +132,7 @@ pub struct HeartbeatResponse {
     /// The interval at which the member should send heartbeats.
     pub heartbeat_interval_ms: i32,
     /// The assigned partitions, without those pending revocation. Present after a join, a full heartbeat or a change
-    /// (docs/fencing.md 2.4).
+    /// (docs/protocols/fencing.md 2.4).
     pub assignment: Option<BTreeSet<TopicPartition>>,
 }
 

@@ -1,4 +1,4 @@
-//! The rules that differ between Kafka releases, proposals and the fixed variant (docs/fencing.md 0.1).
+//! The rules that differ between Kafka releases, proposals and the fixed variant (docs/protocols/fencing.md 0.1).
 //!
 //! Each rule is an enum, and each variant has a constructor on [`Rules`]. A [`Mutation`] plants a bug on top of a
 //! variant, for tests.
@@ -7,7 +7,7 @@ use crate::coordinator::mutation::Mutation;
 use crate::coordinator::names::Epoch;
 use crate::coordinator::records::RecordFormat;
 
-/// The member epochs with which a member may commit offsets (docs/fencing.md 3.3, rows 5 to 7).
+/// The member epochs with which a member may commit offsets (docs/protocols/fencing.md 3.3, rows 5 to 7).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum CommitCheck {
@@ -16,19 +16,20 @@ pub enum CommitCheck {
     /// Only the current member epoch is accepted, as in Kafka before 4.3.
     Strict,
     /// An older epoch is accepted if it is above the epoch of the member's last revocation. KIP-1251 rejected this
-    /// design (docs/fencing.md 5). After a load that epoch is unknown, so only the current epoch is accepted.
+    /// design (docs/protocols/fencing.md 5). After a load that epoch is unknown, so only the current epoch is accepted.
     RevocationEpoch,
     /// An older epoch is accepted if it is at least the partition's assignment epoch (KIP-1251, since Kafka 4.3).
     AssignmentEpoch,
     /// Like [`CommitCheck::AssignmentEpoch`], but a commit with the current epoch must also come from the partition's
-    /// owner. This rejects late commits after a second revocation or a smaller subscription (docs/fencing.md 7).
+    /// owner. This rejects late commits after a second revocation or a smaller subscription
+    /// (docs/protocols/fencing.md 7).
     ///
     /// This value identifies the fixed variant, which also lets a static member repeat its join, for example after a
     /// lost response.
     AssignmentEpochOwned,
 }
 
-/// The member epoch when one revocation directly follows another (docs/fencing.md 2.5).
+/// The member epoch when one revocation directly follows another (docs/protocols/fencing.md 2.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum UnrevokedExit {
@@ -48,7 +49,7 @@ pub enum UnsubscribedTopics {
     Stripped,
 }
 
-/// The previous member epoch after the partitions of unsubscribed topics are revoked (docs/fencing.md 2.5).
+/// The previous member epoch after the partitions of unsubscribed topics are revoked (docs/protocols/fencing.md 2.5).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum StripPreviousEpoch {
@@ -58,7 +59,7 @@ pub enum StripPreviousEpoch {
     Follows,
 }
 
-/// The members that may join a full group (docs/fencing.md 2.2).
+/// The members that may join a full group (docs/protocols/fencing.md 2.2).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum FullGroup {
@@ -69,7 +70,7 @@ pub enum FullGroup {
     TakesSuccessors,
 }
 
-/// The meaning of a heartbeat with epoch 0 from an existing member (docs/fencing.md 2.3; KAFKA-19233).
+/// The meaning of a heartbeat with epoch 0 from an existing member (docs/protocols/fencing.md 2.3; KAFKA-19233).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum EpochZero {
@@ -80,7 +81,7 @@ pub enum EpochZero {
 }
 
 /// The error that `TxnOffsetCommit` returns where `OffsetCommit` returns `STALE_MEMBER_EPOCH` or `GROUP_ID_NOT_FOUND`
-/// (docs/fencing.md 3.4).
+/// (docs/protocols/fencing.md 3.4).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum TxnErrors {
@@ -130,7 +131,7 @@ pub enum PreferredAssignor {
     BumpsGroupEpoch,
 }
 
-/// The handling of inconsistent records while a log is loaded (docs/fencing.md 1.1 and 4.2).
+/// The handling of inconsistent records while a log is loaded (docs/protocols/fencing.md 1.1 and 4.2).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ReplayChecks {
@@ -171,7 +172,7 @@ pub struct Rules {
     pub preferred_assignor: PreferredAssignor,
     /// The consistency checks during replay.
     pub replay_checks: ReplayChecks,
-    /// The record schemas that are written and read (docs/fencing.md 3.8).
+    /// The record schemas that are written and read (docs/protocols/fencing.md 3.8).
     pub record_format: RecordFormat,
     /// The active mutant, if any.
     pub mutation: Option<Mutation>,

@@ -1,4 +1,4 @@
-//! The coordinator's durable state, which is built by replaying its log (docs/fencing.md 4.2).
+//! The coordinator's durable state, which is built by replaying its log (docs/protocols/fencing.md 4.2).
 
 use std::collections::BTreeMap;
 

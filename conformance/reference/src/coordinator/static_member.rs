@@ -1,4 +1,4 @@
-//! Replaces a static member when its instance rejoins with a new member id (docs/fencing.md 2.7).
+//! Replaces a static member when its instance rejoins with a new member id (docs/protocols/fencing.md 2.7).
 
 use crate::coordinator::commit_check::Protocol;
 use crate::coordinator::draft::{Context, Draft};
@@ -13,8 +13,8 @@ use crate::coordinator::records::Record;
 /// caller then handles the join as usual, which moves the successor to the target's epoch.
 ///
 /// Fails with `UNRELEASED_INSTANCE_ID` if the old member has not left and both use the consumer protocol. This applies
-/// even if the two ids are equal, which is a known Kafka hazard (docs/fencing.md 7). The old member's timers keep
-/// running, and expire without effect.
+/// even if the two ids are equal, which is a known Kafka hazard (docs/protocols/fencing.md 7). The old member's timers
+/// keep running, and expire without effect.
 pub(crate) fn replace(
     context: &Context<'_>,
     draft: &mut Draft<'_>,

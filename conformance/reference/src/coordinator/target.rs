@@ -1,5 +1,5 @@
-//! Computes a group's target assignment, and detects when it needs a new one (docs/fencing.md 2.4 and 2.10; Kafka's
-//! `TargetAssignmentBuilder`).
+//! Computes a group's target assignment, and detects when it needs a new one (docs/protocols/fencing.md 2.4 and 2.10;
+//! Kafka's `TargetAssignmentBuilder`).
 
 use std::collections::{BTreeMap, BTreeSet};
 

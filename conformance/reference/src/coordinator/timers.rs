@@ -1,4 +1,5 @@
-//! The members' timers (docs/fencing.md 2.9). They fire when the caller advances the clock, or fires one explicitly.
+//! The members' timers (docs/protocols/fencing.md 2.9). They fire when the caller advances the clock, or fires one
+//! explicitly.
 //!
 //! Timers are not stored in the log. A new coordinator restarts them, so a failover never removes a member early.
 

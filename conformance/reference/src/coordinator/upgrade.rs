@@ -1,4 +1,4 @@
-//! Converts a classic group to a consumer group while its members keep running (docs/fencing.md 2.11; Kafka's
+//! Converts a classic group to a consumer group while its members keep running (docs/protocols/fencing.md 2.11; Kafka's
 //! `ConsumerGroup#fromClassicGroup`). The caller supplies the group, with its members' decoded assignments.
 
 use std::collections::BTreeSet;

@@ -1,4 +1,4 @@
-//! Validates a heartbeat's fields before any state is read (docs/fencing.md 2.1; Kafka's
+//! Validates a heartbeat's fields before any state is read (docs/protocols/fencing.md 2.1; Kafka's
 //! `GroupCoordinatorService#throwIfConsumerGroupHeartbeatRequestIsInvalid`).
 
 use crate::coordinator::assignor::Assignor;

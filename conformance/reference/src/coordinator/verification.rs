@@ -1,5 +1,5 @@
-//! Verifies a transactional commit with the transaction coordinator before it is written (docs/fencing.md 3.4; KIP-890;
-//! Kafka's `CoordinatorPartitionWriter#maybeStartTransactionVerification`).
+//! Verifies a transactional commit with the transaction coordinator before it is written
+//! (docs/protocols/fencing.md 3.4; KIP-890; Kafka's `CoordinatorPartitionWriter#maybeStartTransactionVerification`).
 
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::machine::Coordinator;

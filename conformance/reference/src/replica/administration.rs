@@ -1,5 +1,6 @@
-//! The controller's handling of reassignments, settings, log directories and topic deletion (docs/controller.md 3;
-//! Kafka's `ReplicationControlManager` and `ConfigurationControlManager`). Only this workspace's crates may use it.
+//! The controller's handling of reassignments, settings, log directories and topic deletion
+//! (docs/protocols/controller.md 3; Kafka's `ReplicationControlManager` and `ConfigurationControlManager`). Only this
+//! workspace's crates may use it.
 
 #![expect(clippy::exhaustive_enums, clippy::exhaustive_structs, reason = "hidden")]
 
@@ -14,7 +15,7 @@ use super::names::{BrokerEpoch, BrokerId};
 use super::partition_change::{Assignment, Change, ChangeRecord, without};
 use super::slip::Slip;
 
-/// The fixes of the controller's findings. docs/controller.md 5 describes them. The default is Kafka 4.4.
+/// The fixes of the controller's findings. docs/protocols/controller.md 5 describes them. The default is Kafka 4.4.
 #[derive(Debug, Clone, Copy, Default)]
 #[expect(missing_docs, clippy::struct_excessive_bools, reason = "each is a rule of the same name")]
 pub struct ControllerFixes {

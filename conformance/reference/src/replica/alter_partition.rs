@@ -1,6 +1,6 @@
-//! The controller's checks of an `AlterPartition` request, in which a leader proposes a new ISR (docs/replication.md
-//! 4.7; Kafka's `ReplicationControlManager#validateAlterPartitionData` and `#ineligibleReplicasForIsr`; KIP-497,
-//! KIP-841 and KIP-903).
+//! The controller's checks of an `AlterPartition` request, in which a leader proposes a new ISR
+//! (docs/protocols/replication.md 4.7; Kafka's `ReplicationControlManager#validateAlterPartitionData` and
+//! `#ineligibleReplicasForIsr`; KIP-497, KIP-841 and KIP-903).
 
 use super::election::PartitionState;
 use super::error::ErrorCode;

@@ -1,5 +1,5 @@
-//! A broker's files, and starting and stopping its process (docs/replication.md 1.8 and 1.9; Kafka's `LogManager` and
-//! `OffsetCheckpointFile`).
+//! A broker's files, and starting and stopping its process (docs/protocols/replication.md 1.8 and 1.9; Kafka's
+//! `LogManager` and `OffsetCheckpointFile`).
 //!
 //! ```text
 //! <log dir>/replication-offset-checkpoint      the high watermark at the last checkpoint

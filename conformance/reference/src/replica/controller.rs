@@ -1,5 +1,6 @@
-//! The controller's handling of one partition: broker events, elections and ISR changes (docs/replication.md 4.7;
-//! Kafka's `ReplicationControlManager`, `ClusterControlManager` and `BrokerHeartbeatManager`).
+//! The controller's handling of one partition: broker events, elections and ISR changes
+//! (docs/protocols/replication.md 4.7; Kafka's `ReplicationControlManager`, `ClusterControlManager` and
+//! `BrokerHeartbeatManager`).
 
 use super::administration::Books;
 use super::alter_partition::validate_alter_partition;

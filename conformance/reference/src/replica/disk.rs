@@ -1,4 +1,4 @@
-//! Injects faults into a broker's files while it is down (docs/replication.md 1.9).
+//! Injects faults into a broker's files while it is down (docs/protocols/replication.md 1.9).
 
 use std::path::Path;
 

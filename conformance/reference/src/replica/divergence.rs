@@ -1,4 +1,4 @@
-//! The leader's check that a fetching follower's log is a prefix of its own (docs/replication.md 3.3; Kafka's
+//! The leader's check that a fetching follower's log is a prefix of its own (docs/protocols/replication.md 3.3; Kafka's
 //! `Partition#readRecords`; KIP-595).
 
 use super::error::ErrorCode;

@@ -99,7 +99,7 @@ pub struct Effects {
 }
 
 /// A truncation that removed committed records. This should happen only after an unclean election or disk loss
-/// (docs/replication.md 2.9).
+/// (docs/protocols/replication.md 2.9).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct TruncatedBelow {

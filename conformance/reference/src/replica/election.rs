@@ -1,5 +1,5 @@
-//! Leader election and eligible leader replicas (docs/replication.md 4.7; Kafka's `PartitionChangeBuilder#electLeader`
-//! and `#maybePopulateTargetElr`; KIP-966).
+//! Leader election and eligible leader replicas (docs/protocols/replication.md 4.7; Kafka's
+//! `PartitionChangeBuilder#electLeader` and `#maybePopulateTargetElr`; KIP-966).
 
 use super::metadata::Registrations;
 use super::names::{BrokerId, LeaderEpoch, PartitionEpoch};

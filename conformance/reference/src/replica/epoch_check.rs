@@ -1,4 +1,4 @@
-//! Compares a request's leader epoch with the receiving broker's (docs/replication.md 3.1; Kafka's
+//! Compares a request's leader epoch with the receiving broker's (docs/protocols/replication.md 3.1; Kafka's
 //! `Partition#checkCurrentLeaderEpoch` and `#getLocalLog`; KIP-320).
 
 use super::error::ErrorCode;

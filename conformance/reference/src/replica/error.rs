@@ -1,4 +1,5 @@
-//! The Kafka error codes that brokers and the controller return during replication (docs/replication.md 3 and 4).
+//! The Kafka error codes that brokers and the controller return during replication (docs/protocols/replication.md 3
+//! and 4).
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 

@@ -1,4 +1,4 @@
-//! The state of a follower's fetcher (docs/replication.md 2.1 and 2.2; Kafka's `AbstractFetcherThread` and
+//! The state of a follower's fetcher (docs/protocols/replication.md 2.1 and 2.2; Kafka's `AbstractFetcherThread` and
 //! `PartitionFetchState`).
 //!
 //! There is one fetcher per leader, with at most one request in flight. The partition has an entry in one fetcher. Each
@@ -73,7 +73,7 @@ pub struct FollowerLog {
     pub latest_epoch: Option<LeaderEpoch>,
 }
 
-/// Creates the fetcher's state for the partition in a new leader epoch (docs/replication.md 2.2).
+/// Creates the fetcher's state for the partition in a new leader epoch (docs/protocols/replication.md 2.2).
 #[must_use]
 pub fn initial_entry(
     leader: BrokerId,

@@ -1,5 +1,5 @@
-//! The follower's side of replication: sending requests, truncating and appending (docs/replication.md 2.5 to 2.8 and
-//! 3.6; Kafka's `AbstractFetcherThread` and `ReplicaFetcherThread`).
+//! The follower's side of replication: sending requests, truncating and appending (docs/protocols/replication.md 2.5
+//! to 2.8 and 3.6; Kafka's `AbstractFetcherThread` and `ReplicaFetcherThread`).
 //!
 //! The fetcher sends its next request in the same step in which it gets the partition or handles a response. It waits
 //! while a request to the same leader is in flight. After an error, it waits for `Input::Poll`.

@@ -1,5 +1,5 @@
 //! The future replica: a copy of the log on the broker's other disk, which will replace the current replica
-//! (docs/replication.md 2.10; Kafka's `ReplicaAlterLogDirsThread`, `LocalLeaderEndPoint` and
+//! (docs/protocols/replication.md 2.10; Kafka's `ReplicaAlterLogDirsThread`, `LocalLeaderEndPoint` and
 //! `Partition#maybeReplaceCurrentWithFutureReplica`).
 //!
 //! It copies from the current replica as a follower does from its leader. Both are on one broker, so every response has

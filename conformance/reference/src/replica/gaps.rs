@@ -1,5 +1,5 @@
 //! What a broker does to its log apart from replication: keyed and transactional appends, cleaning and retention
-//! (docs/gaps.md).
+//! (docs/protocols/gaps.md).
 
 #![expect(clippy::exhaustive_enums, clippy::exhaustive_structs, reason = "hidden, and the adapter sets every rule")]
 

@@ -1,5 +1,5 @@
-//! Computes the high watermark of a leader (docs/replication.md 4.3; Kafka's `Partition#maybeIncrementLeaderHW`) and of
-//! a follower (docs/replication.md 1.5).
+//! Computes the high watermark of a leader (docs/protocols/replication.md 4.3; Kafka's
+//! `Partition#maybeIncrementLeaderHW`) and of a follower (docs/protocols/replication.md 1.5).
 
 use super::names::Offset;
 

@@ -1,4 +1,4 @@
-//! The leader's view of the ISR, and its decisions to change it (docs/replication.md 4.5; Kafka's
+//! The leader's view of the ISR, and its decisions to change it (docs/protocols/replication.md 4.5; Kafka's
 //! `Partition#maybeExpandIsr`, `#maybeShrinkIsr` and `#handleAlterPartitionUpdate`; KIP-497 and KIP-841). A *proposal*
 //! is an `AlterPartition` request.
 //!

@@ -1,6 +1,6 @@
-//! The leader's tracking of its followers, which drives the high watermark and ISR changes (docs/replication.md 4.3 to
-//! 4.6; Kafka's `Partition#updateFollowerFetchState`, `#maybeExpandIsr`, `#maybeShrinkIsr` and
-//! `#submitAlterPartition`).
+//! The leader's tracking of its followers, which drives the high watermark and ISR changes
+//! (docs/protocols/replication.md 4.3 to 4.6; Kafka's `Partition#updateFollowerFetchState`, `#maybeExpandIsr`,
+//! `#maybeShrinkIsr` and `#submitAlterPartition`).
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! Handles `ListOffsets` on the leader (docs/replication.md 3.5; Kafka's `Partition#fetchOffsetForTimestamp`; KIP-207).
+//! Handles `ListOffsets` on the leader (docs/protocols/replication.md 3.5; Kafka's `Partition#fetchOffsetForTimestamp`;
+//! KIP-207).
 
 use super::error::ErrorCode;
 use super::message::{ListedOffset, OffsetSpec};

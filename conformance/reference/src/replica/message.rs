@@ -1,5 +1,5 @@
-//! The messages between brokers and the controller (docs/replication.md 3.9). A response has the correlation id of its
-//! request.
+//! The messages between brokers and the controller (docs/protocols/replication.md 3.9). A response has the correlation
+//! id of its request.
 
 use std::collections::BTreeMap;
 

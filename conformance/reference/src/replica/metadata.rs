@@ -1,5 +1,5 @@
-//! The metadata records that the controller writes and brokers apply (docs/replication.md 4.2 and 4.7; Kafka's
-//! `PartitionRecord` and `BrokerRegistrationChangeRecord`).
+//! The metadata records that the controller writes and brokers apply (docs/protocols/replication.md 4.2 and 4.7;
+//! Kafka's `PartitionRecord` and `BrokerRegistrationChangeRecord`).
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,5 @@
-//! The replication of one partition, as specified in docs/replication.md. It implements each version of Kafka's
-//! protocol, from truncation to the high watermark up to Kafka 4.4.0, and proposed fixes.
+//! The replication of one partition, as specified in docs/protocols/replication.md. It implements each version of
+//! Kafka's protocol, from truncation to the high watermark up to Kafka 4.4.0, and proposed fixes.
 //!
 //! ```text
 //!  Input ──▶ Broker ──▶ Effects: messages, client responses, truncations below the high watermark

@@ -1,4 +1,4 @@
-//! A follower's recovery from `OFFSET_OUT_OF_RANGE` (docs/replication.md 2.7; Kafka's
+//! A follower's recovery from `OFFSET_OUT_OF_RANGE` (docs/protocols/replication.md 2.7; Kafka's
 //! `AbstractFetcherThread#fetchOffsetAndTruncate`; KAFKA-7414).
 
 use super::names::Offset;

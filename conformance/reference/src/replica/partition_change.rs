@@ -1,5 +1,5 @@
-//! Builds and replays the controller's change records (docs/controller.md 2; Kafka's `PartitionChangeBuilder` and
-//! `PartitionRegistration#merge`).
+//! Builds and replays the controller's change records (docs/protocols/controller.md 2; Kafka's `PartitionChangeBuilder`
+//! and `PartitionRegistration#merge`).
 
 use std::collections::BTreeMap;
 

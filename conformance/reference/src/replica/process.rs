@@ -1,4 +1,5 @@
-//! The in-memory state of a running broker, and the dispatch of its inputs (docs/replication.md 10.1 and 10.4).
+//! The in-memory state of a running broker, and the dispatch of its inputs (docs/protocols/replication.md 10.1
+//! and 10.4).
 //!
 //! | Inputs | Module |
 //! | --- | --- |

@@ -1,4 +1,4 @@
-//! The checks of a produce request before and after the append (docs/replication.md 4.6; Kafka's
+//! The checks of a produce request before and after the append (docs/protocols/replication.md 4.6; Kafka's
 //! `Partition#appendRecordsToLeader`, `#checkEnoughReplicasReachOffset` and `DelayedProduce`).
 
 use super::error::ErrorCode;

@@ -1,4 +1,4 @@
-//! The leader's view of one follower (docs/replication.md 4.1, 4.2 and 4.4; Kafka's `Replica`).
+//! The leader's view of one follower (docs/protocols/replication.md 4.1, 4.2 and 4.4; Kafka's `Replica`).
 
 use super::names::{BrokerEpoch, LagPeriod, Offset};
 

@@ -1,5 +1,5 @@
-//! Applies metadata records, which make the broker a leader or a follower (docs/replication.md 4.2 and 2.2; Kafka's
-//! `Partition#makeLeader`, `#makeFollower`, `ReplicaManager#applyDelta` and `TopicDelta`).
+//! Applies metadata records, which make the broker a leader or a follower (docs/protocols/replication.md 4.2 and 2.2;
+//! Kafka's `Partition#makeLeader`, `#makeFollower`, `ReplicaManager#applyDelta` and `TopicDelta`).
 //!
 //! A delta is applied in one step, and only its last partition state counts. A broker can therefore miss an epoch in
 //! which another broker was the leader.

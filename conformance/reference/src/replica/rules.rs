@@ -1,5 +1,6 @@
-//! The rules that differ between versions of Kafka's replication and its proposed fixes (docs/replication.md 0.1, 2.3
-//! to 2.6 and 10.3). Each broker has its own rules, so a cluster can be in the middle of a rolling upgrade.
+//! The rules that differ between versions of Kafka's replication and its proposed fixes
+//! (docs/protocols/replication.md 0.1, 2.3 to 2.6 and 10.3). Each broker has its own rules, so a cluster can be in the
+//! middle of a rolling upgrade.
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
@@ -89,8 +90,8 @@ pub enum PendingProposal {
     Kept,
 }
 
-/// The fetch offset after a truncation in the middle of a batch, which removes the whole batch (docs/replication.md
-/// 2.8).
+/// The fetch offset after a truncation in the middle of a batch, which removes the whole batch
+/// (docs/protocols/replication.md 2.8).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum BatchCut {
@@ -100,7 +101,8 @@ pub enum BatchCut {
     ActualCut,
 }
 
-/// The way in which a future replica finds where it diverges from the current replica (docs/replication.md 2.10).
+/// The way in which a future replica finds where it diverges from the current replica
+/// (docs/protocols/replication.md 2.10).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum FutureReplica {
@@ -278,9 +280,9 @@ impl Rules {
     }
 }
 
-/// Returns the `OffsetsForLeaderEpoch` version for the inter-broker protocol `MAJOR.MINOR-IVSTEP` (docs/replication.md
-/// 0.1; Kafka's `MetadataVersion#offsetForLeaderEpochRequestVersion`). It is 1 from 2.0-IV0, 2 from 2.1-IV1, 3 from
-/// 2.3-IV1 and 4 from 2.8-IV0.
+/// Returns the `OffsetsForLeaderEpoch` version for the inter-broker protocol `MAJOR.MINOR-IVSTEP`
+/// (docs/protocols/replication.md 0.1; Kafka's `MetadataVersion#offsetForLeaderEpochRequestVersion`). It is 1
+/// from 2.0-IV0, 2 from 2.1-IV1, 3 from 2.3-IV1 and 4 from 2.8-IV0.
 #[must_use]
 pub const fn offset_for_leader_epoch_version(major: u16, minor: u16, step: u16) -> EpochRequestVersion {
     match (major, minor, step) {

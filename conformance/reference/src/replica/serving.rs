@@ -1,4 +1,4 @@
-//! Serves the requests of followers and clients (docs/replication.md 3.1 to 3.5 and 4.6; Kafka's
+//! Serves the requests of followers and clients (docs/protocols/replication.md 3.1 to 3.5 and 4.6; Kafka's
 //! `Partition#fetchRecords`, `ReplicaManager#fetchMessages`, `#appendRecords` and `DelayedFetch`).
 
 use super::divergence::{FetchPosition, check_divergence};

@@ -1,5 +1,6 @@
 //! The mutants of replication. Each disables one check or reverts one fix, and a good test suite must detect it
-//! (docs/replication.md 8 and 10.3). Several come from the review of Kafka PR 4882, which implemented KIP-279.
+//! (docs/protocols/replication.md 8 and 10.3). Several come from the review of Kafka PR 4882, which implemented
+//! KIP-279.
 //!
 //! If a fix also distinguishes two variants, the older value in [`Rules`](super::rules::Rules) has the same effect as
 //! its mutant.
@@ -13,7 +14,7 @@ use strum::{Display, IntoStaticStr, VariantArray};
 #[strum(serialize_all = "kebab-case", const_into_str)]
 #[non_exhaustive]
 pub enum Slip {
-    // The epoch cache (docs/replication.md 1.3 and 1.4).
+    // The epoch cache (docs/protocols/replication.md 1.3 and 1.4).
     /// A new leader does not cache its epoch until its first append (KAFKA-7415).
     EpochNotMarked,
     /// A truncation that removes no record leaves an empty epoch in the cache (KAFKA-10706).
@@ -23,7 +24,7 @@ pub enum Slip {
     /// An epoch end offset is returned with the current leader epoch instead of the one that ends (Redpanda issue
     /// 12063).
     AnswerHasCurrentEpoch,
-    // The follower (docs/replication.md 2.2 and 2.5 to 2.7).
+    // The follower (docs/protocols/replication.md 2.2 and 2.5 to 2.7).
     /// A follower does not check for divergence when the same broker leads in a new epoch (KAFKA-7164).
     FollowsOnlyNewLeader,
     /// A follower truncates to the leader's end offset without consulting its own epoch cache.
@@ -56,7 +57,7 @@ pub enum Slip {
     EndBeyondLeaderKept,
     /// A follower retries after `FENCED_LEADER_EPOCH` instead of waiting for metadata.
     FencedRetries,
-    // Requests (docs/replication.md 3).
+    // Requests (docs/protocols/replication.md 3).
     /// A broker does not check a request's leader epoch (KAFKA-6880).
     RequestsNotFenced,
     /// A stale leader serves a request with a newer leader epoch.
@@ -73,7 +74,7 @@ pub enum Slip {
     LatestBeforeEpochStart,
     /// `ListOffsets` returns the current leader epoch for the earliest offset (Redpanda issue 30101).
     EarliestHasCurrentEpoch,
-    // The leader (docs/replication.md 4.2 to 4.6).
+    // The leader (docs/protocols/replication.md 4.2 to 4.6).
     /// The leader records the position of a diverging fetch (KAFKA-13141).
     DivergingFetchCounted,
     /// The leader records the position of a failed fetch (KAFKA-8400).
@@ -108,7 +109,7 @@ pub enum Slip {
     MinIsrNotChecked,
     /// A produce request keeps waiting after the broker loses leadership.
     PendingSurvivesDemotion,
-    // The controller (docs/replication.md 4.7).
+    // The controller (docs/protocols/replication.md 4.7).
     /// A stale controller fences a leader with newer epochs instead of returning `NOT_CONTROLLER` (KAFKA-14154).
     StaleControllerFences,
     /// The controller accepts an ISR change with an outdated partition epoch.
@@ -117,18 +118,18 @@ pub enum Slip {
     ValidLeaderReplaced,
     /// The last known leader is elected while it is fenced (KAFKA-19522).
     FencedLastKnownElected,
-    // The future replica (docs/replication.md 2.10).
+    // The future replica (docs/protocols/replication.md 2.10).
     /// A future replica's high watermark is not limited by its log end offset (PR 4882).
     FutureHighWatermarkUnbounded,
     /// Swapping in a future replica loses an epoch that has no records yet (KAFKA-15608).
     SwapLosesEmptyEpoch,
-    // Broker registration (docs/replication.md 4.7).
+    // Broker registration (docs/protocols/replication.md 4.7).
     /// A broker can register while its previous process is unfenced, and then stays in the ISR (KAFKA-18106).
     RegistersUnfenced,
-    // The lag check (docs/replication.md 4.2).
+    // The lag check (docs/protocols/replication.md 4.2).
     /// A new leader epoch does not restart the followers' lag time (Fluss issue 3698).
     LagTimeNotRestarted,
-    // Roles and appends (docs/replication.md 2.2, 2.7 and 4.2).
+    // Roles and appends (docs/protocols/replication.md 2.2, 2.7 and 4.2).
     /// A follower sets its high watermark to its log end offset instead of the leader's high watermark.
     WatermarkAtLogEnd,
     /// A leader that loses an election takes the new leader epoch, but does not become a follower.
@@ -137,12 +138,12 @@ pub enum Slip {
     AppendKeepsLastEpoch,
     /// A broker applies a metadata record that is older than its last `AlterPartition` response.
     OldMetadataApplied,
-    // The log start offset (docs/gaps.md).
+    // The log start offset (docs/protocols/gaps.md).
     /// An empty follower rejects the batch around the leader's log start offset (KAFKA-6975).
     BatchAroundStartRejected,
     /// A follower ignores the leader's log start offset.
     LogStartIgnored,
-    // Settings, reassignment and deletion (docs/controller.md 2 and 3).
+    // Settings, reassignment and deletion (docs/protocols/controller.md 2 and 3).
     /// A change of `min.insync.replicas` keeps the ELR (KAFKA-16540).
     MinimumKeepsElr,
     /// A reassignment completes only when every replica of the target is in the ISR (KAFKA-19975).

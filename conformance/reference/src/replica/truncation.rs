@@ -1,5 +1,5 @@
-//! Computes the offset to which a follower truncates, from the leader's end offset for an epoch (docs/replication.md
-//! 2.4 and 2.5; Kafka's `AbstractFetcherThread#getOffsetTruncationState`).
+//! Computes the offset to which a follower truncates, from the leader's end offset for an epoch
+//! (docs/protocols/replication.md 2.4 and 2.5; Kafka's `AbstractFetcherThread#getOffsetTruncationState`).
 
 use super::names::{LeaderEpoch, Offset};
 use super::rules::Truncation;

@@ -1,5 +1,5 @@
 //! A record batch in message format v2, as stored in a segment: a 61-byte header followed by the records, which may be
-//! compressed (docs/compaction.md 1.1 to 1.6; Kafka's `DefaultRecordBatch`).
+//! compressed (docs/protocols/compaction.md 1.1 to 1.6; Kafka's `DefaultRecordBatch`).
 //!
 //! ```text
 //!  0 base offset     8 length             12 leader epoch    16 magic          17 CRC-32C of the rest
@@ -8,7 +8,7 @@
 //! ```
 //!
 //! Creating a [`RecordBatch`] validates only the header. The CRC and the records are checked on demand, because the
-//! cleaner never verifies CRCs (docs/compaction.md 1.5).
+//! cleaner never verifies CRCs (docs/protocols/compaction.md 1.5).
 
 use std::borrow::Cow;
 

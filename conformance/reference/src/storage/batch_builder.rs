@@ -1,5 +1,6 @@
-//! Writes v2 record batches, and updates in place the header fields that a leader assigns (docs/compaction.md 1.1, 1.7;
-//! Kafka's `MemoryRecordsBuilder`, `DefaultRecordBatch#writeHeader`, `#setLastOffset`, `#setMaxTimestamp`).
+//! Writes v2 record batches, and updates in place the header fields that a leader assigns
+//! (docs/protocols/compaction.md 1.1, 1.7; Kafka's `MemoryRecordsBuilder`, `DefaultRecordBatch#writeHeader`,
+//! `#setLastOffset`, `#setMaxTimestamp`).
 
 use super::batch::{
     ATTRIBUTES_AT, BASE_SEQUENCE_AT, BASE_TIMESTAMP_AT, CONTROL_BIT, COUNT_AT, CRC_AT, DELETE_HORIZON_BIT,

@@ -2,7 +2,7 @@
 //!
 //! A checkpoint is a text file: a version line (`0`), the number of entries, and one `topic partition offset` line per
 //! entry. It is written to a temporary file and renamed, so a crash leaves either the old or the new version
-//! (docs/compaction.md 2.7).
+//! (docs/protocols/compaction.md 2.7).
 
 use std::collections::BTreeMap;
 use std::fmt;

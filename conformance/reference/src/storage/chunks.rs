@@ -1,5 +1,5 @@
-//! Reads a segment in chunks of complete batches. The buffer grows if a batch does not fit (docs/compaction.md 2.5;
-//! Kafka's `Cleaner#growBuffersOrFail`; KAFKA-4019, KAFKA-6834).
+//! Reads a segment in chunks of complete batches. The buffer grows if a batch does not fit
+//! (docs/protocols/compaction.md 2.5; Kafka's `Cleaner#growBuffersOrFail`; KAFKA-4019, KAFKA-6834).
 
 use super::batch_reader::BatchReader;
 use super::error::{BatchError, Fault};

@@ -1,5 +1,6 @@
-//! Records when each offset range of a log was cleaned, as in the first design of KIP-534 (docs/compaction.md 4.4).
-//! That design was rejected because it does not cover markers, and because its file is not replicated and can be lost.
+//! Records when each offset range of a log was cleaned, as in the first design of KIP-534
+//! (docs/protocols/compaction.md 4.4). That design was rejected because it does not cover markers, and because its file
+//! is not replicated and can be lost.
 //!
 //! Each entry is a pair of a first dirty offset and a time. A tombstone below the offset is kept until
 //! `delete.retention.ms` after the time. If only one pair is stored, every round restarts the retention of all

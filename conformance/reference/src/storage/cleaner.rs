@@ -1,4 +1,4 @@
-//! Runs a cleaning round on a log's files (docs/compaction.md 2.3 to 2.7; Kafka's `Cleaner#cleanSegments`,
+//! Runs a cleaning round on a log's files (docs/protocols/compaction.md 2.3 to 2.7; Kafka's `Cleaner#cleanSegments`,
 //! `LogCleaner#cleanLog`). [`round`] makes the decisions, and this module does the I/O.
 //!
 //! Only one chunk of a segment and the new segment's indexes are in memory at a time. A [`CleaningHook`] runs before

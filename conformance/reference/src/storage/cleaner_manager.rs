@@ -1,5 +1,5 @@
-//! Selects the next log and offset range to clean (docs/compaction.md 2.1, 2.2; Kafka's `LogCleanerManager`,
-//! `LogToClean`), and maintains the cleaner's checkpoint (docs/compaction.md 2.7).
+//! Selects the next log and offset range to clean (docs/protocols/compaction.md 2.1, 2.2; Kafka's `LogCleanerManager`,
+//! `LogToClean`), and maintains the cleaner's checkpoint (docs/protocols/compaction.md 2.7).
 //!
 //! The selection depends only on the log's state and the time. A log is eligible if its dirty ratio is high enough, or
 //! if its oldest dirty record is overdue. In Kafka, an expired delete horizon does not make a log eligible, so an idle

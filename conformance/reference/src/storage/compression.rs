@@ -1,5 +1,5 @@
-//! The compression codecs for a batch's records (docs/compaction.md 1.2; Kafka's `CompressionType` and its stream
-//! formats).
+//! The compression codecs for a batch's records (docs/protocols/compaction.md 1.2; Kafka's `CompressionType` and its
+//! stream formats).
 //!
 //! Decompression stops at a limit that the caller sets, so a small malformed batch cannot exhaust memory. Kafka can
 //! read the compressed output, but its own codecs may produce different bytes.

@@ -1,4 +1,4 @@
-//! Control records, such as transaction markers (docs/compaction.md 1.4; Kafka's `ControlRecordType`,
+//! Control records, such as transaction markers (docs/protocols/compaction.md 1.4; Kafka's `ControlRecordType`,
 //! `EndTransactionMarker`).
 //!
 //! Compaction can leave a control batch without records. Such a batch counts as already cleaned, and its type is no

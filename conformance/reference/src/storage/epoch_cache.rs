@@ -1,5 +1,6 @@
-//! The leader epoch cache, which maps each leader epoch to its start offset (docs/replication.md 1.2, 1.3; Kafka's
-//! `LeaderEpochFileCache`). It does no I/O; [`leader_epoch_checkpoint`](super::leader_epoch_checkpoint) stores it.
+//! The leader epoch cache, which maps each leader epoch to its start offset (docs/protocols/replication.md 1.2, 1.3;
+//! Kafka's `LeaderEpochFileCache`). It does no I/O; [`leader_epoch_checkpoint`](super::leader_epoch_checkpoint) stores
+//! it.
 //!
 //! Epochs and start offsets both strictly increase, except that the KIP-101 rule lets entries share an offset. If the
 //! latest leader has written nothing, its entry starts at the log end offset.
@@ -139,8 +140,8 @@ impl EpochCache {
         !std::mem::take(&mut self.entries).is_empty()
     }
 
-    /// Returns the end of epoch `requested` in a log that ends at `log_end` (docs/replication.md 1.3). Followers and
-    /// consumers use it to find where their log diverges.
+    /// Returns the end of epoch `requested` in a log that ends at `log_end` (docs/protocols/replication.md 1.3).
+    /// Followers and consumers use it to find where their log diverges.
     ///
     /// ```text
     /// offset   0  1  2  3  4  5        log end offset 6

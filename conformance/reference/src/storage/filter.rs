@@ -1,4 +1,4 @@
-//! Cleans one batch: applies the retention rules and writes the result (docs/compaction.md 2.6; Kafka's
+//! Cleans one batch: applies the retention rules and writes the result (docs/protocols/compaction.md 2.6; Kafka's
 //! `MemoryRecords#filterTo`).
 
 use super::batch_reader::LogBatch;

@@ -1,4 +1,4 @@
-//! Groups the segments that the cleaner merges into one (docs/compaction.md 2.5; Kafka's
+//! Groups the segments that the cleaner merges into one (docs/protocols/compaction.md 2.5; Kafka's
 //! `Cleaner#groupSegmentsBySize`).
 
 use super::mutation::Mutation;

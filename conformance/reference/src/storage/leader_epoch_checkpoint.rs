@@ -3,7 +3,8 @@
 //!
 //! The format is that of the other checkpoints, with `epoch start-offset` lines. New entries are written synchronously.
 //! Truncations are written later, by [`LeaderEpochs::flush`] (KAFKA-15046). After a crash the file can therefore have
-//! extra entries but no missing ones, and opening the log removes the extra ones (docs/replication.md 1.4, 1.8).
+//! extra entries but no missing ones, and opening the log removes the extra ones
+//! (docs/protocols/replication.md 1.4, 1.8).
 
 use std::path::{Path, PathBuf};
 

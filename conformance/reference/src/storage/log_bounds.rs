@@ -20,7 +20,8 @@ pub(super) struct ReadBounds {
 }
 
 impl Log {
-    /// The offset below which all records are replicated and all transactions are complete (docs/compaction.md 2.2).
+    /// The offset below which all records are replicated and all transactions are complete
+    /// (docs/protocols/compaction.md 2.2).
     ///
     /// Under Kafka's rules it can be below the log start, if that is inside a batch.
     #[must_use]

@@ -1,5 +1,5 @@
-//! Removes records from either end of a log (docs/compaction.md 2.7, 2.10). A follower truncates the end when it
-//! diverges from the leader (Kafka's `UnifiedLog#truncateTo`). Retention and `DeleteRecords` advance the start
+//! Removes records from either end of a log (docs/protocols/compaction.md 2.7, 2.10). A follower truncates the end when
+//! it diverges from the leader (Kafka's `UnifiedLog#truncateTo`). Retention and `DeleteRecords` advance the start
 //! (`#deleteOldSegments`, `#maybeIncrementLogStartOffset`).
 //!
 //! Deletion from the start always removes a prefix, so it never removes a tombstone while leaving an older value of its

@@ -1,5 +1,5 @@
-//! Builds a round's offset map, which gives the newest offset of each key in the dirty section (docs/compaction.md 2.4;
-//! Kafka's `Cleaner#buildOffsetMap`).
+//! Builds a round's offset map, which gives the newest offset of each key in the dirty section
+//! (docs/protocols/compaction.md 2.4; Kafka's `Cleaner#buildOffsetMap`).
 
 use super::batch_reader::{BatchReader, LogBatch};
 use super::chunks::Chunks;

@@ -1,5 +1,5 @@
-//! The reference implementation of a partition's log and of the log cleaner. It follows docs/compaction.md, and the
-//! numbers below are that page's sections.
+//! The reference implementation of a partition's log and of the log cleaner. It follows docs/protocols/compaction.md,
+//! and the numbers below are that page's sections.
 //!
 //! | Subject | Module |
 //! | --- | --- |

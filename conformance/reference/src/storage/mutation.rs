@@ -2,7 +2,8 @@
 //! test suite must catch it.
 //!
 //! Fixes that also distinguish Kafka releases (KIP-534, KAFKA-17076, KAFKA-20452) can be reverted with the older value
-//! in [`Rules`](super::rules::Rules). Numbers such as A1 and B2 are rows of the tables in docs/compaction.md 2.6.
+//! in [`Rules`](super::rules::Rules). Numbers such as A1 and B2 are rows of the tables in
+//! docs/protocols/compaction.md 2.6.
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
@@ -13,7 +14,7 @@ use strum::{Display, IntoStaticStr, VariantArray};
 #[strum(serialize_all = "kebab-case", const_into_str)]
 #[non_exhaustive]
 pub enum Mutation {
-    // Building the offset map (docs/compaction.md 2.4)
+    // Building the offset map (docs/protocols/compaction.md 2.4)
     /// Control records enter the offset map and are compacted by key, like data (a bug in crabka).
     #[strum(serialize = "markers-mapped")]
     ControlRecordsKeyed,
@@ -32,7 +33,7 @@ pub enum Mutation {
     GapHoldsFirstDirtyBack,
     /// If the offset map fills up in the middle of a batch, the whole batch counts as mapped.
     FullMapCoversItsBatch,
-    // Copying segments (docs/compaction.md 2.5)
+    // Copying segments (docs/protocols/compaction.md 2.5)
     /// The transaction tracker is reset for each group of segments (KAFKA-8351).
     TrackerPerGroup,
     /// While copying segments, the cleaner misses aborted transactions that start above the last mapped offset
@@ -53,7 +54,7 @@ pub enum Mutation {
     /// Empty batches do not count towards a chunk's largest offset, so a chunk of them fails the round (KAFKA-7385).
     #[strum(serialize = "empty-output-fails")]
     EmptyHeadersNotCounted,
-    // Decisions on whole batches (table A in docs/compaction.md 2.6)
+    // Decisions on whole batches (table A in docs/protocols/compaction.md 2.6)
     /// Aborted records stay until they are superseded (A1).
     AbortedRecordsKept,
     /// Aborted data is kept and given a delete horizon, like a marker (A1; PR 10914).
@@ -75,7 +76,7 @@ pub enum Mutation {
     LastDataOfProducerDropped,
     /// A marker's batch is removed although no other batch has its producer's current epoch (KAFKA-8335).
     LastMarkerOfProducerDropped,
-    // Decisions on single records (table B in docs/compaction.md 2.6)
+    // Decisions on single records (table B in docs/protocols/compaction.md 2.6)
     /// Records above the last mapped offset are cleaned like mapped ones (B1).
     UnmappedJudged,
     /// Records without a key are kept (B2).
@@ -91,7 +92,7 @@ pub enum Mutation {
     TombstoneIgnoresHorizon,
     /// A round that starts exactly at a tombstone's delete horizon keeps the tombstone (B7).
     TombstoneStaysAtHorizon,
-    // Writing cleaned batches (table C in docs/compaction.md 2.6, and docs/compaction.md 1.8)
+    // Writing cleaned batches (table C in docs/protocols/compaction.md 2.6, and docs/protocols/compaction.md 1.8)
     /// Every round gives a batch with a tombstone a new delete horizon.
     HorizonRenewed,
     /// A rebuilt batch loses its delete horizon.
@@ -106,13 +107,13 @@ pub enum Mutation {
     LastOffsetRecomputed,
     /// A rebuilt batch keeps its old max timestamp instead of recomputing it.
     MaxTimestampKept,
-    // The transaction tracker (docs/compaction.md 3.1)
+    // The transaction tracker (docs/protocols/compaction.md 3.1)
     /// Empty batches do not count as data of their transaction, so its marker can be removed before them.
     #[strum(serialize = "empty-data-unseen")]
     EmptyBatchesAreNoData,
     /// An aborted transaction's index entry is removed together with its data, which is one round too early.
     AbortedEntryDropped,
-    // Selecting the range and writing the checkpoint (docs/compaction.md 2.1, 2.2, 2.7)
+    // Selecting the range and writing the checkpoint (docs/protocols/compaction.md 2.1, 2.2, 2.7)
     /// A round can clean beyond the high watermark (KAFKA-13194).
     #[strum(serialize = "high-watermark-ignored")]
     CleansAboveHighWatermark,
@@ -160,7 +161,7 @@ pub enum Mutation {
     TruncationKeepsRound,
     /// A round continues after `compact` was removed from the cleanup policy.
     PolicyChangeKeepsRound,
-    // Producer admission (docs/compaction-producers.md)
+    // Producer admission (docs/protocols/compaction-producers.md)
     /// A retried batch is not recognised.
     DuplicatesNotDetected,
     /// Only a retry of the producer's last batch is recognised.
@@ -189,7 +190,7 @@ pub enum Mutation {
     RepeatedMarkerRejected,
     /// A marker from a replaced transaction coordinator is accepted.
     CoordinatorEpochIgnored,
-    // Copying segments (docs/compaction.md 2.5)
+    // Copying segments (docs/protocols/compaction.md 2.5)
     /// The retained records of a rebuilt batch are numbered from its base offset.
     RecordsRenumbered,
     /// A round copies only the dirty segments, so superseded records stay in the clean ones.

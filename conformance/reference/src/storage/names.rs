@@ -47,8 +47,8 @@ impl Millis {
     /// No timestamp. Records in format v0 have it, and so does the base timestamp of an empty batch.
     pub const NONE: Self = Self(-1);
 
-    /// Adds with Java's wrapping overflow. A delete horizon that wraps below 0 counts as absent (docs/compaction.md
-    /// 1.7).
+    /// Adds with Java's wrapping overflow. A delete horizon that wraps below 0 counts as absent
+    /// (docs/protocols/compaction.md 1.7).
     #[must_use]
     pub const fn wrapping_add(self, span: Self) -> Self {
         Self(self.0.wrapping_add(span.0))

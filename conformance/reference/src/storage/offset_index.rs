@@ -7,7 +7,7 @@
 //!
 //! The index is sparse: a batch gets an entry if more than `index.interval.bytes` were written since the last entry.
 //! The entries affect behaviour, because they determine where a read starts, and where the cleaner starts to build its
-//! offset map (docs/compaction.md 2.4).
+//! offset map (docs/protocols/compaction.md 2.4).
 
 use std::path::{Path, PathBuf};
 

@@ -1,4 +1,4 @@
-//! The cleaner's map from each key to its newest offset in the dirty section (docs/compaction.md 2.4; Kafka's
+//! The cleaner's map from each key to its newest offset in the dirty section (docs/protocols/compaction.md 2.4; Kafka's
 //! `OffsetMap`, `SkimpyOffsetMap`).
 //!
 //! Kafka stores a hash of each key in a 24-byte slot, and treats keys with equal hashes as the same key.

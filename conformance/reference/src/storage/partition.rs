@@ -316,7 +316,7 @@ impl Partition {
     }
 
     /// Sets the offset below which all replicas have the log. Tombstones and markers at or above it do not expire,
-    /// which keeps replicas from diverging (docs/compaction.md 6.2).
+    /// which keeps replicas from diverging (docs/protocols/compaction.md 6.2).
     pub fn set_replicated(&mut self, offset: Offset) {
         self.log.replicated = offset;
     }

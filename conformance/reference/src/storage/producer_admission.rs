@@ -1,5 +1,5 @@
 //! The checks that a leader applies to a client's batch before it applies the batch to the producer's entry
-//! (docs/compaction-producers.md; Kafka's `UnifiedLog#analyzeAndValidateProducerState` and
+//! (docs/protocols/compaction-producers.md; Kafka's `UnifiedLog#analyzeAndValidateProducerState` and
 //! `ProducerAppendInfo#checkSequence`).
 //!
 //! The first batch of a transaction needs the coordinator's confirmation (KIP-890). Otherwise a batch that arrives after

@@ -1,4 +1,4 @@
-//! One producer's state in a partition (docs/compaction.md 3.4; Kafka's `ProducerStateEntry`).
+//! One producer's state in a partition (docs/protocols/compaction.md 3.4; Kafka's `ProducerStateEntry`).
 //!
 //! The entry has the last five data batches, to detect retries; the epoch, to fence older producer instances; and the
 //! open transaction. A new epoch clears the batches. Under transaction protocol 2 every marker bumps the epoch, so the

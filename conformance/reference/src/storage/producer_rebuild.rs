@@ -1,4 +1,4 @@
-//! Rebuilds the producer state after a start or a truncation (docs/compaction.md 3.4; Kafka's
+//! Rebuilds the producer state after a start or a truncation (docs/protocols/compaction.md 3.4; Kafka's
 //! `UnifiedLog#rebuildProducerState`).
 //!
 //! It matters which snapshots exist. A snapshot remembers batches that the cleaner removes later, and loading one drops

@@ -1,5 +1,5 @@
-//! The producers and transactions of a partition (docs/compaction.md 3.4; Kafka's `ProducerStateManager`). The state
-//! results from applying the log's batches in order. Snapshots avoid replaying the whole log.
+//! The producers and transactions of a partition (docs/protocols/compaction.md 3.4; Kafka's `ProducerStateManager`).
+//! The state results from applying the log's batches in order. Snapshots avoid replaying the whole log.
 //!
 //! Two kinds of transaction hold back the last stable offset: open ones, and completed ones whose marker is not yet
 //! below the high watermark.

@@ -1,4 +1,4 @@
-//! Processes a fetch response as a consumer does (docs/compaction.md 3.5; Kafka's `CompletedFetch`).
+//! Processes a fetch response as a consumer does (docs/protocols/compaction.md 3.5; Kafka's `CompletedFetch`).
 //!
 //! Under `read_committed`, a response lists the aborted transactions that overlap its batches. The consumer tracks the
 //! producers whose current transaction is aborted. It adds a producer at the transaction's first offset, and removes it

@@ -1,4 +1,4 @@
-//! Writes the retained part of a batch (docs/compaction.md 1.7 and 1.8; Kafka's
+//! Writes the retained part of a batch (docs/protocols/compaction.md 1.7 and 1.8; Kafka's
 //! `MemoryRecords#buildRetainedRecordsInto`, `DefaultRecordBatch#writeEmptyHeader`).
 //!
 //! Setting a delete horizon changes neither the record timestamps nor the max timestamp. The horizon replaces the base

@@ -1,4 +1,4 @@
-//! A record in a v2 batch (docs/compaction.md 1.3; Kafka's `DefaultRecord`).
+//! A record in a v2 batch (docs/protocols/compaction.md 1.3; Kafka's `DefaultRecord`).
 //!
 //! ```text
 //! length | attributes 0 | timestamp delta | offset delta | key | value | header count | headers

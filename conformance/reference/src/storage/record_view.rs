@@ -1,5 +1,5 @@
-//! A record that borrows from a batch's bytes or from a [`Record`] (docs/compaction.md 1.3; Kafka's `DefaultRecord`).
-//! The cleaner uses it to inspect and rewrite records without copying each key and value.
+//! A record that borrows from a batch's bytes or from a [`Record`] (docs/protocols/compaction.md 1.3; Kafka's
+//! `DefaultRecord`). The cleaner uses it to inspect and rewrite records without copying each key and value.
 
 use std::borrow::Cow;
 

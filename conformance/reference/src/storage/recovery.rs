@@ -1,4 +1,4 @@
-//! Opens a log, and recovers it after a crash (docs/compaction.md 2.8; Kafka's `LogLoader`).
+//! Opens a log, and recovers it after a crash (docs/protocols/compaction.md 2.8; Kafka's `LogLoader`).
 //!
 //! | Found | Action |
 //! | --- | --- |

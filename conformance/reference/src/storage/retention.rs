@@ -1,4 +1,4 @@
-//! The cleaner's retention rules: tables A to C of docs/compaction.md 2.6 (Kafka's `Cleaner#cleanInto`,
+//! The cleaner's retention rules: tables A to C of docs/protocols/compaction.md 2.6 (Kafka's `Cleaner#cleanInto`,
 //! `#shouldRetainRecord`, `#isBatchLastRecordOfProducer`, `MemoryRecords#filterTo`).
 //!
 //! ```text
@@ -62,12 +62,12 @@ pub struct Pass<'a> {
     /// The high watermark, read once per source segment.
     pub high_watermark: Offset,
     /// True if the source segment was modified recently enough to keep its tombstones under the rule from before
-    /// KIP-534 (docs/compaction.md 4.1).
+    /// KIP-534 (docs/protocols/compaction.md 4.1).
     pub young_file: bool,
     /// The times of earlier rounds. Only [`Removal::CheckpointPair`] and [`Removal::CheckpointList`] use them.
     pub clean_times: &'a CleanTimes,
     /// Tombstones and markers at or above this offset do not expire, because some replica lacks them
-    /// (docs/compaction.md 6.2). It is `i64::MAX` unless the cleaner waits for replicas.
+    /// (docs/protocols/compaction.md 6.2). It is `i64::MAX` unless the cleaner waits for replicas.
     pub replicated: Offset,
     /// The producers that have not expired.
     pub producers: &'a ActiveProducers,
@@ -91,7 +91,8 @@ impl Pass<'_> {
     }
 }
 
-/// True if the batch must stay as an empty header when it loses all its records (docs/compaction.md 2.6 and 3.4).
+/// True if the batch must stay as an empty header when it loses all its records (docs/protocols/compaction.md 2.6
+/// and 3.4).
 #[must_use]
 pub fn keep_header(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
     // Mutant: removes a marker's header even if the producer state depends on it.
@@ -162,7 +163,7 @@ pub enum BatchVerdict {
 }
 
 /// Decides if the cleaner keeps or drops all of a batch's records, or decides for each record (table A in
-/// docs/compaction.md 2.6).
+/// docs/protocols/compaction.md 2.6).
 ///
 /// `can_discard` comes from the transaction tracker. It is true for aborted data, and for a marker whose transaction
 /// has no data in this round. A marker is therefore removed in three steps:
@@ -216,7 +217,7 @@ pub fn judge_batch(batch: &LogBatch<'_>, can_discard: bool, pass: &Pass<'_>) -> 
             {
                 KeepRecords
             }
-            // A replica that missed the marker would leave the transaction open (docs/compaction.md 6.2).
+            // A replica that missed the marker would leave the transaction open (docs/protocols/compaction.md 6.2).
             Some(_) if batch.base_offset() >= pass.replicated => KeepRecords,
             // The transaction's data is gone, and consumers have had all of `delete.retention.ms` to read the marker.
             Some(_) => DropRecords,
@@ -224,7 +225,7 @@ pub fn judge_batch(batch: &LogBatch<'_>, can_discard: bool, pass: &Pass<'_>) -> 
     }
 }
 
-/// Returns true if the cleaner keeps `record` (table B in docs/compaction.md 2.6). It applies to batches with
+/// Returns true if the cleaner keeps `record` (table B in docs/protocols/compaction.md 2.6). It applies to batches with
 /// [`BatchVerdict::JudgeRecords`].
 #[must_use]
 pub fn judge_record(batch: &LogBatch<'_>, record: &RecordView<'_>, map: &dyn OffsetMap, pass: &Pass<'_>) -> bool {
@@ -255,7 +256,7 @@ pub fn judge_record(batch: &LogBatch<'_>, record: &RecordView<'_>, map: &dyn Off
         (_, true, _) => pass.young_file,
         // Mutant: removes the tombstone before any consumer or replica can see it.
         _ if slip(Mutation::UnstampedTombstoneDropped) => false,
-        // A replica that missed the tombstone would keep the deleted key (docs/compaction.md 6.2).
+        // A replica that missed the tombstone would keep the deleted key (docs/protocols/compaction.md 6.2).
         _ if record.offset >= pass.replicated => true,
         // Kafka before KIP-534 and that KIP's rejected designs have no delete horizons, and expire tombstones by their
         // own rules.
@@ -340,8 +341,8 @@ pub enum Output {
     },
 }
 
-/// Decides how to write a batch, given its `retained` records (table C in docs/compaction.md 2.6). `all_retained` is
-/// true if no record was removed or changed.
+/// Decides how to write a batch, given its `retained` records (table C in docs/protocols/compaction.md 2.6).
+/// `all_retained` is true if no record was removed or changed.
 #[must_use]
 pub fn judge_output(
     batch: &LogBatch<'_>,

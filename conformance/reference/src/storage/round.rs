@@ -1,5 +1,5 @@
 //! One cleaning round on one partition: builds the offset map, then copies and replaces the segments
-//! (docs/compaction.md 2.3 to 2.7; Kafka's `Cleaner#doClean`).
+//! (docs/protocols/compaction.md 2.3 to 2.7; Kafka's `Cleaner#doClean`).
 //!
 //! ```text
 //! log start       first dirty offset       last mapped offset     upper bound
@@ -221,7 +221,7 @@ impl<E> From<E> for RoundError<E> {
     }
 }
 
-/// Runs a whole round. The caller selects the range (docs/compaction.md 2.1, 2.2), and afterwards checkpoints
+/// Runs a whole round. The caller selects the range (docs/protocols/compaction.md 2.1, 2.2), and afterwards checkpoints
 /// [`RoundOutcome::cleaned_to`].
 pub fn run<S: RoundStorage>(
     storage: &mut S,

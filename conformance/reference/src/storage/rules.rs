@@ -1,5 +1,5 @@
-//! The cleaner's rules that differ between Kafka releases, rejected designs and proposed fixes (docs/compaction.md 0.1,
-//! 4, 5.1 and 5.3).
+//! The cleaner's rules that differ between Kafka releases, rejected designs and proposed fixes
+//! (docs/protocols/compaction.md 0.1, 4, 5.1 and 5.3).
 
 use super::mutation::Mutation;
 
@@ -8,7 +8,7 @@ use super::mutation::Mutation;
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Removal {
     /// Both expire when their segment's modification time is at least `delete.retention.ms` before that of the last
-    /// clean segment. This is the rule from before KIP-534 (docs/compaction.md 4.1; KAFKA-4545, KAFKA-8522).
+    /// clean segment. This is the rule from before KIP-534 (docs/protocols/compaction.md 4.1; KAFKA-4545, KAFKA-8522).
     SegmentMtime,
     /// Both expire at their batch's delete horizon (KIP-534, Kafka 3.1 and later).
     DeleteHorizon,
@@ -16,13 +16,14 @@ pub enum Removal {
     DeleteHorizonOfTombstones,
     /// A checkpoint stores the latest round's end offset and time. Tombstones below that offset expire
     /// `delete.retention.ms` after that time. Markers expire by modification time. This design was rejected
-    /// (docs/compaction.md 4.4).
+    /// (docs/protocols/compaction.md 4.4).
     CheckpointPair,
     /// Like [`Self::CheckpointPair`], but with one pair per round. A tombstone's retention counts from the first round
     /// that passed it.
     CheckpointList,
     /// A record header stores the start time of the first round that found the tombstone clean, and the retention
-    /// counts from then. Markers expire by modification time. This design was rejected (docs/compaction.md 4.4).
+    /// counts from then. Markers expire by modification time. This design was rejected
+    /// (docs/protocols/compaction.md 4.4).
     RecordHeader,
 }
 
@@ -39,7 +40,7 @@ impl Removal {
     }
 }
 
-/// The conditions that make a log eligible for cleaning (docs/compaction.md 2.1).
+/// The conditions that make a log eligible for cleaning (docs/protocols/compaction.md 2.1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Worth {
@@ -182,8 +183,8 @@ impl Rules {
         Self { last_of_round: LastOfRound::HighWatermark, legacy: LegacyBatches::Convert, ..Self::kafka_4_0() }
     }
 
-    /// Kafka 4.4 with fixes for the cleaner bugs that this project found (docs/compaction.md 5.3): delete horizons that
-    /// are set too early or by a client, stale abort entries, and a checkpoint above a truncation.
+    /// Kafka 4.4 with fixes for the cleaner bugs that this project found (docs/protocols/compaction.md 5.3): delete
+    /// horizons that are set too early or by a client, stale abort entries, and a checkpoint above a truncation.
     #[must_use]
     pub const fn repaired() -> Self {
         Self {

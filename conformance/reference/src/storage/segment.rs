@@ -1,8 +1,8 @@
 //! A segment: a log file with its offset, time and transaction indexes (Kafka's `LogSegment`).
 //!
 //! As in Kafka 4.4.0, the indexes are updated per batch instead of per append. A batch gets an entry if more than
-//! `index.interval.bytes` were written since the last entry. Cleaned segments follow the same rule (docs/compaction.md
-//! 2.4). [`segment_recovery`](super::segment_recovery) rebuilds indexes.
+//! `index.interval.bytes` were written since the last entry. Cleaned segments follow the same rule
+//! (docs/protocols/compaction.md 2.4). [`segment_recovery`](super::segment_recovery) rebuilds indexes.
 
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;

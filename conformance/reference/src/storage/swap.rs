@@ -1,4 +1,4 @@
-//! Replaces a group of segments with their cleaned segment (docs/compaction.md 2.7; Kafka's
+//! Replaces a group of segments with their cleaned segment (docs/protocols/compaction.md 2.7; Kafka's
 //! `LocalLog#replaceSegments`).
 //!
 //! ```text

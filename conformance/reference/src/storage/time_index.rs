@@ -4,7 +4,7 @@
 //! An entry has 12 bytes: a timestamp (i64), and the last offset of the batch with that timestamp, relative to the
 //! segment's base offset (i32). Timestamps strictly increase, and entries that would break that order are omitted.
 //! Setting a delete horizon does not change a batch's max timestamp, so it does not affect this index
-//! (docs/compaction.md 1.6).
+//! (docs/protocols/compaction.md 1.6).
 
 use std::path::{Path, PathBuf};
 

@@ -1,9 +1,9 @@
 //! A segment's transaction index, which lists the aborted transactions whose marker is in the segment (Kafka's
 //! `TransactionIndex`).
 //!
-//! An entry has 34 bytes (docs/compaction.md 3.2). An i16 version (0) precedes four i64 fields: the producer id, the
-//! first offset, the ABORT marker's offset, and the last stable offset after that marker. Marker offsets strictly
-//! increase. The file is created with its first entry.
+//! An entry has 34 bytes (docs/protocols/compaction.md 3.2). An i16 version (0) precedes four i64 fields: the producer
+//! id, the first offset, the ABORT marker's offset, and the last stable offset after that marker. Marker offsets
+//! strictly increase. The file is created with its first entry.
 
 use std::path::{Path, PathBuf};
 

@@ -1,4 +1,5 @@
-//! Tracks transactions while the cleaner scans a log (docs/compaction.md 3.1; Kafka's `CleanedTransactionMetadata`).
+//! Tracks transactions while the cleaner scans a log (docs/protocols/compaction.md 3.1; Kafka's
+//! `CleanedTransactionMetadata`).
 //!
 //! The tracker receives every batch in order, and reports whether it is discardable. Aborted data is discardable, and
 //! so is a marker if the scan has seen no data of its transaction. Empty batches count as data, because replaying one

@@ -1,4 +1,4 @@
-//! Reads big-endian integers, and reads and writes zig-zag varints (docs/compaction.md 1.3; Kafka's
+//! Reads big-endian integers, and reads and writes zig-zag varints (docs/protocols/compaction.md 1.3; Kafka's
 //! `ByteUtils#readVarint`, `#readVarlong`).
 
 use super::error::{BatchError, Fault};

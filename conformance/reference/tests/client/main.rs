@@ -1,4 +1,5 @@
-//! Tests of the reference consumer (docs/consumers.md): its decision tables, and random schedules with faults.
+//! Tests of the reference consumer (docs/protocols/consumers.md): its decision tables, and random schedules with
+//! faults.
 
 mod properties;
 mod tables;

@@ -1,5 +1,5 @@
-//! Checks the consumer's properties under random schedules (docs/consumers.md 6), and shows that known bugs violate
-//! them.
+//! Checks the consumer's properties under random schedules (docs/protocols/consumers.md 6), and shows that known bugs
+//! violate them.
 
 use fencepost_reference::client::rules::{ResetPolicy, Rules};
 use proptest::prelude::*;

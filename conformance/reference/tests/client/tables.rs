@@ -1,4 +1,4 @@
-//! Tests each row of the decision tables in docs/consumers.md.
+//! Tests each row of the decision tables in docs/protocols/consumers.md.
 
 use fencepost_reference::client::fetching::{Fetching, OnFetchReply, on_fetch_reply};
 use fencepost_reference::client::history::{Divergence, History, divergence};
@@ -36,7 +36,7 @@ fn entries(epochs: &[(i32, i64)]) -> impl Iterator<Item = EpochEntry> {
     epochs.iter().map(|(epoch, start)| EpochEntry { epoch: LeaderEpoch(*epoch), start_offset: Offset(*start) })
 }
 
-/// See docs/consumers.md 1.
+/// See docs/protocols/consumers.md 1.
 #[test]
 fn fetch_states_allow_only_kafkas_transitions() {
     let all = [Initializing, Fetches, AwaitReset, AwaitValidation];
@@ -47,7 +47,7 @@ fn fetch_states_allow_only_kafkas_transitions() {
     assert_eq!(may(AwaitValidation), [Fetches, AwaitReset, AwaitValidation]);
 }
 
-/// See docs/consumers.md 2 and 8.
+/// See docs/protocols/consumers.md 2 and 8.
 #[test]
 fn metadata_is_accepted_unless_it_is_stale() {
     let rules = |topic| Rules { topic, ..Rules::STRICT };
@@ -64,7 +64,7 @@ fn metadata_is_accepted_unless_it_is_stale() {
     assert!(takes(Rules::NO_EPOCH, Some(0), 2));
 }
 
-/// See docs/consumers.md 2.
+/// See docs/protocols/consumers.md 2.
 #[test]
 fn a_new_leader_or_epoch_starts_validation() {
     let on = |state, position: Option<&Position>, now| on_leader(Rules::STRICT, state, position, true, now);
@@ -105,7 +105,7 @@ fn validated_with(
     on_validation_reply(rules, asked, reply)
 }
 
-/// See docs/consumers.md 3.
+/// See docs/protocols/consumers.md 3.
 #[test]
 fn validation_responses_match_their_decision_table() {
     use OnValidationReply::{Fetch, MoveTo, Reset, Retry, Throw};
@@ -132,7 +132,7 @@ fn validation_responses_match_their_decision_table() {
 }
 
 /// An `OffsetsForLeaderEpoch` response applies only if the position's offset, offset epoch and leader are all unchanged
-/// (docs/consumers.md 3).
+/// (docs/protocols/consumers.md 3).
 #[test]
 fn a_response_for_another_position_is_ignored() {
     let sent = position();
@@ -161,7 +161,7 @@ fn a_response_for_another_position_is_ignored() {
     assert_eq!(on(Fetches, &sent), OnValidationReply::Ignore);
 }
 
-/// See docs/consumers.md 7j.
+/// See docs/protocols/consumers.md 7j.
 #[test]
 fn each_variant_guesses_an_unknown_divergence_differently() {
     use OnValidationReply::{MoveTo, Reset};
@@ -177,7 +177,7 @@ fn each_variant_guesses_an_unknown_divergence_differently() {
     }
 }
 
-/// See docs/consumers.md 7c.
+/// See docs/protocols/consumers.md 7c.
 #[test]
 fn the_epoch_history_finds_the_divergence() {
     let part = |history: &[(i32, i64)], offset, answer| {
@@ -197,7 +197,7 @@ fn the_epoch_history_finds_the_divergence() {
     assert_eq!(asks, OnValidationReply::AskAt(Offset(2), Some(LeaderEpoch(1))));
 }
 
-/// See docs/consumers.md 7a.
+/// See docs/protocols/consumers.md 7a.
 #[test]
 fn a_leader_detects_a_later_epoch_below_the_fetch_offset() {
     let sees = |epochs: &[(i32, i64)], offset, last: Option<i32>| {
@@ -212,7 +212,7 @@ fn a_leader_detects_a_later_epoch_below_the_fetch_offset() {
     assert!(!sees(&[(0, 0), (1, 1), (2, 2)], 3, None));
 }
 
-/// See docs/consumers.md 4.
+/// See docs/protocols/consumers.md 4.
 #[test]
 fn fetch_responses_match_their_decision_table() {
     use OnFetchReply::{AskForMetadata, FetchAgain, HandOut, Ignore, LeaveReplica, Reset, ThrowOutOfRange, Validate};
@@ -255,7 +255,7 @@ fn fetch_responses_match_their_decision_table() {
     }
 }
 
-/// This applies to a client without a reset policy (docs/consumers.md 7c).
+/// This applies to a client without a reset policy (docs/protocols/consumers.md 7c).
 #[test]
 fn the_exception_has_the_divergence_from_the_epoch_history() {
     let kept = Rules { memory: fencepost_reference::client::rules::EpochMemory::Kept, ..Rules::STRICT };

@@ -1,5 +1,5 @@
 //! Simulates a client and three brokers, and checks `truncation-reported`, `no-false-truncation` and
-//! `consumed-record-kept` (docs/consumers.md 6).
+//! `consumed-record-kept` (docs/protocols/consumers.md 6).
 //!
 //! Replication takes one step. Metadata can be stale, and responses can be late or lost. An exception, a reset or a
 //! move backwards reports a truncation, and the checker then forgets the records consumed so far.

@@ -1,5 +1,5 @@
-//! Tests of durability (docs/fencing.md 3.8, 4.2 and 4.3): responses that wait for the high watermark, failover,
-//! upgrade and rollback, and loading compacted logs.
+//! Tests of durability (docs/protocols/fencing.md 3.8, 4.2 and 4.3): responses that wait for the high watermark,
+//! failover, upgrade and rollback, and loading compacted logs.
 
 use crate::group::{Group, T, U, at, g, named};
 use fencepost_reference::coordinator::log::{Entry, Log};

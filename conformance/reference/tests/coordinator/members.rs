@@ -1,5 +1,5 @@
-//! Tests of membership: timers (docs/fencing.md 2.9), classic members (docs/fencing.md 2.11), regex subscriptions,
-//! assignors, and known hazards (docs/fencing.md 7).
+//! Tests of membership: timers (docs/protocols/fencing.md 2.9), classic members (docs/protocols/fencing.md 2.11), regex
+//! subscriptions, assignors, and known hazards (docs/protocols/fencing.md 7).
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
-//! Property tests with random requests (docs/fencing.md 8). A partition has one owner, epochs are ordered, rejections
-//! change nothing, and timers fire in order. Replaying the log reproduces the state, even after compaction.
+//! Property tests with random requests (docs/protocols/fencing.md 8). A partition has one owner, epochs are ordered,
+//! rejections change nothing, and timers fire in order. Replaying the log reproduces the state, even after compaction.
 
 use std::collections::{BTreeMap, BTreeSet};
 

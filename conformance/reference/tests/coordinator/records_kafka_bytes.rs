@@ -1,4 +1,4 @@
-//! Compares the record encoding with Kafka's own bytes (docs/fencing.md 4.1 and 3.8).
+//! Compares the record encoding with Kafka's own bytes (docs/protocols/fencing.md 4.1 and 3.8).
 //!
 //! All expected bytes come from Kafka's released classes. A Java program used the Maven artefact
 //! `org.apache.kafka:kafka-group-coordinator:4.4.0` to build each record with
@@ -483,8 +483,8 @@ fn an_explicit_empty_list_of_assignment_epochs_decodes_as_empty() {
     );
 }
 
-/// The decoder keeps an unknown state's number. Only the coordinator's loader maps it to `UNKNOWN` (docs/fencing.md
-/// 1.2).
+/// The decoder keeps an unknown state's number. Only the coordinator's loader maps it to `UNKNOWN`
+/// (docs/protocols/fencing.md 1.2).
 #[test]
 fn an_unknown_member_state_is_preserved() {
     let value = ConsumerGroupCurrentMemberAssignmentValue {
@@ -510,7 +510,7 @@ fn a_resolved_regular_expression_has_kafkas_bytes() {
     assert_bytes(&Record::ConsumerGroupRegularExpression { key, value: None }, "0010 000167 0003782e2a", None);
 }
 
-// Upgrade and rollback (docs/fencing.md 3.8)
+// Upgrade and rollback (docs/protocols/fencing.md 3.8)
 
 /// The expected bytes are Kafka 4.2.1's encoding of [`revoking`].
 #[test]

@@ -1,5 +1,5 @@
-//! Property tests of the record encoding (docs/fencing.md 4.1): every record round-trips, and no input makes the
-//! decoder panic. `records_kafka_bytes.rs` compares the bytes with Kafka's.
+//! Property tests of the record encoding (docs/protocols/fencing.md 4.1): every record round-trips, and no input makes
+//! the decoder panic. `records_kafka_bytes.rs` compares the bytes with Kafka's.
 
 use fencepost_reference::coordinator::records::{
     ClassicMemberMetadata, ClassicProtocol, ConsumerGroupCurrentMemberAssignmentValue,

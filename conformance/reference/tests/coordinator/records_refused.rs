@@ -1,4 +1,5 @@
-//! Tests that each kind of malformed record gets an error with the right defect and position (docs/fencing.md 4.1).
+//! Tests that each kind of malformed record gets an error with the right defect and position
+//! (docs/protocols/fencing.md 4.1).
 //!
 //! Each input is a record from `records_kafka_bytes.rs` with one change. A comment notes where Kafka 4.4.0 behaves
 //! differently, as observed with `GroupCoordinatorRecordSerde#deserialize` in the Maven artefact

@@ -1,5 +1,5 @@
-//! Tests each row of the decision tables in docs/fencing.md. A test calls the decision function if it is public, and
-//! otherwise sends requests.
+//! Tests each row of the decision tables in docs/protocols/fencing.md. A test calls the decision function if it is
+//! public, and otherwise sends requests.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,7 +30,7 @@ fn member(state: MemberState, epoch: i32, assigned: &[(&str, i32)], pending: &[(
     }
 }
 
-// Request validation (docs/fencing.md 2.1)
+// Request validation (docs/protocols/fencing.md 2.1)
 
 #[test]
 fn a_heartbeat_with_missing_or_inconsistent_fields_is_refused() {
@@ -72,7 +72,7 @@ fn version_0_may_join_without_an_id_and_gets_one() {
     assert_eq!(group.heartbeat(request).map(|response| response.member_id), Ok("made".into()));
 }
 
-// Finding the member (docs/fencing.md 2.2)
+// Finding the member (docs/protocols/fencing.md 2.2)
 
 #[test]
 fn only_a_join_creates_a_group_or_member() {
@@ -100,7 +100,7 @@ fn a_static_members_instance_id_and_member_id_must_both_match() {
     assert_eq!(group.join_static("a", "i", &["t"]), Err(ErrorCode::UnreleasedInstanceId));
 }
 
-// The epoch check (docs/fencing.md 2.3)
+// The epoch check (docs/protocols/fencing.md 2.3)
 
 #[test]
 fn the_previous_epoch_is_accepted_only_if_all_owned_partitions_are_assigned() {
@@ -140,7 +140,7 @@ fn a_fenced_member_can_rejoin_only_since_4_2() {
     }
 }
 
-// Reconciliation (docs/fencing.md 2.5)
+// Reconciliation (docs/protocols/fencing.md 2.5)
 
 struct Case<'a> {
     member: CurrentAssignment,
@@ -299,7 +299,7 @@ fn a_member_in_an_unknown_state_is_fenced_unless_it_owns_nothing() {
     assert_eq!((after.state, after.member_epoch), (MemberState::Stable, Epoch(6)));
 }
 
-// The commit check (docs/fencing.md 3.3)
+// The commit check (docs/protocols/fencing.md 3.3)
 
 /// Runs both stages of the commit check for one partition.
 fn decide(
@@ -394,7 +394,7 @@ fn an_older_epoch_must_be_above_a_known_revocation_epoch() {
     assert_eq!(decided(None, 7), Ok(()));
 }
 
-// Group states, static members and removal (docs/fencing.md 1.1, 2.7 and 2.8)
+// Group states, static members and removal (docs/protocols/fencing.md 1.1, 2.7 and 2.8)
 
 #[test]
 fn a_group_goes_through_its_states() {

@@ -1,5 +1,6 @@
-//! End-to-end scenarios: a normal handover (docs/fencing.md 0), the race that KIP-1251 fixes and its rejected designs
-//! (docs/fencing.md 5), and late commits (docs/fencing.md 7). Each runs under affected and unaffected variants.
+//! End-to-end scenarios: a normal handover (docs/protocols/fencing.md 0), the race that KIP-1251 fixes and its rejected
+//! designs (docs/protocols/fencing.md 5), and late commits (docs/protocols/fencing.md 7). Each runs under affected and
+//! unaffected variants.
 
 use crate::group::{Group, at, set};
 use fencepost_reference::coordinator::reconciliation::MemberState;
@@ -187,7 +188,7 @@ fn without_fencing_the_previous_owner_moves_the_offset_back() {
 fn a_partition_changes_hands_without_loss() {
     let mut group = Group::two(Rules::kafka_4_4());
     group.target(&[("a", &["t-0"]), ("b", &["t-1"])]);
-    // The handover in docs/fencing.md 0, from its second step.
+    // The handover in docs/protocols/fencing.md 0, from its second step.
     assert_eq!(group.beat("a", 2), Ok((2, Some(set(&["t-0"])))));
     assert_eq!((group.state("a"), group.pending("a")), (MemberState::Unrevoked, at(&[("t-1", 2)])));
     assert_eq!(group.commit("a", 2, &[("t-1", 7)]), Ok(()));

@@ -1,4 +1,4 @@
-//! Reassignments, settings, sessions and topic deletion at the controller (docs/controller.md).
+//! Reassignments, settings, sessions and topic deletion at the controller (docs/protocols/controller.md).
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Tests of the epoch cache and its file (docs/replication.md 1.3, 1.4 and 1.8). The cases come from Kafka's
+//! Tests of the epoch cache and its file (docs/protocols/replication.md 1.3, 1.4 and 1.8). The cases come from Kafka's
 //! `LeaderEpochFileCacheTest` and public bug reports.
 
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! Tests of recovery at startup (docs/replication.md 1.4, 1.5, 1.8 and 1.9).
+//! Tests of recovery at startup (docs/protocols/replication.md 1.4, 1.5, 1.8 and 1.9).
 
 use std::path::Path;
 use std::sync::Arc;

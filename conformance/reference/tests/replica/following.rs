@@ -1,5 +1,5 @@
-//! Tests how a follower handles responses (docs/replication.md 2.5 to 2.8 and 3.6). The functions that return `bool`
-//! are claims, which `slips.rs` runs with and without a mutant.
+//! Tests how a follower handles responses (docs/protocols/replication.md 2.5 to 2.8 and 3.6). The functions that return
+//! `bool` are claims, which `slips.rs` runs with and without a mutant.
 
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::epoch_cache::{EpochCache, EpochEnd, EpochEntry};
@@ -148,7 +148,7 @@ pub(crate) fn a_follower_adopts_the_leaders_log_start(rules: Rules) -> bool {
     cluster.state(B).log_start == offset(1)
 }
 
-/// Without epochs, a follower that is ahead truncates to the leader's log end (docs/replication.md 2.7).
+/// Without epochs, a follower that is ahead truncates to the leader's log end (docs/protocols/replication.md 2.7).
 pub(crate) fn a_follower_ahead_of_its_leader_truncates(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 0, &[A, B]);
@@ -161,7 +161,7 @@ pub(crate) fn a_follower_ahead_of_its_leader_truncates(rules: Rules) -> bool {
     cluster.settles_within(&[A, B], 20) && cluster.log(A) == cluster.log(B)
 }
 
-/// After `FENCED_LEADER_EPOCH`, a follower sends nothing until metadata arrives (docs/replication.md 3.6).
+/// After `FENCED_LEADER_EPOCH`, a follower sends nothing until metadata arrives (docs/protocols/replication.md 3.6).
 pub(crate) fn a_fenced_follower_waits_for_metadata(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.lead(&[A, B], A, 0, &[A, B]);

@@ -1,4 +1,4 @@
-//! Tests of the future replica (docs/replication.md 2.10), based on the review of Kafka PR 4882.
+//! Tests of the future replica (docs/protocols/replication.md 2.10), based on the review of Kafka PR 4882.
 
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::observe::FutureState;

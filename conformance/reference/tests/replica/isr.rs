@@ -1,5 +1,5 @@
-//! Tests of ISR changes at the leader and the controller (docs/replication.md 4.2 to 4.7). The functions that return
-//! `bool` are claims, which `slips.rs` runs with and without a mutant.
+//! Tests of ISR changes at the leader and the controller (docs/protocols/replication.md 4.2 to 4.7). The functions that
+//! return `bool` are claims, which `slips.rs` runs with and without a mutant.
 
 use fencepost_reference::replica::controller::{ControllerInput, ControllerSetup};
 use fencepost_reference::replica::effects::Input;

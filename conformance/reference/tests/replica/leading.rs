@@ -1,5 +1,5 @@
-//! Scenarios about the high watermark and the ISR, numbered as in docs/replication-scenarios.md. Each function that
-//! returns `bool` returns true if the given rules avoid the bug.
+//! Scenarios about the high watermark and the ISR, numbered as in docs/protocols/replication-scenarios.md. Each
+//! function that returns `bool` returns true if the given rules avoid the bug.
 
 use fencepost_reference::replica::controller::ControllerInput;
 use fencepost_reference::replica::effects::Input;

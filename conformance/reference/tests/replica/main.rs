@@ -1,5 +1,5 @@
-//! Tests of the reference's replication (docs/replication.md): its decision tables, the scenarios that broke each
-//! earlier protocol, and random schedules with faults.
+//! Tests of the reference's replication (docs/protocols/replication.md): its decision tables, the scenarios that broke
+//! each earlier protocol, and random schedules with faults.
 
 mod administration;
 mod cache;

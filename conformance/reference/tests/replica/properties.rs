@@ -1,5 +1,5 @@
-//! The safety properties that the simulated cluster checks after every step (docs/replication.md 9). `world.rs` checks
-//! `follower-log-is-prefix` at each fetch, and convergence after the last fault.
+//! The safety properties that the simulated cluster checks after every step (docs/protocols/replication.md 9).
+//! `world.rs` checks `follower-log-is-prefix` at each fetch, and convergence after the last fault.
 
 use std::collections::BTreeMap;
 

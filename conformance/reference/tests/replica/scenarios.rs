@@ -1,4 +1,5 @@
-//! Runs the scenarios of docs/replication-scenarios.md under variants that have the bug and variants that fix it.
+//! Runs the scenarios of docs/protocols/replication-scenarios.md under variants that have the bug and variants that fix
+//! it.
 
 use fencepost_reference::replica::controller::{Controller, ControllerInput, ControllerSetup};
 use fencepost_reference::replica::election::ElectionKind;

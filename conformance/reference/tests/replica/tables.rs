@@ -1,4 +1,4 @@
-//! Tests each row of the decision tables (docs/replication.md 2.2, 2.5, 2.7, 3.1, 3.3 and 4.3 to 4.7).
+//! Tests each row of the decision tables (docs/protocols/replication.md 2.2, 2.5, 2.7, 3.1, 3.3 and 4.3 to 4.7).
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,5 @@
-//! Tests of clusters with mixed versions or message formats (docs/replication.md 0.1, 2.8 and 2.12), based on the
-//! review of Kafka PR 4882.
+//! Tests of clusters with mixed versions or message formats (docs/protocols/replication.md 0.1, 2.8 and 2.12), based on
+//! the review of Kafka PR 4882.
 
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::message::{Content, FetchReply, Fetched};

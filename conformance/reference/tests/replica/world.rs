@@ -1,5 +1,5 @@
 //! Simulates a cluster under a schedule of faults, and checks the safety properties after every step
-//! (docs/replication.md 9).
+//! (docs/protocols/replication.md 9).
 //!
 //! The environment follows Kafka's assumptions, unless `Assumption::Any` lifts the first and last:
 //!

@@ -1,4 +1,4 @@
-//! Malformed batches, and the byte position that each error reports (docs/compaction.md 1.1 to 1.5).
+//! Malformed batches, and the byte position that each error reports (docs/protocols/compaction.md 1.1 to 1.5).
 
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader, RecordBatch};
 use fencepost_reference::storage::batch_builder::{set_base_offset, set_leader_epoch, set_max_timestamp};

@@ -1,5 +1,5 @@
-//! Tests each row of the retention tables in docs/compaction.md 2.6, the rule for keeping empty batches, and the rules
-//! of older releases.
+//! Tests each row of the retention tables in docs/protocols/compaction.md 2.6, the rule for keeping empty batches, and
+//! the rules of older releases.
 
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};

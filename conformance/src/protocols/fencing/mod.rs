@@ -187,8 +187,8 @@ fn differ<T: PartialEq>(part: &str, expected: T, got: T, phrase: fn(T) -> String
     (expected != got).then(|| Difference { part: part.to_owned(), expected: phrase(expected), got: phrase(got) })
 }
 
-/// True if the heartbeat fails request validation (docs/fencing.md 2.1), which Kafka does before it reads any group
-/// state.
+/// True if the heartbeat fails request validation (docs/protocols/fencing.md 2.1), which Kafka does before it reads any
+/// group state.
 fn is_invalid_heartbeat(heartbeat: &Heartbeat) -> bool {
     let join = heartbeat.epoch == Epoch(0);
     let reports_something = heartbeat.owned.as_ref().is_none_or(|owned| !owned.is_empty());
@@ -199,8 +199,8 @@ fn is_invalid_heartbeat(heartbeat: &Heartbeat) -> bool {
         || heartbeat.assignor.as_deref().is_some_and(|assignor| !["uniform", "range"].contains(&assignor))
 }
 
-/// True if one of the partitions is not in `configure` (docs/fencing.md 3.1). Later changes to the topics are ignored,
-/// because such a trace needs [`Feature::TopicsChange`] anyway.
+/// True if one of the partitions is not in `configure` (docs/protocols/fencing.md 3.1). Later changes to the topics are
+/// ignored, because such a trace needs [`Feature::TopicsChange`] anyway.
 fn names_unknown_topics<'a>(mut partitions: impl Iterator<Item = &'a TopicPartition>, configure: &Configure) -> bool {
     partitions.any(|partition| {
         let count = configure.topics.iter().find(|(topic, _)| topic.as_str() == partition.topic);

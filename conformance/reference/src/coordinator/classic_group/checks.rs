@@ -1,4 +1,4 @@
-//! The checks that fence a classic group's former members (docs/fencing.md 6.2).
+//! The checks that fence a classic group's former members (docs/protocols/fencing.md 6.2).
 
 use super::group::{Group, Phase};
 use crate::coordinator::commit_check::CommitCall;

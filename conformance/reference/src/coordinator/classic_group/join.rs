@@ -1,4 +1,4 @@
-//! `JoinGroup`, and the join phase of a rebalance (docs/fencing.md 6.1).
+//! `JoinGroup`, and the join phase of a rebalance (docs/protocols/fencing.md 6.1).
 
 use super::group::{Group, InitialDelay, Member, Phase, Timer};
 use super::request::{Completed, Join, Joined, JoinedMember};

@@ -1,4 +1,4 @@
-//! Classic groups (docs/fencing.md 6; Kafka's `ClassicGroup` and the classic half of `GroupMetadataManager`).
+//! Classic groups (docs/protocols/fencing.md 6; Kafka's `ClassicGroup` and the classic half of `GroupMetadataManager`).
 //!
 //! ```text
 //!            a join                   all have joined                  the leader syncs

@@ -1,4 +1,4 @@
-//! `SyncGroup`, which distributes the leader's assignment (docs/fencing.md 6.1).
+//! `SyncGroup`, which distributes the leader's assignment (docs/protocols/fencing.md 6.1).
 
 use super::group::{Group, Phase, Timer};
 use super::request::{Completed, Sync, Synced};

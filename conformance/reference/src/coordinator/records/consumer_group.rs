@@ -1,4 +1,4 @@
-//! A consumer group's epoch and topic metadata: kinds 3 and 4 of `__consumer_offsets` (docs/fencing.md 4.1).
+//! A consumer group's epoch and topic metadata: kinds 3 and 4 of `__consumer_offsets` (docs/protocols/fencing.md 4.1).
 
 use super::wire::{Reader, Writer};
 use super::{Result, Uuid, Value};

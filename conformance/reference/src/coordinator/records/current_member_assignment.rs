@@ -1,5 +1,5 @@
 //! A member's current assignment: kind 8 of `__consumer_offsets`. KIP-1251 added assignment epochs to this record
-//! (docs/fencing.md 3.7, 3.8 and 4.1).
+//! (docs/protocols/fencing.md 3.7, 3.8 and 4.1).
 
 use super::wire::{Reader, Writer};
 use super::{Result, Uuid, Value};
@@ -31,7 +31,7 @@ pub struct CurrentTopicPartitions {
     /// One assignment epoch per partition, in the order of `partitions`.
     ///
     /// Decoding does not check the length. The loader uses the list only if it is as long as `partitions`, and
-    /// otherwise falls back to the member epoch (docs/fencing.md 3.7).
+    /// otherwise falls back to the member epoch (docs/protocols/fencing.md 3.7).
     ///
     /// Kafka's default for this tagged field is the *empty* list. An empty list is not written, and a record from
     /// before Kafka 4.3 decodes to one. `None` is written as null, which no coordinator does.

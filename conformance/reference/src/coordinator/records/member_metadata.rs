@@ -1,4 +1,4 @@
-//! A member's metadata: kind 5 of `__consumer_offsets` (docs/fencing.md 4.1).
+//! A member's metadata: kind 5 of `__consumer_offsets` (docs/protocols/fencing.md 4.1).
 
 use super::wire::{Reader, Writer};
 use super::{Result, Value};
@@ -23,7 +23,7 @@ pub struct ConsumerGroupMemberMetadataValue {
     pub rebalance_timeout_ms: i32,
     /// The member's preferred assignor.
     pub server_assignor: Option<String>,
-    /// Set for a member that uses the classic protocol (docs/fencing.md 2.11).
+    /// Set for a member that uses the classic protocol (docs/protocols/fencing.md 2.11).
     ///
     /// Kafka's default for this tagged field is a structure with default values, not null. That default is not written,
     /// and a record without the field decodes to it. All other members have `None`, which is written as null.

@@ -1,4 +1,5 @@
-//! Committed offsets: kinds 0 and 1 of `__consumer_offsets` (docs/fencing.md 4.1). The value has five schema versions.
+//! Committed offsets: kinds 0 and 1 of `__consumer_offsets` (docs/protocols/fencing.md 4.1). The value has five schema
+//! versions.
 //!
 //! ```text
 //! version           0    1    2    3    4

@@ -1,4 +1,4 @@
-//! The topics that a subscribed regex matches: kind 16 of `__consumer_offsets` (docs/fencing.md 4.1).
+//! The topics that a subscribed regex matches: kind 16 of `__consumer_offsets` (docs/protocols/fencing.md 4.1).
 
 use super::wire::{Reader, Writer};
 use super::{Result, Value};

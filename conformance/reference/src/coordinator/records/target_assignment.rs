@@ -1,4 +1,5 @@
-//! The target assignment's epoch and each member's target: kinds 6 and 7 of `__consumer_offsets` (docs/fencing.md 4.1).
+//! The target assignment's epoch and each member's target: kinds 6 and 7 of `__consumer_offsets`
+//! (docs/protocols/fencing.md 4.1).
 
 use super::wire::{Reader, Writer};
 use super::{Result, Uuid, Value};

@@ -1,4 +1,4 @@
-//! Claims about offset commits (docs/fencing.md 3.2 and 3.3).
+//! Claims about offset commits (docs/protocols/fencing.md 3.2 and 3.3).
 
 use fencepost_reference::coordinator::request::{CommitPartition, OffsetCommitRequest};
 use fencepost_reference::coordinator::{ErrorCode, Mutation, Rules};

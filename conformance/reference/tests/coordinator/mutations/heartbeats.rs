@@ -1,4 +1,4 @@
-//! Claims about validating and handling heartbeats (docs/fencing.md 2.1 to 2.4).
+//! Claims about validating and handling heartbeats (docs/protocols/fencing.md 2.1 to 2.4).
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Claims about leaving, static members, timers and classic members (docs/fencing.md 2.6 to 2.9 and 2.11).
+//! Claims about leaving, static members, timers and classic members (docs/protocols/fencing.md 2.6 to 2.9 and 2.11).
 
 use fencepost_reference::coordinator::reconciliation::MemberState;
 use fencepost_reference::coordinator::timers::{TimerEffect, TimerKind};

@@ -1,4 +1,4 @@
-//! Claims about transactions, offset fetches and durability (docs/fencing.md 3.4, 3.6 and 4.3).
+//! Claims about transactions, offset fetches and durability (docs/protocols/fencing.md 3.4, 3.6 and 4.3).
 
 use fencepost_reference::coordinator::request::{
     CommitPartition, OffsetFetchRequest, TxnOffsetCommitRequest, TxnOutcome,

@@ -1,4 +1,4 @@
-//! Claims about reconciliation (docs/fencing.md 2.5).
+//! Claims about reconciliation (docs/protocols/fencing.md 2.5).
 
 use fencepost_reference::coordinator::reconciliation::MemberState;
 use fencepost_reference::coordinator::{Epoch, ErrorCode, Mutation, Rules};

@@ -1,4 +1,4 @@
-//! Claims about loading the log (docs/fencing.md 1.1, 3.7, 3.8 and 4.2).
+//! Claims about loading the log (docs/protocols/fencing.md 1.1, 3.7, 3.8 and 4.2).
 
 use fencepost_reference::coordinator::log::{Entry, Log, Producer};
 use fencepost_reference::coordinator::reconciliation::MemberState;

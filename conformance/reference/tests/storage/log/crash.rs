@@ -182,7 +182,7 @@ fn a_crash_during_a_swap_leaves_the_old_segments_or_the_new_one() {
 }
 
 /// Recovery takes a swap file's next offset from its contents, so old segments above that offset can survive
-/// (docs/compaction.md 2.8).
+/// (docs/protocols/compaction.md 2.8).
 #[test]
 fn a_crash_during_a_swap_can_restore_only_a_suffix_of_the_old_segments() {
     let old = ["0 a=1", "1 b=1", "2 a=2", "3 b=2", "4 c=1", "5 d=1"];

@@ -1,5 +1,5 @@
-//! Tests of opening a damaged log (docs/compaction.md 2.8): partial writes, corrupt or missing indexes, and unrelated
-//! files.
+//! Tests of opening a damaged log (docs/protocols/compaction.md 2.8): partial writes, corrupt or missing indexes, and
+//! unrelated files.
 
 use std::sync::Arc;
 

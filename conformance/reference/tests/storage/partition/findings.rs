@@ -1,5 +1,5 @@
 //! Reproduces compaction bugs that this project found in Kafka 4.4.0, and checks their fixes. The tests are named after
-//! the bugs' ids in docs/compaction.md 5.3.
+//! the bugs' ids in docs/protocols/compaction.md 5.3.
 
 use fencepost_reference::storage::batch_builder::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::log::Log;

@@ -1,6 +1,6 @@
 //! Runs a *life*: a sequence of operations on a partition. After each operation, the log is checked against an
-//! [`Oracle`], which has the full history of appended records. The properties are defined in docs/compaction.md 7.1 and
-//! 7.2.
+//! [`Oracle`], which has the full history of appended records. The properties are defined in
+//! docs/protocols/compaction.md 7.1 and 7.2.
 //!
 //! | Properties | Checked by |
 //! | --- | --- |
@@ -29,7 +29,7 @@ use super::promises::{self, Consumer};
 use super::support::{NOW, record, setup};
 
 /// The failure message for Kafka's bug in which recovery from an outdated producer snapshot reopens a transaction
-/// (docs/compaction.md 3.4).
+/// (docs/protocols/compaction.md 3.4).
 pub(crate) const REOPENED: &str = "the recovery reopened a transaction whose marker was cleaned";
 
 #[derive(Debug, Clone)]

@@ -1,4 +1,5 @@
-//! Follows tombstones and markers from round to round until they are removed (docs/compaction.md 2.6, 3.2, 3.4).
+//! Follows tombstones and markers from round to round until they are removed
+//! (docs/protocols/compaction.md 2.6, 3.2, 3.4).
 
 use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::names::Millis;
@@ -52,7 +53,7 @@ fn the_topic_retention_overrides_the_broker_retention() {
 }
 
 /// One cleaning round removes a transaction's data, the next sets its marker's delete horizon, and a round at that time
-/// removes the marker (docs/compaction.md 3.2).
+/// removes the marker (docs/protocols/compaction.md 3.2).
 #[test]
 fn a_marker_outlives_the_data_of_its_transaction() {
     for commit in [true, false] {
@@ -128,7 +129,8 @@ fn aborted_data_is_removed_at_once_without_affecting_a_later_transaction() {
     }
 }
 
-/// Before KIP-534, expiry by modification time kept tombstones forever in a small log (docs/compaction.md 4.2).
+/// Before KIP-534, expiry by modification time kept tombstones forever in a small log
+/// (docs/protocols/compaction.md 4.2).
 #[test]
 fn kafka_8522_expiry_by_modification_time_keeps_a_tombstone_in_a_small_log_forever() {
     for (rules, stays) in [(before_kip_534(), true), (LogRules::kafka_4_4(), false)] {
@@ -145,8 +147,8 @@ fn kafka_8522_expiry_by_modification_time_keeps_a_tombstone_in_a_small_log_forev
     }
 }
 
-/// Before KIP-534, expiry by modification time could also remove tombstones too early (docs/compaction.md 4.3). In this
-/// test, 100 ms stand for one hour.
+/// Before KIP-534, expiry by modification time could also remove tombstones too early
+/// (docs/protocols/compaction.md 4.3). In this test, 100 ms stand for one hour.
 #[test]
 fn kafka_4545_expiry_by_modification_time_removes_a_tombstone_before_a_consumer_sees_it() {
     for (rules, told) in [(before_kip_534(), false), (LogRules::kafka_4_4(), true)] {

@@ -1,5 +1,5 @@
 //! Tests of a whole partition, one operation at a time: cleaning rounds, consumer reads and marker removal. They also
-//! reproduce the bugs in docs/compaction.md 5.3, and check their fixes.
+//! reproduce the bugs in docs/protocols/compaction.md 5.3, and check their fixes.
 
 mod damage;
 mod disk;

@@ -1,8 +1,8 @@
 //! A test oracle that keeps every appended record, and derives from them what the cleaned log must contain.
 //!
 //! Its checks must pass after any sequence of cleaning rounds and crashes. They cover most properties in
-//! docs/compaction.md 7.1 and 7.2. The key-value state that a consumer computes is used to check that no value is lost
-//! and no deleted key returns.
+//! docs/protocols/compaction.md 7.1 and 7.2. The key-value state that a consumer computes is used to check that no
+//! value is lost and no deleted key returns.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,5 @@
 //! The properties that compare a log over time: a round's bound and progress, the result of a crash during a round,
-//! idle rounds, and the guarantee for a lagging consumer (docs/compaction.md 6.4, 7.1, 7.2).
+//! idle rounds, and the guarantee for a lagging consumer (docs/protocols/compaction.md 6.4, 7.1, 7.2).
 
 use std::collections::BTreeMap;
 

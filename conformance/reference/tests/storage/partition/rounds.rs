@@ -1,5 +1,5 @@
-//! Tests of selecting the log and range to clean (docs/compaction.md 2.1, 2.2), and of the ways a round can end
-//! (docs/compaction.md 2.7).
+//! Tests of selecting the log and range to clean (docs/protocols/compaction.md 2.1, 2.2), and of the ways a round can
+//! end (docs/protocols/compaction.md 2.7).
 
 use fencepost_reference::storage::cleaner_manager::first_dirty;
 use fencepost_reference::storage::fs::FileSystem;

@@ -1,5 +1,5 @@
-//! Checks that the mutants in log selection and in finishing a round have an observable effect (docs/compaction.md
-//! 5.1).
+//! Checks that the mutants in log selection and in finishing a round have an observable effect
+//! (docs/protocols/compaction.md 5.1).
 
 use fencepost_reference::storage::fs::{FileSystem, read_all};
 use fencepost_reference::storage::log_rules::{LogConfig, LogRules};

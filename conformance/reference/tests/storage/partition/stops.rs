@@ -98,7 +98,7 @@ fn a_crash_that_loses_any_renames_never_exposes_aborted_records() {
     let mut life = prepared();
     let start = life.memory().changes();
     life.run(&clean).expect("nothing stops it");
-    // This round saw the aborted data, so it keeps the index entry (docs/compaction.md 3.2).
+    // This round saw the aborted data, so it keeps the index entry (docs/protocols/compaction.md 3.2).
     assert_eq!(entries(&life), 1);
     let history = life.memory().history();
     let renames = (1..).zip(&history).filter(|(_, change)| change.starts_with("rename /logs/t-0"));

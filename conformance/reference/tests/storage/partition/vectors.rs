@@ -1,6 +1,6 @@
 //! Cleans given batches on disk, and compares the result with the bytes that Kafka 4.4.0's classes wrote
-//! (docs/compaction.md 1.9). The time is 5000 and `delete.retention.ms` is 100. The records are at offsets 10 to 12,
-//! and the marker is at 23.
+//! (docs/protocols/compaction.md 1.9). The time is 5000 and `delete.retention.ms` is 100. The records are at offsets 10
+//! to 12, and the marker is at 23.
 
 use fencepost_reference::storage::log_read::Isolation;
 use fencepost_reference::storage::log_rules::LogRules;

@@ -1,4 +1,4 @@
-//! Reproduces bugs from docs/compaction.md 5.3 under the rules of Kafka 4.4.0, and checks their fixes.
+//! Reproduces bugs from docs/protocols/compaction.md 5.3 under the rules of Kafka 4.4.0, and checks their fixes.
 
 use fencepost_reference::storage::names::Millis;
 use fencepost_reference::storage::round::Progress;

@@ -1,4 +1,4 @@
-//! Tests of building the offset map, and of the range that it covers (docs/compaction.md 2.4).
+//! Tests of building the offset map, and of the range that it covers (docs/protocols/compaction.md 2.4).
 
 use fencepost_reference::storage::round::{Progress, RoundError};
 

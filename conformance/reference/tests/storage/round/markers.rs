@@ -1,4 +1,4 @@
-//! Follows a transaction marker from round to round until it is removed (docs/compaction.md 3.2).
+//! Follows a transaction marker from round to round until it is removed (docs/protocols/compaction.md 3.2).
 
 use fencepost_reference::storage::names::{Millis, Offset, ProducerEpoch};
 

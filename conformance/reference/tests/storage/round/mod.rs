@@ -1,4 +1,4 @@
-//! Tests of successive cleaning rounds on an in-memory log (docs/compaction.md 2 to 5).
+//! Tests of successive cleaning rounds on an in-memory log (docs/protocols/compaction.md 2 to 5).
 
 mod findings;
 mod history;

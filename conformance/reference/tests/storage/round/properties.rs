@@ -1,5 +1,5 @@
 //! The properties that a log must satisfy after a round, checked against the full history of appended records
-//! (docs/compaction.md 7.1 and 7.2).
+//! (docs/protocols/compaction.md 7.1 and 7.2).
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,5 @@
 //! Tests of a round's copy phase: the segments that it reads, their grouping, and the handling of codecs and message
-//! formats (docs/compaction.md 2.5 and 2.6).
+//! formats (docs/protocols/compaction.md 2.5 and 2.6).
 
 use fencepost_reference::storage::compression::Compression;
 use fencepost_reference::storage::grouping::{GroupLimits, SourceSegment, group_segments};

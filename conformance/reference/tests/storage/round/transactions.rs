@@ -1,5 +1,5 @@
 //! Tests of transactions in partial rounds and across segments, using scenarios from Kafka's `LogCleanerTest`
-//! (docs/compaction.md 2.4 and 3.1; KAFKA-8351, KAFKA-13727).
+//! (docs/protocols/compaction.md 2.4 and 3.1; KAFKA-8351, KAFKA-13727).
 
 use fencepost_reference::storage::names::{Millis, Offset, ProducerId};
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;

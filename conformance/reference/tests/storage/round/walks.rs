@@ -1,5 +1,5 @@
 //! Random walks over an in-memory log. After each round, the log is checked against the full history of appended
-//! records (docs/compaction.md 7.1).
+//! records (docs/protocols/compaction.md 7.1).
 //!
 //! With the fixes for docs/findings/early-stamp.md and docs/findings/stale-abort-entry.md, all properties hold. Under
 //! the rules of Kafka 4.4.0, they hold if the offset map fits all keys. With a small map and no transactions, only

@@ -1,5 +1,5 @@
 //! Decodes, re-encodes and cleans batches, and compares the results with bytes from the record classes of Kafka 4.4.0
-//! (docs/compaction.md 1.9).
+//! (docs/protocols/compaction.md 1.9).
 
 mod bytes;
 

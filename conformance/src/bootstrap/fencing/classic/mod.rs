@@ -1,4 +1,4 @@
-//! Plays the members of a classic group (docs/classic-groups.md).
+//! Plays the members of a classic group (docs/protocols/classic-groups.md).
 //!
 //! A client cannot see that a broker has decided to delay a response. The reference therefore runs the same inputs
 //! alongside, and predicts which requests wait and when they end. The reported responses are always the broker's.

@@ -22,7 +22,7 @@ const DEFAULT: &str = "delete-horizon-repaired";
 pub(super) struct ReplicaRules {
     pub(super) log: LogRules,
     pub(super) added: AddedLogRules,
-    /// True if tombstones and markers are removed only after every replica has them (docs/compaction.md 6.2).
+    /// True if tombstones and markers are removed only after every replica has them (docs/protocols/compaction.md 6.2).
     pub(super) waits_for_replicas: bool,
 }
 

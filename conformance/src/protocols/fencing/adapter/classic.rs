@@ -1,4 +1,4 @@
-//! Runs a trace's classic group on the reference (docs/classic-groups.md). A member's name is its id.
+//! Runs a trace's classic group on the reference (docs/protocols/classic-groups.md). A member's name is its id.
 
 use std::collections::{BTreeMap, BTreeSet};
 

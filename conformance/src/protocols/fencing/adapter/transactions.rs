@@ -1,4 +1,4 @@
-//! Stands in for the producers and their transaction coordinator (docs/fencing.md 3.4).
+//! Stands in for the producers and their transaction coordinator (docs/protocols/fencing.md 3.4).
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,5 @@
 //! Generation fencing: the rules by which the coordinator of a classic group accepts or rejects offset commits
-//! (`docs/classic-groups.md`).
+//! (`docs/protocols/classic-groups.md`).
 //!
 //! 1. **Join.** When the group changes, the coordinator waits until every member has sent `JoinGroup`
 //!    (`PreparingRebalance`). Then it raises the *generation*.

@@ -1,4 +1,4 @@
-//! A record batch, packed into a few bytes (`docs/compaction.md` 1).
+//! A record batch, packed into a few bytes (`docs/protocols/compaction.md` 1).
 
 use fencepost_fixtures::variants::{CompactionRules, HorizonRule};
 use serde::{Deserialize, Serialize};

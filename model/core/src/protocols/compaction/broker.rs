@@ -472,7 +472,7 @@ impl Broker {
         Msg::Fetched { batch: seen, next: batch.next(), end, time }
     }
 
-    /// Appends a fetched batch unchanged, including its delete horizon (`docs/compaction.md` 6.1).
+    /// Appends a fetched batch unchanged, including its delete horizon (`docs/protocols/compaction.md` 6.1).
     fn follow(&mut self, setting: &Setting, batch: Option<Batch>, high: u8, truth: &Truth, trail: &mut Trail) {
         if let Some(batch) = batch.filter(|batch| batch.base >= self.log.end) {
             if batch.base > self.log.end {

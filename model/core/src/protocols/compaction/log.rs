@@ -278,7 +278,7 @@ pub(super) fn copied<A: smallvec::Array<Item: Copy>>(items: &SmallVec<A>) -> Sma
     if items.is_empty() { SmallVec::new() } else { SmallVec::from_slice(items) }
 }
 
-/// Updates a producer's state for one batch, during an append or a replay (`docs/compaction.md` 3.4).
+/// Updates a producer's state for one batch, during an append or a replay (`docs/protocols/compaction.md` 3.4).
 ///
 /// A transactional data batch opens a transaction even if it is empty. An empty control batch does not close one.
 fn learn(producer: &mut Producer, rules: &CompactionRules, batch: &Batch, trail: &mut Trail) {

@@ -1,4 +1,5 @@
-//! Decides if a log is eligible for cleaning, and which of two logs the cleaner takes first (`docs/compaction.md` 2.1).
+//! Decides if a log is eligible for cleaning, and which of two logs the cleaner takes first
+//! (`docs/protocols/compaction.md` 2.1).
 //!
 //! See Kafka's `LogCleanerManager#grabFilthiestCompactedLog`, `#maxCompactionDelay`, `#calculateCleanableBytes` and
 //! `LogToClean`, and KIP-354 for the maximum lag. The second log only competes for the cleaner. It has one clean batch,

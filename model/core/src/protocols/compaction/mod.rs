@@ -62,9 +62,10 @@
 //! too.
 //!
 //! **The cost of the fixes.** Setting the delete horizon only on clean batches (docs/findings/length-of-the-round.md)
-//! takes one more round, and starts again if the checkpoint is lost. Waiting for all replicas (`docs/compaction.md`
-//! 6.2) waits forever for one that is gone. `idle-log-drops-tombstones` holds only in the variant
-//! `horizon-makes-dirty`, where a passed horizon triggers a round. The fixed variant does not include that rule.
+//! takes one more round, and starts again if the checkpoint is lost. Waiting for all replicas
+//! (`docs/protocols/compaction.md` 6.2) waits forever for one that is gone. `idle-log-drops-tombstones` holds only in
+//! the variant `horizon-makes-dirty`, where a passed horizon triggers a round. The fixed variant does not include that
+//! rule.
 
 #![allow(
     clippy::trivially_copy_pass_by_ref,

@@ -1,4 +1,4 @@
-//! A consumer that reads the log once, one batch at a time and at any speed (`docs/compaction.md` 6.4).
+//! A consumer that reads the log once, one batch at a time and at any speed (`docs/protocols/compaction.md` 6.4).
 //!
 //! The consumer always has a fetch or its response in flight, so the delivery order determines its speed. A response in
 //! flight models a read from a segment file that the cleaner may replace meanwhile.

@@ -1,4 +1,4 @@
-//! Rewrites a group of segments and swaps it in (`docs/compaction.md` 2.6, tables A, B and C).
+//! Rewrites a group of segments and swaps it in (`docs/protocols/compaction.md` 2.6, tables A, B and C).
 //!
 //! See Kafka's `Cleaner#cleanSegments`, `#cleanInto`, `#shouldDiscardBatch`, `#shouldRetainRecord` and
 //! `MemoryRecords#filterTo`. To *stamp* a batch is to set its delete horizon.

@@ -1,4 +1,4 @@
-//! Recovery from a crash during a segment swap (`docs/compaction.md` 2.8, `LogLoader`).
+//! Recovery from a crash during a segment swap (`docs/protocols/compaction.md` 2.8, `LogLoader`).
 //!
 //! A swap's intermediate files only matter if the broker crashes. The model therefore treats the crash and the recovery
 //! as one step, which names the last file operation that completed.

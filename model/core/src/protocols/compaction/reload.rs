@@ -1,4 +1,5 @@
-//! What a log keeps and rebuilds when it is truncated or loaded after a crash (`docs/compaction.md` 2.8 and 3.4).
+//! What a log keeps and rebuilds when it is truncated or loaded after a crash (`docs/protocols/compaction.md` 2.8
+//! and 3.4).
 //!
 //! `UnifiedLog#truncateTo`, `#rebuildProducerState` and `LogLoader` in Kafka. This module is for a replica that stores no producer
 //! snapshots; `snapshots.rs` is for one that does. A crash that keeps them finds the one at the active segment's base, whose

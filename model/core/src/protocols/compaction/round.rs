@@ -1,5 +1,5 @@
 //! The first half of a cleaning round: choosing the range to clean and building the offset map
-//! (`docs/compaction.md` 2.2).
+//! (`docs/protocols/compaction.md` 2.2).
 //!
 //! See Kafka's `LogCleanerManager#grabFilthiestCompactedLog`, `#cleanableOffsets` and `Cleaner#buildOffsetMap`.
 
@@ -64,7 +64,7 @@ impl Round {
     }
 }
 
-/// Returns the first dirty offset and the upper bound of the next round (`docs/compaction.md` 2.2).
+/// Returns the first dirty offset and the upper bound of the next round (`docs/protocols/compaction.md` 2.2).
 #[must_use]
 pub fn bounds_of(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> (u8, u8) {
     let from = match log.checkpoint {
@@ -109,7 +109,8 @@ pub(super) fn dirty_range(setting: &Setting, log: &Log, (from, bound): (u8, u8))
     (from, if setting.mutant == Mutant::EmptyRangeCleaned && from > log.active() { from } else { bound })
 }
 
-/// Returns the first dirty offset and the upper bound if the log is eligible for cleaning (`docs/compaction.md` 2.1).
+/// Returns the first dirty offset and the upper bound if the log is eligible for cleaning
+/// (`docs/protocols/compaction.md` 2.1).
 #[must_use]
 pub fn choose(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> Option<(u8, u8)> {
     let (from, bound) = bounds_of(setting, log, clock, trail);
@@ -167,8 +168,8 @@ pub fn start(setting: &Setting, log: &mut Log, clock: u8, trail: &mut Trail) -> 
     })
 }
 
-/// Builds an offset map with at most `entries` keys (`docs/compaction.md` 2.4). Returns false if a mutant makes it
-/// fail.
+/// Builds an offset map with at most `entries` keys (`docs/protocols/compaction.md` 2.4). Returns false if a mutant
+/// makes it fail.
 #[must_use]
 pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, trail: &mut Trail) -> bool {
     let mutant = setting.mutant;

@@ -1,4 +1,4 @@
-//! Producer snapshots, and how a log rebuilds its producer state from them (`docs/compaction.md` 3.4).
+//! Producer snapshots, and how a log rebuilds its producer state from them (`docs/protocols/compaction.md` 3.4).
 //!
 //! See Kafka's `ProducerStateManager#truncateAndReload`, `UnifiedLog#rebuildProducerState` and `LogLoader`. A replica has
 //! snapshots only if the bound `snapshots` is set.

@@ -1,6 +1,6 @@
 //! The part of a broker that a consumer can observe: its log, epoch cache, high watermark and responses.
 //!
-//! The rules are in `docs/replication.md` 1.3 (epoch cache), 3.1 (epoch check), 3.4 and 3.5. In Kafka, see
+//! The rules are in `docs/protocols/replication.md` 1.3 (epoch cache), 3.1 (epoch check), 3.4 and 3.5. In Kafka, see
 //! `Partition#checkCurrentLeaderEpoch`, `ReplicaManager#lastOffsetForLeaderEpoch` and
 //! `Partition#fetchOffsetForTimestamp`.
 
@@ -92,8 +92,8 @@ impl Broker {
         *self = Self { leads: false, alone: false, ..*leader };
     }
 
-    /// Checks a request's current leader epoch and the broker's role (`docs/replication.md` 3.1). A request with an
-    /// undefined epoch is not fenced.
+    /// Checks a request's current leader epoch and the broker's role (`docs/protocols/replication.md` 3.1). A request
+    /// with an undefined epoch is not fenced.
     fn check(&self, current: Epoch, leader_required: bool, trail: &mut Trail) -> Option<Refusal> {
         // The client missed an election, so it must refresh its metadata and validate its position.
         if current != UNDEFINED && self.leader_epoch > current {
@@ -112,7 +112,7 @@ impl Broker {
         None
     }
 
-    /// Handles a consumer's `Fetch` request at broker `me` (`docs/consumers.md` 4).
+    /// Handles a consumer's `Fetch` request at broker `me` (`docs/protocols/consumers.md` 4).
     #[must_use]
     pub fn fetch(&self, setting: &Setting, me: u8, fetch: &Fetch, trail: &mut Trail) -> Fetched {
         if fetch.topic != NOBODY && fetch.topic != self.topic {
@@ -183,7 +183,7 @@ impl Broker {
         Ok(at)
     }
 
-    /// Handles `ListOffsets`: returns an offset and its leader epoch (`docs/replication.md` 3.5).
+    /// Handles `ListOffsets`: returns an offset and its leader epoch (`docs/protocols/replication.md` 3.5).
     pub fn list(
         &self,
         setting: &Setting,

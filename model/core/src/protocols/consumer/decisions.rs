@@ -1,6 +1,6 @@
-//! The consumer's decisions as pure functions, including those of the alternative designs (`docs/consumers.md` 2, 3, 4
-//! and 7). In Kafka, see `Metadata#updateLatestMetadata`, `SubscriptionState#maybeCompleteValidation` and
-//! `FetchCollector#handleInitializeErrors`.
+//! The consumer's decisions as pure functions, including those of the alternative designs
+//! (`docs/protocols/consumers.md` 2, 3, 4 and 7). In Kafka, see `Metadata#updateLatestMetadata`,
+//! `SubscriptionState#maybeCompleteValidation` and `FetchCollector#handleInitializeErrors`.
 
 use super::bounds::Setting;
 use super::labels::{Label, Trail};
@@ -33,8 +33,8 @@ pub enum Reaction {
     Retries,
 }
 
-/// Decides how the client reacts to the leader's end offset for the position's epoch (`docs/consumers.md` 3). `closest`
-/// is true after `seekToNearest`, which suppresses the exception for a known divergence.
+/// Decides how the client reacts to the leader's end offset for the position's epoch (`docs/protocols/consumers.md` 3).
+/// `closest` is true after `seekToNearest`, which suppresses the exception for a known divergence.
 ///
 /// In this example, the consumer has read three records. Its position is offset 3 with epoch 1.
 ///
@@ -98,7 +98,7 @@ pub fn on_validation_reply(
         return Reaction::Throws(if below { at } else { EpochEnd::UNDEFINED });
     }
     // The logs may diverge anywhere in an earlier epoch, and one offset and epoch cannot show where. The variants guess
-    // differently (`docs/consumers.md` 7j).
+    // differently (`docs/protocols/consumers.md` 7j).
     if at.epoch != position.epoch && rules.check == Check::EpochAndEnd {
         trail.mark(Label::OnePairDoesNotTell);
         match rules.one_pair {
@@ -118,7 +118,7 @@ pub fn on_validation_reply(
 }
 
 /// Takes one step of the search for the divergence, using the client's epoch history as a follower does under KIP-279
-/// (`docs/consumers.md` 7c). `end` is the client's offset, and `at` is the leader's response.
+/// (`docs/protocols/consumers.md` 7c). `end` is the client's offset, and `at` is the leader's response.
 ///
 /// Returns the new offset, its epoch, and true if the search is complete.
 ///
@@ -153,7 +153,7 @@ pub(super) fn epoch_at(history: &Epochs, offset: Offset) -> Option<Epoch> {
     history.iter().rev().find(|(_, start)| *start <= offset).map(|(epoch, _)| epoch)
 }
 
-/// The client's reaction to an error in a fetch response (`docs/consumers.md` 4).
+/// The client's reaction to an error in a fetch response (`docs/protocols/consumers.md` 4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum FetchError {
@@ -218,8 +218,8 @@ pub fn on_fetch_error(
     }
 }
 
-/// True if the client accepts the metadata `heard`, given its topic id and last seen epoch (`docs/consumers.md` 2 and
-/// 8).
+/// True if the client accepts the metadata `heard`, given its topic id and last seen epoch
+/// (`docs/protocols/consumers.md` 2 and 8).
 pub fn accepts_metadata(setting: &Setting, (topic, last_seen): (u8, Epoch), heard: &Heard, trail: &mut Trail) -> bool {
     let rules = &setting.rules;
     let accepted = match rules.identity {

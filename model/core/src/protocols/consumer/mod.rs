@@ -1,5 +1,6 @@
-//! Truncation detection in the consumer (KIP-320, KIP-232, KIP-392; `docs/consumers.md`). The model has one consumer
-//! and its application. They read one partition from brokers that may still act as leaders after losing an election.
+//! Truncation detection in the consumer (KIP-320, KIP-232, KIP-392; `docs/protocols/consumers.md`). The model has one
+//! consumer and its application. They read one partition from brokers that may still act as leaders after losing an
+//! election.
 //!
 //! # The problem
 //!

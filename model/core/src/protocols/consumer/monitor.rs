@@ -77,7 +77,7 @@ impl Client {
     }
 
     /// Records the offset at which a reset ends. The application's own jump to the log end excuses the records below that
-    /// offset, and no others. A jump that is the client's guess excuses none (`docs/consumers.md` 7j).
+    /// offset, and no others. A jump that is the client's guess excuses none (`docs/protocols/consumers.md` 7j).
     pub(super) fn note_reset_done(&mut self, setting: &Setting, strategy: Spec, offset: Offset) {
         let is_chosen = setting.bounds.reset == Some(Spec::Latest) || self.faults & left::LOG_END != 0;
         if self.base == UNDEFINED || strategy == Spec::Latest && is_chosen {

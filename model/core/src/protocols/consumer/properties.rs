@@ -1,4 +1,4 @@
-//! The consumer's guarantees to its application (`docs/consumers.md` 6).
+//! The consumer's guarantees to its application (`docs/protocols/consumers.md` 6).
 //!
 //! The monitor records violations inside a step in [`Client::faults`](super::client::Client::faults).
 

@@ -1,5 +1,6 @@
-//! The brokers, with one abstract log each (`docs/controller.md` 4; Kafka's `BrokerMetadataPublisher`, `ReplicaManager`,
-//! `Partition` and `LogManager`). They are one actor, so that a follower can copy the leader's log in one step.
+//! The brokers, with one abstract log each (`docs/protocols/controller.md` 4; Kafka's `BrokerMetadataPublisher`,
+//! `ReplicaManager`, `Partition` and `LogManager`). They are one actor, so that a follower can copy the leader's log in
+//! one step.
 
 use serde::{Deserialize, Serialize};
 

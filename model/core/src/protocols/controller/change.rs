@@ -1,4 +1,4 @@
-//! Computes one change of the partition (`docs/controller.md` 2; Kafka's `PartitionChangeBuilder`).
+//! Computes one change of the partition (`docs/protocols/controller.md` 2; Kafka's `PartitionChangeBuilder`).
 
 use super::labels::{Label, Labels};
 use super::message::Error;

@@ -1,5 +1,5 @@
 //! The controller's record of one partition under reassignments, changed settings, restarts and failed disks
-//! (`docs/controller.md`).
+//! (`docs/protocols/controller.md`).
 //!
 //! 1. **The ISR** has every acknowledged record. Below `min.insync.replicas` the leader acknowledges nothing more, so a
 //!    replica that leaves the ISR then stays complete. It becomes an *eligible leader replica* (ELR, KIP-966).

@@ -1,4 +1,4 @@
-//! The controller (`docs/controller.md` 3; Kafka's `ReplicationControlManager`, `ClusterControlManager` and
+//! The controller (`docs/protocols/controller.md` 3; Kafka's `ReplicationControlManager`, `ClusterControlManager` and
 //! `ConfigurationControlManager`).
 
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! Offset commits, transactional commits, transaction markers and offset fetches (`docs/fencing.md` 3;
+//! Offset commits, transactional commits, transaction markers and offset fetches (`docs/protocols/fencing.md` 3;
 //! `ConsumerGroup#validateOffsetCommit`, `OffsetMetadataManager`).
 
 use fencepost_fixtures::kafka_error::KafkaError;
@@ -34,8 +34,8 @@ pub const NO_MEMBER: u8 = u8::MAX;
 /// The slot that stands for a member id that has never been in the group.
 pub const STRANGER: u8 = u8::MAX - 1;
 
-/// Checks a commit's epoch for one partition (`docs/fencing.md` 3.3). `Err` means that the epoch is stale. `others`
-/// holds the partitions of other members, and affects only the coverage labels.
+/// Checks a commit's epoch for one partition (`docs/protocols/fencing.md` 3.3). `Err` means that the epoch is stale.
+/// `others` holds the partitions of other members, and affects only the coverage labels.
 ///
 /// This is the check of KIP-1251, for a member at epoch 5 that received the partition at epoch 3:
 ///
@@ -145,7 +145,8 @@ impl Coordinator {
         rules
     }
 
-    /// Decides if a commit is accepted (`docs/fencing.md` 3.2 to 3.4). One rejected partition fails the whole request.
+    /// Decides if a commit is accepted (`docs/protocols/fencing.md` 3.2 to 3.4). One rejected partition fails the whole
+    /// request.
     ///
     /// The error comes with the partitions to store despite the rejection. They are empty except under
     /// [`Mutant::PartialCommit`].
@@ -300,7 +301,7 @@ impl Coordinator {
         self.newer = Partitions::NONE;
     }
 
-    /// Checks the member id and epoch of an `OffsetFetch` (`docs/fencing.md` 3.6).
+    /// Checks the member id and epoch of an `OffsetFetch` (`docs/protocols/fencing.md` 3.6).
     pub fn check_fetch(&self, setting: &Setting, slot: u8, epoch: i8, trail: &mut Trail) -> Result<(), KafkaError> {
         if !self.group_exists() {
             return Ok(());

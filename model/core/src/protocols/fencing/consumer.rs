@@ -1,5 +1,5 @@
-//! The consumer actor. It follows the Java client, or one of the client rules that KIP-1251 rejected (`docs/fencing.md`
-//! 5).
+//! The consumer actor. It follows the Java client, or one of the client rules that KIP-1251 rejected
+//! (`docs/protocols/fencing.md` 5).
 
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::ClientRule;

@@ -1,4 +1,5 @@
-//! The high watermark of `__consumer_offsets`, and coordinator fail-overs (`docs/fencing.md` 4.3, 3.7 and 3.8).
+//! The high watermark of `__consumer_offsets`, and coordinator fail-overs (`docs/protocols/fencing.md` 4.3, 3.7
+//! and 3.8).
 //!
 //! The coordinator responds to a write once the high watermark has passed it, but returns errors immediately. The model
 //! therefore keeps two copies of its state: the latest one, and the one at the high watermark.

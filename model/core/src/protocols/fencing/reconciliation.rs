@@ -1,5 +1,5 @@
 //! Reconciliation: each heartbeat moves its member one step towards the target assignment (`CurrentAssignmentBuilder`;
-//! `docs/fencing.md` 2.5).
+//! `docs/protocols/fencing.md` 2.5).
 //!
 //! A member revokes before it advances its epoch, and receives a partition only after the previous owner has released
 //! it. In this example, target epoch 3 moves t-1 from a to b. `t-1@2` means assignment epoch 2.
@@ -152,8 +152,8 @@ fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
     }
 }
 
-/// Computes the member's next assignment (NEXT in `docs/fencing.md` 2.5). If the member must revoke first, it gets
-/// member epoch `epoch`. Otherwise it advances to the target epoch.
+/// Computes the member's next assignment (NEXT in `docs/protocols/fencing.md` 2.5). If the member must revoke first, it
+/// gets member epoch `epoch`. Otherwise it advances to the target epoch.
 fn next(
     setting: &Setting,
     rules: &FencingRules,
@@ -219,8 +219,8 @@ fn next(
         after.grant(renewed, inputs.epoch);
     }
     after.forget_released();
-    // In the `revocation-epoch-*` variants (`docs/fencing.md` 5), the coordinator records the epoch at which the member
-    // last finished a revocation, and rejects commits up to that epoch.
+    // In the `revocation-epoch-*` variants (`docs/protocols/fencing.md` 5), the coordinator records the epoch at which
+    // the member last finished a revocation, and rejects commits up to that epoch.
     let revoked = member.phase == Phase::Unrevoked && after.epoch != member.epoch;
     if rules.commit_check == CommitCheck::RevocationEpoch && revoked {
         after.mark = member.epoch;
@@ -236,7 +236,8 @@ fn next(
     after
 }
 
-/// Revokes the partitions of unsubscribed topics, and keeps the member epoch (STRIP in `docs/fencing.md` 2.5).
+/// Revokes the partitions of unsubscribed topics, and keeps the member epoch (STRIP in
+/// `docs/protocols/fencing.md` 2.5).
 fn strip(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inputs, trail: &mut Trail) -> Member {
     let moved = member.assigned.minus(inputs.subscribed);
     if moved.is_empty() {

@@ -1,4 +1,4 @@
-//! Leader epochs on a log with gaps (`docs/gaps.md`).
+//! Leader epochs on a log with gaps (`docs/protocols/gaps.md`).
 //!
 //! A leader finds a follower's divergent records by comparing leader epochs. That needs every replica to know the offset at which
 //! each epoch began. Two things erase that knowledge:

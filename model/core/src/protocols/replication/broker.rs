@@ -250,7 +250,7 @@ impl Broker {
         self.up && self.role == Role::Leader
     }
 
-    /// Returns the maximal ISR: the confirmed ISR plus any proposed additions (`docs/replication.md` 4.3).
+    /// Returns the maximal ISR: the confirmed ISR plus any proposed additions (`docs/protocols/replication.md` 4.3).
     #[must_use]
     pub fn maximal_isr(&self) -> u8 {
         self.isr | self.pending

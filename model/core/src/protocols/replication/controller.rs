@@ -1,6 +1,6 @@
 //! The controller: partition state, broker registration, elections and `AlterPartition` validation.
 //!
-//! See `docs/replication.md` 4.7, and Kafka's `ReplicationControlManager` and `PartitionChangeBuilder`.
+//! See `docs/protocols/replication.md` 4.7, and Kafka's `ReplicationControlManager` and `PartitionChangeBuilder`.
 
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
@@ -353,7 +353,7 @@ pub(super) fn keeps_elr(setting: &Setting) -> bool {
     setting.bounds.elr && !setting.has(Mutant::NoElr)
 }
 
-/// Validates an `AlterPartition` request, with the checks in Kafka's order (`docs/replication.md` 4.7).
+/// Validates an `AlterPartition` request, with the checks in Kafka's order (`docs/protocols/replication.md` 4.7).
 fn validate(
     (setting, added): (&Setting, &Added),
     now: &Image,
@@ -400,7 +400,8 @@ fn validate(
     }
 }
 
-/// Chooses the leader for the new ISR `target`, or returns `None` if no broker can lead (`docs/replication.md` 4.7).
+/// Chooses the leader for the new ISR `target`, or returns `None` if no broker can lead
+/// (`docs/protocols/replication.md` 4.7).
 fn elect(
     setting: &Setting,
     image: &Image,

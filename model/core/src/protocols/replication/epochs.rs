@@ -1,4 +1,4 @@
-//! The leader epoch cache, which maps each epoch to its start offset (`docs/replication.md` 1.2,
+//! The leader epoch cache, which maps each epoch to its start offset (`docs/protocols/replication.md` 1.2,
 //! `LeaderEpochFileCache`).
 //!
 //! An epoch starts at its first record. On a leader, it starts at the log end offset at the time of the election, so an

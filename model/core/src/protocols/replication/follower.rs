@@ -1,4 +1,4 @@
-//! The follower's replica fetcher: fetching, appending and truncating (`docs/replication.md` 2,
+//! The follower's replica fetcher: fetching, appending and truncating (`docs/protocols/replication.md` 2,
 //! `AbstractFetcherThread`).
 //!
 //! A follower has one fetcher thread per broker, each with at most one request in flight. The fetcher sends its next
@@ -17,8 +17,8 @@ use super::replica_state::{Entry, Phase, Role};
 use super::rules::{ReplyMatch, Truncation};
 
 impl Handler<'_> {
-    /// Restarts the fetcher for a new leader epoch (`docs/replication.md` 2.2). `new_leader` is true if the leader
-    /// changed too.
+    /// Restarts the fetcher for a new leader epoch (`docs/protocols/replication.md` 2.2). `new_leader` is true if the
+    /// leader changed too.
     pub(super) fn begin_to_follow(&mut self, new_leader: bool) {
         let epoch = self.broker.leader_epoch;
         let latest = self.broker.epochs.latest();
@@ -135,7 +135,7 @@ impl Handler<'_> {
         self.broker.role == Role::Follower && self.broker.leader == from && !self.broker.entry.delayed
     }
 
-    /// Handles a fetch response (`docs/replication.md` 2.6).
+    /// Handles a fetch response (`docs/protocols/replication.md` 2.6).
     pub(super) fn fetch_reply(&mut self, from: u8, sent: Sent, answer: Fetched) {
         if !self.is_awaited(from, sent) {
             return;
@@ -165,7 +165,7 @@ impl Handler<'_> {
         self.send_next();
     }
 
-    /// Handles an error response (`docs/replication.md` 3.6).
+    /// Handles an error response (`docs/protocols/replication.md` 3.6).
     fn refused(&mut self, refusal: Refusal, sent: Sent) {
         if refusal == Refusal::FencedLeaderEpoch && sent.epoch == self.broker.entry.epoch {
             // The follower's epoch is outdated, so every retry would fail until new metadata arrives.
@@ -176,7 +176,7 @@ impl Handler<'_> {
         }
     }
 
-    /// Appends fetched records, and then takes the leader's high watermark (`docs/replication.md` 1.7).
+    /// Appends fetched records, and then takes the leader's high watermark (`docs/protocols/replication.md` 1.7).
     fn append_fetched(&mut self, records: &Log, high: Offset) {
         if self.broker.entry.offset != self.broker.log.end {
             self.broker.entry.phase = Phase::Failed;
@@ -224,8 +224,8 @@ impl Handler<'_> {
     /// Returns true if the first fetched batch starts at or after the log end. Otherwise, marks the partition as
     /// failed.
     ///
-    /// The batch can start earlier after a truncation inside a batch (`docs/replication.md` 2.8). Kafka's exception for
-    /// an empty log never applies, because the log start offset does not move in this model.
+    /// The batch can start earlier after a truncation inside a batch (`docs/protocols/replication.md` 2.8). Kafka's
+    /// exception for an empty log never applies, because the log start offset does not move in this model.
     fn takes_first_batch(&mut self, records: &Log) -> bool {
         let taken = records.iter().next().is_none_or(|(base, _)| base >= self.broker.log.end);
         if !taken {
@@ -265,7 +265,7 @@ impl Handler<'_> {
         self.broker.entry.last = self.broker.epochs.latest();
     }
 
-    /// Handles an `OffsetsForLeaderEpoch` response (`docs/replication.md` 2.5).
+    /// Handles an `OffsetsForLeaderEpoch` response (`docs/protocols/replication.md` 2.5).
     pub(super) fn epoch_end_reply(&mut self, from: u8, sent: Sent, answer: Result<EpochEnd, Refusal>) {
         if !self.is_awaited(from, sent) {
             return;
@@ -298,7 +298,7 @@ impl Handler<'_> {
     }
 
     /// Handles a `ListOffsets` response, which the follower requested after an out-of-range fetch
-    /// (`docs/replication.md` 2.7).
+    /// (`docs/protocols/replication.md` 2.7).
     pub(super) fn list_offsets_reply(&mut self, from: u8, sent: Sent, earliest: bool, answer: Result<Offset, Refusal>) {
         if !self.is_awaited(from, sent) {
             return;

@@ -1,6 +1,6 @@
 //! The future replica: a copy of the log on another disk of the same broker, which replaces the log once it catches up.
 //!
-//! See `docs/replication.md` 2.10, and Kafka's `ReplicaAlterLogDirsThread` and
+//! See `docs/protocols/replication.md` 2.10, and Kafka's `ReplicaAlterLogDirsThread` and
 //! `Partition#maybeReplaceCurrentWithFutureReplica`.
 //!
 //! Its fetcher makes local calls instead of requests, so each iteration is one step. In every leader epoch, it first
@@ -142,7 +142,7 @@ impl Handler<'_> {
         }
         if self.broker.log.base_of(self.broker.future.log.end) < self.broker.future.log.end {
             // The next batch starts below the future replica's log end offset, so the append fails
-            // (`docs/replication.md` 1.7).
+            // (`docs/protocols/replication.md` 1.7).
             self.broker.future.fallback = UNDEFINED;
             return;
         }
@@ -173,7 +173,7 @@ impl Handler<'_> {
         let cut = to < future.log.end;
         if cut {
             // As in the current replica, truncating inside a batch removes the whole batch and leaves a gap
-            // (`docs/replication.md` 2.8).
+            // (`docs/protocols/replication.md` 2.8).
             future.log.cut(future.log.base_of(to));
             future.log.end_at(to);
         }

@@ -1,6 +1,7 @@
 //! The leader: fetch handling, the high watermark, ISR changes and appends.
 //!
-//! See `docs/replication.md` 3 and `docs/replication.md` 4, and Kafka's `Partition` and `ReplicaManager`.
+//! See `docs/protocols/replication.md` 3 and `docs/protocols/replication.md` 4, and Kafka's `Partition` and
+//! `ReplicaManager`.
 
 use fencepost_fixtures::variants::added::{FollowerState, WatermarkCheck};
 use serde::{Deserialize, Serialize};
@@ -30,8 +31,8 @@ pub(super) struct ReadFetch {
 }
 
 impl Handler<'_> {
-    /// Checks a request's current leader epoch against the broker's (`docs/replication.md` 3.1). [`UNDEFINED`] skips
-    /// the comparison.
+    /// Checks a request's current leader epoch against the broker's (`docs/protocols/replication.md` 3.1).
+    /// [`UNDEFINED`] skips the comparison.
     fn check_leader_epoch(&mut self, epoch: Epoch, leader_required: bool) -> Result<(), Refusal> {
         let own = self.broker.leader_epoch;
         let (label, refusal) = if own == UNDEFINED {
@@ -93,8 +94,8 @@ impl Handler<'_> {
     /// follower  e0 e0           fetch at 2, last epoch 0 -> no divergence
     /// ```
     ///
-    /// Kafka also rejects a fetch below the log start offset (`docs/replication.md` 3.3), but that offset never moves
-    /// here.
+    /// Kafka also rejects a fetch below the log start offset (`docs/protocols/replication.md` 3.3), but that offset
+    /// never moves here.
     fn divergence(&mut self, offset: Offset, last: Epoch) -> Result<Option<EpochEnd>, Refusal> {
         let end = self.own_epoch_end(last);
         if end.epoch == UNDEFINED || end.end == UNDEFINED {
@@ -226,7 +227,7 @@ impl Handler<'_> {
     }
 
     /// Records a follower's fetch offset, which can expand the ISR and raise the high watermark
-    /// (`docs/replication.md` 4.4).
+    /// (`docs/protocols/replication.md` 4.4).
     fn update_follower(&mut self, fetch: ReadFetch) -> Result<(), Refusal> {
         let ReadFetch { from, sent: Sent { offset, .. }, end, broker_epoch, .. } = fetch;
         let place = usize::from(from);
@@ -277,7 +278,7 @@ impl Handler<'_> {
 
     /// Raises the high watermark to the lowest log end offset that it must wait for. Returns true if it rose.
     ///
-    /// See `docs/replication.md` 4.3 and Kafka's `Partition#maybeIncrementLeaderHW`.
+    /// See `docs/protocols/replication.md` 4.3 and Kafka's `Partition#maybeIncrementLeaderHW`.
     pub(super) fn maybe_raise_high(&mut self) -> bool {
         let min_isr = self.setting.bounds.effective_min_isr();
         // Below the minimum ISR, nothing may be committed. Eligible leader replicas rely on this to stay complete.
@@ -332,7 +333,8 @@ impl Handler<'_> {
         }
     }
 
-    /// Proposes adding the follower `other` to the ISR if it has all committed records (`docs/replication.md` 4.5).
+    /// Proposes adding the follower `other` to the ISR if it has all committed records
+    /// (`docs/protocols/replication.md` 4.5).
     fn maybe_expand(&mut self, other: u8, end: Offset) {
         if self.broker.isr & bit(other) != 0 {
             return;
@@ -408,7 +410,7 @@ impl Handler<'_> {
         self.send(controller, msg);
     }
 
-    /// Handles an `AlterPartition` response (`docs/replication.md` 4.5).
+    /// Handles an `AlterPartition` response (`docs/protocols/replication.md` 4.5).
     pub(super) fn alter_reply(&mut self, broker_epoch: u8, answer: Result<Altered, Refusal>) {
         if broker_epoch != self.broker.broker_epoch {
             // This broker has restarted since it sent the request.
@@ -504,7 +506,7 @@ impl Handler<'_> {
         }
     }
 
-    /// Handles an `OffsetsForLeaderEpoch` request (`docs/replication.md` 3.4).
+    /// Handles an `OffsetsForLeaderEpoch` request (`docs/protocols/replication.md` 3.4).
     pub(super) fn epoch_end(&mut self, from: u8, sent: Sent) {
         let (theirs, ours) = (*self.setting.rules(from), *self.setting.rules(self.me));
         let epoch = if theirs.asks_fenced && ours.asks_fenced { sent.epoch } else { UNDEFINED };

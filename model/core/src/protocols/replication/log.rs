@@ -1,4 +1,4 @@
-//! A compact representation of a replica's log (`docs/replication.md` 1.1).
+//! A compact representation of a replica's log (`docs/protocols/replication.md` 1.1).
 //!
 //! Offsets and epochs are small signed numbers, with -1 for "undefined" as in Kafka. A record takes one byte, and a log
 //! or a fetch response holds at most eight records.

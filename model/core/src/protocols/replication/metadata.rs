@@ -1,4 +1,4 @@
-//! Applies the controller's metadata to a broker (`docs/replication.md` 4.2).
+//! Applies the controller's metadata to a broker (`docs/protocols/replication.md` 4.2).
 //!
 //! See Kafka's `TopicDelta`, `Partition#makeLeader` and `Partition#makeFollower`. A broker that applies several records
 //! at once compares only the states before and after them, so it can miss a whole leader epoch.

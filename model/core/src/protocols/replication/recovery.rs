@@ -1,4 +1,4 @@
-//! Broker crashes and log recovery (`docs/replication.md` 1.9).
+//! Broker crashes and log recovery (`docs/protocols/replication.md` 1.9).
 //!
 //! See Kafka's `LogManager`, `LogLoader` and `LeaderEpochFileCache`.
 

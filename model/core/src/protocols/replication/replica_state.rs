@@ -18,7 +18,7 @@ pub enum Role {
     Follower,
 }
 
-/// The leader's view of one follower (`docs/replication.md` 4.1).
+/// The leader's view of one follower (`docs/protocols/replication.md` 4.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Remote {
@@ -54,7 +54,7 @@ impl Parked {
     pub const NONE: Self = Self { from: NOBODY, sent: Sent { round: 0, epoch: 0, offset: 0, last: 0 } };
 }
 
-/// The replica fetcher's next action for the partition (`docs/replication.md` 2.1).
+/// The replica fetcher's next action for the partition (`docs/protocols/replication.md` 2.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Phase {

@@ -1,4 +1,4 @@
-//! Chooses the truncation offset and truncates the log (`docs/replication.md` 2.5).
+//! Chooses the truncation offset and truncates the log (`docs/protocols/replication.md` 2.5).
 //!
 //! Followers and future replicas choose the offset in the same way. See Kafka's
 //! `AbstractFetcherThread#getOffsetTruncationState` and `UnifiedLog#truncateTo`.
@@ -104,7 +104,7 @@ impl Handler<'_> {
             let base = broker.log.base_of(to);
             if base < to {
                 // The whole batch is removed, which leaves a gap from its base offset to `to`
-                // (`docs/replication.md` 2.8).
+                // (`docs/protocols/replication.md` 2.8).
                 self.effect.trail.mark(Label::CutInsideBatch);
             }
             if batch_cut == BatchCut::Base {

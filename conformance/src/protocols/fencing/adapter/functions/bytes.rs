@@ -42,7 +42,7 @@ pub(super) fn load(rules: &Rules, value: &str) -> Decision<Fencing> {
         return refused;
     };
     let with_epochs = |held: &BTreeMap<reference::TopicPartition, Option<reference::Epoch>>| {
-        // A variant without assignment epochs uses the member epoch instead (docs/fencing.md 3.7).
+        // A variant without assignment epochs uses the member epoch instead (docs/protocols/fencing.md 3.7).
         let each = held.iter().map(|(partition, epoch)| {
             (name_of(*partition), Epoch(epoch.map_or(member.member_epoch.0.max(0), |epoch| epoch.0)))
         });

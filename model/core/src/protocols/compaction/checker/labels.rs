@@ -1,4 +1,4 @@
-//! Coverage labels, one for each case of the decision tables in `docs/compaction.md`.
+//! Coverage labels, one for each case of the decision tables in `docs/protocols/compaction.md`.
 //!
 //! A handler records its labels on a [`Trail`]. `check` reports every label that no configuration reaches, so cases
 //! that the model omits have no label: other control batches (row A8), old message formats (row B8) and I/O errors

@@ -1,7 +1,8 @@
 //! The configurations for findings and their fixes, crashes, the rule before KIP-534, rejected designs, and larger
 //! bounds.
 //!
-//! The scenarios for mutants are in `setting/mutant.rs`. N1 to N8 are the findings in `docs/compaction.md` 5.3.
+//! The scenarios for mutants are in `setting/mutant.rs`. N1 to N8 are the findings in
+//! `docs/protocols/compaction.md` 5.3.
 
 use super::{AddedList, List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
@@ -14,8 +15,8 @@ const MTIME: &str = "segment-mtime";
 
 const LONG_ROUND: &str = "a consumer reads between the start of a slow cleaning round and its swap (N3)";
 
-/// Adds scenarios for the cleaner bugs that this project found (N1 to N6 in `docs/compaction.md` 5.3), each under
-/// Kafka's rules and with its fix.
+/// Adds scenarios for the cleaner bugs that this project found (N1 to N6 in `docs/protocols/compaction.md` 5.3), each
+/// under Kafka's rules and with its fix.
 pub(super) fn findings(list: &mut List) {
     list.add(Smoke, "early-stamp", Bounds { reader: READER, offsets: 2, clock: 3, rolls: 1, ..Bounds::PARTIAL })
         .about("a one-key offset map fills up before a tombstone in the same segment (N1)")
@@ -206,7 +207,8 @@ pub(super) fn behaviours(list: &mut List) {
         .under(&[KAFKA, ORACLE]);
 }
 
-/// Adds the scenarios about choosing a log to clean (`docs/compaction.md` 2.1). Our fixes do not affect that choice.
+/// Adds the scenarios about choosing a log to clean (`docs/protocols/compaction.md` 2.1). Our fixes do not affect that
+/// choice.
 pub(super) fn choices(list: &mut List) {
     // With these bounds, writes can stop with exactly half of the log dirty, which does not exceed the minimum ratio.
     let ratio = Bounds { dirty_percent: 50, patience: Some(1), clock: 3, ..Bounds::BASE };

@@ -242,7 +242,7 @@ impl Replica {
     }
 
     /// True if the dirty bytes in `from..bound` exceed `percent` of the log's clean and dirty bytes
-    /// (`docs/compaction.md` 2.1).
+    /// (`docs/protocols/compaction.md` 2.1).
     pub(super) fn is_dirtier_than(&self, rules: &CompactionRules, (from, bound): (u8, u8), percent: u8) -> bool {
         let share = Share::weighed(&self.broker.log, from, bound, |batch| {
             u16::try_from(self.bytes_under(Some(rules), *batch)).expect("a batch has at most two records")

@@ -1,4 +1,4 @@
-//! The safety and liveness properties of compaction (`docs/compaction.md` 7).
+//! The safety and liveness properties of compaction (`docs/protocols/compaction.md` 7).
 //!
 //! The monitor records violations inside a round in [`Broker::wrong`](super::broker::Broker::wrong).
 

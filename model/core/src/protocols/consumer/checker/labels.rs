@@ -1,4 +1,4 @@
-//! Coverage labels: one for each branch of the decisions in `docs/consumers.md`.
+//! Coverage labels: one for each branch of the decisions in `docs/protocols/consumers.md`.
 //!
 //! Branches that no configuration reaches have no label:
 //!

@@ -1,4 +1,4 @@
-//! The application's calls: assign, seek, commit and restart (`docs/consumers.md` 5; `KafkaConsumer`).
+//! The application's calls: assign, seek, commit and restart (`docs/protocols/consumers.md` 5; `KafkaConsumer`).
 
 use super::{Client, Effect, NO_POSITION, State, Thrown};
 use crate::protocols::consumer::bounds::{Commits, Setting};
@@ -97,8 +97,8 @@ impl Client {
         }
     }
 
-    /// Handles the response for the proposed `findOffsets` call (`docs/consumers.md` 7e). An error ends the call
-    /// without a result.
+    /// Handles the response for the proposed `findOffsets` call (`docs/protocols/consumers.md` 7e). An error ends the
+    /// call without a result.
     pub(super) fn looked_up(
         &mut self,
         setting: &Setting,

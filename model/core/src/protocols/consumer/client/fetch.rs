@@ -1,4 +1,4 @@
-//! Fetch requests and their responses (`docs/consumers.md` 4; `FetchCollector`).
+//! Fetch requests and their responses (`docs/protocols/consumers.md` 4; `FetchCollector`).
 
 use super::{Client, Effect, State, Thrown};
 use crate::protocols::consumer::bounds::Setting;
@@ -28,7 +28,7 @@ impl Client {
         effect.sends.push(Msg::Fetch(self.way(to), fetch));
     }
 
-    /// Handles a fetch response from broker `from` (`docs/consumers.md` 4).
+    /// Handles a fetch response from broker `from` (`docs/protocols/consumers.md` 4).
     pub(super) fn fetched(
         &mut self,
         setting: &Setting,

@@ -1,4 +1,4 @@
-//! How the consumer learns of a new leader or a recreated topic (`docs/consumers.md` 2, 8; `Metadata`).
+//! How the consumer learns of a new leader or a recreated topic (`docs/protocols/consumers.md` 2, 8; `Metadata`).
 
 use super::{Client, Effect, State, Thrown};
 use crate::protocols::consumer::bounds::Setting;
@@ -10,7 +10,7 @@ use crate::protocols::consumer::mutant::Mutant;
 use crate::protocols::consumer::rules::Identity;
 
 impl Client {
-    /// Handles a metadata response (`docs/consumers.md` 2).
+    /// Handles a metadata response (`docs/protocols/consumers.md` 2).
     pub(super) fn hear(&mut self, setting: &Setting, heard: Heard, effect: &mut Effect) {
         self.note_metadata(heard);
         // A restarted consumer knows no topic id, and a committed offset has none. So its position is assumed to belong
@@ -48,7 +48,7 @@ impl Client {
     }
 
     /// True if the position belongs to a topic that has since been deleted and recreated. That state lasts only without
-    /// a reset policy (`docs/consumers.md` 8).
+    /// a reset policy (`docs/protocols/consumers.md` 8).
     pub(super) fn has_lost_topic(&self, setting: &Setting) -> bool {
         tells_topics_apart(setting)
             && self.topic != self.known.topic

@@ -1,5 +1,5 @@
-//! The consumer and its application: the fetch position, and how each event changes it (`docs/consumers.md` 1 to 5;
-//! `SubscriptionState`, `OffsetFetcher`, `Metadata`, `FetchCollector`).
+//! The consumer and its application: the fetch position, and how each event changes it (`docs/protocols/consumers.md` 1
+//! to 5; `SubscriptionState`, `OffsetFetcher`, `Metadata`, `FetchCollector`).
 //!
 //! A step runs until the client has nothing more to do, or until `poll` returns records or throws. The step that
 //! handles a response therefore also sends the next request.

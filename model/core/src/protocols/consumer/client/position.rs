@@ -1,4 +1,4 @@
-//! How a position is validated and reset (`docs/consumers.md` 1 to 3; `SubscriptionState`, `OffsetFetcher`).
+//! How a position is validated and reset (`docs/protocols/consumers.md` 1 to 3; `SubscriptionState`, `OffsetFetcher`).
 
 use super::{Client, Effect, NO_POSITION, State, Thrown};
 use crate::protocols::consumer::bounds::Setting;
@@ -58,8 +58,8 @@ impl Client {
     /// Returns the position that the next `OffsetsForLeaderEpoch` request validates.
     ///
     /// Without a reset policy, a client must not move its position while it searches its past epochs for the divergence
-    /// (`docs/consumers.md` 7c). It keeps the offset that the search has reached in [`Client::strategy`], which is
-    /// otherwise unused meanwhile.
+    /// (`docs/protocols/consumers.md` 7c). It keeps the offset that the search has reached in [`Client::strategy`],
+    /// which is otherwise unused meanwhile.
     pub(super) fn validated_position(&self, setting: &Setting) -> Position {
         match self.strategy {
             Spec::At(offset) if setting.bounds.reset.is_none() => {
@@ -80,7 +80,7 @@ impl Client {
         self.waits |= failed && self.state == State::AwaitReset;
     }
 
-    /// Handles the `OffsetsForLeaderEpoch` response for the position `sent` (`docs/consumers.md` 3).
+    /// Handles the `OffsetsForLeaderEpoch` response for the position `sent` (`docs/protocols/consumers.md` 3).
     pub(super) fn validated(
         &mut self,
         setting: &Setting,

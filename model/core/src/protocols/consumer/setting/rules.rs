@@ -1,8 +1,8 @@
-//! The client rules in which the variants differ (`docs/consumers.md`).
+//! The client rules in which the variants differ (`docs/protocols/consumers.md`).
 
 use fencepost_fixtures::{Protocol, variants};
 
-/// The way in which log truncation is detected (`docs/consumers.md` 3 and 7a to 7c).
+/// The way in which log truncation is detected (`docs/protocols/consumers.md` 3 and 7a to 7c).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Detection {
@@ -28,7 +28,7 @@ pub enum Check {
 }
 
 /// The offset at which the client resumes if the response has a different epoch than requested. One offset and epoch
-/// cannot locate the divergence then, so each option is a guess (`docs/consumers.md` 7j).
+/// cannot locate the divergence then, so each option is a guess (`docs/protocols/consumers.md` 7j).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum OnePair {
@@ -44,7 +44,7 @@ pub enum OnePair {
     Latest,
 }
 
-/// The leader epochs that the client remembers (`docs/consumers.md` 7c and 7d).
+/// The leader epochs that the client remembers (`docs/protocols/consumers.md` 7c and 7d).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum History {
@@ -56,7 +56,7 @@ pub enum History {
     Kept,
 }
 
-/// The way in which the client distinguishes a recreated topic from the original (`docs/consumers.md` 8).
+/// The way in which the client distinguishes a recreated topic from the original (`docs/protocols/consumers.md` 8).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Identity {

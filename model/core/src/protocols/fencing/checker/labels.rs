@@ -6,8 +6,8 @@
 
 use strum::{EnumString, IntoStaticStr, VariantArray, VariantNames};
 
-/// A branch of a decision, or a change of state. Its text starts with the section of `docs/fencing.md` that has the
-/// rule.
+/// A branch of a decision, or a change of state. Its text starts with the section of `docs/protocols/fencing.md` that
+/// has the rule.
 ///
 /// Append new labels, and never reword a text: trace ids derive from them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantArray, VariantNames)]

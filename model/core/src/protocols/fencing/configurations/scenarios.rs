@@ -221,7 +221,8 @@ fn releases(list: &mut List) {
         .under(&["kafka-4.0"]);
 }
 
-/// Adds scenarios for the client rules that KIP-1251 rejected (`docs/fencing.md` 5), with and without a lost response.
+/// Adds scenarios for the client rules that KIP-1251 rejected (`docs/protocols/fencing.md` 5), with and without a lost
+/// response.
 fn clients(list: &mut List) {
     let base = Bounds { answers: true, ..ONE_TARGET };
     for variant in ["client-exclusion", "client-listener"] {

@@ -1,4 +1,4 @@
-//! Heartbeat handling (`docs/fencing.md` 2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
+//! Heartbeat handling (`docs/protocols/fencing.md` 2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
 
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::added::{self, RevocationSent, StaticRejoin};
@@ -52,14 +52,14 @@ impl Coordinator {
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<HeartbeatAnswer, KafkaError> {
-        // A joining member cannot own partitions (`docs/fencing.md` 2.1).
+        // A joining member cannot own partitions (`docs/protocols/fencing.md` 2.1).
         if request.epoch == 0 && request.owned != Some(Partitions::NONE) {
             return Err(KafkaError::InvalidRequest);
         }
         let slot = self.find_or_create(setting, rules, added, request, trail)?;
         let index = usize::from(slot);
         // A change to the assignor's input raises the group epoch, which marks the target assignment as outdated
-        // (`docs/fencing.md` 2.4).
+        // (`docs/protocols/fencing.md` 2.4).
         let subscription = self.members[index].topics;
         let topics = request.topics.unwrap_or(subscription);
         self.members[index].topics = topics;
@@ -101,7 +101,8 @@ impl Coordinator {
             member.armed = if member.phase == Phase::Unrevoked { member.epoch } else { 0 };
             member.heard = false;
             if rules.release < Release::V4_3 && setting.bounds.other.is_some() {
-                // A broker older than 4.3 writes the member's record without assignment epochs (`docs/fencing.md` 3.8).
+                // A broker older than 4.3 writes the member's record without assignment epochs
+                // (`docs/protocols/fencing.md` 3.8).
                 member.grant(member.owned(), MISSING);
             }
         } else {
@@ -128,7 +129,7 @@ impl Coordinator {
     }
 
     /// Returns the slot of the heartbeat's member after checking its ids and epoch. A join creates the member if
-    /// necessary (`docs/fencing.md` 2.2).
+    /// necessary (`docs/protocols/fencing.md` 2.2).
     fn find_or_create(
         &mut self,
         setting: &Setting,
@@ -262,7 +263,7 @@ impl Coordinator {
         fenced
     }
 
-    /// Moves the state and target of the static member `old` to the member id `new` (`docs/fencing.md` 2.7).
+    /// Moves the state and target of the static member `old` to the member id `new` (`docs/protocols/fencing.md` 2.7).
     fn replace(&mut self, old: u8, new: u8) {
         let (from, to) = (usize::from(old), usize::from(new));
         let mut member = self.members[from];

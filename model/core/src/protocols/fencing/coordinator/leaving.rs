@@ -1,4 +1,4 @@
-//! Leave requests, and the removal of members after a timeout (`docs/fencing.md` 2.6, 2.8 and 2.9).
+//! Leave requests, and the removal of members after a timeout (`docs/protocols/fencing.md` 2.6, 2.8 and 2.9).
 
 use fencepost_fixtures::kafka_error::KafkaError;
 use fencepost_fixtures::variants::added::{self, StaticLeave};
@@ -84,7 +84,8 @@ impl Coordinator {
                     member.pending = Partitions::NONE;
                 }
                 if rules.release < Release::V4_3 && setting.bounds.other.is_some() {
-                    // A broker before 4.3 writes the member's record without assignment epochs (`docs/fencing.md` 3.8).
+                    // A broker before 4.3 writes the member's record without assignment epochs
+                    // (`docs/protocols/fencing.md` 3.8).
                     member.grant(member.assigned, MISSING);
                 } else if added.static_leave == StaticLeave::ResetsEpochs {
                     // Kafka expects a return with a new member id, which has no earlier commits. With the same id, this
@@ -98,7 +99,7 @@ impl Coordinator {
         }
     }
 
-    /// Removes a member and frees its partitions (`docs/fencing.md` 2.8).
+    /// Removes a member and frees its partitions (`docs/protocols/fencing.md` 2.8).
     fn remove(&mut self, setting: &Setting, rules: &FencingRules, slot: u8, trail: &mut Trail) {
         let before = *self.member(slot);
         self.members[usize::from(slot)] = Member::NONE;

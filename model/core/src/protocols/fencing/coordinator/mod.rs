@@ -1,4 +1,4 @@
-//! The group coordinator's state (`docs/fencing.md` 1).
+//! The group coordinator's state (`docs/protocols/fencing.md` 1).
 //!
 //! Each handler takes a request, returns a response or an error, and records the coverage label of every branch that it
 //! takes in a `Trail`. An error leaves the state unchanged. Offsets are in [`super::commit`], and fail-overs in
@@ -32,7 +32,7 @@ pub enum Phase {
     Unreleased,
 }
 
-/// The coordinator's record of one member (`ConsumerGroupMember`; `docs/fencing.md` 1.2).
+/// The coordinator's record of one member (`ConsumerGroupMember`; `docs/protocols/fencing.md` 1.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Member {
@@ -140,7 +140,8 @@ pub struct HeartbeatAnswer {
     pub assigned: Option<Partitions>,
 }
 
-/// The coordinator's state for one group (`docs/fencing.md` 1.1), plus the ghost state that only properties read.
+/// The coordinator's state for one group (`docs/protocols/fencing.md` 1.1), plus the ghost state that only properties
+/// read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Coordinator {

@@ -1,4 +1,4 @@
-//! The safety and liveness properties of the fencing protocol (`docs/fencing.md` 8).
+//! The safety and liveness properties of the fencing protocol (`docs/protocols/fencing.md` 8).
 
 mod convergence;
 mod in_flight;

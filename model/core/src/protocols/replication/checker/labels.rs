@@ -1,4 +1,4 @@
-//! Coverage labels, one for each case of the decision tables in `docs/replication.md`.
+//! Coverage labels, one for each case of the decision tables in `docs/protocols/replication.md`.
 //!
 //! A handler records its labels on a [`Trail`]. `check` reports every label that no configuration reaches, so cases
 //! that cannot occur in the model have no label:

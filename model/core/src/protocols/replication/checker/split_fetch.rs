@@ -1,4 +1,5 @@
-//! The model with `split_fetches=true`: a leader handles a follower's fetch in two steps (`docs/replication.md` 4.4).
+//! The model with `split_fetches=true`: a leader handles a follower's fetch in two steps
+//! (`docs/protocols/replication.md` 4.4).
 //!
 //! `Partition#fetchRecords` checks the leader epoch and reads the log under a lock. It then releases the lock, and takes it
 //! again to record the follower's position in the `Replica` object that it found first. Any other event can happen in between.

@@ -129,7 +129,8 @@ pub(super) fn larger(list: &mut List) {
         .under(&[KAFKA, ORACLE]);
 }
 
-/// Adds clusters of mixed versions (`docs/replication.md` 2.12) and a damaged `leader-epoch-checkpoint` (1.9).
+/// Adds clusters of mixed versions (`docs/protocols/replication.md` 2.12) and a damaged `leader-epoch-checkpoint`
+/// (1.9).
 pub(super) fn mixed(list: &mut List) {
     let diverged = Bounds { chosen: 2, epochs: 2, writes: [2, 1, 0, 0], ..Bounds::BASE };
     let back = Bounds { start: Start { leader: 1, ..diverged.start }, writes: [1, 2, 0, 0], ..diverged };

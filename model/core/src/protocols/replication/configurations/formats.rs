@@ -1,4 +1,5 @@
-//! Configurations for truncation inside a batch (`docs/replication.md` 2.8) and for message formats before 0.11 (2.12).
+//! Configurations for truncation inside a batch (`docs/protocols/replication.md` 2.8) and for message formats
+//! before 0.11 (2.12).
 //!
 //! A broker with an old message format keeps no leader epochs, even if the records that it copies have them. It
 //! therefore truncates to its high watermark, which can lie inside a batch.

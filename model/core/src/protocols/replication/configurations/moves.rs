@@ -1,6 +1,7 @@
 //! Configurations in which a replica moves to another disk of its broker.
 //!
-//! They compare the truncation rules for future replicas from the review of KIP-279 (`docs/replication.md` 2.10).
+//! They compare the truncation rules for future replicas from the review of KIP-279
+//! (`docs/protocols/replication.md` 2.10).
 
 use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};

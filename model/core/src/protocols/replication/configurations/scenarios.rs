@@ -6,7 +6,7 @@ use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::replication::bounds::{Bounds, LATE_RESPONSE, LOST_MESSAGE, Start, led_by};
 use crate::protocols::replication::rules::{KAFKA, RENEWED};
 
-/// Adds the scenarios that compare truncation rules (S1 to S3 in `docs/replication-scenarios.md`).
+/// Adds the scenarios that compare truncation rules (S1 to S3 in `docs/protocols/replication-scenarios.md`).
 pub(super) fn truncation(list: &mut List) {
     list.add(Smoke, "lost-message", LOST_MESSAGE)
         .about("a follower truncates to its high watermark and then becomes the leader (KAFKA-1211, S1)")
@@ -32,7 +32,7 @@ pub(super) fn truncation(list: &mut List) {
 }
 
 /// Adds the scenarios in which a request or a response belongs to an old leader epoch (S8, S10 and S13 in
-/// `docs/replication-scenarios.md`).
+/// `docs/protocols/replication-scenarios.md`).
 pub(super) fn fencing(list: &mut List) {
     list.add(Smoke, "request-given-up", Bounds { fails: [0, 1, 0, 0], ..Bounds::BASE })
         .about("a follower's request times out, and the leader still handles it later")

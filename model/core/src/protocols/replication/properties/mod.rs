@@ -1,4 +1,4 @@
-//! The safety and convergence properties of replication (`docs/replication.md` 9).
+//! The safety and convergence properties of replication (`docs/protocols/replication.md` 9).
 //!
 //! Each property makes one of three assumptions:
 //!

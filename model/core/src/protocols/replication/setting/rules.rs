@@ -1,4 +1,4 @@
-//! The rules of one broker (`docs/replication.md` 0.1, 2.3 to 2.6, 10.3).
+//! The rules of one broker (`docs/protocols/replication.md` 0.1, 2.3 to 2.6, 10.3).
 //!
 //! `fencepost_fixtures::variants` defines which rules each variant has.
 
@@ -62,7 +62,7 @@ pub enum KnownRecord {
     KeepsProposal,
 }
 
-/// The method by which a future replica truncates (`docs/replication.md` 2.10).
+/// The method by which a future replica truncates (`docs/protocols/replication.md` 2.10).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum FutureReplica {
@@ -74,7 +74,7 @@ pub enum FutureReplica {
     AsksOnce,
 }
 
-/// The offset from which a follower fetches after truncating inside a batch (`docs/replication.md` 2.8).
+/// The offset from which a follower fetches after truncating inside a batch (`docs/protocols/replication.md` 2.8).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum BatchCut {

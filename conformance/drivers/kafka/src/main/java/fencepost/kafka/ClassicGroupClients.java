@@ -17,7 +17,10 @@ import org.apache.kafka.coordinator.group.GroupMetadataManager;
 import org.apache.kafka.coordinator.group.classic.ClassicGroup;
 import org.apache.kafka.coordinator.group.classic.ClassicGroupState;
 
-/** The members of a trace's classic group (docs/classic-groups.md). Commits and fetches are in {@link FencingTrace}. */
+/**
+ * The members of a trace's classic group (docs/protocols/classic-groups.md). Commits and fetches are in {@link
+ * FencingTrace}.
+ */
 final class ClassicGroupClients {
     private record Waiting(String name, CompletableFuture<Reply> reply) {
     }

@@ -23,7 +23,7 @@ import org.apache.kafka.timeline.SnapshotRegistry;
 
 /**
  * Kafka's group coordinator shard in the place that {@code CoordinatorRuntime} gives it in a broker: one thread, a log, a
- * high watermark, timers, background tasks (docs/fencing.md 4.3).
+ * high watermark, timers, background tasks (docs/protocols/fencing.md 4.3).
  *
  * <p>A write is checked against the newest state; its records are applied and appended; it is answered once the high
  * watermark has passed all that was in the log by then, so a request that writes nothing waits for earlier ones. An

@@ -19,7 +19,7 @@ import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
 /**
  * One trace of the protocol {@code fencing} on one coordinator: what each operation does.
  *
- * <p>The operations are those of fencepost's vocabulary, in its JSON form; docs/fencing.md says what each is.
+ * <p>The operations are those of fencepost's vocabulary, in its JSON form; docs/protocols/fencing.md says what each is.
  */
 final class FencingTrace implements Trace {
     private static final long FIRST_PRODUCER_ID = 1000;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Test;
 
-/** What docs/compaction.md 5.3 says of every release from 4.1 to 4.4, on their own classes. */
+/** What docs/protocols/compaction.md 5.3 says of every release from 4.1 to 4.4, on their own classes. */
 class CompactionFindingsTest {
     private static final String ROLL = "{'roll':{}}";
     private static final String CLEAN = "{'clean':{}}";

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Test;
 
-/** The cleaner's decisions, one call each (docs/compaction.md 2.2 and 2.6). */
+/** The cleaner's decisions, one call each (docs/protocols/compaction.md 2.2 and 2.6). */
 class CompactionFunctionTest {
     /** Records at 10, 11 (a tombstone) and 12, as Kafka writes them, without a horizon and with the horizon 5100. */
     private static final String PLAIN = "000000000000000a0000005000000007021eb7713600000000000200000000000003e800000000000003ed"

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rounds in steps, aborted, and cut short by a crash (docs/compaction.md 2.7, 2.8). */
+/** Rounds in steps, aborted, and cut short by a crash (docs/protocols/compaction.md 2.7, 2.8). */
 class CompactionRoundTest {
     private static final String ROLL = "{'roll':{}}";
     private static final String START = "{'start_round':{}}";

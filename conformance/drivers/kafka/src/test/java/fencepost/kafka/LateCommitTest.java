@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The late commit of a partition's previous owner, on each release: what public behaviour was seen to be on the released
- * classes and on a real broker (finding H1 of docs/fencing.md).
+ * classes and on a real broker (finding H1 of docs/protocols/fencing.md).
  */
 class LateCommitTest {
     private final Conversation group = configured("{'topics':{'t':2}}");

@@ -12,7 +12,7 @@ import org.apache.kafka.coordinator.group.GroupConfig;
 
 /**
  * The one timer that is honest on a real broker: the interval before which a group's target is not computed again
- * (docs/fencing.md 2.4 row 4). It is set for the group alone, and it runs out because time passes.
+ * (docs/protocols/fencing.md 2.4 row 4). It is set for the group alone, and it runs out because time passes.
  *
  * <p>The broker's clock starts when it computes a target, which is somewhere between the sending of a heartbeat and its
  * answer. So after {@code expire} the interval has passed since the latest answer, and a heartbeat that the trace puts

@@ -28,7 +28,7 @@ import org.apache.kafka.common.requests.SyncGroupResponse;
 
 /**
  * {@code join_group}, {@code sync_group} and {@code classic_heartbeat}: members of the group that speak the protocol from
- * before KIP-848 (docs/fencing.md 2.11).
+ * before KIP-848 (docs/protocols/fencing.md 2.11).
  */
 final class ClassicMembers {
     private static final String PROTOCOL_TYPE = "consumer";

@@ -16,8 +16,8 @@ import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatResponse;
 
 /**
- * {@code heartbeat} and {@code leave} as {@code ConsumerGroupHeartbeat} requests (docs/fencing.md 2). All members'
- * heartbeats go over one connection, in the order of the trace.
+ * {@code heartbeat} and {@code leave} as {@code ConsumerGroupHeartbeat} requests (docs/protocols/fencing.md 2). All
+ * members' heartbeats go over one connection, in the order of the trace.
  */
 final class Heartbeats {
     private static final int NOT_SAID = -1;

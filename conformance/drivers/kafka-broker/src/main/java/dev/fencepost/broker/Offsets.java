@@ -20,8 +20,9 @@ import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 
 /**
- * {@code commit} and {@code fetch} as {@code OffsetCommit} and {@code OffsetFetch} requests (docs/fencing.md 3.2, 3.6), on
- * a connection that no heartbeat uses, as after a reconnect: what two connections carry is in no fixed order.
+ * {@code commit} and {@code fetch} as {@code OffsetCommit} and {@code OffsetFetch} requests
+ * (docs/protocols/fencing.md 3.2, 3.6), on a connection that no heartbeat uses, as after a reconnect: what two
+ * connections carry is in no fixed order.
  */
 final class Offsets {
     private final Connection connection;

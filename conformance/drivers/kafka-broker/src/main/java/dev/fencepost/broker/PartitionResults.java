@@ -14,8 +14,8 @@ import org.apache.kafka.common.protocol.Errors;
  * The answer to a request that is answered partition by partition, as a trace tells it.
  *
  * <p>{@code OffsetCommit} and {@code TxnOffsetCommit} have no error of their own: a request that is refused as a whole has
- * the same error at each partition that reached the coordinator (docs/fencing.md 3.2 row 6). Only a few errors are about
- * single partitions; any other is the request's.
+ * the same error at each partition that reached the coordinator (docs/protocols/fencing.md 3.2 row 6). Only a few
+ * errors are about single partitions; any other is the request's.
  */
 final class PartitionResults {
     private static final Set<Errors> OF_A_PARTITION = EnumSet.of(

@@ -32,8 +32,8 @@ import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 
 /**
- * {@code txn_commit} and {@code end_transaction} as real transactions (docs/fencing.md 3.4): a transactional id a producer,
- * {@code InitProducerId} before its first transaction, {@code TxnOffsetCommit}, {@code EndTxn}.
+ * {@code txn_commit} and {@code end_transaction} as real transactions (docs/protocols/fencing.md 3.4): a transactional
+ * id a producer, {@code InitProducerId} before its first transaction, {@code TxnOffsetCommit}, {@code EndTxn}.
  *
  * <p>From {@code TxnOffsetCommit} 5 on, the broker adds the group to the transaction by itself (KIP-890); before, the
  * client asks for that with {@code AddOffsetsToTxn}. The marker is written after {@code EndTxn} was answered, so

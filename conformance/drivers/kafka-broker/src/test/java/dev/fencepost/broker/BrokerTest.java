@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Against a real broker. What it must answer is from docs/fencing.md, under the numbers given; epochs are as the broker
- * numbers them, from 2.
+ * Against a real broker. What it must answer is from docs/protocols/fencing.md, under the numbers given; epochs are as
+ * the broker numbers them, from 2.
  */
 @Tag("broker")
 class BrokerTest {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** docs/fencing.md 3.2 rows 5 and 6. */
+/** docs/protocols/fencing.md 3.2 rows 5 and 6. */
 class PartitionResultsTest {
     private final PartitionResults results = new PartitionResults();
 

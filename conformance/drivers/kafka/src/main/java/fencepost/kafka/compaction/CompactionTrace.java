@@ -32,7 +32,8 @@ import org.apache.kafka.storage.internals.log.VerificationGuard;
 /**
  * One trace of the protocol {@code compaction} on Kafka's log: what each operation does.
  *
- * <p>The operations are those of fencepost's vocabulary, in its JSON form; docs/compaction.md says what each is.
+ * <p>The operations are those of fencepost's vocabulary, in its JSON form; docs/protocols/compaction.md says what each
+ * is.
  */
 public final class CompactionTrace implements Trace {
     private static final int A_DAY_MS = 24 * 60 * 60 * 1000;

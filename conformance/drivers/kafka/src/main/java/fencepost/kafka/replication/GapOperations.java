@@ -35,7 +35,9 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.apache.kafka.storage.internals.utils.Throttler;
 
-/** The operations on a log with gaps (docs/gaps.md). Each can act on several brokers, and reports no messages. */
+/**
+ * The operations on a log with gaps (docs/protocols/gaps.md). Each can act on several brokers, and reports no messages.
+ */
 final class GapOperations {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final long PRODUCER = 1;

@@ -18,7 +18,8 @@ import org.apache.kafka.controller.ControllerSteps;
 /**
  * One trace of the protocol {@code replication} on Kafka's brokers: what each operation does.
  *
- * <p>The operations are those of fencepost's vocabulary, in its JSON form; docs/replication.md says what each is.
+ * <p>The operations are those of fencepost's vocabulary, in its JSON form; docs/protocols/replication.md says what each
+ * is.
  */
 public final class ReplicationTrace implements Trace {
     private static final int A_CLIENT = -1;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Which of two logs Kafka's one cleaner thread takes (docs/compaction.md 2.1): {@code
+ * Which of two logs Kafka's one cleaner thread takes (docs/protocols/compaction.md 2.1): {@code
  * LogCleanerManager#grabFilthiestCompactedLog}, then a whole round, as {@code LogCleaner} calls them.
  */
 class ChoiceAmongLogsTest {

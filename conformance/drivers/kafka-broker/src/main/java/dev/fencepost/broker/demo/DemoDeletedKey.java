@@ -7,9 +7,9 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * The deleted key that comes back (N2, docs/compaction.md 5.3), seen by users: released producers and consumers of Kafka
- * against a released broker. The cleaner's buffer is the smallest that the broker takes, so that 39,321 keys fill it; at
- * its default it would take 5,033,164.
+ * The deleted key that comes back (N2, docs/protocols/compaction.md 5.3), seen by users: released producers and
+ * consumers of Kafka against a released broker. The cleaner's buffer is the smallest that the broker takes, so
+ * that 39,321 keys fill it; at its default it would take 5,033,164.
  *
  * <p>Two runs, the fault and its control. Ends by itself, with 0 if both came out as described, 1 if not, and 4 if the time
  * limit came first.

@@ -11,7 +11,7 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * Three ways in which a reader is given a value and never told that it was deleted, though it comes to the end of the log
- * well within {@code delete.retention.ms}: N1, N3 and N6 (docs/compaction.md 5.3), each beside its control.
+ * well within {@code delete.retention.ms}: N1, N3 and N6 (docs/protocols/compaction.md 5.3), each beside its control.
  *
  * <p>Ends by itself, with 0 if all six runs came out as described, 1 if not, and 4 if the time limit came first.
  */

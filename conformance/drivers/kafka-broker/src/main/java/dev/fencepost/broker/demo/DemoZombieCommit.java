@@ -6,9 +6,9 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * The zombie commit (H1, docs/fencing.md section 7) seen by users: released consumers and transactional producers of
- * Kafka against a released broker, and a proxy that only delays. Exactly-once processing writes outputs twice, and the
- * group's committed offsets go back.
+ * The zombie commit (H1, docs/protocols/fencing.md section 7) seen by users: released consumers and transactional
+ * producers of Kafka against a released broker, and a proxy that only delays. Exactly-once processing writes outputs
+ * twice, and the group's committed offsets go back.
  *
  * <p>Two runs, the race and its control. Ends by itself, with 0 if both came out as described, 1 if not, and 4 if the time
  * limit came first.
