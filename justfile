@@ -52,7 +52,7 @@ nightly:
 fuzz SECONDS="60":
     FUZZ_SECONDS={{SECONDS}} bash .ci/run fuzz
 
-# Compare the checker with Spin and Stateright (needs spin, gnuplot and a C compiler); see docs/performance.md.
+# Compare the checker with Spin and Stateright (needs spin, gnuplot and a C compiler); see docs/internals/measurements.md.
 bench *ARGS="default mid spin threads plot":
     cargo build --release -p fencepost-model
     python3 model/benches/compare.py {{ARGS}}

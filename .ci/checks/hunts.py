@@ -19,7 +19,7 @@ from models import model_names
 
 ROOT = Path(__file__).resolve().parents[2]
 MISSED_MUTANTS = 6
-# docs/coverage.md names them.
+# docs/internals/measurements.md names them.
 MISSED_FINDINGS = 4
 LOST_RECORDS = ["lost-ack", "proposal-dropped"]
 
