@@ -166,7 +166,8 @@ fn the_generated_schema_and_index_are_current() {
         output("properties --markdown"),
         output("variants --markdown")
     );
-    for (file, text) in [("config.schema.json", output("check --print-schema")), ("../docs/properties.md", index)] {
+    let stored_index = "tests/engine/snapshots/properties.txt";
+    for (file, text) in [("config.schema.json", output("check --print-schema")), (stored_index, index)] {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
         if std::env::var_os("FENCEPOST_BLESS").is_some() {
             fs::write(&path, &text).expect("written");
