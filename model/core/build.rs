@@ -15,7 +15,7 @@ const OF_FINDING: [&str; 7] =
     ["alias", "title", "impact", "configuration", "smaller_configuration", "properties", "path"];
 const REQUIRED: [&str; 7] = ["rank", "title", "impact", "protocol", "conditions", "cause", "fix"];
 /// The keys whose fields have the type `Option`.
-const OPTIONAL: [&str; 10] = [
+const OPTIONAL: [&str; 11] = [
     "alias",
     "page",
     "smaller_configuration",
@@ -24,6 +24,7 @@ const OPTIONAL: [&str; 10] = [
     "since",
     "demo",
     "patch",
+    "patch_warning",
     "patch_variant",
     "patch_protocol",
 ];

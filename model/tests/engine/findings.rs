@@ -238,5 +238,8 @@ fn the_manual_has_the_table_of_findings_and_a_page_for_each() {
         let text = fs::read_to_string(format!("../{page}")).expect("a page");
         // A shared page has a section for each of its findings.
         assert!(text.starts_with(&format!("# {title}")) || text.contains(&format!("\n## {name}\n")), "{name}");
+        if let Some(warning) = entry["fix_warning"].as_str() {
+            assert!(text.replace('\n', " ").contains(warning), "the page of {name} lacks the warning about its fix");
+        }
     }
 }

@@ -231,6 +231,13 @@ def diff(names: list[str]) -> str:
     return "".join(lines)
 
 
+def warnings(names: list[str]) -> str:
+    """Return a line for each of these fixes, or of their parts, that is known to do harm."""
+    fixes = select([name.split(".")[0] for name in names])
+    harmful = (keys for keys in findings().values() if "patch_warning" in keys and keys["patch"] in fixes)
+    return "".join(f"WARNING about {keys['patch']}: {keys['patch_warning']}\n" for keys in harmful)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(
         prog="fix",
@@ -242,7 +249,12 @@ def main() -> int:
     parser.add_argument("--kafka-version", action="version", version=KAFKA_VERSION, help="print the Kafka version")
     options = parser.parse_args()
     try:
-        sys.stdout.write(f"{compile_fixes(options.names)}\n" if options.compile else diff(options.names))
+        output = f"{compile_fixes(options.names)}\n" if options.compile else diff(options.names)
+        warning = warnings(options.names)
+        # A saved diff keeps the warning, and `git apply` skips the text above the first file.
+        sys.stdout.write(output if options.compile or sys.stdout.isatty() else warning + output)
+        sys.stdout.flush()
+        sys.stderr.write(warning)
     except (FixError, OSError, zipfile.BadZipFile) as error:
         print(f"fix: {error}", file=sys.stderr)
         return 2

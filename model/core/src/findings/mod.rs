@@ -79,6 +79,8 @@ pub struct Notes {
     pub rarer_with: &'static [&'static str],
     /// The settings that people expect to prevent the bug, but that do not.
     pub despite: &'static [&'static str],
+    /// The harm that our fix is known to do.
+    pub patch_warning: Option<&'static str>,
     // Only the scripts in `conformance/drivers` read the remaining keys.
     reproduce: &'static [&'static [&'static str]],
     patch: Option<&'static str>,
@@ -118,6 +120,7 @@ const EMPTY: Finding = Finding {
         ruled_out_by: &[],
         rarer_with: &[],
         despite: &[],
+        patch_warning: None,
         reproduce: &[],
         patch: None,
         patch_variant: None,
