@@ -80,3 +80,20 @@ fn a_backported_fix_counts_only_on_its_branch() {
         assert_eq!(bug.affects(KafkaRelease::named(name).expect("a release")), is_affected, "{name}");
     }
 }
+
+#[test]
+fn the_commit_check_that_requires_ownership_still_accepts_a_repeated_static_join() {
+    let folder = Folder::new();
+    for variant in ["kafka-4.4", "kafka-4.3"] {
+        let owned = format!("fencing/{variant}/static-leave-and-lost-answer:rule.commit_check=assignment-epoch-owned");
+        expect(&folder, &format!("check {owned}"), 0, &[]);
+        // The name must keep the user's value, because traces and other machines rebuild the question from it.
+        let rejected = format!("{owned}:rule.static_rejoin=rejected");
+        expect(
+            &folder,
+            &format!("check {owned} --rule static_rejoin=rejected"),
+            1,
+            &[&rejected, "fenced-client-rejoins"],
+        );
+    }
+}

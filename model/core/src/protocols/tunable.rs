@@ -21,6 +21,9 @@ pub trait Tunable: Exported {
 
     /// The fixed variant.
     const FIXED: &'static str;
+    /// A change of a rule to the first value also sets the second, unless the user sets that rule. This keeps the
+    /// meaning of a released value after a part of it has become a rule of its own.
+    const IMPLIED: &'static [[(&'static str, &'static str); 2]] = &[];
 
     /// Returns the protocol's variants. By default, they are those that the trace format defines for the protocol of
     /// the same name.

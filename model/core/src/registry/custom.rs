@@ -195,11 +195,19 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     if let Some(release) = &release {
         apply(&release.changes, &mut P::keys(&mut bounds), &mut rule_keys(&schema, &mut rules))?;
     }
-    let of_release = (about(P::keys(&mut bounds)), about(rule_keys(&schema, &mut rules)));
-    {
-        let (mut bounds, mut rules) = (P::keys(&mut bounds), rule_keys(&schema, &mut rules));
+    let bounds_of_release = about(P::keys(&mut bounds));
+    let mut change = |rules: &mut Value| {
+        let mut rules = rule_keys(&schema, rules);
         rules.extend(release.iter_mut().flat_map(Release::keys));
-        apply(question, &mut bounds, &mut rules)?;
+        apply(question, &mut P::keys(&mut bounds), &mut rules)
+    };
+    let unchanged = rules.clone();
+    change(&mut rules)?;
+    let mut start = with_implied::<P>(&unchanged, &rules);
+    if start != unchanged {
+        // The user's own values replace the implied ones.
+        rules = start.clone();
+        change(&mut rules)?;
     }
     P::validate(&bounds, mutant).map_err(QuestionError::Invalid)?;
     let mut described = (about(P::keys(&mut bounds)), about(rule_keys(&schema, &mut rules)));
@@ -213,8 +221,8 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
         |release: &Release| !bugs.is_empty() || name.bounds == GENERAL && !release.mutants(&[]).is_empty();
     let (full_name, variant, template) = if let Some(mut release) = release.filter(has_own_bugs) {
         let mut full_name = Name { variant: &release.version.to_string(), ..name }.to_string();
-        append_changes(&mut full_name, "", &of_release.0, &described.0);
-        append_changes(&mut full_name, "rule.", &of_release.1, &described.1);
+        append_changes(&mut full_name, "", &bounds_of_release, &described.0);
+        append_changes(&mut full_name, "rule.", &about(rule_keys(&schema, &mut start)), &described.1);
         for key in about(release.keys()) {
             if key.value == release::FIXED {
                 let _ = write!(full_name, ":rule.{}={}", key.name, release::FIXED);
@@ -229,7 +237,8 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
         name.variant = variant.name;
         let (template, mut full_name) = (&configurations[template(&registered, name)?], name.to_string());
         append_changes(&mut full_name, "", &about(P::keys(&mut template.protocol.bounds())), &described.0);
-        append_changes(&mut full_name, "rule.", &about(rule_keys(&schema, &mut variant.rules.clone())), &described.1);
+        let mut start = with_implied::<P>(&variant.rules, &rules);
+        append_changes(&mut full_name, "rule.", &about(rule_keys(&schema, &mut start)), &described.1);
         (full_name, variant, template)
     };
     let rules = serde_json::from_value(rules).expect("the values come from the rules' schema");
@@ -238,6 +247,17 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     let subject =
         Configuration { name: full_name, tier: Tier::Full, reason, walks, protocol: protocol.with_bugs(&bugs) };
     Ok(Custom { subject, protocol: P::NAME, bounds: described.0, rules: described.1, assumptions })
+}
+
+/// Returns `before` with the values that the change to `after` implies.
+fn with_implied<P: Tunable>(before: &Value, after: &Value) -> Value {
+    let mut rules = before.clone();
+    for [(key, value), (implied_key, implied)] in P::IMPLIED {
+        if after[key] == *value && before[key] != *value {
+            rules[implied_key] = json!(implied);
+        }
+    }
+    rules
 }
 
 fn find_variant<'a>(protocol: &str, variants: &'a [Variant], name: &str) -> Result<&'a Variant, QuestionError> {
