@@ -97,3 +97,13 @@ fn the_commit_check_that_requires_ownership_still_accepts_a_repeated_static_join
         );
     }
 }
+
+#[test]
+fn a_row_that_a_release_leaves_unchanged_keeps_its_expectations() {
+    let folder = Folder::new();
+    expect(&folder, "check 'fencing/4.2/*' --report r.json", 1, &["KAFKA-20634"]);
+    let report: serde_json::Value = serde_json::from_str(&read(&folder, "r.json")).expect("JSON");
+    let verdicts = report["verdicts"].as_array().expect("a list").iter();
+    let row = verdicts.filter(|verdict| verdict["configuration"] == "fencing/kafka-4.2/two-members-two-targets");
+    assert_eq!(row.map(|verdict| &verdict["as_expected"]).collect::<Vec<_>>(), [true; 3]);
+}

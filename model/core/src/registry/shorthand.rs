@@ -94,10 +94,13 @@ impl Registry {
                     continue;
                 };
                 let of_variant = format!("{}/{}/{bounds}", entry.name, release.variant);
-                differs |= custom.subject.name() != of_variant || entry.subject(&of_variant).is_none();
+                let is_row = custom.subject.name() == of_variant && entry.subject(&of_variant).is_some();
+                differs |= !is_row;
                 expanded.assumptions.extend(custom.assumptions);
-                if !names.contains(&base) && (all || tier == Tier::Smoke) {
-                    names.push(base);
+                // A row that the release leaves unchanged keeps its name, and so its expected verdicts.
+                let name = if is_row { of_variant } else { base };
+                if !names.contains(&name) && (all || tier == Tier::Smoke) {
+                    names.push(name);
                 }
             }
             if differs && !names.is_empty() {
