@@ -16,23 +16,23 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: ${{ inputs.timeout-minutes }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           # The compatibility gates read the released commit.
           fetch-depth: 0
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"
           cache: maven
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
           cache-dependency-path: conformance/drivers/franz-go/go.sum
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
-          node-version: "20"
-      - uses: actions/cache@v4
+          node-version: "22"
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cargo/registry
@@ -45,12 +45,12 @@ jobs:
       # Ubuntu's default blocks the sandbox of Chromium, which the browser test uses.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash .ci/run ${{ inputs.gates }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: inputs.gates == 'regression'
         with:
           name: tables
           path: target/tables
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: inputs.gates == ''
         with:
           name: gallery

@@ -8,10 +8,10 @@ permissions:
 jobs:
   archive:
     # The programs need a glibc at least as new as that of the machine that built them.
-    runs-on: ubuntu-22.04
+    runs-on: ubuntu-24.04
     timeout-minutes: 40
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0
       - run: rustup toolchain install

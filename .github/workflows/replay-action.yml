@@ -11,14 +11,14 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - run: rustup toolchain install
       - id: fencepost
         uses: ./.github/actions/replay
         with:
           driver: python3 conformance/drivers/python/fencing_functions.py
           arguments: --protocol fencing
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: junit
@@ -26,8 +26,11 @@ jobs:
   hunt:
     runs-on: ubuntu-latest
     timeout-minutes: 20
+    strategy:
+      matrix:
+        model: [fencing, classic]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - uses: ./.github/actions/check
         with:
-          hunts: fencing/kafka-4.4 --time-limit 10
+          hunts: ${{ matrix.model }}/kafka-4.4 --time-limit 10

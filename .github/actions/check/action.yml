@@ -9,7 +9,7 @@ inputs:
     description: The folder for the reports, the question files that the hunts save, and the gallery.
     default: fencepost-results
   artifact:
-    description: The name under which that folder is uploaded, also if the job fails. Set it to '' to upload nothing.
+    description: The name under which that folder is uploaded, also if the job fails. Set it to '' to upload nothing. In a matrix of jobs, each job after the first adds its index to the default name.
     default: fencepost-results
   program:
     description: An installed fencepost-model. By default, the action builds its own revision with Cargo, and caches it.
@@ -28,7 +28,7 @@ runs:
         echo "revision=$(revision model)" >>"$GITHUB_OUTPUT"
     - id: cache
       if: inputs.program == ''
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v5
       with:
         path: ${{ runner.temp }}/fencepost-${{ steps.sources.outputs.revision }}
         key: fencepost-${{ steps.sources.outputs.revision }}
@@ -39,7 +39,7 @@ runs:
         INPUT_REVISION: ${{ steps.sources.outputs.revision }}
     # The build is saved before the run, so that a failed job keeps it too.
     - if: inputs.program == '' && steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v5
       with:
         path: ${{ runner.temp }}/fencepost-${{ steps.sources.outputs.revision }}
         key: fencepost-${{ steps.sources.outputs.revision }}
@@ -53,7 +53,8 @@ runs:
         INPUT_PROGRAM: ${{ inputs.program }}
         INPUT_REVISION: ${{ steps.sources.outputs.revision }}
     - if: ${{ !cancelled() && inputs.artifact != '' }}
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
-        name: ${{ inputs.artifact }}
+        # Two jobs of one run cannot upload under the same name.
+        name: ${{ inputs.artifact == 'fencepost-results' && strategy.job-index > 0 && format('fencepost-results-{0}', strategy.job-index) || inputs.artifact }}
         path: ${{ inputs.out }}
