@@ -97,8 +97,8 @@ def release(s: Group, m: Member, released: Partitions) -> Step:
     return when(s.is_member(m)).then(owns=put(s.owns, m, to=lambda p: both(s.owns(m, p), no(released(p)))))
 
 
-def advance(s: Group, m: Member, received: Partitions) -> Step:
-    """The member takes the target's epoch once it owns nothing else, and receives free partitions of its target."""
+def advance_at_once(s: Group, m: Member, received: Partitions) -> Step:
+    """A wrong rule: the member does not wait until the previous owners have released its partitions."""
     epoch = s.target_epoch
 
     def owned(p: Partition) -> Bool:
@@ -110,7 +110,6 @@ def advance(s: Group, m: Member, received: Partitions) -> Step:
     return when(
         both(s.is_member(m), s.epoch(m) != AWAY, epoch > 0),
         forall(lambda p: implies(owned(p), s.target(m, p))),
-        forall(lambda other, p: no(both(received(p), s.owns(other, p)))),
     ).then(
         epoch=put(s.epoch, m, to=epoch),
         owns=put(s.owns, m, to=owned),
@@ -120,6 +119,13 @@ def advance(s: Group, m: Member, received: Partitions) -> Step:
         granted=dated(s.granted, received),
         held=dated(s.held, owned),
     )
+
+
+def advance(s: Group, m: Member, received: Partitions) -> Step:
+    """The member takes the target's epoch once it owns nothing else, and receives free partitions of its target."""
+    step = advance_at_once(s, m, received)
+    are_free = forall(lambda other, p: no(both(received(p), s.owns(other, p))))
+    return when(*step.conditions, are_free).then(**step.changes)
 
 
 def remove(s: Group, m: Member) -> Step:
@@ -295,16 +301,21 @@ PROOF = Proof(
     ],
     refutations=[
         # Kafka accepts the current member epoch without ownership.
-        Refutation("late-commit", "no-zombie-commit", [(empty_group, NOT_AT_ALL, True), *A_OWNS, *B_TAKES_OVER]),
+        Refutation("late-commit", ["no-zombie-commit"], [(empty_group, NOT_AT_ALL, True), *A_OWNS, *B_TAKES_OVER]),
         Refutation(
             "commit-after-rejoin",
-            "no-zombie-commit",
+            ["no-zombie-commit"],
             [(empty_group, NOT_AT_ALL, True), *A_OWNS, (remove, A), (join, A), (advance, A, only()), *B_TAKES_OVER],
         ),
         Refutation(
             "static-return",
-            "no-stale-commit",
+            ["no-stale-commit", "no-commit-before-assignment"],
             [(start, ALWAYS, False), *THERE_AND_BACK, (return_after_reset, A), (advance, A, only())],
+        ),
+        Refutation(
+            "granted-at-once",
+            ["one-owner-per-partition"],
+            [(start, ALWAYS, False), *A_OWNS, (new_target, 2, give_to(B)), (advance_at_once, B, T0)],
         ),
     ],
 )

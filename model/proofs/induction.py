@@ -83,13 +83,15 @@ def first_breach(proof: Proof, states: Sequence[State]) -> tuple[int, Lemma] | N
 
 
 def not_refuted(proof: Proof, obligations: Obligations, refutation: Refutation) -> Iterator[str]:
-    """The path must violate its theorem, and Z3 must fail on the first lemma that it breaks."""
-    theorem = next(theorem for theorem in proof.theorems if theorem.name == refutation.theorem)
+    """The path must violate its theorems, and Z3 must fail on the first lemma that it breaks."""
+    theorems = {theorem.name: theorem for theorem in proof.theorems}
     with finite(proof.universe):
         states = list(states_of(proof.state, refutation.path))
-        breach = None if theorem.holds(states[-1]) else first_breach(proof, states)
+        kept = [name for name in refutation.theorems if name not in theorems or theorems[name].holds(states[-1])]
+        breach = first_breach(proof, states)
+    yield from (f"the path of {refutation.name} does not violate {name}" for name in kept)
     if breach is None:
-        yield f"the path of {refutation.name} does not violate {theorem.name} and a lemma"
+        yield f"the path of {refutation.name} breaks no lemma"
         return
     number, lemma = breach
     rule = refutation.path[number][0]
@@ -101,6 +103,9 @@ def not_refuted(proof: Proof, obligations: Obligations, refutation: Refutation) 
 def failures(proof: Proof) -> list[str]:
     obligations = Obligations(proof)
     found = list(unproved(proof, obligations))
+    # Without a refutation, a statement that says only "true" would pass.
+    refuted = {name for refutation in proof.refutations for name in refutation.theorems}
+    found += [f"no wrong rule refutes {theorem.name}" for theorem in proof.theorems if theorem.name not in refuted]
     try:
         found += vacuous(proof)
         for refutation in proof.refutations:

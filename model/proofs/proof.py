@@ -41,10 +41,10 @@ class Theorem:
 
 @dataclass(frozen=True)
 class Refutation:
-    """A path that takes a wrong rule, and ends in a state that violates a theorem."""
+    """A path that takes a wrong rule, and ends in a state that violates each of `theorems`."""
 
     name: str
-    theorem: str
+    theorems: Sequence[str]
     path: Sequence[Call]
 
 
@@ -61,6 +61,10 @@ class Proof:
     universe: Universe
     example: Sequence[Call]
     refutations: Sequence[Refutation]
+
+    @property
+    def covered(self) -> set[str]:
+        return {name for theorem in self.theorems for name in theorem.covers}
 
 
 @cache

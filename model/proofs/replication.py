@@ -196,11 +196,17 @@ def handle_fetch(s: Partition, e: Epoch, r: Replica, size: Offset, last: Epoch) 
     return when(s.began(e), was_sent, no_divergence(s, e, size, last)).then(position=put(s.position, e, r, to=size))
 
 
-def copy(s: Partition, r: Replica) -> Step:
+def append_next(s: Partition, r: Replica) -> Step:
     e, o = s.epoch(r), s.size(r)
-    return when(follows(s, r), no_divergence(s, e, o, last_epoch(s, r)), o < s.end(e)).then(
+    return when(follows(s, r), o < s.end(e)).then(
         size=put(s.size, r, to=o + 1), log=put(s.log, r, o, to=s.served(e, o))
     )
+
+
+def copy(s: Partition, r: Replica) -> Step:
+    """A follower gets records only once its log no longer diverges."""
+    step = append_next(s, r)
+    return when(*step.conditions, no_divergence(s, s.epoch(r), s.size(r), last_epoch(s, r))).then(**step.changes)
 
 
 def truncate(s: Partition, r: Replica, found: Epoch, to: Offset) -> Step:
@@ -239,7 +245,7 @@ def commit(s: Partition, e: Epoch, to: Offset) -> Step:
     return when(*step.conditions, s.enough(s.view(e))).then(**step.changes)
 
 
-# Kafka's wrong rules. `request_addition` and `raise_watermark` are also wrong on their own.
+# Kafka's wrong rules. `append_next`, `request_addition` and `raise_watermark` are also wrong on their own.
 
 
 def lead_with_old_positions(s: Partition, r: Replica, v: Version, old: Epoch) -> Step:

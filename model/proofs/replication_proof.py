@@ -359,7 +359,7 @@ PROOF = Proof(
     refutations=[
         Refutation(
             "lost-ack",
-            "leader-has-committed",
+            ["leader-has-committed"],
             [
                 *begin(ABC, 2),
                 *B_COPIES,
@@ -376,7 +376,7 @@ PROOF = Proof(
         ),
         Refutation(
             "proposal-dropped",
-            "isr-has-committed",
+            ["isr-has-committed"],
             [
                 *begin(only(A)),
                 (spec.propose, 0, B),
@@ -387,12 +387,25 @@ PROOF = Proof(
         ),
         Refutation(
             "KAFKA-1211",
-            "isr-has-committed",
+            ["isr-has-committed"],
             [*begin(AB), *B_COPIES, (spec.commit, 0, 1), (spec.truncate_to_watermark, B, 0)],
         ),
         Refutation(
+            "KAFKA-6361",
+            ["follower-log-is-prefix", "logs-match-by-epoch"],
+            [
+                *begin(AB),
+                (spec.elect, B, True, AB, NONE, True),
+                (spec.lead, B, 1),
+                (spec.produce, B),
+                (spec.produce, B),
+                (spec.follow, A, 1),
+                (spec.append_next, A),
+            ],
+        ),
+        Refutation(
             "KAFKA-7128",
-            "isr-has-committed",
+            ["isr-has-committed"],
             [
                 *begin(AB),
                 *B_COPIES,
@@ -405,7 +418,7 @@ PROOF = Proof(
         ),
         Refutation(
             "KAFKA-15583",
-            "isr-has-committed",
+            ["isr-has-committed"],
             [*begin(AB), (spec.alter, only(A), only(B), False), (spec.learn, 0, 1), (spec.raise_watermark, 0, 1)],
         ),
     ],

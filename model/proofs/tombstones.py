@@ -253,6 +253,21 @@ def swap_stamping_mapped(s: Log, to: Offset, removed: Offsets, stamped: Offsets)
     return swap_stamping_below(s, to, removed, stamped, s.mapped)
 
 
+def append_with_horizon(s: Log, horizon: Time) -> Step:
+    """`client_horizon=kept`: the producer chooses its tombstone's horizon."""
+    return append(s, True).then(horizon=put(s.horizon, s.end, to=horizon))
+
+
+def build_map_without_last(s: Log, to: Offset, found: Offset) -> Step:
+    """`aborted=whole-segment`: the key's records after `found` look aborted, so the map omits them."""
+    return when(s.cleaning, s.swapped == 0, s.stored(found), found < to, to <= s.end).then(mapped=to, in_map=found)
+
+
+def remove_as_aborted(s: Log, o: Offset) -> Step:
+    """`snapshot_replay=with-producers`: a later abort also covers this committed record."""
+    return when(s.cleaning, s.stored(o)).then(stored=put(s.stored, o, to=False))
+
+
 VALUE, TOMBSTONE, NOTHING = only(0), only(1), only()
 DELETED = [(start, 2), (append, False), (append, True)]
 
@@ -284,7 +299,7 @@ PROOF = Proof(
     refutations=[
         Refutation(
             "early-stamp",
-            "deletion-visible-full-time",
+            ["deletion-visible-full-time"],
             [
                 *DELETED,
                 (start_round,),
@@ -299,7 +314,7 @@ PROOF = Proof(
         ),
         Refutation(
             "length-of-the-round",
-            "deletion-visible-full-time",
+            ["deletion-visible-full-time"],
             [
                 *DELETED,
                 (start_round,),
@@ -311,6 +326,37 @@ PROOF = Proof(
                 *next_round(NONE, TOMBSTONE, NOTHING),
                 (read,),
             ],
+        ),
+        Refutation(
+            "horizon-of-a-client",
+            ["deletion-visible-full-time"],
+            [
+                (start, 2),
+                (append, False),
+                (append_with_horizon, 1),
+                (read,),
+                *next_round(1, only(0, 1), NOTHING),
+                (read,),
+            ],
+        ),
+        Refutation(
+            "stale-abort-entry",
+            ["deleted-key-stays-deleted"],
+            [
+                *DELETED,
+                (start_round,),
+                (build_map_without_last, 2, 0),
+                (swap, 2, NOTHING, NOTHING),
+                (finish_round,),
+                *next_round(NONE, NOTHING, TOMBSTONE),
+                (tick, 3),
+                *next_round(NONE, TOMBSTONE, NOTHING),
+            ],
+        ),
+        Refutation(
+            "reopened-transaction",
+            ["latest-value-kept"],
+            [(start, 2), (append, False), (start_round,), (remove_as_aborted, 0)],
         ),
     ],
 )
