@@ -8,7 +8,8 @@ import subprocess
 import sys
 
 import induction
-from link_checks import ROOT, LinkChecks
+from link import ROOT
+from link_checks import LinkChecks
 from link_fencing import FencingLink
 from link_replication import ReplicationLink
 from link_tombstones import TombstonesLink
@@ -27,7 +28,7 @@ def main() -> int:
     parser = argparse.ArgumentParser("model/proofs/run", description=__doc__)
     parser.add_argument("proofs", nargs="*", help=f"any of {', '.join(LINKS)} (default: all)")
     parser.add_argument("--links", action="store_true", help="also link the default configurations and counterexamples")
-    parser.add_argument("--all", action="store_true", help="also link the large configurations")
+    parser.add_argument("--all", action="store_true", help="also link and search the large configurations")
     parser.add_argument("--states", type=int, default=100, help="states per configuration (default: %(default)s)")
     parser.add_argument("--walks", type=int, default=5, help="random walks per configuration (default: %(default)s)")
     parser.add_argument("--questions", type=int, default=0, help="also link this many random questions per proof")

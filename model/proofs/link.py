@@ -9,12 +9,19 @@ import json
 import subprocess
 from abc import ABC, abstractmethod
 from collections import defaultdict, deque
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any, ClassVar
 
 from logic import Term, Universe, finite
 from proof import NotAllowedError, Proof, Rule, State, take
+
+ROOT = Path(__file__).resolve().parents[2]
+# A theorem's rules are changes to this variant.
+BASELINE = "kafka-4.4"
+# Enough for the three deliveries that a property can look ahead.
+LOOK_AHEAD_STATES = 150
 
 Json = Any
 # The part of a model's state that the proof describes.
@@ -40,9 +47,11 @@ class Link(ABC):
     proof: ClassVar[Proof]
     protocol: ClassVar[str]
     assumptions: ClassVar[Sequence[Assumption]]
-    # The name of the fixed variant, whose registered configurations must follow the proof.
+    # Each set of rules under which the theorem holds. A rule, as KEY=VALUE, maps to a finding that needs it.
+    designs: ClassVar[Sequence[Mapping[str, str]]]
+    # The fixed variant. The designs must follow the proof in the bounds of its default configurations.
     fixed: ClassVar[str]
-    # Further configurations that must, because they reach other steps.
+    # Further bounds in which they must, because those reach other steps.
     more: ClassVar[Sequence[str]] = ()
 
     def __init__(self, bounds: Json, rules: Json) -> None:
@@ -72,10 +81,10 @@ class Link(ABC):
     @abstractmethod
     def differences(self, view: View) -> Iterator[str]: ...
 
-    @staticmethod
-    def designs(configuration: str) -> list[str]:
-        """A configuration of the fixed variant, under each set of rules that the proof covers."""
-        return [configuration]
+    @classmethod
+    def question(cls, bounds: str, rules: Iterable[str]) -> str:
+        """The baseline with these rules and no others."""
+        return ":rule.".join([f"{cls.protocol}/{BASELINE}/{bounds}", *rules])
 
     @staticmethod
     def can_follow(configuration: str) -> bool:
@@ -215,6 +224,21 @@ def follow(
             linked |= search.linked
     outcome.transitions, outcome.taken = len(linked), graph.link.taken
     return outcome
+
+
+def follow_violation(kind: type[Link], model: str, configuration: str, path: str) -> Outcome:
+    states = LOOK_AHEAD_STATES if kind.looks_ahead({"Deliver": None}) else 1
+    return follow(kind, model, configuration, states, path, only_violation=True)
+
+
+def described(configuration: str, outcome: Outcome) -> Iterator[str]:
+    for message, actions in outcome.failures.items():
+        steps = "".join(f"\n    {json.dumps(action)[:200]}" for action in actions)
+        yield f"{configuration}: {message}, after{steps or ' no step'}"
+
+
+def bounds_of(configuration: str) -> str:
+    return configuration.split("/", 2)[2]
 
 
 def case(value: Json) -> tuple[str, Json]:

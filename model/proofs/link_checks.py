@@ -1,21 +1,17 @@
 """Runs one link. It must accept the proved designs, and report counterexamples and broken assumptions."""
 
-import json
 import random
 import re
 import subprocess
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from pathlib import Path
 
 import questions
-from link import Link, Outcome, follow
+from link import ROOT, Link, bounds_of, described, follow, follow_violation
+from rule_checks import RuleChecks
 
-ROOT = Path(__file__).resolve().parents[2]
 WALK_STEPS = 80
-# Enough for the three deliveries that a property can look ahead.
-LOOK_AHEAD_STATES = 150
 
 
 @dataclass
@@ -28,15 +24,12 @@ class LinkChecks:
     counts: Counter[str] = field(default_factory=Counter)
     taken: set[str] = field(default_factory=set)
 
-    @property
-    def covered(self) -> set[str]:
-        return {name for theorem in self.link.proof.theorems for name in theorem.covers}
-
     def run(self, *, large: bool, questions: int) -> list[str]:
         try:
             failures = [
                 *self.marks(),
                 *self.designs(large),
+                *RuleChecks(self.link, self.model, self.counts).run(large=large),
                 *self.assumptions(),
                 *self.traces(),
                 *self.random(questions),
@@ -54,8 +47,8 @@ class LinkChecks:
     def marks(self) -> Iterator[str]:
         rows = self.output("properties", self.link.protocol).splitlines()
         marked = {row.split()[1] for row in rows if "[theorem" in row}
-        if marked != self.covered:
-            yield f"`properties` marks {sorted(marked)}, but the theorems cover {sorted(self.covered)}"
+        if marked != self.link.proof.covered:
+            yield f"`properties` marks {sorted(marked)}, but the theorems cover {sorted(self.link.proof.covered)}"
 
     def accepted(self, configuration: str) -> Iterator[str]:
         name = f"{configuration}:walks={self.walks},{self.seed},{WALK_STEPS}"
@@ -68,12 +61,14 @@ class LinkChecks:
     def designs(self, large: bool) -> Iterator[str]:
         rows = [row.split()[:2] for row in self.output("check", "--list", self.link.protocol).splitlines()]
         fixed = f"{self.link.protocol}/{self.link.fixed}/"
-        for tier, name in rows:
-            if name.startswith(fixed) and (large or tier == "smoke") and self.link.can_follow(name):
-                for design in self.link.designs(name):
-                    yield from self.accepted(design)
-        for name in self.link.more:
-            yield from self.accepted(name)
+        names = [name for tier, name in rows if name.startswith(fixed) and (large or tier == "smoke")]
+        for bounds in [*map(bounds_of, filter(self.link.can_follow, names)), *self.link.more]:
+            for design in self.link.designs:
+                yield from self.accepted(self.link.question(bounds, design))
+        # The fixed variant's other rules must do no harm.
+        for tier, name in rows if large else []:
+            if name.startswith(fixed) and tier == "smoke" and self.link.can_follow(name):
+                yield from self.accepted(":rule.".join([name, *self.link.designs[0]]))
 
     def assumptions(self) -> Iterator[str]:
         for assumption in self.link.assumptions:
@@ -85,8 +80,7 @@ class LinkChecks:
 
     def rejected(self, configuration: str, violated: str, path: str) -> Iterator[str]:
         """If the link followed a counterexample to its end, it would contradict the theorem."""
-        states = LOOK_AHEAD_STATES if self.link.looks_ahead({"Deliver": None}) else 1
-        outcome = follow(self.link, self.model, configuration, states, path, only_violation=True)
+        outcome = follow_violation(self.link, self.model, configuration, path)
         if outcome.failures or outcome.broken:
             self.counts["counterexamples " + ("rejected" if outcome.failures else "outside the assumptions")] += 1
         else:
@@ -97,7 +91,7 @@ class LinkChecks:
         origin = re.compile(r"counterexample:\s+property: (\S+)\s+configuration: (\S+)\s+path: (\S+)")
         files = sorted((ROOT / "fixtures/generated" / self.link.protocol).rglob("*.yaml"))
         found = [match.groups() for file in files if (match := origin.search(file.read_text()))]
-        wanted = {(name, path): violated for violated, name, path in found if violated in self.covered}
+        wanted = {(name, path): violated for violated, name, path in found if violated in self.link.proof.covered}
         if not wanted:
             yield "no generated trace violates a property that the theorems cover"
         for (name, path), violated in wanted.items():
@@ -115,16 +109,10 @@ class LinkChecks:
                 continue
             self.counts["questions"] += 1
             for found in questions.check(self.model, f"{question}:walks=200,{self.seed},{WALK_STEPS}")[1:]:
-                if found["property"] in self.covered:
+                if found["property"] in self.link.proof.covered:
                     yield from self.rejected(question, found["property"], found["path"])
-            bounds = re.sub(r":rule\.[^:]*", "", question.split("/", 2)[2])
-            design = generator.choice(self.link.designs(f"{self.link.protocol}/{self.link.fixed}/{bounds}"))
+            bounds = re.sub(r":rule\.[^:]*", "", bounds_of(question))
+            design = self.link.question(bounds, generator.choice(self.link.designs))
             # Some bounds are valid only with the question's mutant.
             if not questions.run(self.model, "check", "--list", design, codes=(0, 2)).stderr:
                 yield from self.accepted(design)
-
-
-def described(configuration: str, outcome: Outcome) -> Iterator[str]:
-    for message, actions in outcome.failures.items():
-        steps = "".join(f"\n    {json.dumps(action)[:200]}" for action in actions)
-        yield f"{configuration}: {message}, after{steps or ' no step'}"

@@ -37,7 +37,11 @@ class Commit(NamedTuple):
 class FencingLink(Link):
     proof, protocol = spec.PROOF, "fencing"
     fixed = "assignment-epoch-owned"
-    more = ("fencing/fixed/static-return:rule.static_leave=keeps-epochs",)
+    designs = (
+        {"commit_check=assignment-epoch-owned": "late-commit-after-second-revocation"},
+        {"current_epoch=checked-while-behind": "late-commit-after-second-revocation"},
+    )
+    more = ("static-return:rule.static_leave=keeps-epochs",)
     assumptions = (
         Assumption(
             "commits-what-it-held",
@@ -69,11 +73,6 @@ class FencingLink(Link):
         if name == "TxnCommit" or "OffsetStored" in events and name == "Commit":
             return Commit(commit["slot"], commit["epoch"], commit["partitions"], commit["id"], name == "Commit")
         return next((event for event in ["FailOverToOtherRelease", "FailOver"] if event in events), None)
-
-    @staticmethod
-    def designs(configuration: str) -> list[str]:
-        narrow = configuration.replace(FencingLink.fixed, "kafka-4.4") + ":rule.current_epoch=checked-while-behind"
-        return [configuration, narrow + ":rule.static_leave=keeps-epochs"]
 
     @staticmethod
     def looks_ahead(action: Json) -> bool:

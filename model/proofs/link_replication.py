@@ -74,6 +74,13 @@ def broker_of(broker: Json) -> Broker:
 class ReplicationLink(Link):
     proof, protocol = PROOF, "replication"
     fixed = "proposal-kept"
+    designs = (
+        {
+            "remote_state=new-epoch": "lost-ack",
+            "known_record=keeps-proposal": "proposal-dropped",
+            "future_mark=every-truncation": "stale-future-replica",
+        },
+    )
     assumptions = (
         Assumption("clean-elections", "replication/fixed/general:start.isr=A:fences=1:fenced=A:unclean=1"),
         Assumption("no-lost-records", "replication/fixed/general:start.records=1:crashes=0,1:lossy=B"),

@@ -34,6 +34,7 @@ class Replica(NamedTuple):
     now: int
     retention: int
     start: int
+    watermark: int
     # The last stable offset, and the committed records below it.
     end: int
     records: tuple[Record, ...]
@@ -56,6 +57,14 @@ def records_of(batch: Json) -> Iterator[Record]:
 class TombstonesLink(Link):
     proof, protocol = spec.PROOF, "compaction"
     fixed = "delete-horizon-repaired"
+    designs = (
+        {
+            "stamp=clean": "length-of-the-round",
+            "client_horizon=cleared": "horizon-of-a-client",
+            "aborted=from-first-dirty": "stale-abort-entry",
+            "snapshot_replay=always": "reopened-transaction",
+        },
+    )
     assumptions = (
         Assumption("stable-log", "compaction/fixed/general:offsets=2:truncations=1"),
         Assumption("log-start-stays", "compaction/fixed/general:deletes_records=true"),
@@ -79,6 +88,7 @@ class TombstonesLink(Link):
             broker["clock"],
             broker["world"]["retention"],
             log["start"],
+            log["high"],
             end,
             tuple(record for batch in committed for record in records_of(batch) if record.offset < end),
             0 if log["checkpoint"] == NONE else log["checkpoint"],
@@ -105,7 +115,9 @@ class TombstonesLink(Link):
         self.take(spec.start, view.retention)
 
     def step(self, before: Replica, hint: Any, after: Replica) -> None:
-        self.assume("stable-log", after.end >= before.end or hint not in ("Truncate", "Lose"))
+        # If the last stable offset falls although nothing below the watermark is lost, the model has a bug.
+        loses_replicated = hint in ("Truncate", "Lose") and after.watermark < before.watermark
+        self.assume("stable-log", after.end >= before.end or not loses_replicated)
         self.assume("log-start-stays", after.start == 0)
         self.assume("retention-stays", after.retention == before.retention)
         self.assume("one-leader", after.is_leader)

@@ -1,0 +1,98 @@
+"""Checks a theorem's list of rules: the manual states it, each rule is needed, and together they are enough."""
+
+import json
+import re
+import subprocess
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
+
+import questions
+from link import ROOT, Json, Link, Outcome, bounds_of, described, follow_violation
+
+
+@dataclass
+class RuleChecks:
+    link: type[Link]
+    model: str
+    counts: Counter[str]
+
+    def run(self, *, large: bool) -> Iterator[str]:
+        yield from self.page()
+        yield from self.findings_are_fixed()
+        yield from self.rules_are_needed()
+        if large:
+            yield from self.violations_are_fixed()
+
+    @cached_property
+    def findings(self) -> dict[str, Json]:
+        """The findings that violate a property which the theorem covers."""
+        found = {file.stem: json.loads(file.read_text()) for file in sorted(questions.FINDINGS.glob("*.json"))}
+        return {
+            name: finding
+            for name, finding in found.items()
+            if finding.get("configuration", "").startswith(f"{self.link.protocol}/")
+            and self.link.proof.covered.intersection(finding["properties"])
+        }
+
+    def page(self) -> Iterator[str]:
+        """Each table row of the theorem's section starts with a rule or an assumption."""
+        heading = f"\n## {self.link.proof.name.capitalize()}\n"
+        section = (ROOT / "docs/proofs.md").read_text().partition(heading)[2].partition("\n## ")[0]
+        stated = set(re.findall(r"^\| `([^`]+)`", section, re.MULTILINE))
+        linked = {rule for design in self.link.designs for rule in design}
+        linked |= {assumption.name for assumption in self.link.assumptions}
+        yield from (f"docs/proofs.md does not list {name}" for name in sorted(linked - stated))
+        yield from (f"docs/proofs.md lists {name}, but the link does not" for name in sorted(stated - linked))
+
+    def along(self, question: str, finding: Json) -> Outcome:
+        """Links a finding's path. The outcome is empty if the question's rules disable one of its steps."""
+        try:
+            return follow_violation(self.link, self.model, question, finding["path"])
+        except subprocess.CalledProcessError as error:
+            if not re.search(r"step \d+ takes action", error.stderr):
+                raise
+            return Outcome()
+
+    def findings_are_fixed(self) -> Iterator[str]:
+        """Under the theorem's rules, each finding's path follows the proof or breaks an assumption."""
+        for name, finding in self.findings.items():
+            for design in self.link.designs:
+                question = self.link.question(bounds_of(finding["configuration"]), design)
+                yield from described(f"the path of {name} in {question}", self.along(question, finding))
+
+    def rules_are_needed(self) -> Iterator[str]:
+        """Without any one rule, the link fails on the path of the rule's finding."""
+        for design in self.link.designs:
+            for rule, name in design.items():
+                if name not in self.findings:
+                    yield f"{rule} is listed for {name}, which is no finding with a covered property"
+                    continue
+                finding = self.findings[name]
+                question = self.link.question(bounds_of(finding["configuration"]), sorted(design.keys() - {rule}))
+                if not self.along(question, finding).failures:
+                    yield f"{question} does not show that the theorem needs {rule}"
+                self.counts["rules needed"] += 1
+
+    def violations_are_fixed(self) -> Iterator[str]:
+        """Searches all bounds in which the matrix has a violation of a covered property without a mutant."""
+        matrix = (ROOT / f"model/matrix/{self.link.protocol}.yaml").read_text()
+        rows = re.findall(r"- configuration: ([^+\s]+)\n(?:  .*\n)*?  fails:\n((?:    .*\n)+)", matrix)
+        failing = [name for name, fails in rows if self.link.proof.covered.intersection(re.findall(r"(\S+):", fails))]
+        if not failing:
+            yield "the matrix has no violation of a property that the theorems cover"
+        for bounds in dict.fromkeys(map(bounds_of, filter(self.link.can_follow, failing))):
+            for design in self.link.designs:
+                question = self.link.question(bounds, design)
+                self.counts["searches"] += 1
+                yield from (f"{question} violates {name} within the assumptions" for name in self.violations(question))
+
+    def violations(self, question: str) -> list[str]:
+        """The covered properties whose shortest counterexample is not known to break an assumption."""
+        return [
+            found["property"]
+            for found in questions.check(self.model, question)[1:]
+            if found["property"] in self.link.proof.covered
+            and not follow_violation(self.link, self.model, question, found["path"]).broken
+        ]
