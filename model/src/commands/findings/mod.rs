@@ -9,10 +9,11 @@ use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use fencepost_fixtures::program::{Outputs, write_report};
+use fencepost_fixtures::program::{Outputs, UNFINISHED, write_interim_report, write_report};
 use fencepost_fixtures::variants::KafkaRelease;
 
 use self::assessment::{Assessment, Bound, Given};
+use super::limits::CUT_SHORT;
 use super::{CliError, print, warn};
 use crate::engine::keys::About;
 use crate::findings::Finding;
@@ -74,6 +75,7 @@ impl Arguments {
         let in_json = |source| CliError::File { path: self.json.clone().unwrap_or_default(), source };
         if let Some(path) = &self.json {
             Outputs::reading(&self.config).claim_report(path).map_err(in_json)?;
+            write_interim_report(path, &json::failure(UNFINISHED, CUT_SHORT)).map_err(in_json)?;
         }
         let save = |text: String| self.json.as_ref().map_or(Ok(()), |path| write_report(path, &text));
         let (releases, given) =
