@@ -15,6 +15,7 @@ const IDLE_FETCHES: usize = 2;
 const EXCHANGES_LIMIT: usize = 1000;
 
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(super) struct Cluster {
     pub(super) phase: Phase,
     pub(super) committed: Option<Place>,
@@ -25,6 +26,12 @@ pub(super) struct Cluster {
     offset_requests: Vec<(usize, PastStep)>,
     /// The offset from which a restarted client resumed, if the client itself had committed it without a leader epoch.
     pub(super) resumed_without_epoch: Option<i64>,
+    /// True if the client has fetched the offset of `$GROUP`.
+    pub(super) knows_its_group: bool,
+    /// True if the client has committed an offset for `$GROUP`.
+    pub(super) has_committed: bool,
+    /// True if the client has received a response that shows this phase.
+    pub(super) has_seen_phase: bool,
     /// The leader with the highest epoch that was advertised to this process. A client may stay with it.
     newest_leader: Leader,
     metadata_delivered: bool,
@@ -46,6 +53,9 @@ impl Cluster {
             exchanges: Vec::new(),
             offset_requests: Vec::new(),
             resumed_without_epoch: None,
+            knows_its_group: false,
+            has_committed: false,
+            has_seen_phase: false,
             metadata_delivered: false,
             empty_fetches: 0,
             blocked: false,
@@ -75,7 +85,7 @@ impl Cluster {
         let is_unchanged = phase.start.is_none() && phase.advertised == self.phase.advertised;
         self.metadata_delivered &= is_unchanged;
         self.has_refused_validation &= is_unchanged;
-        (self.empty_fetches, self.blocked) = (0, false);
+        (self.empty_fetches, self.blocked, self.has_seen_phase) = (0, false, false);
         self.phase = phase.clone();
     }
 
@@ -86,12 +96,14 @@ impl Cluster {
 
     pub(super) fn commit(&mut self, place: Place) {
         self.experience.commit(place);
+        self.has_committed = true;
         if self.committed.replace(place) != Some(place) {
             self.note(format!("OffsetCommit ({})", describe(place)), "ok".to_owned());
         }
     }
 
     pub(super) fn deliver_committed(&mut self) -> Option<Place> {
+        (self.knows_its_group, self.has_seen_phase) = (true, true);
         self.experience.found_no_offset = self.committed.is_none();
         self.note("OffsetFetch".to_owned(), self.committed.map_or_else(|| "no offset".to_owned(), describe));
         self.committed
@@ -180,6 +192,7 @@ impl Cluster {
             request: *request,
             response: response.clone(),
         };
+        self.has_seen_phase = true;
         self.empty_fetches += usize::from(exchange.is_empty_fetch());
         if exchange.shows_the_log() {
             self.experience.observe(&exchange, &replica.broker, self.phase.real_leader());

@@ -152,15 +152,18 @@ fn serve(script: &Script, options: &Options<'_>) -> Judgement {
         player::play(script, server.cluster(), &mut Program::new(&server, &script.configure, options))
     };
     let traffic = std::mem::take(&mut *server.traffic());
-    let mut fault = match played {
-        Ok(play) => {
+    let wrong_group = traffic.wrong_group().filter(|_| !player::lock(server.cluster()).knows_its_group);
+    let mut fault = match (played, wrong_group) {
+        (Ok(_), Some(message)) if script.needs_the_group() => Fault::new(FaultKind::NotStarted, message),
+        (Ok(play), wrong_group) => {
             if let Some(reason) = verdict::obstacle(script, &play, &traffic, options) {
                 return Verdict::Inconclusive(reason.to_owned()).into();
             }
-            let mut judgement = verdict::judge(script, &play, options.variant, traffic.rejected.clone());
+            let mut judgement =
+                verdict::judge(script, &play, options.variant, traffic.rejected.clone().or(wrong_group));
             judgement.annotation.events.clone_from(&play.history);
             let gave_up = matches!(play.outcome, Outcome::Stalled(_) | Outcome::FalseAlarm);
-            if judgement.verdict == Verdict::Passed || !gave_up || !traffic.may_need_more() {
+            if !matches!(judgement.verdict, Verdict::Failed(_)) || !gave_up || !traffic.may_need_more() {
                 return judgement;
             }
             let (kind, event) = if traffic.has_reached_a_partition {
@@ -170,7 +173,7 @@ fn serve(script: &Script, options: &Options<'_>) -> Judgement {
             };
             Fault::new(kind, play.cause.map_or_else(|| event.to_owned(), |cause| format!("{event}; it {cause}")))
         }
-        Err(fault) => fault,
+        (Err(fault), _) => fault,
     };
     traffic.explain(&mut fault);
     broken(Some(Place::step(player::lock(server.cluster()).phase.step)), fault)

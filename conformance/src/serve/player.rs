@@ -23,6 +23,8 @@ pub(super) trait Application {
 #[derive(Debug)]
 pub(super) struct Play {
     pub(super) outcome: Outcome,
+    /// True if the trace's decisive step has happened.
+    pub(super) is_decisive: bool,
     pub(super) last_phase: Phase,
     pub(super) exchanges: Vec<Exchange>,
     pub(super) history: Vec<PastStep>,
@@ -43,7 +45,7 @@ pub(super) fn play(
         let reached = application.run_until(&|cluster| cluster.experience.is_over() || goal(cluster))?;
         Ok::<_, Fault>(reached && !lock(cluster).experience.is_over())
     };
-    let mut uncommitted = None;
+    let (mut uncommitted, mut is_decisive) = (None, false);
     for (index, phase) in script.phases.iter().enumerate() {
         if matches!(phase.start, Some(Start::Resume { .. })) && !reaches(application, Cluster::has_committed_all)? {
             uncommitted = lock(cluster).experience.next_offset();
@@ -58,7 +60,16 @@ pub(super) fn play(
         }
         // Only the last record or an error ends the last phase.
         let is_last = index + 1 == script.phases.len();
-        if !reaches(application, if is_last { |_| false } else { Cluster::is_settled })? {
+        let mut goes_on = reaches(application, if is_last { |_| false } else { Cluster::is_settled })?;
+        if !is_decisive && index >= script.decisive.phase {
+            if script.decisive.is_commit && goes_on && !reaches(application, Cluster::has_committed_all)? {
+                (uncommitted, goes_on) = (lock(cluster).experience.next_offset(), false);
+            }
+            let cluster = lock(cluster);
+            is_decisive =
+                if script.decisive.is_commit { goes_on && cluster.has_committed } else { cluster.has_seen_phase };
+        }
+        if !goes_on {
             break;
         }
     }
@@ -74,6 +85,7 @@ pub(super) fn play(
     let cause = if outcome == Outcome::WrongCommitEpoch { experience.wrong_commit.clone() } else { cause };
     Ok(Play {
         outcome,
+        is_decisive,
         last_phase: cluster.phase.clone(),
         exchanges: cluster.exchanges.clone(),
         history: cluster.history(),

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::consumer::{CONSUMER, Configure, Consumer, Content, Operation, Setup};
+use fencepost_fixtures::consumer::{CONSUMER, Configure, Consumer, Content, Operation, ResetPolicy, Setup};
 use fencepost_fixtures::names::{BrokerName, MessageName};
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Step};
@@ -29,6 +29,16 @@ pub(super) struct Script {
     pub(super) steps: usize,
     /// The first phase starts the program, and the last one appends [`LAST_VALUE`].
     pub(super) phases: Vec<Phase>,
+    pub(super) decisive: Decisive,
+}
+
+/// What must happen in a play before it can pass.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Decisive {
+    /// The index of the first phase that shows the trace's decisive step to the client.
+    pub(super) phase: usize,
+    /// True if that step is a commit, which the client must then send.
+    pub(super) is_commit: bool,
 }
 
 /// Why a trace cannot be played.
@@ -72,16 +82,30 @@ impl Script {
         }
         let mut builder = Builder::new(configure)?;
         setup.iter().try_for_each(|setup| builder.set_up(setup))?;
+        let (decisive_step, mut decisive) = (trace.header.decisive.unwrap_or(steps.len()), Decisive::default());
         for step in steps {
             match builder.step(step) {
+                Ok(()) if builder.step == decisive_step => decisive = builder.decisive(step),
                 Ok(()) => {}
                 Err(invalid @ Unplayable::Invalid(_)) => return Err(invalid),
                 // This step cannot be served, but it comes after the step that the trace tests, so end the script here.
-                Err(_) if Some(builder.step) > trace.header.decisive => break,
+                Err(_) if builder.step > decisive_step => break,
                 Err(reason) => return Err(reason),
             }
         }
-        Ok(Self { configure: configure.clone(), steps: steps.len(), phases: builder.finish()? })
+        Ok(Self { configure: configure.clone(), steps: steps.len(), phases: builder.finish()?, decisive })
+    }
+
+    /// True if only a client that uses the offsets of `$GROUP` can follow the script.
+    pub(super) fn needs_the_group(&self) -> bool {
+        let is_from_scratch = |start| match start {
+            Start::At(None) => true,
+            Start::At(Some(committed)) => {
+                committed.offset == Offset(0) && self.configure.reset == ResetPolicy::Earliest
+            }
+            Start::Resume { .. } => false,
+        };
+        self.decisive.is_commit || !self.phases.iter().filter_map(|phase| phase.start).all(is_from_scratch)
     }
 
     /// True if an election leaves the same broker as the leader.
@@ -198,6 +222,14 @@ impl Builder {
         }
         self.got_error = step.answer.as_ref().is_some_and(|answer| answer.exception.is_some());
         Ok(())
+    }
+
+    /// Locates `step`, which has just been added.
+    fn decisive(&self, step: &Step<Consumer>) -> Decisive {
+        let is_commit = matches!(step.operation, Operation::Commit(_));
+        // A response and a commit belong to a phase that has ended, even if a broker has changed since.
+        let is_pending = self.changed && !is_commit && !matches!(step.operation, Operation::Deliver(_));
+        Decisive { phase: (self.phases.len() + usize::from(is_pending)).saturating_sub(1), is_commit }
     }
 
     fn apply(&mut self, at: &BrokerName, operation: &Operation) -> Result<(), Unplayable> {

@@ -46,7 +46,7 @@ impl Simulation<'_> {
         match effects.returned {
             Some(Returned::Records(records)) => {
                 records.iter().filter_map(Read::of).for_each(|read| cluster.experience.print(read));
-                cluster.committed = self.client.committed();
+                (cluster.committed, cluster.has_committed) = (self.client.committed(), true);
             }
             Some(Returned::Thrown(exception)) => cluster.experience.error = Some(format!("{exception:?}")),
             Some(Returned::Found(_)) | None => {}

@@ -36,6 +36,7 @@ fn at_least_80_traces_play_and_give_the_errors_that_they_record() {
                 !matches!(play.outcome, Outcome::Stalled(_) | Outcome::WrongRecords(_)),
                 "{id}, {variant}: {play:?}"
             );
+            assert!(play.is_decisive || !trace.header.holds_for.iter().any(|name| name == variant), "{id}, {variant}");
             if records_an_error && trace.header.holds_for.iter().any(|name| name == variant) {
                 assert!(play.cause.is_some_and(|cause| cause.starts_with("printed `error")), "{id}, {variant}");
             }
@@ -106,6 +107,16 @@ fn the_same_leader_fences_a_fetch_only_if_it_has_an_epoch() {
         let fetch = Fetch { offset: Offset(5), current_leader_epoch, last_epoch: None, topic: None };
         assert_eq!(exchange::error_of(&cluster.respond(0, &Question::Fetch(fetch))).is_some(), is_fenced);
     }
+}
+
+#[test]
+fn a_harmless_play_that_ends_before_the_decisive_step_does_not_pass() {
+    let mut script = script("s20/truncation-is-seen").unwrap();
+    // The client reports the truncation, which ends the play before its last phase.
+    script.decisive.phase = script.phases.len() - 1;
+    let play = simulate(&script, Rules::KIP_320);
+    assert!(play.outcome.is_safe());
+    assert!(matches!(verdict::judge(&script, &play, "kip-320", None).verdict, Verdict::Inconclusive(_)));
 }
 
 #[test]

@@ -52,7 +52,11 @@ pub(super) fn obstacle(script: &Script, play: &Play, traffic: &Traffic, options:
 /// not serve.
 pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Option<String>) -> Judgement {
     let outcome = &play.outcome;
-    let passed = |remark: &str| Judgement { outcome: Some(format!("{outcome}{remark}")), ..Verdict::Passed.into() };
+    let passed = |remark: &str| {
+        let not_reached = || Verdict::Inconclusive("not reached: the play ended before the decisive step".to_owned());
+        let verdict = if play.is_decisive { Verdict::Passed } else { not_reached() };
+        Judgement { outcome: Some(format!("{outcome}{remark}")), ..verdict.into() }
+    };
     if outcome.is_safe() {
         return passed("");
     }
@@ -76,7 +80,7 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
         } else {
             passed("; known bug S15")
         };
-        judgement.annotation.has_known_bug = true;
+        judgement.annotation.has_known_bug = play.is_decisive;
         return judgement;
     }
 

@@ -48,6 +48,19 @@ fn each_planted_bug_gets_its_outcome() {
 }
 
 #[test]
+fn a_decisive_commit_must_arrive() {
+    let trace = "consumer/regression/sarama-3418-commit-keeps-an-old-epoch";
+    assert_contains(&serve(&format!("{trace} -- {CONSUMER}"), 0), "1 passed");
+    assert_contains(&serve(&format!("{trace} --step-timeout 2 -- {CONSUMER} no-commit"), 1), "never sent OffsetCommit");
+}
+
+#[test]
+fn another_group_does_not_get_the_offsets_of_the_trace() {
+    let report = serve(&format!("{RESTART} --step-timeout 2 -- env GROUP=mine {CONSUMER}"), 2);
+    assert_contains(&report, "uses the group `mine` instead of $GROUP");
+}
+
+#[test]
 fn a_program_that_only_prints_passes_no_trace() {
     for line in ["error truncated", "read 0 r0"] {
         assert_contains(&serve(&format!("-- yes {line}"), 2), "before it sent any Kafka request");

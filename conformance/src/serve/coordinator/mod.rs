@@ -22,7 +22,7 @@ use crate::scenarios::{GroupProtocol, Partition, Partitions};
 /// The only topic.
 pub(super) const TOPIC: &str = "fencepost";
 pub(super) const TOPIC_ID: Uuid = Uuid(*b"fencepost-topic1");
-/// The only group. Without `--group`, the server treats every group id as this one.
+/// The only group with members. Without `--group`, any other group id joins it too, but has its own offsets.
 pub(super) const GROUP: &str = "fencepost";
 const OTHER: &str = "other-member";
 const OTHER_PRODUCER: i64 = 1;

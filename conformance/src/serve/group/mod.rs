@@ -184,9 +184,7 @@ fn unsupported(server: &Server<Brokers>) -> Option<End> {
     let second = "the program has a second member in $GROUP; only one member is supported";
     let second = lock(&server.backend().0).has_second_member().then(|| second.to_owned());
     let traffic = server.traffic();
-    let other_group =
-        traffic.other_group.as_ref().map(|id| format!("the program uses the group `{id}` instead of $GROUP"));
-    let message = traffic.unsupported.map(str::to_owned).or(other_group).or(second)?;
+    let message = traffic.unsupported.map(str::to_owned).or(traffic.wrong_group()).or(second)?;
     Some(End::Broken(Fault::new(FaultKind::NotStarted, message)))
 }
 

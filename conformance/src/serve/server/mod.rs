@@ -93,7 +93,7 @@ pub(super) struct Traffic {
     /// Names a feature that the client needs and the brokers lack.
     pub(super) unsupported: Option<&'static str>,
     /// A group id other than `$GROUP` that the client has used.
-    pub(super) other_group: Option<String>,
+    other_group: Option<String>,
     producer_ids: BTreeMap<String, i64>,
 }
 
@@ -101,6 +101,11 @@ impl Traffic {
     /// True if the client may have given up because it needs something that the brokers do not serve.
     pub(super) fn may_need_more(&self) -> bool {
         self.is_unserved || !self.has_reached_a_partition
+    }
+
+    /// Says that the client has used another group id, if it has.
+    pub(super) fn wrong_group(&self) -> Option<String> {
+        self.other_group.as_ref().map(|id| format!("the program uses the group `{id}` instead of $GROUP"))
     }
 
     /// Adds what may have kept the client from working.

@@ -13,7 +13,7 @@ use kafka_protocol::messages::{
 
 use super::Node;
 use super::group::{code, instance, text};
-use crate::serve::coordinator::{Call, GROUP, Reply};
+use crate::serve::coordinator::{Call, Reply};
 
 const FETCH_WITH_GROUP_ERROR: i16 = 2;
 const BATCHED_FETCH: i16 = 8;
@@ -56,7 +56,7 @@ impl Node<'_> {
         let reply = self.call(&Call::Commit(request::OffsetCommitRequest {
             api_version: self.version,
             instance_id: instance(request.group_instance_id.as_ref()),
-            ..request::OffsetCommitRequest::new(GROUP, &request.member_id, epoch, partitions.collect())
+            ..request::OffsetCommitRequest::new(&request.group_id, &request.member_id, epoch, partitions.collect())
         }))?;
         let results = if let Reply::Committed(response) = &reply { response.partitions.as_slice() } else { &[] };
         let mut codes = results.iter().map(|(.., error)| error.code());
@@ -72,16 +72,16 @@ impl Node<'_> {
     }
 
     pub(super) fn fetch_offsets(&self, request: &OffsetFetchRequest) -> Option<OffsetFetchResponse> {
-        let anonymous = |partitions| request::OffsetFetchRequest {
+        let anonymous = |group: &str, partitions| request::OffsetFetchRequest {
             require_stable: request.require_stable,
-            ..request::OffsetFetchRequest::anonymous(GROUP, partitions)
+            ..request::OffsetFetchRequest::anonymous(group, partitions)
         };
         let response = OffsetFetchResponse::default();
         if self.version < BATCHED_FETCH {
             self.note_group(&request.group_id);
             let topics =
                 request.topics.as_ref().map(|all| named(all.iter().map(|one| (&one.name, &one.partition_indexes))));
-            let (code, offsets) = self.offsets(anonymous(topics))?;
+            let (code, offsets) = self.offsets(anonymous(&request.group_id, topics))?;
             let topics = topics!(offsets, OffsetFetchResponseTopic, OffsetFetchResponsePartition);
             return Some(response.with_error_code(code).with_topics(topics));
         }
@@ -92,7 +92,7 @@ impl Node<'_> {
             let (code, offsets) = self.offsets(request::OffsetFetchRequest {
                 member_id: group.member_id.as_ref().map(|id| id.as_str().into()),
                 member_epoch: Epoch(group.member_epoch),
-                ..anonymous(topics)
+                ..anonymous(&group.group_id, topics)
             })?;
             let topics = topics!(offsets, OffsetFetchResponseTopics, OffsetFetchResponsePartitions);
             let response = OffsetFetchResponseGroup::default().with_group_id(group.group_id.clone());

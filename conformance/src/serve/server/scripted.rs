@@ -1,5 +1,6 @@
 //! The brokers of a consumer trace, with a group that gives the client the only partition.
 
+use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::time::Duration;
 
@@ -15,32 +16,43 @@ use super::Backend;
 use crate::protocols::consumer::adapter::convert::known;
 use crate::scenarios::Partition;
 use crate::serve::cluster::Cluster;
-use crate::serve::coordinator::{Call, Group, Reply, TOPIC};
+use crate::serve::coordinator::{Call, GROUP, Group, Reply, TOPIC};
 use crate::serve::phase::Leader;
 use crate::serve::player::lock;
 
 pub(in crate::serve) struct Scripted {
     pub(super) cluster: Mutex<Cluster>,
     group: Mutex<Group>,
+    /// The committed offset of each group but `$GROUP`. The script knows only that one.
+    other_offsets: Mutex<BTreeMap<String, Place>>,
 }
 
 impl Scripted {
     pub(in crate::serve) fn new(cluster: Cluster) -> Self {
         let group = Group::new(Rules::kafka_4_4(), 1, Partition::all().take(1).collect());
-        Self { cluster: Mutex::new(cluster), group: Mutex::new(group) }
+        Self { cluster: Mutex::new(cluster), group: Mutex::new(group), other_offsets: Mutex::default() }
     }
 
-    fn commit(&self, commit: &CommitPartition) -> ErrorCode {
+    fn commit(&self, group: &str, commit: &CommitPartition) -> ErrorCode {
         if commit.topic != TOPIC.into() || commit.partition != 0 {
             return ErrorCode::UnknownTopicOrPartition;
         }
-        lock(&self.cluster).commit(Place { offset: Offset(commit.offset), epoch: known(commit.leader_epoch) });
+        let place = Place { offset: Offset(commit.offset), epoch: known(commit.leader_epoch) };
+        if group == GROUP {
+            lock(&self.cluster).commit(place);
+        } else {
+            lock(&self.other_offsets).insert(group.to_owned(), place);
+        }
         ErrorCode::None
     }
 
-    fn committed(&self, partition: NamedPartition) -> FetchedOffset {
+    fn committed(&self, group: &str, partition: NamedPartition) -> FetchedOffset {
         let exists = partition == NamedPartition::new(TOPIC, 0);
-        let committed = exists.then(|| lock(&self.cluster).deliver_committed()).flatten();
+        let committed = match group {
+            _ if !exists => None,
+            GROUP => lock(&self.cluster).deliver_committed(),
+            other => lock(&self.other_offsets).get(other).copied(),
+        };
         FetchedOffset {
             partition,
             offset: committed.map_or(-1, |place| place.offset.0),
@@ -85,13 +97,18 @@ impl Backend for Scripted {
     fn call(&self, _: usize, call: &Call) -> Option<Reply> {
         Some(match call {
             Call::Commit(request) => {
-                let results = request.partitions.iter().map(|one| (one.topic.clone(), one.partition, self.commit(one)));
+                let group = request.group_id.as_ref().map_or("", |id| id.as_str());
+                let results =
+                    request.partitions.iter().map(|one| (one.topic.clone(), one.partition, self.commit(group, one)));
                 Reply::Committed(CommitResponse { partitions: results.collect() })
             }
             Call::OffsetFetch(request) => {
                 let partitions = request.partitions.clone().unwrap_or_else(|| vec![NamedPartition::new(TOPIC, 0)]);
                 Reply::Offsets(FetchResponse {
-                    partitions: partitions.into_iter().map(|one| self.committed(one)).collect(),
+                    partitions: partitions
+                        .into_iter()
+                        .map(|one| self.committed(request.group_id.as_str(), one))
+                        .collect(),
                 })
             }
             _ => {
