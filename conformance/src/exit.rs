@@ -2,13 +2,15 @@
 
 use std::process::ExitCode;
 
+use fencepost_fixtures::program::ledger::Conclusion;
+
 /// The result of a run, as an exit code. Earlier variants take precedence, so `min` combines two results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Exit {
-    /// 2: wrong usage, an invalid file, a broken driver, or a run that compared nothing.
+    /// 2: wrong usage, an invalid file, a broken driver, or a subject of which nothing was compared.
     Broken,
-    /// 4: the run was cut short.
+    /// 4: the run was cut short, or lost a trace to a time-out.
     CutShort,
     /// 3: the expectation list is stale.
     Stale,
@@ -19,12 +21,17 @@ pub enum Exit {
 }
 
 impl Exit {
+    pub(crate) fn of(conclusion: &Conclusion) -> Self {
+        let all = [Self::Broken, Self::CutShort, Self::Stale, Self::NotAsExpected, Self::AsExpected];
+        all.into_iter().find(|exit| exit.number() == conclusion.exit_code()).expect("the ledger has these codes")
+    }
+
     /// What the exit code means for `replay`.
     pub(crate) fn meaning(self) -> &'static str {
         match self {
             Self::AsExpected => "as expected",
             Self::NotAsExpected => "a trace failed",
-            Self::Broken => "a target or file error, or nothing was compared",
+            Self::Broken => "a target or file error, or something was not tested",
             Self::Stale => "the expectation list is stale",
             Self::CutShort => "cut short",
         }

@@ -56,9 +56,7 @@ impl Cleaner {
         if let Some(command) = called {
             command.problem(&format!("did not get a topic compacted within {timeout:?} (--clean-timeout)"));
         }
-        Err(Error::Unsupported(format!(
-            "the broker did not compact a topic within {timeout:?} (--clean-timeout, --compact)"
-        )))
+        Err(Error::Lost(format!("the broker did not compact a topic within {timeout:?} (--clean-timeout, --compact)")))
     }
 
     /// Ends the active segment and starts a compaction, without waiting for it. Returns the offset that it writes.

@@ -30,7 +30,7 @@ impl Hook {
         Self { flag, line, timeout, first_problem, has_worked: AtomicBool::new(false), background: Mutex::default() }
     }
 
-    /// Runs the command in a shell, with the partition in its environment. A failure makes the trace inconclusive.
+    /// Runs the command in a shell, with the partition in its environment. A failure loses the trace.
     pub(super) fn run(&self, partition: &Partition, new_leader: Option<BrokerId>, limit: Duration) -> Result<()> {
         if let Some(timeout) = self.timeout.get() {
             return Err(timeout.clone());
@@ -71,7 +71,7 @@ impl Hook {
     /// Records that a call did not work, and returns the reason for its trace.
     pub(super) fn problem(&self, what: &str) -> Error {
         self.first_problem.get_or_init(|| what.to_owned());
-        Error::Unsupported(format!("the {} command {what}", self.flag))
+        Error::Lost(format!("the {} command {what}", self.flag))
     }
 
     /// The error of a run in which the command was called and never worked.

@@ -29,7 +29,7 @@ use fencepost_fixtures::trace::{Behaviour, Body, Header, Step};
 use fencepost_fixtures::{Protocol, Trace};
 
 use crate::protocols::reference::ReferenceConsumer;
-use crate::replay::annotation::{Annotated, Annotation};
+use crate::replay::annotation::Annotated;
 use crate::replay::cause::Severity;
 use crate::replay::compatibility::Release;
 use crate::replay::fingerprint::oracle;
@@ -167,9 +167,9 @@ impl Cluster {
             Verdict::Failed(failure) if annotated.annotation.severity() == Severity::OtherError => failure.at.step,
             _ => return annotated,
         };
-        let replay = |control| self.group(Header { decisive: None, ..header.clone() }, control).replay.verdict;
+        let replay = |control| self.group(Header { decisive: None, ..header.clone() }, control);
         if let Some(doubt) = self.controls.doubt(&behaviour, rejected_until, has_consumer_protocol, &replay) {
-            (annotated.replay.verdict, annotated.annotation) = (Verdict::Inconclusive(doubt), Annotation::default());
+            annotated.set_inconclusive(doubt);
         }
         annotated
     }

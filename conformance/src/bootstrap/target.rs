@@ -12,6 +12,7 @@ use super::client::response::Exchange;
 use super::resources::Namespace;
 use crate::protocols::playable::Playable;
 use crate::replay::annotation::Annotated;
+use crate::replay::reason::Reason;
 use crate::replay::replayer::{Replay, Verdict, replay_without};
 use crate::targets::{Answered, Fault, Hello, Input, Prepared, Ready, Reply, Reset, Settings, Target, v0};
 
@@ -66,6 +67,7 @@ pub(super) fn replay<V: Playable, S: Session<V>>(
             session: None,
             errors: Vec::new(),
             is_transient: false,
+            loss: None,
             simulated_steps: 0,
             last_sent_step: None,
         };
@@ -96,6 +98,8 @@ struct BrokerTarget<'a, V: Terms, S> {
     errors: Vec<ResponseError>,
     /// True if an ordinary client would have repeated the last call.
     is_transient: bool,
+    /// Why the last call timed out, if it did.
+    loss: Option<String>,
     /// The number of steps that had no response from the broker to compare.
     simulated_steps: usize,
     /// The last step for which the broker received a request.
@@ -103,6 +107,12 @@ struct BrokerTarget<'a, V: Terms, S> {
 }
 
 impl<V: Playable, S: Session<V>> BrokerTarget<'_, V, S> {
+    fn note_error(&mut self, error: Option<&Error>) {
+        self.is_transient = error.is_some_and(Error::is_transient);
+        self.loss =
+            error.filter(|error| error.loses_the_trace()).map(|error| self.namespace.anonymize(&error.to_string()));
+    }
+
     /// Corrects the replayer's result by what only this target knows.
     fn conclude(&self, mut annotated: Annotated, decisive: Option<usize>) -> Annotated {
         let Annotated { replay, annotation } = &mut annotated;
@@ -134,7 +144,11 @@ impl<V: Playable, S: Session<V>> BrokerTarget<'_, V, S> {
                     replay.verdict = Verdict::Inconclusive(doubt);
                 }
             }
-            Verdict::Inconclusive(_) => {}
+            Verdict::Inconclusive(_) => {
+                if let Some(why) = self.loss.clone() {
+                    annotated.set_inconclusive(Reason::Lost(why));
+                }
+            }
         }
         annotated
     }
@@ -147,7 +161,7 @@ impl<V: Playable, S: Session<V>> Target<V> for BrokerTarget<'_, V, S> {
 
     fn reset(&mut self, reset: &Reset<'_, V>) -> std::result::Result<Ready, Fault> {
         let result = (self.start)(reset.configure, self.is_restart);
-        self.is_transient = result.as_ref().is_err_and(Error::is_transient);
+        self.note_error(result.as_ref().err());
         match result {
             Ok(session) => {
                 self.session = Some(session);
@@ -161,7 +175,7 @@ impl<V: Playable, S: Session<V>> Target<V> for BrokerTarget<'_, V, S> {
     fn step(&mut self, input: &Input<'_, V>) -> std::result::Result<Reply<V>, Fault> {
         Exchange::forget();
         let result = self.session.as_mut().expect("reset comes first").step(input);
-        self.is_transient = result.as_ref().is_err_and(Error::is_transient);
+        self.note_error(result.as_ref().err());
         let mut reply = result.or_else(Error::into_reply)?;
         let mut errors = S::inner_errors(&reply);
         match &mut reply.answered {

@@ -6,14 +6,14 @@ use std::sync::atomic::Ordering;
 
 use clap::Args;
 use clap::builder::PossibleValue;
+use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_new_file};
 use fencepost_fixtures::{Protocol, variants};
 use fencepost_reference::{coordinator, replica, storage};
 use indicatif::ProgressBar;
 
-use super::output::{cannot_write, fail, finish, print};
+use super::output::{cannot_write, conclude, enter_error, print, print_or_enter};
 use super::target::{TargetArgs, launcher};
-use crate::exit::Exit;
 use crate::fuzz::{Campaign, Difference, Fuzzer, PROTOCOLS};
 use crate::replay::replayer::Verdict;
 use crate::report::{printable_lines, printable_path, terminal};
@@ -58,14 +58,21 @@ fn protocol_value(protocol: Protocol) -> PossibleValue {
     PossibleValue::new(protocol.name()).aliases((protocol == Protocol::Replication).then_some("controller"))
 }
 
-pub(super) fn run(arguments: &FuzzArgs) -> Exit {
-    let result = fuzz(arguments);
-    let was_interrupted = interruption_flag().load(Ordering::Relaxed);
-    let exit = result.unwrap_or_else(fail);
-    if was_interrupted { finish("The run was interrupted.\n", Exit::CutShort) } else { exit }
+pub(super) fn run(arguments: &FuzzArgs) -> Conclusion {
+    let mut ledger = Ledger::default();
+    if let Err(error) = fuzz(arguments, &mut ledger) {
+        enter_error(&mut ledger, error);
+    }
+    if interruption_flag().load(Ordering::Relaxed) {
+        // The signal also ends the driver, so an error may be only its effect.
+        ledger = Ledger::default();
+        ledger.mark(Cause::CutShort);
+        print_or_enter(&mut ledger, "The run was interrupted.\n");
+    }
+    conclude(ledger)
 }
 
-fn fuzz(arguments: &FuzzArgs) -> Result<Exit, String> {
+fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
     let mut protocols = Vec::from(PROTOCOLS);
     protocols.retain(|protocol| {
         arguments.protocol.as_ref().is_none_or(|name| protocol_value(*protocol).matches(name, false))
@@ -120,7 +127,6 @@ fn fuzz(arguments: &FuzzArgs) -> Result<Exit, String> {
     notes.iter().try_for_each(|note| print(&(printable(note) + "\n")))?;
     let mutant = arguments.mutant.as_deref();
     let mut fuzzer = Fuzzer { launcher: launcher.as_ref(), target, hello, variant: "", mutant, cancelled: &cancelled };
-    let mut exit = Exit::AsExpected;
     for protocol in protocols.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
         fuzzer.variant = variant_of(protocol).expect("other protocols were removed");
         let bar = ProgressBar::new(arguments.count);
@@ -128,10 +134,10 @@ fn fuzz(arguments: &FuzzArgs) -> Result<Exit, String> {
         let campaign = fuzzer.run(protocol, &mut bar.wrap_iter(seeds));
         bar.finish_and_clear();
         let campaign = campaign.map_err(|fault| fault.with_standard_error())?;
-        exit = exit.min(report(arguments, protocol, fuzzer.variant, campaign));
+        report(arguments, protocol, fuzzer.variant, campaign, ledger);
     }
     let _ = fuzzer.target.bye();
-    Ok(exit)
+    Ok(())
 }
 
 fn mutants(protocol: Protocol) -> Vec<&'static str> {
@@ -142,27 +148,29 @@ fn mutants(protocol: Protocol) -> Vec<&'static str> {
     }
 }
 
-fn report(arguments: &FuzzArgs, protocol: Protocol, variant: &str, campaign: Campaign) -> Exit {
+fn report(arguments: &FuzzArgs, protocol: Protocol, variant: &str, campaign: Campaign, ledger: &mut Ledger) {
     let Campaign { agreed, operations, inconclusive, difference } = campaign;
     let skipped = inconclusive.values().sum::<u64>();
     let mut lines =
         vec![format!("{protocol} ({variant}): {agreed} agreed, {skipped} inconclusive, {operations} operations")];
     let most_common = inconclusive.iter().max_by_key(|(_, count)| **count);
     lines.extend(most_common.map(|(reason, _)| format!("Most common reason: {}", printable(reason))));
-    let mut exit = if agreed == 0 { Exit::Broken } else { Exit::AsExpected };
+    ledger.require(protocol.name(), agreed > 0 || difference.is_some(), || {
+        format!("no {protocol} sequence was compared; select another protocol with --protocol, or extend the driver")
+    });
     if let Some(Difference { seed, original_steps, trace, verdict }) = difference {
-        let details;
-        (exit, details) = match &verdict {
-            Verdict::Failed(failure) => (Exit::NotAsExpected, terminal::failure(&trace.header().id, failure)),
-            Verdict::Broken(breakdown) => (Exit::Broken, breakdown.fault.with_standard_error()),
+        let (cause, details) = match &verdict {
+            Verdict::Failed(failure) => (Cause::Unexpected, terminal::failure(&trace.header().id, failure)),
+            Verdict::Broken(breakdown) => (Cause::Broken, breakdown.fault.with_standard_error()),
             Verdict::Passed | Verdict::Inconclusive(_) => unreachable!("these are no differences"),
         };
+        ledger.mark(cause);
         lines.push(format!("Seed {seed} differs after {original_steps} operations.\n{}", details.trim_end()));
         let path = arguments.out.join(format!("fuzz-{protocol}-{seed}.yaml"));
         match write_new_file(&path, &trace.to_yaml().expect("a trace can be written as YAML")) {
             Ok(saved) => lines.push(format!("Saved as {}", printable_path(&saved))),
-            Err(error) => exit = fail(cannot_write(&path, &error)),
+            Err(error) => enter_error(ledger, cannot_write(&path, &error)),
         }
     }
-    finish(&printable_lines(&(lines.join("\n") + "\n")), exit)
+    print_or_enter(ledger, &printable_lines(&(lines.join("\n") + "\n")));
 }

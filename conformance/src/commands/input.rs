@@ -15,6 +15,7 @@ use fencepost_fixtures::{Protocol, ReadError, Trace, TraceId};
 
 use crate::protocols::with_trace;
 use crate::replay::selection::{STANDARD_INPUT, select_with};
+use crate::report::Subjects;
 use crate::targets::driver::process::CANCEL_INTERVAL;
 
 /// How many parsed traces may wait for the target.
@@ -33,6 +34,8 @@ pub(super) struct Input {
     pub(super) errors: Vec<String>,
     /// The traces that have no step at the broker named by `--at`.
     pub(super) left_out: Vec<TraceId>,
+    /// The user's files. Standard input counts as one.
+    pub(super) subjects: Subjects,
     /// The traces whose input has no final newline.
     pub(super) unterminated: BTreeSet<TraceId>,
 }
@@ -72,6 +75,12 @@ impl Input {
                 reader
             }));
         }
+        // `--protocol` and `--at` select among the files of a folder, but a file that is named must be tested.
+        let named: BTreeSet<_> = stored.iter().collect();
+        fixtures
+            .iter()
+            .filter(|fixture| named.contains(&fixture.source))
+            .for_each(|named| input.subjects.add_trace(named));
         let documents = fixtures.into_iter().filter_map(|fixture| input.accept(fixture)).collect();
         Ok((input, documents))
     }
@@ -111,6 +120,7 @@ impl Input {
             self.left_out.push(fixture.id().clone());
             return None;
         }
+        self.subjects.add_trace(&fixture);
         Some(fixture.document)
     }
 }

@@ -76,14 +76,17 @@ pub fn main() -> Exit {
         }
     };
     limit_shutdown(SHUTDOWN_SECONDS);
-    match cli.command {
+    // A command that judges something takes its exit code from the ledger.
+    let conclusion = match cli.command {
         Command::Replay(arguments) => replay::replay(&arguments),
         Command::Serve(arguments) => serve::run(&arguments),
         Command::Fuzz(arguments) => fuzz::run(&arguments),
         Command::Smoke(arguments) => smoke::run(&arguments),
-        Command::List(arguments) => list::run(&arguments),
-        Command::Show(arguments) => show::run(&arguments),
         Command::VerifyLog(arguments) => verify_log::run(&arguments),
-        Command::Completions(arguments) => completions::run(&arguments, Cli::command()),
-    }
+        // The others only print.
+        Command::List(arguments) => return list::run(&arguments),
+        Command::Show(arguments) => return show::run(&arguments),
+        Command::Completions(arguments) => return completions::run(&arguments, Cli::command()),
+    };
+    Exit::of(&conclusion)
 }

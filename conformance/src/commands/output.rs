@@ -4,6 +4,7 @@ use std::io::{self, Write as _};
 use std::path::Path;
 
 use fencepost_fixtures::program::ignore_closed_pipe;
+use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 
 use crate::exit::Exit;
 use crate::report::printable_lines;
@@ -13,6 +14,26 @@ pub(super) fn fail(message: impl std::fmt::Display) -> Exit {
     // `eprintln!` would panic on a closed pipe and change the exit code.
     let _ = writeln!(io::stderr(), "error: {}", printable_lines(&message.to_string()));
     Exit::Broken
+}
+
+/// Prints a usage, file or driver error, and enters it in the ledger.
+pub(super) fn enter_error(ledger: &mut Ledger, message: impl std::fmt::Display) {
+    fail(message);
+    ledger.mark(Cause::Error);
+}
+
+/// Prints a command's output, and enters a failed write in the ledger.
+pub(super) fn print_or_enter(ledger: &mut Ledger, text: &str) {
+    print(text).unwrap_or_else(|error| enter_error(ledger, error));
+}
+
+/// Closes the ledger, and prints an error for each subject without evidence.
+pub(super) fn conclude(ledger: Ledger) -> Conclusion {
+    let conclusion = ledger.close();
+    for problem in conclusion.problems() {
+        fail(&problem.message);
+    }
+    conclusion
 }
 
 /// True if standard output is a terminal and `NO_COLOR` is unset or empty.

@@ -8,6 +8,7 @@ use clap::{Args, ValueEnum};
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::program::interruption_flag;
+use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::{Protocol, variants};
 
 use super::bootstrap::BootstrapArgs;
@@ -15,14 +16,13 @@ use super::input::Input;
 use super::reporting::{IDS_SHOWN, Outcome, ReportArgs, run_and_report};
 use super::target::{TargetArgs, launcher};
 use crate::bootstrap::Cluster;
-use crate::exit::Exit;
 use crate::protocols::adapter::base_name;
 use crate::replay::annotation::Annotations;
 use crate::replay::compatibility::Release;
 use crate::replay::document::replay_annotated;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::{self, Options, Run};
-use crate::report::{Assessment, some_ids};
+use crate::report::{Assessment, Subjects, some_ids};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{FaultKind, Hello, Settings};
 
@@ -41,8 +41,8 @@ const BOOTSTRAP_JOBS: usize = 8;
 ///   fencepost-conformance replay - < my-trace.yaml
 ///
 /// Exit codes (the first that applies):
-///   2  usage, file or driver error, or nothing was compared
-///   4  the run was cut short
+///   2  usage, file or driver error, or nothing was compared of a protocol or of a file of yours
+///   4  the run was cut short, or lost a trace to a time-out
 ///   3  the expectation list is stale
 ///   1  a trace failed
 ///   0  all results are as expected
@@ -92,6 +92,16 @@ impl ReplayArgs {
         self.compatible_with.or((self.broker.is_set() && self.hold_against.is_none()).then(Release::baseline))
     }
 
+    /// False if `--variant` or `--compatible-with` names something that this protocol lacks, and so deselects it.
+    fn applies_to(&self, protocol: Protocol) -> bool {
+        let has_variant = |name: &str| {
+            let find = if is_variant(name) { variants::find } else { variants::resolve };
+            find(protocol, name).is_some()
+        };
+        self.variant.as_deref().is_none_or(|name| has_variant(base_name(name)))
+            && self.release().is_none_or(|release| release.variant(protocol).is_some())
+    }
+
     fn target_name(&self) -> &'static str {
         if self.broker.is_set() { "broker" } else { self.target.name() }
     }
@@ -102,7 +112,7 @@ fn protocol() -> impl TypedValueParser<Value = Protocol> {
         .map(|name| Protocol::ALL.into_iter().find(|protocol| protocol.name() == name).expect("a possible value"))
 }
 
-pub(super) fn replay(arguments: &ReplayArgs) -> Exit {
+pub(super) fn replay(arguments: &ReplayArgs) -> Conclusion {
     let properties = arguments.broker.command_config();
     run_and_report(&arguments.report, arguments.target_name(), &arguments.traces, properties, || run(arguments))
 }
@@ -122,8 +132,16 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     let cluster = match arguments.broker.is_set().then(connect).transpose() {
         Err(_) if interruption_flag().load(Ordering::Relaxed) => {
             let assessment = Assessment::new(Run { interrupted: true, ..Run::empty(arguments.target_name()) }, false);
-            let annotations = Annotations::new();
-            return Ok(Outcome { assessment, annotations, target_noun, filtered: true, errors: Vec::new(), notes });
+            let (annotations, subjects) = (Annotations::new(), input.subjects);
+            return Ok(Outcome {
+                assessment,
+                annotations,
+                subjects,
+                target_noun,
+                filtered: true,
+                errors: Vec::new(),
+                notes,
+            });
         }
         connected => connected.map_err(|error| [error])?,
     };
@@ -155,7 +173,11 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
         assessment.fingerprints.clear();
     }
     let filtered = !arguments.traces.is_empty() || arguments.at.is_some() || !arguments.protocol.is_empty();
-    Ok(Outcome { assessment, annotations, target_noun, filtered, errors: input.errors, notes })
+    // A broker claims nothing: only its responses show what it has.
+    let claimed = assessment.run.hello.protocols.iter().filter(|_| !filtered && !arguments.broker.is_set());
+    let claimed = claimed.copied().filter(|protocol| arguments.applies_to(*protocol)).collect();
+    let subjects = Subjects { named: arguments.protocol.iter().copied().collect(), claimed, ..input.subjects };
+    Ok(Outcome { assessment, annotations, subjects, target_noun, filtered, errors: input.errors, notes })
 }
 
 fn is_variant(name: &str) -> bool {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
+use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::{Outputs, earlier_reports, write_interim_report, write_report};
 
 use super::output::{cannot_write, color, fail, print, refuse_text};
@@ -13,7 +14,7 @@ use crate::replay::expectations::Expectations;
 use crate::replay::runner::{Run, TraceResult};
 use crate::replay::selection::names_built_in_traces;
 use crate::report::terminal::Style;
-use crate::report::{Assessment, Summary, json, junit, markdown, some_ids, terminal};
+use crate::report::{Assessment, Subjects, Summary, json, junit, markdown, some_ids, terminal};
 use crate::scenarios;
 
 /// How many ids a note names.
@@ -66,6 +67,7 @@ enum Format {
 pub(super) struct Outcome {
     pub(super) assessment: Assessment,
     pub(super) annotations: Annotations,
+    pub(super) subjects: Subjects,
     /// See [`Summary::target_noun`].
     pub(super) target_noun: &'static str,
     /// True if only some traces were selected. An entry of the expectation list may then match no result.
@@ -85,7 +87,7 @@ pub(super) fn run_and_report(
     traces: &[String],
     other_input: Option<&Path>,
     run: impl FnOnce() -> Result<Outcome, Vec<String>>,
-) -> Exit {
+) -> Conclusion {
     let (files, mut errors) = claim_outputs(arguments, traces.iter().map(Path::new).chain(other_input));
     if errors.is_empty() {
         // A run that is killed must not leave the report of an earlier one.
@@ -190,21 +192,29 @@ fn try_run(
     files: &[(&Path, Format)],
     traces: &[String],
     run: impl FnOnce() -> Result<Outcome, Vec<String>>,
-) -> Result<Exit, Vec<String>> {
+) -> Result<Conclusion, Vec<String>> {
     check_arguments(arguments, traces).map_err(|error| [error])?;
     let list = arguments.expect.as_deref().map(|path| read_list(path, arguments.update_expect));
     let list = list.transpose().map_err(|error| [error])?;
-    let Outcome { mut assessment, annotations, target_noun, filtered, mut errors, mut notes } = run()?;
+    let Outcome { mut assessment, annotations, subjects, target_noun, filtered, mut errors, mut notes } = run()?;
     let Some(mut list) = list else {
         return Ok(report(
             arguments,
             files,
-            Summary { annotations: &annotations, target_noun, errors, notes, ..Summary::new(&assessment) },
+            Summary {
+                annotations: &annotations,
+                subjects: &subjects,
+                target_noun,
+                errors,
+                notes,
+                ..Summary::new(&assessment)
+            },
         ));
     };
 
     let planned: Vec<&TraceResult> = assessment.planned().collect();
-    if arguments.update_expect && (Summary { annotations: &annotations, ..Summary::new(&assessment) }).is_incomplete() {
+    let unlisted = Summary { annotations: &annotations, subjects: &subjects, ..Summary::new(&assessment) };
+    if arguments.update_expect && unlisted.is_incomplete() {
         notes.push(format!("{} was not updated, because the run was incomplete.", list.path().display()));
     } else if arguments.update_expect {
         match update_list(list.path(), &assessment, &annotations, filtered, &mut notes) {
@@ -212,7 +222,7 @@ fn try_run(
             Err(error) => errors.push(error),
         }
     }
-    assessment.checked = Some(list.check(&planned, filtered));
+    assessment.checked = Some(list.check_annotated(&planned, &annotations, filtered));
     // Traces newer than the expectation list normally cannot fail the run. With `--update-expect` they can, so that a
     // refused update does not exit with 0.
     let ids = assessment.run.results.iter().map(|result| &result.id);
@@ -228,6 +238,7 @@ fn try_run(
             assessment: &assessment,
             new_traces,
             annotations: &annotations,
+            subjects: &subjects,
             target_noun,
             errors,
             notes,
@@ -255,7 +266,7 @@ fn render(format: Format, summary: &Summary<'_>, verbose: bool) -> String {
     }
 }
 
-fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut summary: Summary<'_>) -> Exit {
+fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut summary: Summary<'_>) -> Conclusion {
     let render = |format, summary: &Summary<'_>| render(format, summary, arguments.verbose);
     let known_errors = summary.errors.len();
     let mut written = Vec::new();
@@ -280,5 +291,8 @@ fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut summary: Summar
             }
         }
     }
-    summary.errors.iter().map(fail).fold(summary.exit(), Exit::min)
+    for error in &summary.errors {
+        fail(error);
+    }
+    summary.conclusion()
 }

@@ -10,14 +10,14 @@ use clap::Args;
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::program::interruption_flag;
+use fencepost_fixtures::program::ledger::Conclusion;
 use indicatif::ProgressBar;
 
 use super::reporting::{Outcome, ReportArgs, run_and_report};
 use super::target::seconds;
-use crate::exit::Exit;
 use crate::replay::compatibility::Release;
 use crate::replay::selection::select_open;
-use crate::report::Assessment;
+use crate::report::{Assessment, Subjects};
 use crate::scenarios;
 use crate::serve::group::Plan;
 use crate::serve::{self, DEFAULT_TRACES, FIXED_VARIANT, Options, PLAIN_TRUNCATION, Served, TARGET_NAME};
@@ -82,7 +82,7 @@ pub(super) struct ServeArgs {
     report: ReportArgs,
 }
 
-pub(super) fn run(arguments: &ServeArgs) -> Exit {
+pub(super) fn run(arguments: &ServeArgs) -> Conclusion {
     let play = if arguments.group { play_scenarios } else { play };
     run_and_report(&arguments.report, TARGET_NAME, &arguments.traces, None, || play(arguments))
 }
@@ -112,7 +112,8 @@ fn play_scenarios(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     bar.tick();
     let served = serve::group::run(&scenarios, &arguments.options(FIXED_VARIANT, &cancelled), plan, &|| bar.inc(1));
     bar.finish_and_clear();
-    Ok(outcome(served, !arguments.traces.is_empty()))
+    let files = scenarios.iter().filter_map(|scenario| Some((scenario.file.clone()?, vec![scenario.id.clone()])));
+    Ok(outcome(served, Subjects { files: files.collect(), ..Subjects::default() }, !arguments.traces.is_empty()))
 }
 
 fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
@@ -137,13 +138,18 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     bar.tick();
     let served = serve::run(&traces, &options, &|| bar.inc(1));
     bar.finish_and_clear();
-    Ok(outcome(served, names != DEFAULT_TRACES))
+    let mut subjects = Subjects::default();
+    for fixture in &fixtures {
+        subjects.add_trace(fixture);
+    }
+    Ok(outcome(served, subjects, names != DEFAULT_TRACES))
 }
 
-fn outcome(Served { run, annotations, outcomes, .. }: Served, filtered: bool) -> Outcome {
+fn outcome(Served { run, annotations, outcomes, .. }: Served, subjects: Subjects, filtered: bool) -> Outcome {
     Outcome {
         assessment: Assessment { run, faults_apart: false, fingerprints: Vec::new(), checked: None },
         annotations,
+        subjects,
         target_noun: "client",
         filtered,
         errors: Vec::new(),

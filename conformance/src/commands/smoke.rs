@@ -3,11 +3,11 @@
 use std::fmt::Write as _;
 
 use clap::Args;
+use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::program::{interruption_flag, printable};
 
-use super::output::{color, fail, finish};
+use super::output::{color, conclude, enter_error, print_or_enter};
 use super::target::{TargetArgs, launcher};
-use crate::exit::Exit;
 use crate::replay::smoke::{Check, Checked, smoke};
 use crate::report::printable_lines;
 use crate::report::terminal::Style;
@@ -26,21 +26,26 @@ pub struct SmokeArgs {
     target: TargetArgs,
 }
 
-pub(super) fn run(arguments: &SmokeArgs) -> Exit {
-    let cancelled = interruption_flag();
+pub(super) fn run(arguments: &SmokeArgs) -> Conclusion {
+    let (cancelled, mut ledger) = (interruption_flag(), Ledger::default());
     let launcher = match launcher(&arguments.target, &cancelled) {
         Ok(launcher) => launcher,
-        Err(message) => return fail(message),
+        Err(message) => {
+            enter_error(&mut ledger, message);
+            return conclude(ledger);
+        }
     };
     let checks = smoke(launcher.as_ref());
-    let exit = if cancelled.load(std::sync::atomic::Ordering::Relaxed) {
-        Exit::CutShort
-    } else if checks.iter().all(|check| matches!(check.result, Checked::Right | Checked::LeftOut(_))) {
-        Exit::AsExpected
-    } else {
-        Exit::NotAsExpected
-    };
-    finish(&render(&checks, Style { color: color(), verbose: false }), exit)
+    let is_decided = |check: &Check| matches!(check.result, Checked::Right | Checked::Wrong(_));
+    ledger.require("the driver", checks.iter().any(is_decided), || "no check could run".to_owned());
+    if cancelled.load(std::sync::atomic::Ordering::Relaxed) {
+        ledger.mark(Cause::CutShort);
+    }
+    if !checks.iter().all(|check| matches!(check.result, Checked::Right | Checked::LeftOut(_))) {
+        ledger.mark(Cause::Unexpected);
+    }
+    print_or_enter(&mut ledger, &render(&checks, Style { color: color(), verbose: false }));
+    conclude(ledger)
 }
 
 /// Lists the results. Only the first failure gets advice, because later failures may have the same cause.

@@ -5,13 +5,14 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::Args;
+use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::program::{
     Outputs, UNFINISHED, interruption_flag, printable, write_interim_report, write_report,
 };
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
 
-use super::output::{cannot_write, fail, finish};
+use super::output::{cannot_write, conclude, enter_error, print_or_enter};
 use crate::exit::Exit;
 use crate::report::{printable_lines, printable_path};
 use crate::verify_log::VerifyError;
@@ -52,7 +53,8 @@ pub struct VerifyLogArgs {
     json: Option<PathBuf>,
 }
 
-pub(super) fn run(arguments: &VerifyLogArgs) -> Exit {
+pub(super) fn run(arguments: &VerifyLogArgs) -> Conclusion {
+    let mut ledger = Ledger::default();
     let json_file = arguments.json.as_deref().filter(|path| *path != Path::new("-"));
     if let Some(path) = json_file {
         let mut outputs = Outputs::default();
@@ -61,7 +63,8 @@ pub(super) fn run(arguments: &VerifyLogArgs) -> Exit {
             .for_each(|directory| outputs.protect(directory));
         let unfinished = without_result(&arguments.directory, UNFINISHED, Exit::CutShort);
         if let Err(error) = outputs.claim_report(path).and_then(|()| write_interim_report(path, &unfinished)) {
-            return fail(cannot_write(path, &error));
+            enter_error(&mut ledger, cannot_write(path, &error));
+            return conclude(ledger);
         }
     }
     let mut run = Run {
@@ -70,26 +73,32 @@ pub(super) fn run(arguments: &VerifyLogArgs) -> Exit {
         checkpoints: Checkpoints::default(),
         prints_json: arguments.json.is_some() && json_file.is_none(),
         compared_anything: false,
-        exit: Exit::AsExpected,
+        checked_anything: false,
+        ledger,
     };
     let mut report = match LogDir::read(&arguments.directory, &mut run.checkpoints) {
         Some(log_dir) => run.log_dir(&log_dir),
         None => run.partition(&arguments.directory, arguments.compare.as_deref(), false),
     };
-    if arguments.compare.is_some() && !run.compared_anything && run.exit != Exit::Broken {
-        run.exit = run.exit.min(Exit::CutShort);
+    if arguments.compare.is_some() && !run.compared_anything && !run.ledger.has(Cause::Error) {
+        run.ledger.mark(Cause::CutShort);
         run.print("No record was compared.\n");
     }
-    if run.exit != Exit::Broken {
+    if !run.ledger.has(Cause::Error) {
         run.print(&format!("{NEVER_CHECKED}\n"));
     }
-    report["exit"] = run.exit.number().into();
+    let (mut ledger, directory) = (run.ledger, printable_path(&arguments.directory));
+    ledger.require(&directory, run.checked_anything, || format!("{directory} has no current partition directory"));
+    report["exit"] = ledger.clone().close().exit_code().into();
     let report = format!("{report:#}\n");
     match json_file {
-        Some(path) => write_report(path, &report).map_or_else(|error| fail(cannot_write(path, &error)), |()| run.exit),
-        None if run.prints_json => finish(&report, run.exit),
-        None => run.exit,
+        Some(path) => {
+            write_report(path, &report).unwrap_or_else(|error| enter_error(&mut ledger, cannot_write(path, &error)));
+        }
+        None if run.prints_json => print_or_enter(&mut ledger, &report),
+        None => {}
     }
+    conclude(ledger)
 }
 
 /// The JSON report of a run that has checked nothing.
@@ -103,18 +112,30 @@ struct Run<'a> {
     checkpoints: Checkpoints,
     prints_json: bool,
     compared_anything: bool,
-    exit: Exit,
+    checked_anything: bool,
+    ledger: Ledger,
 }
 
 impl Run<'_> {
     fn print(&mut self, text: &str) {
         if !self.prints_json {
-            self.exit = finish(&printable_lines(text), self.exit);
+            print_or_enter(&mut self.ledger, &printable_lines(text));
         }
     }
 
+    /// Enters the result of one partition or comparison.
+    fn enter(&mut self, result: Exit) {
+        self.ledger.mark(match result {
+            Exit::AsExpected => return,
+            Exit::NotAsExpected => Cause::Unexpected,
+            Exit::Stale => Cause::Stale,
+            Exit::CutShort => Cause::CutShort,
+            Exit::Broken => Cause::Error,
+        });
+    }
+
     fn error(&mut self, directory: &Path, error: &str) -> Value {
-        self.exit = fail(printable(error));
+        enter_error(&mut self.ledger, printable(error));
         json!({ "directory": directory.to_string_lossy(), "errors": [error] })
     }
 
@@ -131,7 +152,7 @@ impl Run<'_> {
         let (mut partitions, mut skipped) = (Vec::new(), Vec::new());
         for path in directories {
             let reason = if self.stop.load(Ordering::Relaxed) {
-                self.exit = self.exit.min(Exit::CutShort);
+                self.enter(Exit::CutShort);
                 "the run was interrupted"
             } else if topic_partition(path).is_none() || path.symlink_metadata().is_err() {
                 "not a current partition directory"
@@ -148,7 +169,7 @@ impl Run<'_> {
         let other = other_log_dir.and_then(|path| LogDir::read(path, &mut self.checkpoints));
         let missing: Vec<_> = log_dir.absent.iter().chain(other.iter().flat_map(|other| &other.absent)).collect();
         for path in &missing {
-            self.exit = self.exit.min(Exit::CutShort);
+            self.enter(Exit::CutShort);
             let path = printable_path(path);
             self.print(&format!(
                 "{path}: MISSING: the checkpoint files list this partition, but its directory is gone\n"
@@ -164,7 +185,7 @@ impl Run<'_> {
         }
         let conflicts = log_dir.topic_id_conflicts();
         for [one, other] in conflicts.iter().map(|paths| paths.map(printable_path)) {
-            self.exit = self.exit.min(Exit::NotAsExpected);
+            self.enter(Exit::NotAsExpected);
             self.print(&format!("{one} and {other} have DIFFERENT TOPIC IDS: one belongs to a deleted topic\n"));
         }
         let is_violated = |check: &Value| check["verdict"] == "violated";
@@ -203,11 +224,9 @@ impl Run<'_> {
             Err(error) => return self.error(path, &with_advice(&error)),
         };
         self.print(&inspection.brief().filter(|_| brief).unwrap_or_else(|| format!("{inspection}\n")));
-        self.exit = inspection
-            .errors
-            .iter()
-            .map(|error| fail(printable(&with_advice(error))))
-            .fold(self.exit.min(inspection.exit()), Exit::min);
+        self.checked_anything = true;
+        self.enter(inspection.exit());
+        inspection.errors.iter().for_each(|error| enter_error(&mut self.ledger, printable(&with_advice(error))));
         let mut report = inspection.json();
         if let Some(twin) = twin.filter(|twin| is_same_directory(path, twin)) {
             let error =
@@ -217,13 +236,13 @@ impl Run<'_> {
             report["comparison"] = match compare([path, twin], &mut self.checkpoints, self.stop) {
                 Ok(comparison) => {
                     self.print(&comparison.to_string());
-                    self.exit = self.exit.min(comparison.exit());
+                    self.enter(comparison.exit());
                     self.compared_anything |= comparison.compared_anything();
                     json!(comparison)
                 }
                 Err(VerifyError::NoSegments(empty)) if empty == path || (brief && empty == twin) => {
                     // The check of `path` has already reported what it has lost.
-                    self.exit = self.exit.min(if empty == path { inspection.exit() } else { Exit::CutShort });
+                    self.enter(if empty == path { inspection.exit() } else { Exit::CutShort });
                     self.print(&format!("{}: not compared: it has no segment\n", printable_path(&empty)));
                     Value::Null
                 }

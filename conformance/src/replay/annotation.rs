@@ -60,6 +60,22 @@ impl From<Replay> for Annotated {
     }
 }
 
+impl Annotated {
+    /// Makes the trace inconclusive for this reason.
+    pub(crate) fn set_inconclusive(&mut self, reason: Reason) {
+        self.replay.verdict = Verdict::Inconclusive(reason.to_string());
+        self.annotation = Annotation { reason: Some(reason), ..Annotation::default() };
+    }
+}
+
+/// The reason why this trace was lost to a time-out or a limit, if it was.
+pub(crate) fn loss<'a>(annotations: &'a Annotations, id: &TraceId) -> Option<&'a str> {
+    match &annotations.get(id)?.reason {
+        Some(Reason::Lost(why)) => Some(why),
+        _ => None,
+    }
+}
+
 impl Annotation {
     /// Adds what reports need from the document, which the runner does not keep.
     pub(super) fn complete(&mut self, document: &Document, verdict: &Verdict, hello: &Hello) {

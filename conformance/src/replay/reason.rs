@@ -4,7 +4,13 @@ use std::fmt;
 
 use crate::targets::{Feature, Place};
 
+/// The start of the text of a lost trace. Expectation lists store it.
+pub(crate) const LOST: &str = "lost: ";
+
 /// The reason why a trace is inconclusive. `Display` gives the text of its verdict.
+///
+/// [`Self::Lost`] fails the run. With any other reason the trace is *declined*, which costs nothing: the target lacks
+/// something that the trace needs, and another run would end in the same way.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Reason {
     /// The target lacks the feature that this part of the trace needs.
@@ -13,6 +19,8 @@ pub(crate) enum Reason {
     Skipped(Part, String),
     /// The target cannot show the result of the decisive step, which has this number.
     HiddenResult(usize),
+    /// A time-out or a limit ended the trace, although the target has what it needs.
+    Lost(String),
     /// A reason that needs no special treatment in reports.
     Other(String),
 }
@@ -33,6 +41,7 @@ impl Reason {
             Self::MissingFeature(feature, _) => format!("the target lacks the feature `{feature}`"),
             Self::Skipped(_, why) => format!("skipped: {why}"),
             Self::HiddenResult(_) => "the target cannot show the result of the decisive step".to_owned(),
+            Self::Lost(why) => format!("{LOST}{why}"),
             Self::Other(text) => text.clone(),
         }
     }
@@ -50,6 +59,7 @@ impl fmt::Display for Reason {
             Self::Skipped(Part::Configuration, why) => write!(formatter, "the target can't be reset to this: {why}"),
             Self::Skipped(input, why) => write!(formatter, "the target skipped {input}: {why}"),
             Self::HiddenResult(step) => write!(formatter, "{}, step {step}", self.heading()),
+            Self::Lost(_) => formatter.write_str(&self.heading()),
             Self::Other(text) => formatter.write_str(text),
         }
     }

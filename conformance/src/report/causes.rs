@@ -110,15 +110,21 @@ impl<'a> Summary<'a> {
     ) -> Vec<(String, Vec<&'a TraceId>)> {
         let mut groups: BTreeMap<String, Vec<&TraceId>> = BTreeMap::new();
         for result in self.assessment.planned().filter(|result| is_included(result)) {
-            if let Some(Verdict::Inconclusive(reason)) = &result.verdict {
-                let typed = self.annotation(result).and_then(|annotation| annotation.reason.as_ref());
-                let heading = typed.map_or_else(|| reason.clone(), Reason::heading);
-                groups.entry(heading.lines().next().unwrap_or_default().to_owned()).or_default().push(&result.id);
+            if let Some(reason) = self.reason(result) {
+                groups.entry(reason).or_default().push(&result.id);
             }
         }
         let mut groups: Vec<_> = groups.into_iter().collect();
         groups.sort_by_key(|(_, ids)| Reverse(ids.len()));
         groups
+    }
+
+    /// The line under which reports count an inconclusive trace.
+    pub(super) fn reason(&self, result: &TraceResult) -> Option<String> {
+        let Some(Verdict::Inconclusive(reason)) = &result.verdict else { return None };
+        let typed = self.annotation(result).and_then(|annotation| annotation.reason.as_ref());
+        let heading = typed.map_or_else(|| reason.clone(), Reason::heading);
+        Some(heading.lines().next().unwrap_or_default().to_owned())
     }
 
     /// Names the missing feature that alone blocks the most traces.

@@ -6,6 +6,7 @@ use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 use super::{Assessment, Summary};
+use crate::replay::annotation::loss;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
 
@@ -58,7 +59,7 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
         "interrupted": run.interrupted,
         "fingerprints": assessment.fingerprints,
         "stale": assessment.checked.as_ref().map(|checked| &checked.stale),
-        "problems": summary.problems().into_iter().map(|(_, problem)| problem).collect::<Vec<_>>(),
+        "problems": summary.problems(),
         "notes": summary.notes,
         "new_traces": summary.new_traces,
         "causes": causes.collect::<Vec<_>>(),
@@ -93,7 +94,10 @@ fn trace(summary: &Summary<'_>, result: &TraceResult) -> Value {
             "before": failure.before,
             "state_before": failure.state_before,
         }),
-        Some(Verdict::Inconclusive(reason)) => json!({ "reason": reason }),
+        Some(Verdict::Inconclusive(reason)) => {
+            let kind = if loss(summary.annotations, &result.id).is_some() { "lost" } else { "declined" };
+            json!({ "reason": reason, "kind": kind })
+        }
         Some(Verdict::Broken(breakdown)) => json!({
             "at": breakdown.at,
             "fault": breakdown.fault.kind,

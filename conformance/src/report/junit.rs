@@ -31,7 +31,7 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
 }
 
 fn run_suite(summary: &Summary<'_>) -> Option<TestSuite> {
-    let problems: Vec<String> = summary.problems().into_iter().map(|(_, problem)| problem).collect();
+    let problems = summary.problems();
     let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
     status.set_message(printable(problems.first()?)).set_description(printable_lines(&problems.join("\n")));
     let mut case = TestCase::new("replay", status);
@@ -69,6 +69,7 @@ fn case(summary: &Summary<'_>, result: &TraceResult) -> TestCase {
         Some(Verdict::Broken(breakdown)) => {
             failed(NonSuccessKind::Error, &breakdown.fault.message, &breakdown.fault.standard_error)
         }
+        Some(Verdict::Inconclusive(reason)) if summary.is_lost(result) => failed(NonSuccessKind::Error, reason, ""),
         Some(Verdict::Inconclusive(reason)) => skipped(&format!("inconclusive: {reason}")),
         None => skipped("not run"),
     };

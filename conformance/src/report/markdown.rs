@@ -36,7 +36,7 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         Exit::AsExpected => writeln!(out, "**Passed** (exit 0)")?,
         exit => writeln!(out, "**Failed** (exit {}): {}", exit.number(), exit.meaning())?,
     }
-    section(out, "", summary.problems().iter().map(|(_, problem)| format!("- {}", cell(problem))))?;
+    section(out, "", summary.problems().iter().map(|problem| format!("- {}", cell(problem))))?;
     section(out, "", summary.coverage().iter().map(|sentence| format!("- {}", cell(sentence))))?;
     writeln!(out, "\n| planned | passed | failed | inconclusive | not run |")?;
     writeln!(out, "| ---: | ---: | ---: | ---: | ---: |")?;

@@ -3,13 +3,15 @@
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::program::UNFINISHED;
+use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::{Protocol, TraceId};
 
-use super::Assessment;
+use super::{Assessment, Subjects};
 use crate::exit::Exit;
-use crate::replay::annotation::Annotations;
+use crate::replay::annotation::{Annotations, loss};
 use crate::replay::cause::group_broken;
 use crate::replay::expectations::is_listable;
+use crate::replay::reason::LOST;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::{Totals, TraceResult};
 
@@ -17,6 +19,7 @@ use crate::replay::runner::{Totals, TraceResult};
 pub(crate) struct Summary<'a> {
     pub(crate) assessment: &'a Assessment,
     pub(crate) annotations: &'a Annotations,
+    pub(crate) subjects: &'a Subjects,
     /// What a fault is attributed to: `driver`, `broker` or `client`.
     pub(crate) target_noun: &'static str,
     /// Built-in traces that are newer than the expectation list. They do not affect the exit code.
@@ -32,9 +35,11 @@ pub(crate) struct Summary<'a> {
 impl<'a> Summary<'a> {
     pub(crate) fn new(assessment: &'a Assessment) -> Self {
         static NONE: Annotations = Annotations::new();
+        static ONLY_THE_RUN: Subjects = Subjects::NONE;
         Self {
             assessment,
             annotations: &NONE,
+            subjects: &ONLY_THE_RUN,
             target_noun: "driver",
             new_traces: BTreeSet::new(),
             errors: Vec::new(),
@@ -44,14 +49,13 @@ impl<'a> Summary<'a> {
     }
 
     pub(crate) fn exit(&self) -> Exit {
-        let of_traces = self.reported().filter(|result| self.fails_the_run(result));
-        let of_traces = of_traces.map(|result| if result.is_broken() { Exit::Broken } else { Exit::NotAsExpected });
-        self.problems().into_iter().map(|(exit, _)| exit).chain(of_traces).min().unwrap_or(Exit::AsExpected)
+        Exit::of(&self.conclusion())
     }
 
     /// True if the results are too incomplete to update an expectation list.
     pub(crate) fn is_incomplete(&self) -> bool {
-        self.problems().iter().any(|(exit, _)| matches!(exit, Exit::Broken | Exit::CutShort))
+        let is_gap = |cause| matches!(cause, Cause::Error | Cause::Untested | Cause::CutShort);
+        self.conclusion().problems().iter().any(|problem| is_gap(problem.cause))
             || self.reported().any(|result| result.is_broken() && !is_listable(result, self.annotations))
     }
 
@@ -84,40 +88,50 @@ impl<'a> Summary<'a> {
             {
                 sentence = format!("{sentence} {} broken: {}.", results.len(), breakdown.fault);
             } else if let Some((reason, ids)) = reasons.first().filter(|(_, ids)| ids.len() > decided) {
-                sentence =
-                    format!("{sentence} {} inconclusive: {}.", ids.len(), reason.trim_start_matches("skipped: "));
+                let reason = reason.trim_start_matches("skipped: ").trim_start_matches(LOST);
+                sentence = format!("{sentence} {} inconclusive: {reason}.", ids.len());
             }
             sentence
         };
         self.protocols().filter(|_| self.is_of_broker()).map(describe).collect()
     }
 
-    /// The reasons for a non-zero exit code, other than the verdicts of single traces.
-    pub(super) fn problems(&self) -> Vec<(Exit, String)> {
+    /// The exit code, and its reasons other than the verdicts of single traces.
+    pub(crate) fn conclusion(&self) -> Conclusion {
+        let (assessment, mut ledger) = (self.assessment, Ledger::default());
         if self.unfinished {
-            return vec![(Exit::CutShort, UNFINISHED.to_owned())];
+            ledger.add(Cause::CutShort, UNFINISHED);
         }
-        let assessment = self.assessment;
-        let mut problems: Vec<_> = self.errors.iter().map(|error| (Exit::Broken, error.clone())).collect();
+        self.errors.iter().for_each(|error| ledger.add(Cause::Error, error));
         if let Some(fault) = &assessment.run.gave_up {
             let text = format!("The run stopped after repeated {} errors. The last was: {fault}", self.target_noun);
-            problems.push((Exit::Broken, text));
+            ledger.add(Cause::Error, text);
         }
         let not_run = assessment.totals().not_run;
         if assessment.run.interrupted || not_run > 0 {
-            problems.push((Exit::CutShort, format!("The run was cut short. Traces not run: {not_run}.")));
+            ledger.add(Cause::CutShort, format!("The run was cut short. Traces not run: {not_run}."));
         }
-        let counts = |result: &TraceResult| {
-            result.verdict == Some(Verdict::Passed) || (result.was_compared() && !self.is_new(result))
-        };
-        if problems.is_empty() && !assessment.planned().any(counts) {
-            let other = if self.target_noun == "driver" { "the target's hello" } else { "the reasons in this report" };
-            let text = format!("Nothing was compared conclusively. Check the selected traces and {other}.");
-            problems.push((Exit::Broken, text));
+        self.require_evidence(&mut ledger);
+        for (reason, ids) in self.inconclusive_among(|result| self.is_lost(result)) {
+            let (count, reason) = (ids.len(), reason.trim_start_matches(LOST));
+            let advice = "Fix that, raise the limit, or accept them with --expect and --update-expect.";
+            ledger.add(Cause::Lost, format!("Traces lost: {count}, because {reason}. {advice}"));
         }
-        let stale = assessment.checked.iter().flat_map(|checked| &checked.stale);
-        problems.extend(stale.map(|stale| (Exit::Stale, stale.clone())));
-        problems
+        assessment.checked.iter().flat_map(|checked| &checked.stale).for_each(|stale| ledger.add(Cause::Stale, stale));
+        for result in self.reported().filter(|result| self.fails_the_run(result)) {
+            ledger.mark(if result.is_broken() { Cause::Broken } else { Cause::Unexpected });
+        }
+        ledger.close()
+    }
+
+    /// The messages of [`Self::conclusion`].
+    pub(super) fn problems(&self) -> Vec<String> {
+        self.conclusion().problems().iter().map(|problem| problem.message.clone()).collect()
+    }
+
+    /// True if the trace was lost to a time-out or a limit, and the expectation list does not excuse that.
+    pub(super) fn is_lost(&self, result: &TraceResult) -> bool {
+        loss(self.annotations, &result.id).is_some() && !self.assessment.is_listed(result) && !self.is_new(result)
     }
 
     /// The planned traces, and any other trace on which the driver broke.

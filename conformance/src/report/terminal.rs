@@ -3,6 +3,7 @@
 use std::fmt::{self, Write as _};
 
 use fencepost_fixtures::TraceId;
+use fencepost_fixtures::program::ledger::Cause;
 use fencepost_fixtures::program::printable;
 
 use super::{Assessment, Summary, printable_lines, some_ids};
@@ -108,9 +109,9 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
     for note in &summary.notes {
         writeln!(out, "{}", printable(note))?;
     }
-    for (exit, problem) in summary.problems() {
-        let label = if exit == Exit::Stale { "stale" } else { "error" };
-        writeln!(out, "{} {}", style.bad(label), printable(&problem.replace("\n  ", ". ")))?;
+    for problem in summary.conclusion().problems() {
+        let label = if problem.cause == Cause::Stale { "stale" } else { "error" };
+        writeln!(out, "{} {}", style.bad(label), printable(&problem.message.replace("\n  ", ". ")))?;
     }
     match summary.exit() {
         Exit::AsExpected => writeln!(out, "exit 0"),

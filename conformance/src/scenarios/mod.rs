@@ -53,6 +53,9 @@ pub(crate) struct Scenario {
     #[serde(default)]
     pub(crate) reached_if: Option<Race>,
     pub(crate) steps: Vec<Step>,
+    /// The file, if the scenario is the user's own.
+    #[serde(skip)]
+    pub(crate) file: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema, Display)]

@@ -39,11 +39,18 @@ pub(crate) fn select(arguments: &[String]) -> Result<Vec<Scenario>, Vec<String>>
             Ok(scenario) if scenarios.iter().any(|known| known.id == scenario.id) => {
                 errors.push(format!("{}: another selected scenario has the id {}", path.display(), scenario.id));
             }
-            Ok(scenario) => scenarios.push(scenario),
+            Ok(scenario) => scenarios.push(Scenario { file: users_file(&path, &scenario), ..scenario }),
             Err(error) => errors.push(format!("{}: {error}", path.display())),
         }
     }
     if errors.is_empty() { Ok(scenarios) } else { Err(errors) }
+}
+
+/// `None` for the file of a built-in scenario, as in a clone of fencepost.
+fn users_file(path: &Path, scenario: &Scenario) -> Option<String> {
+    let is_ours = path.components().any(|part| part.as_os_str() == "scenarios")
+        && built_in().iter().any(|known| known.id == scenario.id);
+    (!is_ours).then(|| path.display().to_string())
 }
 
 fn files(path: &Path, depth: usize) -> io::Result<Vec<PathBuf>> {

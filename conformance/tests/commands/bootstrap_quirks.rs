@@ -41,7 +41,8 @@ impl Test {
 #[test]
 fn an_old_broker_with_raft_terms_passes_and_is_cleaned_up() {
     let test = Test::new();
-    let report = test.replay(&format!("{COMPACTION} {COMMIT} {VALIDATION} my-trace.yaml {MOVE_LEADER}"), 0);
+    let declined = "fencing/late-commit-after-second-revocation";
+    let report = test.replay(&format!("{COMPACTION} {COMMIT} {VALIDATION} {declined} {MOVE_LEADER}"), 0);
     let start: Vec<_> = report.lines().skip(1).take(3).collect();
     assert_eq!(
         start,
@@ -174,6 +175,34 @@ fn a_command_can_start_the_cleaner_and_a_missing_cleaner_is_awaited_once() {
         "2 inconclusive: the broker did not",
     );
     assert_eq!(test.sandbox.read("calls"), "\n");
+}
+
+#[test]
+fn a_trace_that_is_lost_to_a_time_out_fails_the_run_unless_the_list_accepts_it() {
+    let test = Test::new();
+    test.broker.state().always_compacts = false;
+    let traces = format!("'compaction/black-box/log-*' {VALIDATION} {MOVE_LEADER} --clean-timeout 0.1");
+    let report = test.replay(&format!("{traces} --junit r.xml --json r.json"), 4);
+    assert_contains(&report, "Traces lost: 2, because the broker did not compact a topic");
+    assert_contains(&test.sandbox.read("r.xml"), "<error message=\"lost: ");
+    assert_contains(&test.sandbox.read("r.json"), "\"kind\": \"lost\"");
+
+    test.replay(&format!("{traces} --expect known.yaml --update-expect"), 3);
+    let list = test.sandbox.read("known.yaml");
+    assert_eq!(list.matches("not explained yet").count(), 1, "{list}");
+    test.sandbox.write("known.yaml", &list.replace("not explained yet", "The cleaner is off."));
+    test.replay(&format!("{traces} --expect known.yaml --junit r.xml"), 0);
+    assert!(!test.sandbox.read("r.xml").contains("<error"));
+    // An accepted loss is no evidence.
+    test.replay(&format!("{traces} --expect known.yaml --protocol consumer,compaction"), 2);
+    test.broker.state().always_compacts = true;
+    assert_contains(&test.replay(&format!("{COMPACTION} --expect known.yaml"), 3), "log-start-stays passes");
+}
+
+#[test]
+fn a_set_up_request_that_never_succeeds_loses_its_trace() {
+    let test = Test::injecting(ApiKey::CreateTopics, Injected::Error(ResponseError::RequestTimedOut), usize::MAX);
+    assert_contains(&test.replay(&format!("{COMPACTION} --start-timeout 0.5"), 2), "Traces lost: 1");
 }
 
 #[test]

@@ -21,7 +21,8 @@ fn a_cause_is_shown_once_with_its_count_rule_and_epoch_shift() {
 #[test]
 fn protocol_selects_traces() {
     let sandbox = copies();
-    assert_contains(&sandbox.run("fencepost-conformance replay t --protocol consumer,fencing", 0), "3 planned");
+    assert_contains(&sandbox.run("fencepost-conformance replay t --protocol fencing", 0), "3 planned");
+    assert_contains(&sandbox.run("fencepost-conformance replay t --protocol consumer,fencing", 2), "3 planned");
     assert_contains(&sandbox.run("fencepost-conformance replay t --protocol consumer", 2), "0 planned");
 }
 

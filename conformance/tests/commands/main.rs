@@ -5,6 +5,7 @@ mod bootstrap_quirks;
 mod causes;
 mod command_line;
 mod compatibility;
+mod evidence;
 mod expectations;
 mod fuzz;
 mod help_examples;

@@ -78,8 +78,9 @@ fn a_users_scenario_is_played_and_a_race_that_does_not_happen_is_not_reached() {
     sandbox.write("race.yaml", &format!("id: mine/race\ntitle: Race\n{race}\n{steps}"));
     let report = sandbox.run(
         &format!("fencepost-conformance serve --group moves.yaml race.yaml -v --repeat 2 -- {MEMBER} consumer"),
-        0,
+        2,
     );
+    assert_contains(&report, "Nothing in race.yaml was compared (not reached: ");
     assert_contains(&report, "mine/moves   pass");
     assert_contains(&report, "mine/race   inconclusive   not reached: no commit request got FENCED_MEMBER_EPOCH");
     sandbox.write("race.yaml", "id: mine/race\ntitle: Race\nsteps:\n  - assign: [7]\n");

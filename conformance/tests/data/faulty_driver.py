@@ -1,6 +1,6 @@
 """A driver that fails in the way that its first argument names.
 
-The second argument limits the failure to traces whose id contains it.
+The second argument limits the failure to traces whose id contains it. The mode `only` skips all other traces.
 """
 
 import itertools
@@ -50,6 +50,8 @@ def main() -> None:
                 "protocols": ["fencing", "compaction", "replication", "consumer"],
                 "kinds": ["function"],
             }
+        elif mode == "only":
+            response.update(respond("fence" if only in command["trace"] else "skip"))
         else:
             response.update(respond(mode if only in command["trace"] else "fence"))
         sys.stdout.write(json.dumps(response) + "\n")

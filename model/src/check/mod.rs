@@ -228,6 +228,7 @@ fn run_of(
         own: own.is_some(),
         bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
         file: own.and_then(|own| own.file.clone()),
+        missing_evidence: own.and_then(|own| own.missing_evidence(results)),
         named,
         warnings,
         causes: BTreeMap::new(),

@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
 use serde_json::json;
 
@@ -31,6 +32,8 @@ pub(crate) struct Run {
     pub(crate) bounds: Vec<About>,
     /// The question file that it comes from.
     pub(crate) file: Option<PathBuf>,
+    /// Why a user's own configuration tested nothing, and what to change.
+    pub(crate) missing_evidence: Option<String>,
     /// True if the user asked for this very configuration. Only then does it have warnings and causes.
     pub(crate) named: bool,
     /// Enabled faults that never occurred, missing work, and expectations that claim more than the run showed.
@@ -71,6 +74,16 @@ impl Outcome {
         self.verdicts(run).iter().filter(|verdict| !verdict.as_expected)
     }
 
+    /// Each of the user's questions needs evidence of its own.
+    pub(crate) fn conclusion(&self) -> Conclusion {
+        let mut ledger = self.report.ledger();
+        for run in self.runs.iter().filter(|run| run.own) {
+            let advice = run.missing_evidence.as_deref();
+            ledger.require(&run.heading(), advice.is_none(), || advice.unwrap_or_default().to_owned());
+        }
+        ledger.close()
+    }
+
     /// Finds the causes of the violations in the configurations that the user named.
     pub(crate) fn attribute(&mut self, registry: &Registry) {
         for run in self.runs.iter_mut().filter(|run| run.named) {
@@ -85,8 +98,8 @@ impl Outcome {
 
     /// The contents of the `--report` file.
     pub(crate) fn json(&self) -> String {
-        let mut json = json!(self.report);
-        json["exit_code"] = json!(self.report.exit_code());
+        let (mut json, conclusion) = (json!(self.report), self.conclusion());
+        json["exit_code"] = json!(conclusion.exit_code());
         json["not_run"] = json!(self.not_run);
         if !self.assumptions.is_empty() {
             json["assumptions"] = json!(self.assumptions);
@@ -107,6 +120,9 @@ impl Outcome {
             }
             if let Some(file) = &run.file {
                 summary["file"] = json!(file.display().to_string());
+            }
+            if let Some(advice) = conclusion.untested(&run.heading()) {
+                summary["untested"] = json!(advice);
             }
             if !run.warnings.is_empty() {
                 summary["warnings"] = json!(run.warnings);

@@ -6,7 +6,7 @@ use std::fmt;
 use std::path::PathBuf;
 
 use super::plan::Results;
-use super::scope::{Standing, Unviolated};
+use super::scope::{Standing, Unviolated, idleness};
 use super::verdict::{Answer, Verdict};
 use crate::registry::custom::Custom;
 
@@ -79,6 +79,15 @@ impl OwnCheck {
             }
         }
         warnings
+    }
+
+    /// Says why the search tested nothing, and what to change. A question that expects `not exercised` states its own coverage.
+    pub(super) fn missing_evidence(&self, results: &Results) -> Option<String> {
+        let (subject, counted) = (self.custom.subject.as_ref(), results.counted.as_ref()?);
+        let states_coverage = self.expected.verdicts.values().any(|one| *one == ExpectedVerdict::NotExercised);
+        let idleness = idleness(subject, counted).filter(|_| counted.failed == 0 && !states_coverage)?;
+        let change = if subject.walks().is_some() { "Take more or longer walks, or set" } else { "Set" };
+        Some(format!("{idleness}. {change} bounds that allow work or a fault; --print-config lists the keys."))
     }
 
     /// Compares the number of states and the unviolated properties with what is expected. Returns the warnings.

@@ -11,6 +11,16 @@ use crate::registry::Subject;
 
 const LEAN: &str = "by the lean search";
 
+/// Says what is missing if a search had neither its model's work nor a fault. Without a violation, it then tested nothing.
+pub(crate) fn idleness(subject: &dyn Subject, counted: &Counted) -> Option<String> {
+    // A model that records no events must at least take a step.
+    let Some(seen) = subject.observed() else {
+        return (counted.progress.unique <= 1).then(|| "No step was possible".to_owned());
+    };
+    let missing = seen.missing_work().filter(|_| !seen.faults.iter().any(|fault| seen.has(fault)))?;
+    Some(format!("{missing}, and no fault occurred"))
+}
+
 /// The result of a property that no state violated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Standing {

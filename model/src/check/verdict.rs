@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use fencepost_fixtures::program::ledger::{Cause, Ledger};
 use serde::Serialize;
 
 use crate::engine::limits::Cut;
@@ -161,16 +162,21 @@ pub struct Report {
 }
 
 impl Report {
-    /// Returns the first exit code that applies: 4 (cut short), 3 (stale matrix), 1 (unexpected result) or 0.
+    /// Returns the first exit code that applies: 4 (cut short), 2 (no verdict), 3 (stale matrix), 1 (unexpected result) or 0.
     #[must_use]
     pub fn exit_code(&self) -> u8 {
-        if self.cut {
-            4
-        } else if !self.stale.is_empty() {
-            3
-        } else {
-            u8::from(!self.dead.is_empty() || self.verdicts.iter().any(|verdict| !verdict.as_expected))
-        }
+        self.ledger().close().exit_code()
+    }
+
+    /// A row of the matrix pins what its search covers, so its verdict is evidence enough.
+    pub(crate) fn ledger(&self) -> Ledger {
+        let mut ledger = Ledger::default();
+        ledger.require("the check", !self.verdicts.is_empty(), || "No configuration was checked.".to_owned());
+        let is_unexpected = !self.dead.is_empty() || self.verdicts.iter().any(|verdict| !verdict.as_expected);
+        let causes =
+            [(self.cut, Cause::CutShort), (!self.stale.is_empty(), Cause::Stale), (is_unexpected, Cause::Unexpected)];
+        causes.into_iter().filter(|(applies, _)| *applies).for_each(|(_, cause)| ledger.mark(cause));
+        ledger
     }
 }
 

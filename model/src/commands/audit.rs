@@ -3,6 +3,7 @@
 use std::num::NonZeroUsize;
 
 use clap::Args;
+use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 
 use super::{CliError, graph, print};
 use crate::engine::path::Indices;
@@ -25,9 +26,10 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
+    /// Returns `None` if it only prints a graph.
+    pub(super) fn run(&self, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
         if let Some((name, states)) = self.print_graph.as_ref().zip(self.states) {
-            return graph::run(name, states.get(), &self.path);
+            return graph::run(name, states.get(), &self.path).map(|_| None);
         }
         let mut subjects = self.configs.iter().map(|name| registry.resolve(name)).collect::<Result<Vec<_>, _>>()?;
         if subjects.is_empty() {
@@ -38,14 +40,19 @@ impl Arguments {
                     .cloned(),
             );
         }
-        let mut states = 0;
+        let (mut states, mut ledger) = (0, Ledger::default());
         for subject in &subjects {
             let space = subject.state_space().ok_or(CliError::Usage("random walks use no cache"))?;
             match space.audit_with_quiescence(self.states.map_or(usize::MAX, NonZeroUsize::get)) {
-                Ok(compared) => states += compared,
+                Ok(compared) => {
+                    ledger.require(subject.name(), compared > 0, || "No state was compared.".to_owned());
+                    states += compared;
+                }
                 Err(difference) => {
                     print(format!("{}: {difference}\n", subject.name()))?;
-                    return Ok(1);
+                    ledger.require(subject.name(), true, String::new);
+                    ledger.mark(Cause::Unexpected);
+                    return Ok(Some(ledger.close()));
                 }
             }
         }
@@ -55,6 +62,6 @@ impl Arguments {
             subjects.len()
         ))?;
         print("No run among these states ends in a cycle that escapes the convergence properties.\n")?;
-        Ok(0)
+        Ok(Some(ledger.close()))
     }
 }

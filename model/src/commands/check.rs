@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use clap::Args;
 use fencepost_fixtures::program::Outputs;
+use fencepost_fixtures::program::ledger::Conclusion;
 use indexmap::IndexSet;
 
 use super::announcer::Announcer;
@@ -138,7 +139,7 @@ enum Format {
 }
 
 impl Arguments {
-    pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+    pub(super) fn run(mut self, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
         // A shell expands `--config *.yaml` into one value and further arguments.
         let is_file = |argument: &mut String| !self.flags.overrides.files.is_empty() && is_question(argument, registry);
         let files: Vec<_> = self.released.globs.extract_if(.., is_file).map(PathBuf::from).collect();
@@ -202,10 +203,11 @@ struct Selected {
 const NEEDS_NAME: &str =
     "--set, --rule, --unconditional, --walks and --print-config need a configuration's full name, or --config FILE";
 
-pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Result<u8, CliError> {
+/// Returns `None` if the flags ask for a listing instead of a check.
+pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
     if flags.print_schema {
         print(format!("{:#}\n", config_file::schema(registry)?))?;
-        return Ok(0);
+        return Ok(None);
     }
     let directory = args.matrix.clone().or_else(|| Some(checkout()?.join("model/matrix")));
     let matrices =
@@ -217,11 +219,11 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     let reports = Reports::claim(paths, &mut outputs)?;
     let outcome = check(args, flags, registry, directory.as_deref(), &reports);
     let Some(outcome) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))? else {
-        return Ok(0);
+        return Ok(None);
     };
     let printed = print(match (flags.format, std::io::stdout().is_terminal()) {
         (Some(Format::Summary), _) | (None, true) => summary::text(&outcome, program()),
-        (_, terminal) => table::of_outcome(&outcome, terminal, program()),
+        _ => table::of_outcome(&outcome, program()),
     });
     let saved = reports.write(&outcome);
     if !args.globs.is_empty() && !outcome.not_run.is_empty() {
@@ -229,7 +231,7 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     }
     saved?;
     printed?;
-    Ok(outcome.report.exit_code())
+    Ok(Some(outcome.conclusion()))
 }
 
 /// Returns `None` if the flags ask for a listing instead of a check.

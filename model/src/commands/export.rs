@@ -3,9 +3,10 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use fencepost_fixtures::program::ledger::Conclusion;
 
 use super::limits::{LimitArgs, Watchdog, threads};
-use super::{CliError, checkout, print};
+use super::{CliError, checkout, print, warn};
 use crate::export;
 use crate::export::verify::{Prove, verify};
 use crate::registry::{Registry, matches};
@@ -44,7 +45,7 @@ pub struct ExportArgs {
     pub goals: Option<PathBuf>,
 }
 
-pub(super) fn run(args: &ExportArgs, registry: &Registry) -> Result<u8, CliError> {
+pub(super) fn run(args: &ExportArgs, registry: &Registry) -> Result<Conclusion, CliError> {
     let root = checkout();
     let generated = root.as_ref().map(|root| root.join("fixtures/generated"));
     let Some(directory) = args.directory.clone().or_else(|| generated.clone()) else {
@@ -87,5 +88,7 @@ pub(super) fn run(args: &ExportArgs, registry: &Registry) -> Result<u8, CliError
         report.add(run(&open, &export::Options { globs: new_globs, directory, ..options.clone() })?);
     }
     print(report.text(args.check))?;
-    Ok(report.exit_code())
+    let conclusion = report.conclusion(args.check);
+    conclusion.problems().iter().for_each(|problem| warn(&problem.message));
+    Ok(conclusion)
 }

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use clap::Args;
+use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::{OutputFolder, Outputs};
 
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
@@ -72,13 +73,13 @@ pub(super) struct Arguments {
     /// Number of threads [default: one per core]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024), help_heading = "Limits")]
     threads: Option<u16>,
-    /// Postpone a search when the process uses more memory than this (Linux only)
+    /// Stop when the process uses more memory than this (Linux only)
     #[arg(long, value_name = "MB", default_value_t = LimitArgs::DEFAULT.memory_limit, help_heading = "Limits")]
     memory_limit: u64,
 }
 
 impl Arguments {
-    pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
+    pub(super) fn run(&self, registry: &Registry) -> Result<Conclusion, CliError> {
         let paths = [&self.report, &self.junit, &self.markdown].map(Option::as_deref);
         let reports = Reports::claim(paths, &mut Outputs::default())?;
         let hunted = self.hunt(registry, &reports);
@@ -88,7 +89,7 @@ impl Arguments {
         folder.zip(self.save.as_deref()).map_or(Ok(()), |(folder, root)| save(&outcome, folder, root, registry))?;
         written?;
         printed?;
-        Ok(outcome.exit_code())
+        Ok(outcome.conclusion())
     }
 
     fn hunt(&self, registry: &Registry, reports: &Reports) -> Result<(Outcome, Option<OutputFolder<'_>>), CliError> {

@@ -25,6 +25,7 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use clap::{CommandFactory, Parser, Subcommand};
+use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::{ignore_closed_pipe, printable};
 
 use crate::engine::program;
@@ -80,14 +81,19 @@ pub enum Command {
 /// Runs a command and returns its exit code.
 pub fn run(cli: &Cli, registry: &Registry) -> Result<u8, CliError> {
     match &cli.command {
-        Command::Check(args) => check::run(args, &check::Flags::default(), registry),
+        Command::Check(args) => check::run(args, &check::Flags::default(), registry).map(exit_code),
         Command::Explore(args) => explore::run(args, registry),
-        Command::Export(args) => export::run(args, registry),
+        Command::Export(args) => export::run(args, registry).map(|conclusion| conclusion.exit_code()),
         Command::Measure(args) => measure::run(args, registry),
         Command::Show(args) => show::run(args, registry),
         Command::Simulate(args) => simulate::run(args, registry),
         Command::Completions { shell } => completions(*shell, Cli::command()),
     }
+}
+
+/// The exit code of a command that only prints a listing if it has no conclusion.
+fn exit_code(conclusion: Option<Conclusion>) -> u8 {
+    conclusion.map_or(0, |conclusion| conclusion.exit_code())
 }
 
 fn completions(shell: clap_complete::Shell, mut command: clap::Command) -> Result<u8, CliError> {

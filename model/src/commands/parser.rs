@@ -6,8 +6,8 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use super::reports::Reports;
 use super::{
-    CliError, PROGRAM, audit, check, completions, explore, export, findings, gallery, hunt, listings, measure, show,
-    simulate, warn,
+    CliError, PROGRAM, audit, check, completions, exit_code, explore, export, findings, gallery, hunt, listings,
+    measure, show, simulate, warn,
 };
 use crate::embedded::MODELS;
 use crate::engine::{OTHER_PROGRAM, program};
@@ -21,8 +21,9 @@ Examples:
   fencepost-model findings --release 3.9.1";
 
 const EXIT_CODES: &str = "\
-Exit codes: 0 all as expected, 1 a property or a trace is not as expected, 2 usage error or invalid file,
-            3 the matrix is stale, 4 a run was cut short.";
+Exit codes: 0 all as expected, 1 a property or a trace is not as expected,
+            2 usage error, invalid file or nothing tested, 3 the matrix is stale,
+            4 a run was cut short.";
 
 /// Model-checks the protocols that protect data in Kafka, shows counterexamples and exports traces.
 #[derive(Debug, Parser)]
@@ -40,7 +41,8 @@ enum Command {
     /// Explores every state of each configuration and finds the shortest counterexample of each violated property. Fails
     /// if a state count, a violation or a counterexample's length differs from the matrix of expected verdicts.
     ///
-    /// A configuration that is changed, or is not in the list, fails if any property is violated.
+    /// A configuration that is changed, or is not in the list, fails if any property is violated, or if it has
+    /// neither work nor a fault.
     Check(Box<check::Arguments>),
     /// Browse counterexamples in Stateright's explorer
     ///
@@ -54,7 +56,8 @@ enum Command {
     /// Look for violations of a design, without naming any bounds
     ///
     /// Exhausts general bounds with ever more faults, and takes weighted random walks beside that. Reports one shrunk
-    /// counterexample per cause, and what was not covered. Exits with 0 if the time runs out without a violation.
+    /// counterexample per cause, and what was not covered. Without a violation, it exits with 0 if it exhausted a search
+    /// that had work or a fault.
     Hunt(hunt::Arguments),
     /// Write the counterexamples as web pages that work offline
     Gallery(gallery::Arguments),
@@ -130,19 +133,22 @@ pub fn main(registry: &Registry) -> ExitCode {
 }
 
 fn run(subcommand: Command, registry: &Registry) -> Result<u8, CliError> {
-    match subcommand {
-        Command::Check(arguments) => arguments.run(registry),
-        Command::Hunt(arguments) => arguments.run(registry),
-        Command::Findings(arguments) => arguments.run(registry),
-        Command::Explore(arguments) => arguments.run(registry),
-        Command::Show(arguments) => arguments.run(registry),
-        Command::Gallery(arguments) => arguments.run(registry),
-        Command::Export(args) => export::run(&args, registry),
-        Command::Simulate(arguments) => arguments.run(registry),
-        Command::Properties(arguments) => listings::properties(&arguments, registry),
-        Command::Variants(arguments) => listings::variants(&arguments, registry),
-        Command::Audit(arguments) => arguments.run(registry),
-        Command::Measure(args) => measure::run(&args, registry),
-        Command::Completions { shell } => completions(shell, command_for(registry)),
-    }
+    // A command that judges something takes its exit code from the ledger.
+    let conclusion = match subcommand {
+        Command::Check(arguments) => arguments.run(registry)?,
+        Command::Hunt(arguments) => Some(arguments.run(registry)?),
+        Command::Export(args) => Some(export::run(&args, registry)?),
+        Command::Audit(arguments) => arguments.run(registry)?,
+        // The others only print or serve.
+        Command::Findings(arguments) => return arguments.run(registry),
+        Command::Explore(arguments) => return arguments.run(registry),
+        Command::Show(arguments) => return arguments.run(registry),
+        Command::Gallery(arguments) => return arguments.run(registry),
+        Command::Simulate(arguments) => return arguments.run(registry),
+        Command::Properties(arguments) => return listings::properties(&arguments, registry),
+        Command::Variants(arguments) => return listings::variants(&arguments, registry),
+        Command::Measure(args) => return measure::run(&args, registry),
+        Command::Completions { shell } => return completions(shell, command_for(registry)),
+    };
+    Ok(exit_code(conclusion))
 }

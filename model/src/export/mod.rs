@@ -23,6 +23,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use fencepost_fixtures::open::{self, Released as _};
+use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::program::{OutputFolder, Outputs};
 use fencepost_fixtures::trace::TraceId;
 use fencepost_fixtures::{Document, yaml};
@@ -147,13 +148,18 @@ impl Report {
     /// Returns the first exit code that applies: 2 (unreadable file), 4 (cut short), 1 (other problem) or 0.
     #[must_use]
     pub fn exit_code(&self) -> u8 {
-        if !self.broken.is_empty() {
-            2
-        } else if self.cut {
-            4
-        } else {
-            u8::from(!self.faults.is_empty())
-        }
+        self.conclusion(false).exit_code()
+    }
+
+    /// `checked` is true for `export --check`, which must compare at least one trace.
+    pub(crate) fn conclusion(&self, checked: bool) -> Conclusion {
+        let (mut ledger, has_faults) = (Ledger::default(), !self.faults.is_empty());
+        let has_evidence = !checked || has_faults || self.traces + self.contained > 0;
+        ledger.require("the export", has_evidence, || "no goal has a trace, so nothing was checked".to_owned());
+        let causes =
+            [(!self.broken.is_empty(), Cause::Error), (self.cut, Cause::CutShort), (has_faults, Cause::Unexpected)];
+        causes.into_iter().filter(|(applies, _)| *applies).for_each(|(_, cause)| ledger.mark(cause));
+        ledger.close()
     }
 
     /// Adds the result of another export.

@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::Hunt;
 use super::ladder::Ladder;
 use super::plan::Change;
-use crate::check::scope::Unviolated;
+use crate::check::scope::{Unviolated, idleness};
 use crate::engine::events::Observed;
 use crate::engine::runs::Counted;
 use crate::engine::survey::Facts;
@@ -22,6 +22,8 @@ use crate::render::check::table::grouped;
 pub(super) struct Tally {
     /// The states and the time of each exhausted configuration.
     exhausted: BTreeMap<String, (u64, Duration)>,
+    /// True if one of them had work or a fault.
+    has_evidence: bool,
     samples: u64,
     walks: u64,
     /// The indices of the plan's faults that some search had.
@@ -70,6 +72,7 @@ impl Tally {
     /// `skipped` has the properties that the search left out because it was lean.
     pub(super) fn exhaust(&mut self, custom: &Custom, counted: &Counted, time: Duration, skipped: u64) {
         self.skipped |= skipped;
+        self.has_evidence |= idleness(custom.subject.as_ref(), counted).is_none();
         self.exhausted.insert(custom.subject.name().to_owned(), (counted.progress.unique, time));
         self.in_exhausted.merge(observed(custom));
     }
@@ -108,6 +111,9 @@ pub(crate) struct Coverage {
     occurred: Vec<&'static str>,
     not_checked: Vec<&'static str>,
     not_exercised: Vec<&'static str>,
+    /// True if an exhausted configuration had work or a fault.
+    #[serde(skip)]
+    pub(super) has_evidence: bool,
     #[serde(skip)]
     pub(super) warnings: Vec<String>,
     /// The properties that were not exercised or not checked, as text.
@@ -166,6 +172,7 @@ impl Coverage {
             sizes: sizes.collect(),
             possible: [kinds, kinds * kinds.saturating_sub(1) / 2 + repeatable],
             exhausted: tally.exhausted.iter().map(|(name, (states, _))| (name.clone(), *states)).collect(),
+            has_evidence: tally.has_evidence,
             sampled_configurations: tally.samples,
             walks: tally.walks,
             only_sampled,

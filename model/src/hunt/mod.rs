@@ -25,6 +25,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
+
 use self::coverage::{Coverage, Tally};
 use self::ladder::{Ladder, Rung};
 use self::plan::{Change, Plan};
@@ -79,8 +81,14 @@ pub(crate) struct Outcome {
 }
 
 impl Outcome {
-    pub(crate) fn exit_code(&self) -> u8 {
-        if self.cut.is_some() { 4 } else { u8::from(self.entries.iter().any(|entry| self.fails(entry))) }
+    pub(crate) fn conclusion(&self) -> Conclusion {
+        let mut ledger = Ledger::default();
+        ledger.require(&self.design, !self.entries.is_empty() || self.coverage.has_evidence, || {
+            "No search with work or a fault was exhausted. Raise --time-limit, or remove a --set that rules them out.".to_owned()
+        });
+        self.cut.iter().for_each(|_| ledger.mark(Cause::CutShort));
+        self.entries.iter().filter(|entry| self.fails(entry)).for_each(|_| ledger.mark(Cause::Unexpected));
+        ledger.close()
     }
 
     /// A permitted loss is a violation only for a user who has dropped the conditions.
@@ -111,7 +119,8 @@ struct Work {
     tally: Tally,
     /// The time spent on exhaustive searches, on walks, on searches for worse violations, and on those for permitted losses.
     spent: [Duration; 4],
-    panicked: Option<String>,
+    /// Why the hunt cannot go on.
+    cut: Option<String>,
 }
 
 impl<'a> Hunt<'a> {
@@ -137,7 +146,7 @@ impl<'a> Hunt<'a> {
         options.until = options.until.map(|until| triage::cause_named(&until, &custom)).transpose()?;
         let limits = Limits { states: Lab::quick(registry).limits.states, deadline: None, ..options.limits.clone() };
         let ladder = Ladder::new(plan.sizes.len(), plan.faults.values().map(Vec::len).collect());
-        let work = Work { ladder, tally: Tally::default(), spent: Default::default(), panicked: None };
+        let work = Work { ladder, tally: Tally::default(), spent: Default::default(), cut: None };
         Ok(Self {
             repairs: Repair::all(&custom),
             lab: Lab { registry, limits, pinned },
@@ -160,9 +169,12 @@ impl<'a> Hunt<'a> {
                 (0..).take(self.options.threads).map(|number| scope.spawn(move || hunt.worker(number))).collect();
             while !workers.iter().all(std::thread::ScopedJoinHandle::is_finished) {
                 std::thread::sleep(Duration::from_millis(100));
+                if self.options.limits.reached(0) == Some(Cut::Memory) {
+                    self.out_of_memory();
+                }
                 let mut entries = self.entries();
                 let line =
-                    format!("{} s: {}; {}", start.elapsed().as_secs(), self.work().tally, report::names(&entries));
+                    format!("{} s: {}; {}", start.elapsed().as_secs(), self.work().tally, report::so_far(&entries));
                 entries.retain(|entry| entry.is_new() && announced.insert(entry.name()));
                 progress(&line, &entries);
             }
@@ -183,7 +195,7 @@ impl<'a> Hunt<'a> {
             unconditional: self.question.unconditional,
             seconds: start.elapsed().as_secs_f64(),
             seed: self.options.seed,
-            cut: work.panicked.as_ref().map(|name| format!("{} in {name}", Cut::Panicked)).or(interrupted),
+            cut: work.cut.clone().or(interrupted),
         }
     }
 
@@ -272,7 +284,16 @@ impl<'a> Hunt<'a> {
     }
 
     fn panicked(&self, custom: &Custom) {
-        self.work().panicked.get_or_insert_with(|| custom.subject.name().to_owned());
+        self.cut_short(format!("{} in {}", Cut::Panicked, custom.subject.name()));
+    }
+
+    /// More time does not help the search, and the searches that name a cause would be cut short too.
+    fn out_of_memory(&self) {
+        self.cut_short(format!("{}; raise --memory-limit, or lower --threads", Cut::Memory));
+    }
+
+    fn cut_short(&self, reason: String) {
+        self.work().cut.get_or_insert(reason);
         self.ended.store(true, Ordering::Relaxed);
     }
 
@@ -315,6 +336,10 @@ impl<'a> Hunt<'a> {
             Some(Cut::Panicked) => {
                 drop(work);
                 self.panicked(&custom);
+            }
+            Some(Cut::Memory) => {
+                drop(work);
+                self.out_of_memory();
             }
             // The fix may uncover another cause.
             _ if fixable || counted.failed & wanted != 0 => {

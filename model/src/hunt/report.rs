@@ -25,16 +25,14 @@ pub(crate) fn entry_text(entry: &Entry, program: &str) -> String {
     format!("{}\n{}", title(entry), details(entry, program))
 }
 
-/// What a hunt has found so far, for its progress line.
-pub(super) fn names(entries: &[Entry]) -> String {
-    let listed = entries.iter().filter(|entry| entry.cause.limit().is_none());
-    let mut names: Vec<_> = listed.map(Entry::name).collect();
-    match entries.len() - names.len() {
-        0 => {}
-        1 => names.push("1 known limit".to_owned()),
-        limits => names.push(format!("{limits} known limits")),
+/// What a hunt has found so far, for its progress line. A log repeats that line, so it names no cause.
+pub(super) fn so_far(entries: &[Entry]) -> String {
+    let new = entries.iter().filter(|entry| entry.is_new()).count();
+    match entries.len() {
+        0 => "no violation".to_owned(),
+        1 => format!("1 cause ({new} new)"),
+        causes => format!("{causes} causes ({new} new)"),
     }
-    if names.is_empty() { "no violation".to_owned() } else { names.join(", ") }
 }
 
 /// An entry for the reports of a hunt that has not ended: its title, and its part of `verdicts`.
@@ -55,8 +53,10 @@ fn headline(outcome: &Outcome) -> String {
         1 => found.push_str(", besides 1 loss that the settings permit,"),
         _ => found = format!("{found}, besides {permitted} losses that the settings permit,"),
     }
-    let cut = outcome.cut.as_ref().map(|cut| format!(" Cut short: {cut}.")).unwrap_or_default();
-    format!("{}: {found} in {:.0} s, with seed {}.{cut}", outcome.design, outcome.seconds, outcome.seed)
+    let cut = outcome.cut.as_ref().map(|cut| format!(" Cut short: {cut}."));
+    let untested = outcome.conclusion().untested(&outcome.design).map(|advice| format!(" NOTHING TESTED: {advice}"));
+    let problem = cut.or(untested).unwrap_or_default();
+    format!("{}: {found} in {:.0} s, with seed {}.{problem}", outcome.design, outcome.seconds, outcome.seed)
 }
 
 fn title(Entry { cause, case, .. }: &Entry) -> String {
@@ -154,6 +154,7 @@ fn coverage(outcome: &Outcome) -> String {
 
 /// The JSON, `JUnit` and Markdown reports.
 pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
+    let conclusion = outcome.conclusion();
     let json = json!({
         "design": outcome.design,
         "assumptions": outcome.assumptions,
@@ -161,9 +162,11 @@ pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
         "coverage": outcome.coverage,
         "warnings": outcome.coverage.warnings,
         "cut": outcome.cut.is_some(),
+        "cut_by": outcome.cut,
+        "untested": conclusion.untested(&outcome.design),
         "seconds": outcome.seconds,
         "seed": outcome.seed,
-        "exit_code": outcome.exit_code(),
+        "exit_code": conclusion.exit_code(),
     });
     let (mut report, mut suite) = (Report::new(program), TestSuite::new(&outcome.design));
     for entry in &outcome.entries {
@@ -176,7 +179,8 @@ pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
         status.set_message(title(entry)).set_description(details(entry, program));
         suite.add_test_case(TestCase::new(entry.name(), status));
     }
-    let mut status = if outcome.cut.is_some() {
+    // With exit code 1, an entry shows the failure.
+    let mut status = if conclusion.exit_code() > 1 {
         TestCaseStatus::non_success(NonSuccessKind::Error)
     } else {
         TestCaseStatus::success()
@@ -189,12 +193,13 @@ pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
     }
     suite.add_test_case(whole);
     report.add_test_suite(suite);
-    let result = match outcome.exit_code() {
+    let result = match conclusion.exit_code() {
         0 if outcome.entries.is_empty() => "no violation found",
         0 if outcome.entries.iter().all(|entry| entry.cause.permitted().is_some()) => {
             "only losses that the settings permit"
         }
         0 => "no new cause found",
+        2 => "FAILED, nothing was tested",
         4 => "FAILED, cut short",
         _ => "FAILED",
     };

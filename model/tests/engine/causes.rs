@@ -96,7 +96,7 @@ fn check_reads_several_question_files_and_folders() {
             report["verdicts"].as_array().expect("a list").iter().map(|one| &one["file"]).collect();
         assert_eq!(files, expected);
     }
-    expect(&folder, "check --config q/a.yaml fencing/fixed/general", 0, &["2 verdicts"]);
+    expect(&folder, "check --config q/a.yaml fencing/fixed/general:commits=1", 0, &["2 verdicts"]);
     expect(&folder, "check --config empty", 2, &["no question file"]);
     expect(&folder, "check --config q --json q/b.yaml", 2, &["an input"]);
 }

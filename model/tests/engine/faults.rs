@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::hunt::hunt_briefly;
 use crate::program::Folder;
 use crate::questions::{expect, read};
 
@@ -13,8 +14,9 @@ const WARNING: &str = "The key `unclean` enables a fault that never occurred";
 
 fn summary(folder: &Folder, arguments: &str) -> Value {
     let (code, text) = folder.run(&format!("check {arguments} --json r.json"));
-    assert!(code < 2, "{arguments}: {text}");
-    folder.report()["verdicts"][0].take()
+    let summary = folder.report()["verdicts"][0].take();
+    assert!(code < 2 || summary["untested"].is_string(), "{arguments}: {text}");
+    summary
 }
 
 fn flat(text: &str) -> String {
@@ -80,7 +82,7 @@ fn an_unclean_election_is_reported_although_its_key_is_off() {
 }
 
 #[test]
-fn a_run_without_work_is_a_warning() {
+fn a_run_without_work_says_what_is_missing() {
     let folder = Folder::new();
     for (name, missing) in [
         ("replication/4.4/general --set min.insync.replicas=2", "No record was written"),
@@ -89,12 +91,13 @@ fn a_run_without_work_is_a_warning() {
             "No record was committed",
         ),
         ("fencing/fixed/general", "No offset was committed"),
-        ("classic/fixed/general:joins=1", "No offset was committed"),
+        ("classic/fixed/general", "No offset was committed"),
         ("compaction/fixed/general", "The cleaner never cleaned"),
         ("consumer/fixed/general", "The consumer read no record"),
     ] {
-        expect(&folder, &format!("check {name} --format table"), 0, &[&format!("Warning: {missing}")]);
+        expect(&folder, &format!("check {name} --format table"), 2, &[&format!("Warning: {missing}")]);
     }
+    expect(&folder, "check fencing/fixed/general:leaves=1", 0, &["Warning: No offset was committed"]);
     assert_eq!(summary(&folder, "fencing/fixed/general:commits=1")["warnings"], Value::Null);
 }
 
@@ -103,7 +106,7 @@ fn a_hunt_warns_about_a_pinned_fault_that_never_occurred() {
     let folder = Folder::new();
     let hunt =
         "hunt replication/fixed --set unclean=1 --set epochs=0 --set crashes=0 --set writes=0 --set start.records=0";
-    let text = expect(&folder, &format!("{hunt} --time-limit 1 --json r.json --junit j --markdown m"), 0, &[]);
+    let text = hunt_briefly(&folder, &format!("{hunt} --json r.json --junit j --markdown m"));
     for report in [text, read(&folder, "r.json"), read(&folder, "j"), read(&folder, "m")] {
         assert!(flat(&report).contains(WARNING) && report.contains("No record was written"), "{report}");
     }

@@ -11,6 +11,13 @@ fn entry(folder: &Folder, cause: &str) -> Value {
     found.unwrap_or_else(|| panic!("no entry for {cause} in {report}")).clone()
 }
 
+/// Hunts for one second without a violation. On a busy machine, that may exhaust no search with work or a fault.
+pub(crate) fn hunt_briefly(folder: &Folder, arguments: &str) -> String {
+    let (code, text) = folder.run(&format!("{arguments} --time-limit 1"));
+    assert_eq!(code, if text.contains("NOTHING TESTED") { 2 } else { 0 }, "{text}");
+    text
+}
+
 #[test]
 fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     let folder = Folder::new();
@@ -69,7 +76,8 @@ fn a_violation_that_the_fixed_variant_has_in_larger_bounds_says_so() {
 #[test]
 fn a_hunt_without_a_violation_claims_only_what_it_searched() {
     let words = ["no violation", "Only sampled", "Never enabled", "unclean elections", "says nothing"];
-    expect(&Folder::new(), "hunt replication/fixed --set writes=0 --set start.records=0 --time-limit 1", 0, &words);
+    let text = hunt_briefly(&Folder::new(), "hunt replication/fixed --set writes=0 --set start.records=0");
+    assert!(words.iter().all(|word| text.contains(word)), "{text}");
 }
 
 #[test]

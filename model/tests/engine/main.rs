@@ -10,6 +10,7 @@ mod cli;
 mod controller;
 mod counterexamples;
 mod early;
+mod evidence;
 mod export;
 mod faults;
 mod findings;

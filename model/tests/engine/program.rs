@@ -75,7 +75,9 @@ fn every_help_example_runs() {
                 _ => ("", &[0]),
             };
             let (code, text) = folder.run(&format!("{example} {limit}"));
-            assert!(expected.contains(&code), "{example} exits with {code}\n{text}");
+            // On a busy machine, a hunt may test nothing in one second.
+            let is_starved = command.get_name() == "hunt" && text.contains("NOTHING TESTED");
+            assert!(expected.contains(&code) || is_starved, "{example} exits with {code}\n{text}");
         }
     }
     assert!(count > 10, "only {count} examples were found");

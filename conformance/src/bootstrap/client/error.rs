@@ -24,6 +24,9 @@ pub(crate) enum Error {
     /// The trace cannot run on this broker for the given reason, so it is inconclusive.
     #[error("{0}")]
     Unsupported(String),
+    /// A time limit ended the trace, or a command of the user's did not do its work. The trace is lost.
+    #[error("{0}")]
+    Lost(String),
     /// The client cannot use an API or version, so the trace is inconclusive.
     #[error("{0}")]
     MissingApi(String),
@@ -56,6 +59,11 @@ impl Error {
     /// True if an ordinary client would try again.
     pub(crate) fn is_transient(&self) -> bool {
         self.is_retriable() || self.is_disconnect()
+    }
+
+    /// True if the trace is lost when this error ends it. A retriable error ends it only after the last restart.
+    pub(crate) fn loses_the_trace(&self) -> bool {
+        matches!(self, Self::Lost(_)) || self.is_retriable()
     }
 
     pub(crate) fn into_reply<V: Terms>(self) -> std::result::Result<Reply<V>, Fault> {

@@ -234,7 +234,7 @@ impl Client {
         Ok(connection)
     }
 
-    /// Repeats `attempt` while it fails with a retriable error. If the error persists, the trace is inconclusive.
+    /// Repeats `attempt` while it fails with a retriable error. If the error persists, the trace is lost.
     ///
     /// Never use this for a request from the trace, whose first response must be compared.
     pub(super) fn retry<T>(&self, attempt: impl FnMut() -> Result<T>) -> Result<T> {
@@ -252,7 +252,7 @@ impl Client {
                     if start.elapsed() > limit.min(self.retry_timeout) {
                         let reason = format!("gave up retrying (--start-timeout): {text}");
                         persistent.insert(text);
-                        return Err(Error::Unsupported(reason));
+                        return Err(Error::Lost(reason));
                     }
                 }
                 Err(error) if error.is_disconnect() && reconnects.next().is_some() => {}

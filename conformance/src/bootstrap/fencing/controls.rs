@@ -12,6 +12,8 @@ use fencepost_fixtures::trace::Behaviour;
 use serde_json::{Value, json};
 
 use super::offsets::COMMIT_VERSION;
+use crate::replay::annotation::Annotated;
+use crate::replay::reason::Reason;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::lock;
 
@@ -22,7 +24,7 @@ const TXN_MEMBER_SINCE: i16 = 3;
 
 /// The verdicts of a run's controls, which many traces share.
 #[derive(Default)]
-pub(crate) struct Controls(Mutex<BTreeMap<String, Arc<OnceLock<Verdict>>>>);
+pub(crate) struct Controls(Mutex<BTreeMap<String, Arc<OnceLock<Annotated>>>>);
 
 impl Controls {
     /// Returns why the rejected and aborted commits in the first `steps` steps prove nothing, if a control does not pass.
@@ -31,8 +33,8 @@ impl Controls {
         behaviour: &Behaviour<Fencing>,
         steps: usize,
         has_consumer_protocol: bool,
-        replay: &dyn Fn(Behaviour<Fencing>) -> Verdict,
-    ) -> Option<String> {
+        replay: &dyn Fn(Behaviour<Fencing>) -> Annotated,
+    ) -> Option<Reason> {
         let mut operations = behaviour.setup.iter().chain(behaviour.steps.iter().map(|step| &step.operation));
         let aborts = operations
             .any(|it| matches!(it, Operation::EndTransaction(end) if end.result != TransactionResult::Commit));
@@ -52,19 +54,25 @@ impl Controls {
             let control = control(behaviour, operation, must_be_stored, has_consumer_protocol)?;
             let key = control.to_string();
             let slot = Arc::clone(lock(&self.0).entry(key.clone()).or_default());
-            match slot.get_or_init(|| replay(parse(behaviour, &control))) {
-                Verdict::Passed => None,
-                Verdict::Failed(_) if must_be_stored => {
-                    Some("the broker does not store the offsets of a committed transaction either".to_owned())
+            let control = slot.get_or_init(|| replay(parse(behaviour, &control)));
+            let other = |text: &str| Some(Reason::Other(text.to_owned()));
+            let lost = |why: &str| {
+                lock(&self.0).remove(&key);
+                Some(Reason::Lost(format!("the owner's commit cannot be compared: {why}")))
+            };
+            match (&control.replay.verdict, &control.annotation.reason) {
+                (Verdict::Passed, _) => None,
+                (Verdict::Failed(_), _) if must_be_stored => {
+                    other("the broker does not store the offsets of a committed transaction either")
                 }
-                Verdict::Failed(_) => Some("the broker also rejects this commit from the partition's owner".to_owned()),
+                (Verdict::Failed(_), _) => other("the broker also rejects this commit from the partition's owner"),
+                (Verdict::Inconclusive(_), Some(Reason::Lost(why))) => lost(why),
                 // A broker that lacks a request version of a refusal was never sent that refusal.
-                Verdict::Inconclusive(_) if !is_step(behaviour, operation) => None,
-                Verdict::Inconclusive(reason) => Some(format!("the owner's commit cannot be compared: {reason}")),
-                Verdict::Broken(breakdown) => {
-                    lock(&self.0).remove(&key);
-                    Some(format!("the owner's commit cannot be compared: {}", breakdown.message()))
+                (Verdict::Inconclusive(_), _) if !is_step(behaviour, operation) => None,
+                (Verdict::Inconclusive(reason), _) => {
+                    other(&format!("the owner's commit cannot be compared: {reason}"))
                 }
+                (Verdict::Broken(breakdown), _) => lost(&breakdown.message()),
             }
         })
     }

@@ -273,7 +273,7 @@ impl Session<Fencing> for Group<'_> {
         let result = self.apply(operation, input);
         let may_have_expired = self.session_timeout().is_some_and(|timeout| self.sessions_since.elapsed() > timeout);
         if may_have_expired && !matches!(result, Err(Error::Fault(_))) {
-            return Err(Error::unsupported("the trace took longer than the broker's session timeout"));
+            return Err(Error::Lost("the trace took longer than the broker's session timeout".to_owned()));
         }
         result.map(Reply::new)
     }

@@ -190,7 +190,7 @@ impl Histories {
             until(is_elected && moved.leader_epoch > partition.leader_epoch, "the leader epoch rises").map(|()| moved)
         });
         match (&self.move_leader, moved) {
-            (Some(command), Err(Error::Unsupported(_))) => Err(command.problem("did not raise the leader epoch")),
+            (Some(command), Err(Error::Lost(_))) => Err(command.problem("did not raise the leader epoch")),
             (command, moved) => moved.inspect(|_| command.iter().for_each(Hook::confirm)),
         }
     }

@@ -4,6 +4,8 @@
 //! pattern may match at most [`WILDCARD_LIMIT`] traces. An entry is stale if its trace passes, fails differently, does
 //! not exist or was not compared, or if it has no reason. The run then reports the entry's line and exits with 3.
 //!
+//! An entry can also accept a trace that breaks a broker, or that is lost to a time-out.
+//!
 //! A list can also pin the traces that the target compares. It is then stale if one of them becomes inconclusive.
 
 mod file;
@@ -19,9 +21,10 @@ use fencepost_fixtures::TraceId;
 use fencepost_fixtures::program::write_file;
 use serde::{Deserialize, Serialize};
 
-use crate::replay::annotation::Annotations;
+use crate::replay::annotation::{Annotations, loss};
 use crate::replay::pattern;
-use crate::replay::replayer::{Breakdown, Verdict};
+use crate::replay::reason::LOST;
+use crate::replay::replayer::{Breakdown, Verdict, without_numbers};
 use crate::replay::runner::TraceResult;
 use crate::targets::{FaultKind, Place};
 use file::{Block, Item};
@@ -61,7 +64,10 @@ impl Entry {
         let (mut entries, mut changed) = (Vec::new(), false);
         for result in results.matching(self) {
             let mut entry = Self { trace: result.id.to_string(), ..self.clone() };
-            if let Some(deviation) = deviation(result).filter(|_| is_listable(result, annotations)) {
+            // A time-out says nothing about a known failure, so that entry stays.
+            let hides_failure = loss(annotations, &result.id).is_some() && !self.message.starts_with(LOST);
+            let is_replaced = is_listable(result, annotations) && !hides_failure;
+            if let Some(deviation) = deviation(result, annotations).filter(|_| is_replaced) {
                 (entry.step, entry.message) = deviation;
             }
             let passed = result.verdict == Some(Verdict::Passed);
@@ -118,12 +124,16 @@ fn step_of(at: Place) -> String {
     at.within.map_or_else(|| at.step.to_string(), |within| format!("{}.{within}", at.step))
 }
 
-/// The step and message of the entry for a failed or broken trace.
-fn deviation(result: &TraceResult) -> Option<(String, String)> {
+/// The step and message of the entry for a failed, broken or lost trace.
+fn deviation(result: &TraceResult, annotations: &Annotations) -> Option<(String, String)> {
     match result.verdict.as_ref()? {
         Verdict::Failed(failure) => Some((step_of(failure.at), failure.message())),
         Verdict::Broken(breakdown) => Some((step_of(breakdown.at.unwrap_or(Place::START)), breakdown.message())),
-        Verdict::Passed | Verdict::Inconclusive(_) => None,
+        // The step at which the time runs out may differ between runs.
+        Verdict::Inconclusive(_) => {
+            loss(annotations, &result.id).map(|why| (step_of(Place::START), format!("{LOST}{}", without_numbers(why))))
+        }
+        Verdict::Passed => None,
     }
 }
 
@@ -133,7 +143,7 @@ pub(crate) fn is_listable(result: &TraceResult, annotations: &Annotations) -> bo
         Some(Verdict::Broken(breakdown)) if breakdown.fault.kind != FaultKind::NotStarted => {
             annotations.get(&result.id).is_some_and(|annotation| annotation.is_broker_fault)
         }
-        verdict => matches!(verdict, Some(Verdict::Failed(_))),
+        verdict => matches!(verdict, Some(Verdict::Failed(_))) || loss(annotations, &result.id).is_some(),
     }
 }
 
@@ -216,8 +226,17 @@ impl Expectations {
     /// Compares `results` with the list. Set `filtered` if only some traces were selected: an entry that matches no
     /// result is then not stale.
     #[must_use]
-    #[expect(clippy::missing_panics_doc, reason = "no input makes it panic")]
     pub fn check(&self, results: &[&TraceResult], filtered: bool) -> Checked {
+        self.check_annotated(results, &Annotations::new(), filtered)
+    }
+
+    /// As [`Self::check`]. The annotations tell which traces were lost.
+    pub(crate) fn check_annotated(
+        &self,
+        results: &[&TraceResult],
+        annotations: &Annotations,
+        filtered: bool,
+    ) -> Checked {
         let mut checked = Checked::default();
         let (entries, indexed) = (self.index(), Results::new(results));
         for (entry, line) in self.entries() {
@@ -238,25 +257,24 @@ impl Expectations {
                 stale(format!("matches {} traces, and a wildcard may match {WILDCARD_LIMIT}", matching.len()));
             }
             for result in matching {
-                match &result.verdict {
-                    Some(Verdict::Broken(_)) if !entry.message.starts_with(Breakdown::PREFIX) => {
+                match (&result.verdict, deviation(result, annotations)) {
+                    (Some(Verdict::Broken(_)), _) if !entry.message.starts_with(Breakdown::PREFIX) => {
                         stale(format!("{} broke the target, which this entry does not expect", result.id));
                     }
-                    Some(Verdict::Failed(_) | Verdict::Broken(_)) => {
-                        let (step, message) = deviation(result).expect("a failed or broken trace");
-                        if step != entry.step {
-                            stale(format!("{} fails at step {step}, not at {}: {message}", result.id, entry.step));
-                        } else if message == entry.message {
-                            checked.listed.insert(result.id.clone());
-                        } else {
-                            stale(format!("{} fails differently: {message}", result.id));
-                        }
-                    }
-                    Some(Verdict::Passed) => stale(format!("{} passes", result.id)),
-                    Some(Verdict::Inconclusive(reason)) => {
+                    (Some(Verdict::Inconclusive(reason)), lost)
+                        if lost.is_none() || !entry.message.starts_with(LOST) =>
+                    {
                         stale(format!("{} could not be compared: {reason}", result.id));
                     }
-                    None => {}
+                    (_, Some((step, message))) if step != entry.step => {
+                        stale(format!("{} fails at step {step}, not at {}: {message}", result.id, entry.step));
+                    }
+                    (_, Some((_, message))) if message != entry.message => {
+                        stale(format!("{} fails differently: {message}", result.id));
+                    }
+                    (_, Some(_)) => checked.listed.extend([result.id.clone()]),
+                    (Some(_), None) => stale(format!("{} passes", result.id)),
+                    (None, None) => {}
                 }
             }
         }
@@ -295,7 +313,7 @@ impl Expectations {
         list.inherit_reasons(self);
         let (mut reasons, mut added) = (list.new_reasons(results, annotations), Vec::new());
         for result in results {
-            if let Some((step, message)) = deviation(result)
+            if let Some((step, message)) = deviation(result, annotations)
                 && let Some(reason) = reasons.remove(&result.id)
             {
                 let trace = result.id.to_string();

@@ -7,7 +7,7 @@ use fencepost_fixtures::TraceId;
 use super::file::Item;
 use super::index::Entries;
 use super::{Entry, Expectations, UNEXPLAINED, is_listable};
-use crate::replay::annotation::Annotations;
+use crate::replay::annotation::{Annotations, loss};
 use crate::replay::cause;
 use crate::replay::runner::TraceResult;
 
@@ -43,7 +43,11 @@ impl Expectations {
         let failed = cause::group(unlisted(), annotations).into_iter();
         let failed = failed.map(|failures| failures.into_iter().map(|(result, _)| result).collect::<Vec<_>>());
         let broken = cause::group_broken(unlisted().filter(|result| is_listable(result, annotations)), annotations);
-        for group in failed.chain(broken) {
+        let mut lost: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (why, result) in unlisted().filter_map(|result| Some((loss(annotations, &result.id)?, result))) {
+            lost.entry(why).or_default().push(result);
+        }
+        for group in failed.chain(broken).chain(lost.into_values()) {
             let first = &group[0].id;
             reasons.extend(group.iter().map(|result| (&result.id, format!("{PREFIX}{first}"))));
             reasons.insert(first, UNEXPLAINED.to_owned());

@@ -43,6 +43,7 @@ use crate::targets::{
 use comparing::compare_wire;
 pub(crate) use comparing::expected_phrase;
 use evidence::{Evidence, Observation};
+pub(crate) use verdict::without_numbers;
 pub use verdict::{Breakdown, Counts, Failure, PastStep, Replay, Verdict};
 
 /// Replays `trace` on `target` with `settings`. `hello` is the target's description of itself.

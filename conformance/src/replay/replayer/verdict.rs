@@ -115,15 +115,20 @@ impl Breakdown {
     /// The fault's message with `N` for each number but a version, because ports and checksums differ between runs.
     /// Expectation lists store this text.
     pub(crate) fn message(&self) -> String {
-        let words = self.fault.message.split_inclusive(|character: char| !character.is_alphanumeric());
-        words.fold(Self::PREFIX.to_owned(), |text, word| {
-            if word.starts_with(|first: char| first.is_ascii_digit()) {
-                text + "N" + word.trim_start_matches(char::is_alphanumeric)
-            } else {
-                text + word
-            }
-        })
+        format!("{}{}", Self::PREFIX, without_numbers(&self.fault.message))
     }
+}
+
+/// Replaces each word that starts with a digit by `N`.
+pub(crate) fn without_numbers(message: &str) -> String {
+    let words = message.split_inclusive(|character: char| !character.is_alphanumeric());
+    words.fold(String::new(), |text, word| {
+        if word.starts_with(|first: char| first.is_ascii_digit()) {
+            text + "N" + word.trim_start_matches(char::is_alphanumeric)
+        } else {
+            text + word
+        }
+    })
 }
 
 /// The result of replaying one trace.

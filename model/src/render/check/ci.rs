@@ -3,11 +3,12 @@
 use std::fmt::Write;
 use std::time::Duration;
 
+use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 use serde_json::{Value, json};
 
-use super::explanation::{established, headline, unexpected};
+use super::explanation::{Explained, established, headline, unexpected};
 use super::summary;
 use super::table::notices;
 use crate::check::outcome::{Outcome, Run};
@@ -20,7 +21,7 @@ const WARNING: &str = "warning";
 
 /// One suite per protocol and one test per configuration.
 pub(crate) fn junit(outcome: &Outcome, program: &str) -> String {
-    let mut report = Report::new(program);
+    let (mut report, conclusion) = (Report::new(program), outcome.conclusion());
     for runs in outcome.runs.chunk_by(|a, b| a.protocol == b.protocol) {
         let mut suite = TestSuite::new(runs[0].protocol);
         suite.add_properties(outcome.assumptions.iter().map(|text| ("assumptions", text.as_str())));
@@ -32,6 +33,9 @@ pub(crate) fn junit(outcome: &Outcome, program: &str) -> String {
                     outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)).collect();
                 status = TestCaseStatus::non_success(kind);
                 status.set_message(headline(run, first)).set_description(details);
+            } else if let Some(advice) = conclusion.untested(&run.heading()) {
+                status = TestCaseStatus::non_success(NonSuccessKind::Error);
+                status.set_message(format!("nothing was tested: {advice}"));
             }
             let mut case = TestCase::new(run.subject.name(), status);
             case.set_classname(run.protocol).set_time(Duration::from_secs_f64(outcome.verdicts(run)[0].seconds));
@@ -44,9 +48,10 @@ pub(crate) fn junit(outcome: &Outcome, program: &str) -> String {
         report.add_test_suite(suite);
     }
     // A stale matrix or an unreached label fails the check although every configuration may pass.
-    if outcome.report.cut || !outcome.report.stale.is_empty() || !outcome.report.dead.is_empty() {
+    let looks_green = conclusion.exit_code() != 0 && report.failures + report.errors == 0;
+    if looks_green || outcome.report.cut || !outcome.report.stale.is_empty() || !outcome.report.dead.is_empty() {
         let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
-        status.set_message(result(outcome)).set_description(notices(&outcome.report, program));
+        status.set_message(result(&conclusion)).set_description(notices(&outcome.report, program));
         let mut suite = TestSuite::new("check");
         suite.add_test_case(TestCase::new("the run as a whole", status));
         report.add_test_suite(suite);
@@ -67,12 +72,13 @@ pub(crate) fn markdown(outcome: &Outcome, program: &str) -> String {
         (UNCHECKED, "some properties were not checked in every state"),
         (WARNING, "see the warnings"),
     ];
-    let notes = notes.into_iter().filter(|(kind, _)| outcome.report.exit_code() == 0 && has(kind));
-    let heading: Vec<_> = std::iter::once(result(outcome)).chain(notes.map(|(_, note)| note)).collect();
+    let (conclusion, mut explained) = (outcome.conclusion(), Explained::default());
+    let notes = notes.into_iter().filter(|(kind, _)| conclusion.exit_code() == 0 && has(kind));
+    let heading: Vec<_> = std::iter::once(result(&conclusion)).chain(notes.map(|(_, note)| note)).collect();
     let mut out = format!("## Model check: {}\n\n", heading.join("; "));
     code_block(&mut out, &summary::text(outcome, program));
     for run in &outcome.runs {
-        let details: String = outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)).collect();
+        let details = explained.unexpected(outcome, run, program).concat();
         if out.len() + details.len() > MARKDOWN_BYTES {
             return out + "\nMore results are in the JSON report.\n";
         }
@@ -120,9 +126,10 @@ pub(crate) fn code_block(out: &mut String, text: &str) {
     }
 }
 
-fn result(outcome: &Outcome) -> &'static str {
-    match outcome.report.exit_code() {
+fn result(conclusion: &Conclusion) -> &'static str {
+    match conclusion.exit_code() {
         0 => "passed",
+        2 => "FAILED, a question tested nothing",
         3 => "FAILED, the matrix is stale",
         4 => "FAILED, cut short",
         _ => "FAILED",

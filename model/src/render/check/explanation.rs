@@ -1,5 +1,6 @@
 //! What one configuration's result means, and what to run next.
 
+use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use indexmap::{IndexMap, IndexSet};
@@ -7,7 +8,7 @@ use indexmap::{IndexMap, IndexSet};
 use super::paragraph;
 use super::scope::{self, list};
 use super::table::grouped;
-use crate::cause::Cause;
+use crate::cause::{Cause, harm_rank};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::plan::Decider;
 use crate::check::verdict::{Answer, Verdict};
@@ -18,6 +19,43 @@ use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
 use crate::render::show;
+
+/// The known causes that a report has explained, each with the violation that showed it.
+#[derive(Default)]
+pub(super) struct Explained(BTreeMap<String, String>);
+
+impl Explained {
+    /// Explains the unexpected verdicts of a run. Only the most harmful violation of a known cause names that cause and
+    /// shows its steps.
+    pub(super) fn unexpected(&mut self, outcome: &Outcome, run: &Run, program: &str) -> Vec<String> {
+        let mut verdicts: Vec<_> = outcome.unexpected(run).collect();
+        verdicts.sort_by_key(|verdict| (!verdict.is_summary(), harm_rank(run.protocol, &verdict.property)));
+        let (mut texts, mut repeated) = (Vec::new(), String::new());
+        for verdict in verdicts {
+            let cause = known_cause(run, verdict).filter(|_| !verdict.steps.is_empty());
+            let Some(first) = cause.as_ref().and_then(|cause| self.0.get(cause)) else {
+                self.0.extend(cause.map(|cause| (cause, run.property_name(&verdict.property).to_owned())));
+                texts.push(unexpected(run, verdict, program));
+                continue;
+            };
+            let title = run.subject.property_title(&verdict.property);
+            let _ = writeln!(repeated, "  {title} {} steps, from the same cause as {first} above.", verdict.found);
+        }
+        texts.extend((!repeated.is_empty()).then(|| format!("{}:\n{repeated}", run.heading())));
+        texts
+    }
+}
+
+/// The line that names a violation's cause, if that is known.
+fn known_cause(run: &Run, verdict: &Verdict) -> Option<String> {
+    match run.causes.get(verdict.property.as_str())? {
+        Cause::Finding(finding) => Some(format!("Finding {}: {}\n", finding.name, finding.title)),
+        Cause::FixedInKafka(bug, _) => Some(format!("Kafka bug {}: {}\n", bug.label(), bug.title)),
+        Cause::Limit(limit) => Some(format!("Known limit:  {}\n", limit.cause)),
+        Cause::Permitted(when) => Some(format!("Permitted:    the property is not claimed {when}.\n")),
+        _ => None,
+    }
+}
 
 /// Explains an unexpected verdict. A new violation comes with its counterexample.
 pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String {
@@ -53,13 +91,7 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
 pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
     let name = run.property_name(&verdict.property);
     let arguments = format!("{} --violates {name}", verdict.configuration);
-    let mut out = match run.causes.get(verdict.property.as_str()) {
-        Some(Cause::Finding(finding)) => format!("Finding {}: {}\n", finding.name, finding.title),
-        Some(Cause::FixedInKafka(bug, _)) => format!("Kafka bug {}: {}\n", bug.label(), bug.title),
-        Some(Cause::Limit(limit)) => format!("Known limit:  {}\n", limit.cause),
-        Some(Cause::Permitted(when)) => format!("Permitted:    the property is not claimed {when}.\n"),
-        _ => String::new(),
-    };
+    let mut out = known_cause(run, verdict).unwrap_or_default();
     let _ = writeln!(out, "Explore it:   {program} explore {arguments}");
     let path = verdict.path.as_ref().and_then(|path| path.parse().ok());
     if path.is_some_and(|path| {

@@ -22,8 +22,8 @@ pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
     let (detailed, runs): (Vec<_>, Vec<_>) = outcome.runs.iter().partition(|run| run.own || outcome.runs.len() == 1);
     let problems = problems(outcome, &runs, program);
     let warnings: String = runs.iter().map(|run| warnings(run)).collect();
-    let end = totals(&outcome.report) + &next_steps(outcome, program);
-    let room = LINES - problems.lines().count() - end.lines().count();
+    let end = totals(&outcome.report, &outcome.conclusion()) + &next_steps(outcome, program);
+    let room = LINES.saturating_sub(problems.lines().count() + end.lines().count()).max(LINES / 6);
     let protocols = |is_brief| -> String {
         runs.chunk_by(|a, b| a.protocol == b.protocol).map(|runs| protocol(outcome, runs, is_brief)).collect()
     };
@@ -176,7 +176,7 @@ fn next_steps(outcome: &Outcome, program: &str) -> String {
     let mut steps = Vec::new();
     if outcome.runs.len() > 1 && outcome.report.cut {
         steps.push("check NAME --walks 10000 --seed 1".to_owned());
-    } else if outcome.runs.len() > 1 && outcome.report.exit_code() != 0 {
+    } else if outcome.runs.len() > 1 && outcome.conclusion().exit_code() != 0 {
         steps.push("check NAME".to_owned());
     }
     steps.extend(FINDINGS.iter().find(ran).map(|finding| format!("show {}", finding.name)));

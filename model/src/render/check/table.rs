@@ -3,8 +3,10 @@
 use std::fmt::Write;
 
 use anstyle::{AnsiColor, Style};
+use fencepost_fixtures::program::ledger::Conclusion;
 
-use super::explanation::{established, unchecked, unexpected, warnings};
+use super::explanation::{Explained, established, unchecked, warnings};
+use super::paragraph;
 use crate::check::outcome::Outcome;
 use crate::check::plan::Decider;
 use crate::check::progress::short;
@@ -12,6 +14,8 @@ use crate::check::verdict::{Answer, Place, Report, Verdict};
 
 const BAD: Style = AnsiColor::Red.on_default().bold();
 const HEAD: Style = Style::new().bold();
+/// Fewer expected fingerprint collisions than this are not worth a note. One search reaches it at 190 million states.
+const NOTABLE_COLLISIONS: f64 = 0.001;
 
 /// Formats a number with thousands separators, as in `128,883`.
 #[must_use]
@@ -34,18 +38,18 @@ pub fn text(report: &Report, program: &str) -> String {
     for verdict in report.verdicts.iter().filter(|verdict| !verdict.as_expected) {
         explain(&mut text, verdict, program);
     }
-    text + &footer(report, program)
+    text + &footer(report, &report.ledger().close(), program)
 }
 
-/// Like [`text`], with explanations that need the configurations. Properties appear by name or, for scripts, by id.
-pub(crate) fn of_outcome(outcome: &Outcome, by_name: bool, program: &str) -> String {
+/// Like [`text`], with explanations that need the configurations. Properties appear by name and id.
+pub(crate) fn of_outcome(outcome: &Outcome, program: &str) -> String {
     let mut verdicts = outcome.report.verdicts.clone();
-    let mut details = Vec::new();
+    let (mut details, mut explained) = (Vec::new(), Explained::default());
     for run in &outcome.runs {
-        for verdict in verdicts[run.verdicts.clone()].iter_mut().filter(|_| by_name) {
+        for verdict in &mut verdicts[run.verdicts.clone()] {
             verdict.property = run.subject.property_title(&verdict.property);
         }
-        details.extend(outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)));
+        details.extend(explained.unexpected(outcome, run, program));
         details.push(if run.own { established(outcome, run) } else { warnings(run) });
     }
     details.push(unchecked(&outcome.runs.iter().filter(|run| !run.own).collect::<Vec<_>>()));
@@ -53,7 +57,7 @@ pub(crate) fn of_outcome(outcome: &Outcome, by_name: bool, program: &str) -> Str
     details.retain(|detail| !detail.is_empty());
     let symbolic = outcome.runs.iter().filter(|run| matches!(run.decider, Decider::Symbolic { .. }));
     details.insert(0, table(&verdicts, &symbolic.map(|run| run.verdicts.start).collect::<Vec<_>>()));
-    details.join("\n") + &footer(&outcome.report, program)
+    details.join("\n") + &footer(&outcome.report, &outcome.conclusion(), program)
 }
 
 /// Formats the problems that concern no single configuration, such as stale matrix entries and unreached coverage
@@ -81,10 +85,10 @@ pub(super) fn notices(report: &Report, program: &str) -> String {
     text
 }
 
-fn footer(report: &Report, program: &str) -> String {
+fn footer(report: &Report, conclusion: &Conclusion, program: &str) -> String {
     let mut text = notices(report, program) + "\n";
     places(&mut text, &report.places);
-    text + &totals(report)
+    text + &totals(report, conclusion)
 }
 
 /// Appends one line of statistics per process of a distributed check.
@@ -234,8 +238,17 @@ pub fn numbered(steps: &[String]) -> String {
     text
 }
 
-pub(super) fn totals(report: &Report) -> String {
+/// The questions that tested nothing, and the result of the whole check.
+pub(super) fn totals(report: &Report, conclusion: &Conclusion) -> String {
     let mut text = String::new();
+    for problem in conclusion.problems() {
+        let _ = write!(
+            text,
+            "NOTHING TESTED by {}\n{}",
+            problem.subject.as_deref().unwrap_or_default(),
+            paragraph(&problem.message)
+        );
+    }
     let all = report.verdicts.len();
     let failures = report.verdicts.iter().filter(|verdict| matches!(verdict.expected, Answer::FailsIn(_))).count();
     let wrong = report.verdicts.iter().filter(|verdict| !verdict.as_expected).count();
@@ -245,14 +258,14 @@ pub(super) fn totals(report: &Report) -> String {
     let _ = match (report.cut, wrong) {
         (true, _) if found => writeln!(text, "CUT SHORT: the violations are real; the rest is undecided."),
         (true, _) => writeln!(text, "CUT SHORT: the check is incomplete and gives no verdict."),
-        (false, 0) if report.exit_code() == 0 => writeln!(text, "All as expected."),
+        (false, 0) if conclusion.exit_code() == 0 => writeln!(text, "All as expected."),
         (false, 0) => writeln!(text, "The verdicts match, but the check FAILED for the reasons above."),
         (false, 1) => writeln!(text, "1 of them is not as expected."),
         (false, wrong) => writeln!(text, "{wrong} of them are not as expected."),
     };
     let memory = memory(report.peak_memory_bytes);
     let _ = write!(text, "{} states in {:.1} s, peak memory {memory}.", short(report.unique), report.seconds);
-    if report.expected_collisions > 0.0 {
+    if report.expected_collisions >= NOTABLE_COLLISIONS {
         let _ = write!(text, " Expected number of fingerprint collisions: {:.1e}.", report.expected_collisions);
     }
     text.push('\n');
