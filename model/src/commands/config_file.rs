@@ -10,6 +10,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value, json};
 
 use super::CliError;
+use super::starter::Starter;
 use crate::check::own::{Expected, ExpectedVerdict};
 use crate::engine::keys::{About, text};
 use crate::engine::protocol::Walks;
@@ -164,9 +165,10 @@ impl ConfigFile {
 pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
     let subject = custom.subject.as_ref();
     let base = subject.name().split(':').next().unwrap_or("");
-    let mut out = format!(
-        "# PROTOCOL/VARIANT[+MUTANT]/BOUNDS. It supplies every key that is left out below.\nconfiguration: {base}\n"
-    );
+    let starter = Starter::of(custom);
+    let mut out = starter.map(Starter::introduction).unwrap_or_default();
+    out.push_str("# PROTOCOL/VARIANT[+MUTANT]/BOUNDS. It supplies every key that is left out below.\n");
+    let _ = writeln!(out, "configuration: {base}");
     for (section, keys) in [("set", &custom.bounds), ("rules", &custom.rules)] {
         if !keys.is_empty() {
             let _ = writeln!(out, "\n{section}:");
@@ -181,6 +183,7 @@ pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
     let _ = writeln!(out, "walks: {{number: {number}, seed: {seed}, steps: {steps}}}");
     let unconditional = Question::parse(subject.name()).is_ok_and(|question| question.unconditional);
     out.push_str("\n# Check every property in every state, even after an event that it excludes.\n");
+    out.push_str("# With false, a setting that permits a loss switches the property off, and the check passes.\n");
     let _ = writeln!(out, "unconditional: {unconditional}\n\n# A property's verdict: {VERDICTS}.");
     out.push_str("# `states: N` pins the number of states. Any other violation fails the check.\nexpect:\n");
     if let Some(states) = expected.states {
@@ -188,6 +191,9 @@ pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
     }
     for (property, verdict) in &expected.verdicts {
         let _ = writeln!(out, "  {}: {verdict}", subject.property_name(subject.properties()[*property].id));
+    }
+    if let Some(starter) = starter.filter(|_| expected.verdicts.is_empty()) {
+        let _ = writeln!(out, "  {}: {}", starter.property, ExpectedVerdict::Holds);
     }
     out
 }

@@ -20,6 +20,7 @@ mod reports;
 mod selection;
 pub(crate) mod show;
 pub(crate) mod simulate;
+mod starter;
 
 use std::io::{self, Write};
 use std::path::PathBuf;

@@ -23,5 +23,6 @@ mod questions;
 mod releases;
 mod scope;
 mod show;
+mod starter;
 mod toy;
 mod world;

@@ -31,3 +31,7 @@ use crate::engine::keys;
 /// The name of each protocol's least bounds, to which a hunt adds work and faults.
 #[doc(hidden)]
 pub const GENERAL: &str = "general";
+
+/// The name of the bounds from which a user's first question starts. Unlike all others, they have no conditions by default.
+#[doc(hidden)]
+pub const STARTER: &str = "starter";

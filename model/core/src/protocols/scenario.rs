@@ -2,8 +2,8 @@
 
 use std::fmt::Display;
 
-use super::GENERAL;
 use super::tunable::Tunable;
+use super::{GENERAL, STARTER};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 
 /// Scenarios in the order of the report. The default value of `Mutant` means none.
@@ -56,6 +56,12 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
         self
     }
 
+    /// Adds bounds with work and faults in which `kafka`, the variant of the latest release, violates nothing.
+    pub(super) fn with_starter(mut self, kafka: &'static str, bounds: B) -> Self {
+        self.add(Tier::Full, STARTER, bounds).about("work and faults; start a question file here").under(&[kafka]);
+        self
+    }
+
     /// The usual scenario for a mutant: planted in the fixed variant, and part of the default check.
     pub(super) fn case(&mut self, mutant: M, (name, bounds): (&'static str, B)) -> &mut Scenario<M, B> {
         let fixed = self.fixed;
@@ -77,6 +83,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
             let name = format!("{}/{name}", P::NAME);
             P::validate(&protocol.bounds(), P::Mutant::from(mutant))
                 .unwrap_or_else(|problem| panic!("{name}: {problem}"));
+            let protocol = if scenario.name == STARTER { protocol.without_conditions() } else { protocol };
             Configuration { name, tier, reason, walks: scenario.walks, protocol }
         };
         let mut configurations = Vec::new();

@@ -1,7 +1,7 @@
 //! Configurations that users put together.
 //!
 //! A name says everything about such a configuration, so it can travel in a trace or to another machine:
-//! `PROTOCOL/VARIANT[+MUTANT]/BOUNDS[:KEY=VALUE]...[:rule.KEY=VALUE]...[:unconditional=true][:walks=NUMBER,SEED,STEPS]`.
+//! `PROTOCOL/VARIANT[+MUTANT]/BOUNDS[:KEY=VALUE]...[:rule.KEY=VALUE]...[:unconditional=BOOLEAN][:walks=NUMBER,SEED,STEPS]`.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use super::names::Name;
 use super::release::{self, Release};
 use super::shipped::Shipped;
 use super::typed::Typed;
-use super::{Entry, GENERAL, Registry, Subject, UnknownName};
+use super::{Entry, GENERAL, Registry, STARTER, Subject, UnknownName};
 use crate::engine::keys::{About, Key, text};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::engine::survey::StateSpace;
@@ -77,6 +77,7 @@ impl Question {
     pub fn parse(name: &str) -> Result<Self, QuestionError> {
         let mut parts = name.split(':');
         let mut question = Self { base: parts.next().unwrap_or("").to_owned(), ..Self::default() };
+        question.unconditional = question.has_starter_bounds();
         for part in parts {
             let (key, value) = key_and_value(part).map_err(QuestionError::Invalid)?;
             if let Some(rule) = key.strip_prefix("rule.") {
@@ -94,6 +95,12 @@ impl Question {
             }
         }
         Ok(question)
+    }
+
+    /// A name with these bounds is unconditional unless it says otherwise.
+    #[must_use]
+    pub fn has_starter_bounds(&self) -> bool {
+        Name::of(&self.base).bounds == STARTER
     }
 }
 
@@ -117,7 +124,8 @@ impl Registry {
         }
         let mut custom = self.with_changes(question)?;
         if question.unconditional && !custom.subject.conditions().is_empty() {
-            let name = format!("{}:unconditional=true", custom.subject.name());
+            let suffix = if question.has_starter_bounds() { "" } else { ":unconditional=true" };
+            let name = format!("{}{suffix}", custom.subject.name());
             let refused = || QuestionError::Invalid(format!("{} does not support --unconditional", question.base));
             custom.subject = custom.subject.without_conditions(name).ok_or_else(refused)?;
         }
@@ -219,7 +227,7 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     // so there it also keeps the bugs that have no effect yet.
     let has_own_bugs =
         |release: &Release| !bugs.is_empty() || name.bounds == GENERAL && !release.mutants(&[]).is_empty();
-    let (full_name, variant, template) = if let Some(mut release) = release.filter(has_own_bugs) {
+    let (mut full_name, variant, template) = if let Some(mut release) = release.filter(has_own_bugs) {
         let mut full_name = Name { variant: &release.version.to_string(), ..name }.to_string();
         append_changes(&mut full_name, "", &bounds_of_release, &described.0);
         append_changes(&mut full_name, "rule.", &about(rule_keys(&schema, &mut start)), &described.1);
@@ -241,6 +249,9 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
         append_changes(&mut full_name, "rule.", &about(rule_keys(&schema, &mut start)), &described.1);
         (full_name, variant, template)
     };
+    if question.has_starter_bounds() && !question.unconditional {
+        full_name.push_str(":unconditional=false");
+    }
     let rules = serde_json::from_value(rules).expect("the values come from the rules' schema");
     let protocol = template.protocol.rebuilt(variant.name, rules, bugs.first().copied().unwrap_or(mutant), bounds);
     let Configuration { reason, walks, .. } = *template;

@@ -28,7 +28,7 @@ use self::typed::Typed;
 use crate::engine::protocol::{Exported, Goal};
 use crate::engine::survey::{Reads, StateSpace};
 #[doc(hidden)]
-pub use crate::protocols::GENERAL;
+pub use crate::protocols::{GENERAL, STARTER};
 
 /// A registered protocol.
 #[expect(clippy::exhaustive_structs, reason = "released")]

@@ -96,7 +96,7 @@ fn planted(list: &mut List) {
 }
 
 pub(super) fn scenarios() -> List {
-    List::of(KAFKA, &[designs, planted]).with_general(Bounds::IDLE)
+    List::of(KAFKA, &[designs, planted]).with_general(Bounds::IDLE).with_starter(KAFKA, Bounds { sessions: 1, ..EAGER })
 }
 
 impl Catalogue for Classic {

@@ -102,7 +102,8 @@ fn planted(list: &mut List) {
 }
 
 pub(super) fn scenarios() -> List {
-    List::of(FIXED, &[designs, planted]).with_general(Bounds::idle())
+    let starter = with("down=C:writes=1:crashes=1:lossy=true:stops=1");
+    List::of(FIXED, &[designs, planted]).with_general(Bounds::idle()).with_starter(KAFKA, starter)
 }
 
 impl Catalogue for Controller {

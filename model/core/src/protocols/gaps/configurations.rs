@@ -38,6 +38,12 @@ const COPIED_LEADER: Bounds = Bounds {
     ..two(Budget { writes: 3, elections: 2, shrinks: 1, cleanings: 1, ..NONE })
 };
 const ELECTIONS: Bounds = two(Budget { writes: 2, elections: 3, ..NONE });
+/// The cleaner runs while leaders change, a follower is fenced and a broker restarts.
+const STARTER: Bounds = Bounds {
+    brokers: 3,
+    min_isr: 2,
+    ..two(Budget { writes: 2, elections: 2, shrinks: 1, restarts: 1, cleanings: 1, ..NONE })
+};
 
 fn designs(list: &mut List) {
     let mut add = |tier, name, bounds, reason| {
@@ -102,7 +108,7 @@ fn planted(list: &mut List) {
 }
 
 pub(super) fn scenarios() -> List {
-    List::of(FIXED, &[designs, planted]).with_general(Bounds::IDLE)
+    List::of(FIXED, &[designs, planted]).with_general(Bounds::IDLE).with_starter(KAFKA, STARTER)
 }
 
 impl Catalogue for Gaps {

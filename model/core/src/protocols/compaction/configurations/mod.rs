@@ -8,7 +8,7 @@ use fencepost_fixtures::variants::{CompactionRules, Rules, find};
 
 use super::Compaction;
 use super::added::{self, Added, AddedMutant, AllBounds};
-use super::bounds::{Bounds, Setting};
+use super::bounds::{Bounds, Isolation, Setting};
 use super::mutant::{self, Mutant};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::scenario::{Scenario, Scenarios};
@@ -48,6 +48,16 @@ fn added_model<M: Into<AnyMutant<Mutant, AddedMutant>>>(
 }
 
 const GENERAL: Bounds = Bounds { offsets: 1, rolls: 0, clock: 1, retention: 1, ..Bounds::BASE };
+/// A consumer reads while the cleaner runs and the broker crashes.
+const STARTER: Bounds = Bounds {
+    offsets: 3,
+    keys: 2,
+    clock: 3,
+    reader: Some(Isolation::ReadCommitted),
+    crashes: true,
+    replays: true,
+    ..Bounds::BASE
+};
 
 impl Catalogue for Compaction {
     fn configurations() -> Vec<Configuration<Self>> {
@@ -61,7 +71,8 @@ impl Catalogue for Compaction {
             scenarios::larger,
             mutant::scenarios,
         ];
-        let mut configurations = List::of(ORACLE, &groups).with_general(GENERAL).configurations(model);
+        let list = List::of(ORACLE, &groups).with_general(GENERAL).with_starter("kafka-4.4", STARTER);
+        let mut configurations = list.configurations(model);
         let added = AddedList::of(ORACLE, &[scenarios::snapshots, scenarios::round_events, added::scenarios]);
         configurations.extend(added.configurations(added_model));
         configurations

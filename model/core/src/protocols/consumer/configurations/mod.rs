@@ -6,7 +6,7 @@ pub mod scenarios;
 use super::Consumer;
 use super::bounds::{Bounds, Setting, Start};
 use super::mutant::{self, Mutant};
-use super::rules::rules;
+use super::rules::{KIP_320, rules};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::scenario::{Scenario, Scenarios};
 
@@ -27,6 +27,19 @@ const GENERAL: Bounds = Bounds {
     ..Bounds::BASE
 };
 
+/// The leader changes and a connection is lost, while the third replica is still behind.
+const STARTER: Bounds = Bounds {
+    brokers: 3,
+    start: Start { alone: false, ..Bounds::BASE.start },
+    clean: 1,
+    unclean: 0,
+    follows: [1; 3],
+    appends: [0, 1, 0],
+    metadata: 2,
+    fails: 1,
+    ..Bounds::BASE
+};
+
 impl Catalogue for Consumer {
     fn configurations() -> Vec<Configuration<Self>> {
         let groups = [
@@ -37,7 +50,7 @@ impl Catalogue for Consumer {
             scenarios::late_error,
             mutant::scenarios,
         ];
-        List::of(ORACLE, &groups).with_general(GENERAL).configurations(model)
+        List::of(ORACLE, &groups).with_general(GENERAL).with_starter(KIP_320, STARTER).configurations(model)
     }
 
     fn goals() -> Vec<Goal> {

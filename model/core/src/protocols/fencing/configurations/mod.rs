@@ -31,11 +31,13 @@ fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Boun
 }
 
 const GENERAL: Bounds = Bounds { topics: Topics { t: 1, u: 0 }, targets: 0, commits: 0, ..Bounds::BASE };
+/// A partition moves, and a session times out, while commits are in flight.
+const STARTER: Bounds = Bounds { targets: 1, sessions: 1, ..Bounds::BASE };
 
 impl Catalogue for Fencing {
     fn configurations() -> Vec<Configuration<Self>> {
         let groups = [scenarios::base, scenarios::larger, mutant::scenarios];
-        List::of(ORACLE, &groups).with_general(GENERAL).configurations(model)
+        List::of(ORACLE, &groups).with_general(GENERAL).with_starter("kafka-4.4", STARTER).configurations(model)
     }
 
     fn goals() -> Vec<Goal> {

@@ -11,10 +11,10 @@ use fencepost_fixtures::variants::added::ReplicationRules;
 
 use super::Replication;
 use super::added::{self, Added, AddedMutant};
-use super::bounds::{Bounds, Setting};
+use super::bounds::{Bounds, Setting, led_by};
 use super::log::MAX_BROKERS;
 use super::mutant::{self, Mutant};
-use super::rules::rules;
+use super::rules::{KAFKA, rules};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::scenario::{Scenario, Scenarios};
 use crate::protocols::tunable::AnyMutant;
@@ -40,6 +40,8 @@ fn model<M: Into<AnyMutant<Mutant, AddedMutant>>>(
 }
 
 const GENERAL: Bounds = Bounds { writes: [0; MAX_BROKERS], fenced: 0, ..Bounds::BASE };
+/// Both ISR members can be fenced while the third replica is still behind.
+const STARTER: Bounds = Bounds { elr: true, start: led_by(0, 0, 0b11), fences: 2, fenced: 0b11, ..Bounds::THREE };
 
 /// The configurations that [`SplitFetch`](super::SplitFetch) runs.
 pub(super) fn with_split_fetches() -> Vec<Configuration<Replication>> {
@@ -62,7 +64,8 @@ impl Catalogue for Replication {
             simulated::simulated,
             mutant::scenarios,
         ];
-        let mut configurations = List::of(ORACLE, &groups).with_general(GENERAL).configurations(model);
+        let list = List::of(ORACLE, &groups).with_general(GENERAL).with_starter(KAFKA, STARTER);
+        let mut configurations = list.configurations(model);
         configurations.extend(Scenarios::of(ORACLE, &[added::scenarios]).configurations(model));
         configurations
     }

@@ -1,0 +1,53 @@
+//! The question file that a new user starts from guards something.
+
+use serde_json::{Value, json};
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+/// Checks the printed file, and returns the unsafe change that it names.
+fn guards_its_property(protocol: &str) -> String {
+    let folder = Folder::new();
+    expect(&folder, &format!("check {protocol}/kafka-4.4/starter --print-config > q.yaml"), 0, &[]);
+    let file = read(&folder, "q.yaml");
+    assert!(file.contains("\nunconditional: true\n"), "{file}");
+    let (_, change) = file.lines().find_map(|line| line.split_once("--config FILE ")).expect("an unsafe change");
+    let property = file.lines().last().and_then(|line| line.trim().strip_suffix(": holds")).expect("a property");
+
+    expect(&folder, "check --config q.yaml --threads 1 --json r.json", 0, &[]);
+    let summary = folder.report()["verdicts"][0].take();
+    // Missing work, and a fault that never occurs, are warnings.
+    assert!(summary["warnings"].is_null() && summary["occurred_faults"] != json!([]), "{summary}");
+
+    expect(&folder, &format!("check --config q.yaml {change} --threads 1 --json r.json"), 1, &[]);
+    let report = folder.report();
+    let is_violated = |verdict: &Value| verdict["name"] == property && verdict["as_expected"] == false;
+    assert!(report["verdicts"].as_array().expect("a list").iter().any(is_violated), "{report}");
+    change.to_owned()
+}
+
+#[test]
+fn unclean_elections_fail_the_starter_of_replication() {
+    assert_eq!(guards_its_property("replication"), "--set unclean.leader.election.enable=true");
+}
+
+#[test]
+fn the_starter_of_every_other_model_passes_and_fails_with_its_unsafe_change() {
+    let listing = expect(&Folder::new(), "check --list '*/general'", 0, &[]);
+    let protocols: Vec<_> = listing.lines().filter_map(|line| line.split([' ', '/']).filter(|word| !word.is_empty()).nth(1)).collect();
+    assert!(protocols.len() >= 7, "{listing}");
+    for protocol in protocols.into_iter().filter(|protocol| *protocol != "replication") {
+        guards_its_property(protocol);
+    }
+}
+
+#[test]
+fn only_the_starter_bounds_are_unconditional_unless_the_name_says_otherwise() {
+    let (folder, unclean) = (Folder::new(), "consumer/kip-320/starter:unclean=1:appends=0,0,0");
+    expect(&folder, &format!("check {unclean}"), 1, &["consumed-record-kept"]);
+    let lenient = format!("{unclean}:unconditional=false");
+    expect(&folder, &format!("check {lenient}"), 0, &[":unconditional=false", "Not checked after an unclean election"]);
+    expect(&folder, &format!("check {lenient} --print-config"), 0, &["\nunconditional: false\n"]);
+    let general = expect(&folder, "check consumer/kip-320/general --print-config", 0, &["\nunconditional: false\n"]);
+    assert!(general.ends_with("expect:\n"), "{general}");
+}
