@@ -65,6 +65,10 @@ impl Protocol for Gaps {
         Some(&self.events)
     }
 
+    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
+        properties::step_violations(&before.actors, step_of(action), &after.actors)
+    }
+
     /// Only fetches have no budget, and a fetch that changes nothing is no step.
     fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
         state.actors.steps(world.protocol.setting()).is_empty()
@@ -112,6 +116,7 @@ impl Protocol for Gaps {
     }
 
     fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
-        display::harm(self.setting(), &walk.last()?.0.actors, property)
+        let in_step = display::unrequested_deletion(walk).filter(|_| property == "G1");
+        in_step.or_else(|| display::harm(self.setting(), &walk.last()?.0.actors, property))
     }
 }

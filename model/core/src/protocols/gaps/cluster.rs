@@ -77,6 +77,11 @@ impl Replica {
         Self { log: Log::at(0), in_isr, position: 0, failed: false, checked: false, checkpoint: (0, 0) }
     }
 
+    /// The log start offset, or the checkpointed one if a truncation has left that higher.
+    pub(super) fn highest_start(&self) -> Offset {
+        self.log.start.max(self.checkpoint.0)
+    }
+
     /// Starts the fetcher. Without an epoch the leader cannot check the log, so only the committed records stay.
     fn follow(&mut self, setting: &Setting, labels: &mut Labels) {
         if self.log.epochs.is_empty() {

@@ -196,3 +196,11 @@ pub(super) fn harm(setting: &Setting, cluster: &Cluster, property: &str) -> Opti
         }
     })
 }
+
+/// The harm of a last step that moves a log start offset too far.
+pub(super) fn unrequested_deletion(walk: &Walk<Gaps>) -> Option<Harm> {
+    let (before, action, after) = last_step(walk)?;
+    let id = violations::unrequested_deletion(&before.actors, step_of(action), &after.actors)?;
+    let start = after.actors.replica(id).highest_start();
+    Some(Harm::new(format!("{}'s log starts at {start}, but neither DeleteRecords nor retention went that far.", broker(id))))
+}

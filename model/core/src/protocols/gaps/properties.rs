@@ -1,11 +1,11 @@
 //! The properties of a log with gaps. [`violations`](super::violations) decides each of them.
 
 use super::Gaps;
-use super::cluster::Cluster;
+use super::cluster::{Cluster, Step};
 use super::log::Kind;
 use super::violations::{
     caught_up, different_value, hanging_transaction, lost_value, stuck_follower, uncommitted_record, undeleted_record,
-    watermark_outside_log,
+    unrequested_deletion, watermark_outside_log,
 };
 use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
@@ -20,6 +20,9 @@ pub(super) const NAMES: &[(&str, &str)] = &[
     ("G7", "deleted-records-stay-deleted"),
 ];
 
+/// The bit of `committed-value-kept` in `WorldState::violated`, which is its index in [`CLAIMS`].
+const G1: u32 = 1;
+
 const CLEAN: &str = "clean elections";
 const UNCLEAN: Condition<Gaps> = Condition::new("after an unclean election", &["G1", "G3", "G4", "G7"], |_, state| {
     state.actors.history.had_unclean_election
@@ -30,10 +33,14 @@ pub(super) static CONDITIONS: &[Condition<Gaps>] = &[UNCLEAN];
 pub(super) static CLAIMS: &[Claim<Gaps>] = &[
     Claim {
         id: "G1",
-        statement: "each ISR member has each key's latest committed value, unless it is below that member's log start",
+        statement: "each ISR member has each key's latest committed value, unless DeleteRecords or retention has removed it",
         assumption: CLEAN,
-        holds: |world, state| UNCLEAN.excuses(world, state) || lost_value(&state.actors).is_none(),
-        applies: |world, state| !UNCLEAN.excuses(world, state) && has_committed(&state.actors, Kind::Plain),
+        holds: |world, state| {
+            UNCLEAN.excuses(world, state) || state.violated & G1 == 0 && lost_value(&state.actors).is_none()
+        },
+        applies: |world, state| {
+            !UNCLEAN.excuses(world, state) && (has_committed(&state.actors, Kind::Plain) || state.violated & G1 != 0)
+        },
     },
     Claim {
         id: "G2",
@@ -80,6 +87,10 @@ pub(super) static CLAIMS: &[Claim<Gaps>] = &[
         applies: |world, state| !UNCLEAN.excuses(world, state) && state.actors.history.deleted > 0,
     },
 ];
+
+pub(super) fn step_violations(before: &Cluster, step: Step, after: &Cluster) -> u32 {
+    unrequested_deletion(before, step, after).map_or(0, |_| G1)
+}
 
 fn has_committed(cluster: &Cluster, kind: Kind) -> bool {
     cluster.history.committed.iter().any(|batch| batch.kind == kind)

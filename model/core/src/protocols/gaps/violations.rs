@@ -1,6 +1,6 @@
 //! What each property forbids. Each function returns the first violation in a state.
 
-use super::cluster::{Broker, Cluster, Replica};
+use super::cluster::{Broker, Cluster, Replica, Step};
 use super::log::{Log, Offset, Record, TRANSACTIONAL};
 use super::setting::Setting;
 
@@ -50,6 +50,15 @@ pub(super) fn lost_value(cluster: &Cluster) -> Option<(Broker, Record)> {
     })
 }
 
+/// A replica whose log start offset rises in this step beyond every offset that `DeleteRecords` or retention has chosen.
+/// Without this bound, [`lost_value`] would excuse any loss that also moves the log start.
+pub(super) fn unrequested_deletion(before: &Cluster, step: Step, after: &Cluster) -> Option<Broker> {
+    let chosen = if let Step::Delete(offset) | Step::Expire(_, offset) = step { offset } else { 0 };
+    // The earlier steps have met this bound, so no stored log start offset exceeds what they chose.
+    let limit = before.replicas.iter().map(Replica::highest_start).fold(chosen, Offset::max);
+    after.numbered().find(|(_, replica)| replica.highest_start() > limit).map(|(broker, _)| broker)
+}
+
 /// An ISR member, and the first offset of a transaction that is open at its high watermark, but not in the committed log.
 pub(super) fn hanging_transaction(cluster: &Cluster) -> Option<(Broker, Offset)> {
     cluster.numbered().filter(|(_, replica)| replica.in_isr).find_map(|(broker, Replica { log, .. })| {
@@ -74,4 +83,30 @@ pub(super) fn watermark_outside_log(cluster: &Cluster) -> Option<Broker> {
 /// A record that the leader has, although its deletion was acknowledged.
 pub(super) fn undeleted_record(cluster: &Cluster) -> Option<Record> {
     cluster.leader_log().served().find(|record| record.offset < cluster.history.deleted)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::properties::step_violations;
+    use super::super::setting::{Bounds, Budget, Mutant, Rules};
+    use super::*;
+
+    #[test]
+    fn a_log_start_rises_only_as_far_as_a_deletion_asked() {
+        let budget = Budget { writes: 1, deletions: 1, ..Budget::NONE };
+        let bounds = Bounds { committed: true, keys: 2, budget, ..Bounds::IDLE };
+        let (setting, fetch) = (Setting { rules: Rules::KAFKA, mutant: Mutant::None, bounds }, Step::Fetch(1));
+        let mut before = Cluster::new(&setting);
+        for step in [Step::Write(1), fetch, fetch, Step::Delete(1)] {
+            let after = before.after(&setting, step);
+            assert_eq!(step_violations(&before, step, &after), 0, "{step:?}");
+            before = after;
+        }
+        let mut after = before.after(&setting, fetch);
+        assert_eq!((after.replica(1).log.start, step_violations(&before, fetch, &after)), (1, 0));
+        // The follower also drops the committed record at offset 1, which its own log start then hides.
+        after.replica_mut(1).log = Log::at(2);
+        assert_eq!(lost_value(&after), None);
+        assert_eq!(step_violations(&before, fetch, &after), 1);
+    }
 }

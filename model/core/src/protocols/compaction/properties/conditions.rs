@@ -1,9 +1,12 @@
 //! The events after which some properties are not claimed, because no cleaner could keep them.
+//!
+//! Each needs a fault or a changed setting. Where one also reads the log, that only narrows it to the fault's own effect,
+//! and no step of the cleaner can make it true.
 
 use crate::engine::condition::Condition;
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::batch::NONE;
-use crate::protocols::compaction::log::Log;
+use crate::protocols::compaction::broker::Broker;
 
 /// Suspends `follower-reaches-end` after a truncation, because the log can then end in a gap that the cleaner left.
 pub(super) const TRUNCATED: Condition<Compaction> =
@@ -12,20 +15,23 @@ pub(super) const TRUNCATED: Condition<Compaction> =
     });
 
 /// Suspends `cleaner-below-lso` while a truncation has removed the marker of a transaction that was already cleaned.
+/// That needs a truncation below the high watermark. It excuses the checkpoint, but never a round that passes the last
+/// stable offset.
 pub(super) const REOPENED: Condition<Compaction> = Condition::new(
     "while a truncation has reopened a transaction below the first dirty offset",
     &["S12"],
-    |_, state| {
-        let (world, log) = (&state.actors.broker.world, &state.actors.broker.log);
-        world.cuts > 0 && log.first_unstable() < log.checkpoint && log.checkpoint <= log.high
+    |world, state| {
+        let (model, Broker { log, world, .. }) = (&world.protocol, &state.actors.broker);
+        let cuts_committed = !model.added.bounds.above_watermark || model.setting.bounds.losses > 0;
+        world.cuts > 0 && cuts_committed && log.first_unstable() < log.checkpoint && log.checkpoint <= log.high
     },
 );
 
 /// Suspends `producer-sequence-kept` and `producer-epoch-kept` once a producer's last batch is deleted, because only a
-/// producer snapshot then has its state.
+/// producer snapshot then has its state. It excuses no other producer.
 pub(super) const PRODUCER_DELETED: Condition<Compaction> =
     Condition::new("after the log start has passed a producer's last batch", &["S16", "S16'"], |_, state| {
-        state.actors.brokers().any(|broker| broker.log.start > 0 && has_deleted_producer(&broker.log))
+        state.actors.brokers().any(|broker| (1..).take(broker.log.producers.len()).any(|id| is_deleted(broker, id)))
     });
 
 /// Suspends the same two properties after a truncation that loads a producer snapshot. The snapshot can name a batch as
@@ -47,9 +53,17 @@ pub(super) const NOT_COMPACTED: Condition<Compaction> =
         state.actors.brokers().any(|broker| !broker.world.compacts)
     });
 
-fn has_deleted_producer(log: &Log) -> bool {
-    (1..).zip(&log.producers).filter(|(_, producer)| producer.exists).any(|(id, producer)| match producer.last_data {
-        NONE => !log.batches.iter().any(|batch| batch.producer() == id && batch.base >= log.start),
-        last_data => last_data < log.start,
-    })
+/// True if the log start has passed the last batch of the producer with this id.
+pub(super) fn is_deleted(Broker { log, truth, .. }: &Broker, id: u8) -> bool {
+    let producer = log.producer(id);
+    log.start > 0
+        && producer.exists
+        && match producer.last_data {
+            // The producer has only markers. The history tells if it was the cleaner that removed the last one.
+            NONE => {
+                truth.ended[usize::from(id - 1)] <= log.start
+                    && !log.batches.iter().any(|batch| batch.producer() == id && batch.base >= log.start)
+            }
+            last_data => last_data < log.start,
+        }
 }

@@ -2,6 +2,7 @@
 
 use smallvec::SmallVec;
 
+use super::conditions::is_deleted;
 use crate::engine::world::World;
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::batch::{Batch, Kind, NONE};
@@ -122,14 +123,16 @@ pub(super) fn clean_is_unique(broker: &Broker) -> bool {
     })
 }
 
-pub(super) fn replays(world: &World<Compaction>, broker: &Broker, sequence: bool) -> bool {
+/// True if a replay restores each producer's sequence or epoch. `skips_deleted` leaves out those whose last batch was deleted.
+pub(super) fn replays(world: &World<Compaction>, broker: &Broker, sequence: bool, skips_deleted: bool) -> bool {
     let live = &broker.log.producers;
     if live.iter().all(|producer| !producer.exists) {
         return true;
     }
     let replayed = broker.log.replayed(&world.protocol.setting.rules, &mut Trail::default());
-    live.iter().zip(&replayed).all(|(live, replayed)| {
+    (1..).zip(live.iter().zip(&replayed)).all(|(id, (live, replayed))| {
         !live.exists
+            || skips_deleted && is_deleted(broker, id)
             || if sequence {
                 // A producer that expired and then ended an empty transaction has no sequence to restore.
                 let none = live.last_data == NONE && live.epoch == replayed.epoch;

@@ -41,6 +41,12 @@ fn only_in_snapshot(world: &World<Compaction>, state: &State) -> bool {
     PRODUCER_DELETED.excuses(world, state) || RELOADED.excuses(world, state)
 }
 
+/// Checks `producer-sequence-kept` if `sequence` is true, and otherwise `producer-epoch-kept`.
+fn producers_are_restored(world: &World<Compaction>, state: &State, sequence: bool) -> bool {
+    let skips_deleted = PRODUCER_DELETED.excuses(world, state);
+    RELOADED.excuses(world, state) || state.actors.brokers().all(|one| replays(world, one, sequence, skips_deleted))
+}
+
 /// The descriptive name of each property.
 pub(super) const NAMES: &[(&str, &str)] = &[
     ("S1", "latest-value-kept"),
@@ -170,9 +176,11 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
         statement: "neither the cleaner's upper bound nor its checkpoint exceeds the last stable offset",
         assumption: "no truncation has reopened a transaction below the checkpoint",
         holds: |world, state| {
-            REOPENED.excuses(world, state) || right(state, bit::S12) && state.actors.brokers().all(clean_is_stable)
+            right(state, bit::S12) && (REOPENED.excuses(world, state) || state.actors.brokers().all(clean_is_stable))
         },
-        applies: |world, state| !REOPENED.excuses(world, state) && antecedents::could_pass_stable(world, state),
+        applies: |world, state| {
+            !REOPENED.excuses(world, state) && antecedents::could_pass_stable(world, state) || !right(state, bit::S12)
+        },
     },
     Claim {
         id: "S13",
@@ -199,26 +207,20 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
         id: "S16",
         statement: "replaying the log restores every producer's last sequence number",
         assumption: "the producer has not expired, the log start has not passed its last batch, and no truncation has loaded a producer snapshot",
-        holds: |world, state| {
-            only_in_snapshot(world, state) || state.actors.brokers().all(|broker| replays(world, broker, true))
-        },
+        holds: |world, state| producers_are_restored(world, state, true),
         applies: |world, state| {
-            !only_in_snapshot(world, state)
-                && (antecedents::emptied_last_of_producer(state, true)
-                    || !state.actors.brokers().all(|broker| replays(world, broker, true)))
+            !only_in_snapshot(world, state) && antecedents::emptied_last_of_producer(state, true)
+                || !producers_are_restored(world, state, true)
         },
     },
     Claim {
         id: "S16'",
         statement: "replaying the log restores every producer's epoch",
         assumption: "the producer has not expired, the log start has not passed its last batch, and no truncation has loaded a producer snapshot",
-        holds: |world, state| {
-            only_in_snapshot(world, state) || state.actors.brokers().all(|broker| replays(world, broker, false))
-        },
+        holds: |world, state| producers_are_restored(world, state, false),
         applies: |world, state| {
-            !only_in_snapshot(world, state)
-                && (antecedents::emptied_last_of_producer(state, false)
-                    || !state.actors.brokers().all(|broker| replays(world, broker, false)))
+            !only_in_snapshot(world, state) && antecedents::emptied_last_of_producer(state, false)
+                || !producers_are_restored(world, state, false)
         },
     },
     Claim {

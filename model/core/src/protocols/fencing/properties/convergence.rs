@@ -14,14 +14,21 @@ use crate::protocols::fencing::fail_over::rules_of;
 use crate::protocols::fencing::message::Timer;
 use crate::protocols::fencing::partitions::Partitions;
 
-/// True if the member can never finish reconciling: its client has stopped, has a new member id, or is stuck with no
-/// rebalance timeout left.
+/// True if a fault has left this member id without a client that can reconcile, and the timeout that would remove it is
+/// used up. It reads only the faults and the bounds, so a coordinator that wrongly keeps a member has no excuse.
 fn lost_cause(world: &World<Fencing>, state: &State, slot: u8) -> bool {
     let bounds = &world.protocol.setting.bounds;
     let consumer = bounds.consumer(slot);
     let client = &state.actors.consumers[usize::from(consumer)];
     let stuck = bounds.stuck && consumer == 0 && now(state).rebalances >= bounds.rebalances;
-    client.slot != slot || client.life != Life::Active || stuck
+    // A dynamic member's leave removes it, unless a fail-over or a heartbeat that timed out undoes that.
+    let may_stay = bounds.is_static(consumer) || client.seq > 0 || now(state).fail_overs > 0;
+    let is_gone = match client.life {
+        Life::Crashed | Life::Failed => true,
+        Life::Left => may_stay,
+        Life::Active | Life::Outside | Life::Unused => client.slot != slot,
+    };
+    stuck || is_gone && now(state).sessions >= bounds.sessions
 }
 
 /// True if an UNREVOKED member is exempt from `revocation-ends` (L2), because its client will never acknowledge the

@@ -53,9 +53,13 @@ const LOST: Condition<Replication> =
     Condition::new("after a crash that loses records", &["P1a", "P1d", "P2b", "P4b", "P4d", "P4e"], |_, state| {
         state.actors.brokers().iter().any(|broker| broker.lost)
     });
+/// With eligible leader replicas, KIP-966 promises to survive one replica less than `min.insync.replicas` that loses records.
+/// The controller's sets only narrow this condition. They cannot excuse a loss that those faults do not.
 const LOST_IN_SYNC: Condition<Replication> =
-    Condition::new("after an electable replica returns with lost records", &["P1b", "P1c"], |_, state| {
-        state.actors.controller.beyond
+    Condition::new("after an electable replica returns with lost records", &["P1b", "P1c"], |world, state| {
+        let bounds = &world.protocol.setting.bounds;
+        let damaged = || state.actors.brokers().iter().map(|broker| u32::from(broker.lost)).sum::<u32>();
+        state.actors.controller.beyond && (!bounds.elr || damaged() >= bounds.effective_min_isr())
     });
 
 /// The events after which some properties are not claimed.
