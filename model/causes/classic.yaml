@@ -1,3 +1,3 @@
 # README.md describes the format.
 
-[]
+limits: []

@@ -2,13 +2,15 @@
 
 use serde_json::Value;
 
-use super::{Repair, repaired};
+use super::trigger::Steps;
+use super::{Repair, repaired, trigger_of};
 use crate::engine::keys::text;
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::runs::Shortest;
 use crate::engine::script::Script;
 use crate::engine::survey::{Request, Strategy, Survey};
+use crate::findings::{Finding, terms};
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
 use crate::registry::{GENERAL, Registry};
@@ -37,9 +39,22 @@ impl Case {
         self.custom.subject.properties()[self.property].id
     }
 
-    /// The names of the events in the initial state, and then in each step.
+    /// The names of the events in the initial state, and then in each step up to the property's verdict.
     pub(crate) fn events(&self) -> Vec<Vec<String>> {
-        self.custom.subject.internal().map(|internal| internal.events_on(&self.path)).unwrap_or_default()
+        self.custom.subject.internal().map(|internal| internal.events_on(&self.path, self.property)).unwrap_or_default()
+    }
+
+    /// True if the path has the finding's trigger and meets its conditions. A budget for faults that the path does not use
+    /// counts as 0.
+    pub(super) fn fits(&self, finding: &'static Finding, events: &Steps) -> bool {
+        let value_of = |name: &str| {
+            let value = self.custom.bound(name)?;
+            let faults = self.custom.subject.observed().unwrap_or_default().faults;
+            let mut own = faults.iter().filter(|fault| fault.key == name).peekable();
+            let is_unused = own.peek().is_some() && !own.any(|fault| events.iter().flatten().any(|event| event == fault.event));
+            Some(if value.is_u64() && is_unused { "0".to_owned() } else { text(&value) })
+        };
+        trigger_of(finding).is_on(events) && terms::meet(finding.notes.needs, &value_of)
     }
 }
 

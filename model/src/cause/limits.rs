@@ -1,38 +1,65 @@
-//! The known violations without a finding, from `model/causes`.
+//! The known violations that a model has without a finding of its own, from `model/causes`.
 
 use std::sync::LazyLock;
 
 use fencepost_fixtures::yaml;
+use indexmap::IndexMap;
 use serde::Deserialize;
 
 use super::trigger::Trigger;
 use super::{Case, Repair};
 use crate::embedded::{MODELS, Model};
 use crate::engine::keys::text;
+use crate::findings::Finding;
 
-/// `model/causes/README.md` describes the fields.
+/// One protocol's file. `model/causes/README.md` describes the fields.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Limits {
+    /// The names of the properties by their kind of harm, the mildest first.
+    #[serde(default)]
+    pub(super) harms: IndexMap<String, Vec<String>>,
+    pub(super) limits: Vec<Limit>,
+}
+
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Limit {
     pub(crate) cause: String,
-    pub(super) properties: Vec<String>,
+    /// The worst kind of harm that it does.
+    pub(super) harm: String,
     trigger: Vec<String>,
     pub(crate) fix: Option<Repair>,
     pub(super) with: Option<Repair>,
+    pub(super) finding: Option<String>,
 }
 
-impl Limit {
-    pub(crate) fn all(protocol: &str) -> &'static [Self] {
-        static LIMITS: LazyLock<Vec<Vec<Limit>>> = LazyLock::new(|| {
+impl Limits {
+    /// Returns `None` for a protocol without a file.
+    pub(super) fn of(protocol: &str) -> Option<&'static Self> {
+        static FILES: LazyLock<Vec<Limits>> = LazyLock::new(|| {
             let read = |model: &Model| {
                 yaml::from_str(model.limits).unwrap_or_else(|error| panic!("{}: {}", model.name(), error.message))
             };
             MODELS.iter().map(read).collect()
         });
-        MODELS.iter().position(|model| model.name() == protocol).map_or(&[], |index| &LIMITS[index])
+        MODELS.iter().position(|model| model.name() == protocol).map(|index| &FILES[index])
     }
 
-    /// The limits that have the case's property and rules, and whose events are on its path.
+    /// The limits that can violate the property with this name. Those whose worst harm is closest to it come first.
+    fn violating<'a>(&'a self, property: &str) -> impl Iterator<Item = &'a Limit> + use<'a> {
+        let own = self.harms.values().position(|properties| properties.iter().any(|name| name == property));
+        let harms = self.harms.keys().skip(own.unwrap_or(self.harms.len()));
+        harms.flat_map(|harm| self.limits.iter().filter(move |limit| limit.harm == *harm))
+    }
+}
+
+impl Limit {
+    pub(crate) fn all(protocol: &str) -> &'static [Self] {
+        Limits::of(protocol).map_or(&[], |file| &file.limits)
+    }
+
+    /// The limits that can do the case's harm, that have its rules, and whose events are on its path.
     pub(super) fn fitting(case: &Case) -> impl Iterator<Item = &'static Self> {
         let (property, path) = (case.custom.subject.property_name(case.property_id()), case.events());
         let has = |wanted: &Repair| {
@@ -41,15 +68,26 @@ impl Limit {
                 .iter()
                 .any(|rule| *wanted == Repair::Rule { key: rule.name.clone(), value: text(&rule.value) })
         };
-        Self::all(case.custom.protocol).iter().filter(move |limit| {
-            limit.properties.iter().any(|name| name == property)
-                && limit.with.as_ref().is_none_or(has)
-                && limit.trigger().is_on(&path)
-        })
+        let limits = Limits::of(case.custom.protocol).into_iter().flat_map(|file| file.violating(property));
+        limits.filter(move |limit| limit.with.as_ref().is_none_or(has) && limit.trigger().is_on(&path))
     }
 
     pub(crate) fn trigger(&self) -> Trigger<'_, String> {
         Trigger(&self.trigger)
+    }
+
+    /// The finding that reports this bug, if one does.
+    pub(crate) fn finding(&self) -> Option<&'static Finding> {
+        let name = self.finding.as_ref()?;
+        Finding::all().find(|finding| finding.name == name)
+    }
+
+    /// Its line in a hunt and on a page.
+    pub(crate) fn title(&self) -> String {
+        match self.finding() {
+            Some(finding) => format!("Known finding {}: {}", finding.name, self.cause),
+            None => format!("Known limit: {}", self.cause),
+        }
     }
 
     /// Its name in a hunt.

@@ -1,6 +1,7 @@
 //! Finds the cause of a violation: the one change to the design that removes it, and the events that lead to it.
 //!
-//! A known cause is named only if its trigger is on the shrunk path. A finding also needs its fix to remove the violation.
+//! A known cause is named only if its trigger is on the shrunk path. A finding also needs its own conditions to hold
+//! there, and its fix to remove the violation.
 //!
 //! | module | subject |
 //! |---|---|
@@ -32,11 +33,11 @@ use crate::registry::{Registry, Subject};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Cause {
-    /// The finding's own fix removes the violation, and the path has its trigger.
+    /// The finding's own fix removes the violation, and the path has its trigger and meets its conditions.
     Finding(&'static Finding),
     /// The design is a Kafka release with this bug, and the change that stands for Kafka's later fix removes the violation.
     FixedInKafka(&'static Bug, Repair),
-    /// The path has the trigger of this known limit.
+    /// The path has the trigger of this known limit, which may stand for a finding of another model or of none.
     Limit(&'static Limit),
     /// The property is not claimed on this path. The text says where, as in "after an unclean election".
     Permitted(&'static str),
@@ -65,6 +66,11 @@ impl Cause {
         if let Self::Finding(finding) = self { Some(finding) } else { None }
     }
 
+    /// Like [`Self::finding`], but also the finding that a known limit stands for. Reports name this one.
+    pub(crate) fn reported_finding(&self) -> Option<&'static Finding> {
+        self.finding().or_else(|| self.limit()?.finding())
+    }
+
     pub(crate) fn kafka_bug(&self) -> Option<&'static Bug> {
         if let Self::FixedInKafka(bug, _) = self { Some(bug) } else { None }
     }
@@ -90,7 +96,7 @@ impl Cause {
     /// harmful finding that is known to violate the property wins, then a known limit, and then any other finding.
     pub(crate) fn of_repair(repair: &Repair, case: &Case) -> Self {
         let path = case.events();
-        let triggered = || repair.findings(case.custom.protocol).filter(|finding| trigger_of(finding).is_on(&path));
+        let triggered = || repair.findings(case.custom.protocol).filter(|finding| case.fits(finding, &path));
         let usual = triggered().find(|finding| finding.properties.contains(&case.property_id())).map(Self::Finding);
         let limit = || Limit::fitting(case).find(|limit| limit.fix.as_ref() == Some(repair)).map(Self::Limit);
         let is_about =
@@ -119,7 +125,7 @@ impl Cause {
 
     fn fits(&self, case: &Case) -> bool {
         match self {
-            Self::Finding(finding) => trigger_of(finding).is_on(&case.events()),
+            Self::Finding(finding) => case.fits(finding, &case.events()),
             Self::Limit(limit) => limit.trigger().is_on(&case.events()),
             _ => true,
         }

@@ -1,6 +1,7 @@
 //! A typo in a limit or a finding must not widen or disable it silently.
 
-use super::{Limit, Repair, trigger_of};
+use super::limits::Limits;
+use super::{Lab, Repair, trigger_of};
 use crate::findings::FINDINGS;
 use crate::registry::Registry;
 use crate::registry::custom::Question;
@@ -17,27 +18,34 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         let refusal = registry.customize(&super::repaired(&question, rules.iter().flatten().copied())).err();
         assert_eq!(refusal.map(|error| error.to_string()), None, "{owner}");
     };
-    let limits = Limit::all(protocol);
+    let Limits { harms, limits } = Limits::of(protocol).expect("a file");
+    let mut properties: Vec<_> = model.properties().iter().map(|property| model.property_name(property.id)).collect();
+    let mut listed: Vec<_> = harms.values().flatten().collect();
+    properties.sort_unstable();
+    listed.sort_unstable();
+    assert!(limits.is_empty() || listed == properties, "`harms` of {protocol} must list each of {properties:?} once");
     for limit in limits {
         check(&limit.cause, limit.trigger().names().collect(), &[limit.fix.as_ref(), limit.with.as_ref()]);
-        for name in &limit.properties {
-            let mut names = model.properties().into_iter().map(|property| model.property_name(property.id));
-            assert!(names.any(|known| known == name), "{}: `{name}`", limit.cause);
-        }
+        assert!(harms.contains_key(&limit.harm), "{}: `{}`", limit.cause, limit.harm);
+        assert_eq!(limit.finding().map(|finding| finding.name), limit.finding.as_deref());
         assert_eq!(limits.iter().filter(|other| other.name() == limit.name()).count(), 1, "{}", limit.name());
     }
     for finding in FINDINGS.iter().filter(|finding| finding.notes.protocol == protocol) {
         check(finding.name, trigger_of(finding).names().collect(), &[Repair::of(finding).as_ref()]);
         let model = registry.resolve(finding.configuration).expect("a configuration");
-        let steps = model.internal().expect("it is built in").events_on(&finding.path.parse().expect("a path"));
+        let script = model.internal().expect("it is built in").script(&finding.path.parse().expect("a path"));
+        let question = Question::parse(finding.configuration).expect("a name");
+        let property = model.find_property(finding.properties[0]).expect("a property");
+        let case = Lab::quick(registry).case(question, property, &script).expect("a violation");
+        let steps = case.events();
         let mut triggered = FINDINGS.iter().filter(|other| other.notes.rule == finding.notes.rule);
-        let first = triggered.find(|other| trigger_of(other).is_on(&steps));
+        let first = triggered.find(|other| case.fits(other, &steps));
         assert_eq!(first.map(|first| first.name), Some(finding.name), "{steps:?}");
     }
 }
 
 #[test]
-fn every_name_exists_and_each_finding_has_its_trigger_on_its_path() {
+fn every_name_exists_and_each_finding_has_its_trigger_and_conditions_on_its_path() {
     let registry = Registry::shipped();
     for model in crate::embedded::MODELS {
         all_names_exist(&registry, model.name());

@@ -139,7 +139,12 @@ impl Outcome {
                 match run.causes.get(id) {
                     Some(Cause::Finding(finding)) => line["finding"] = json!(finding.name),
                     Some(Cause::FixedInKafka(bug, _)) => line["kafka_bug"] = json!(bug.id),
-                    Some(Cause::Limit(limit)) => line["known_limit"] = json!(limit.cause),
+                    Some(Cause::Limit(limit)) => {
+                        line["known_limit"] = json!(limit.cause);
+                        if let Some(finding) = limit.finding() {
+                            line["finding"] = json!(finding.name);
+                        }
+                    }
                     Some(Cause::Permitted(when)) => line["permitted"] = json!(when),
                     _ => {}
                 }

@@ -145,7 +145,7 @@ impl Counterexample {
         let bug = format!("{} {}", subject.name(), one.bug);
         let explanation = match cause {
             Some(Cause::FixedInKafka(bug, _)) => Some(format!("Kafka bug {}: {}", bug.label(), bug.title)),
-            Some(Cause::Limit(limit)) => Some(format!("Known limit: {}", limit.cause)),
+            Some(Cause::Limit(limit)) => Some(limit.title()),
             Some(Cause::Permitted(when)) => {
                 Some(format!("The settings permit this: the property is not claimed {when}."))
             }

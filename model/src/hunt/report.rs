@@ -64,7 +64,7 @@ fn title(Entry { cause, case, .. }: &Entry) -> String {
     match cause {
         Cause::Finding(finding) => format!("Known finding {}: {}", finding.name, finding.title),
         Cause::FixedInKafka(bug, _) => format!("Kafka bug {}: {}", bug.label(), bug.title),
-        Cause::Limit(limit) => format!("Known limit: {}", limit.cause),
+        Cause::Limit(limit) => limit.title(),
         Cause::Permitted(when) => format!("Permitted by the settings: {property} is violated {when}"),
         Cause::Design(_) | Cause::Several | Cause::Unknown => format!("NEW: {property} is violated"),
     }
@@ -226,7 +226,7 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
         "shortest": shortest,
         "cause": entry.name(),
         "new": entry.is_new(),
-        "finding": entry.cause.finding().map(|finding| finding.name),
+        "finding": entry.cause.reported_finding().map(|finding| finding.name),
         "kafka_bug": entry.cause.kafka_bug().map(|bug| &bug.id),
         "known_limit": entry.cause.limit().map(|limit| &limit.cause),
         "permitted": entry.cause.permitted(),

@@ -15,7 +15,7 @@ use strum::VariantArray;
 
 use super::protocol::{Protocol, Walk};
 use super::scene::last_step;
-use super::world::ActionOf;
+use super::world::{ActionOf, WorldState};
 
 /// Every path has this event at its last step.
 const LAST: &str = "Last";
@@ -48,7 +48,17 @@ pub trait Eventful: Protocol {
     fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Self::Event>) {
         let _ = (walk, marks);
     }
+
+    /// If the property with this id looks ahead from the last state of `walk`, the steps that it takes. The cause of a
+    /// violation can lie in them, so triggers see them after the path's own.
+    fn look_ahead(&self, walk: &Walk<Self>, property: &str) -> Steps<Self> {
+        let _ = (walk, property);
+        Vec::new()
+    }
 }
+
+/// Actions, each with the state that it leads to.
+pub type Steps<P> = Vec<(ActionOf<P>, WorldState<P>)>;
 
 /// A set of events.
 pub struct Marks<E>(u64, PhantomData<E>);
@@ -103,6 +113,7 @@ pub struct Events<P: Protocol> {
     seen: Arc<AtomicU64>,
     in_step: fn(&P, &P::ActorState, &ActionOf<P>, &P::ActorState) -> u64,
     on_path: fn(&P, &Walk<P>) -> u64,
+    look_ahead: fn(&P, &Walk<P>, &str) -> Steps<P>,
     declared: fn(&P) -> Declared,
 }
 
@@ -136,6 +147,7 @@ impl<P: Protocol> Events<P> {
             seen: Arc::default(),
             in_step: |model, before, action, after| Marks::collect(|marks| model.in_step(before, action, after, marks)),
             on_path: |model, walk| Marks::collect(|marks| model.on_path(walk, marks)),
+            look_ahead: P::look_ahead,
             declared: |model| Declared {
                 events: P::Event::VARIANTS.iter().map(|event| (*event).into()).collect(),
                 labels: P::Label::VARIANTS.iter().map(|label| label as _).collect(),
@@ -190,9 +202,14 @@ impl<P: Protocol> Events<P> {
         events.into_iter().chain([LAST]).map(str::to_owned).chain(labels).collect()
     }
 
-    /// The names of the events and labels of a path: those of its initial state, and then those of each step.
-    pub(crate) fn of_path(&self, model: &P, walk: &Walk<P>) -> Vec<Vec<String>> {
-        let (declared, mut steps) = ((self.declared)(model), Vec::new());
+    /// The names of the events and labels of a path to a violation of `property`: those of its initial state, those of each
+    /// step, and those of the steps that the property looks ahead.
+    pub(crate) fn of_path(&self, model: &P, path: &Walk<P>, property: &str) -> Vec<Vec<String>> {
+        let (declared, mut steps, mut walk) = ((self.declared)(model), Vec::new(), path.to_vec());
+        for (action, state) in (self.look_ahead)(model, path, property) {
+            walk.last_mut().expect("a path has a state").1 = Some(action);
+            walk.push((state, None));
+        }
         for prefix in (1..=walk.len()).map(|length| &walk[..length]) {
             let (mut bits, mut labels) = ((self.on_path)(model, prefix), Vec::new());
             if let Some((before, action, after)) = last_step(prefix) {
@@ -201,7 +218,7 @@ impl<P: Protocol> Events<P> {
                 labels = model.labels(before, action, after);
             }
             let labels = labels.into_iter().map(|label| format!("{:?}", declared.labels[usize::from(label)]));
-            let last = (prefix.len() == walk.len()).then_some(LAST);
+            let last = (prefix.len() == path.len()).then_some(LAST);
             steps.push(declared.named(bits).chain(last).map(str::to_owned).chain(labels).collect());
         }
         steps

@@ -41,8 +41,8 @@ pub trait Internal {
     fn observed(&self) -> Option<Observed>;
     /// Every name that a trigger can use.
     fn event_names(&self) -> Vec<String>;
-    /// The names of the events in the initial state of a path, and then in each step.
-    fn events_on(&self, path: &Indices) -> Vec<Vec<String>>;
+    /// The names of the events in the initial state of a path, and then in each step up to the property's verdict.
+    fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>>;
     /// The violations, preconditions and left conditions in the state to which a script leads.
     fn facts_after(&self, script: &Script) -> Facts;
     /// Like [`Subject::serve`]. After the properties, the status has an example for each bit of [`Facts::applied`].
@@ -104,9 +104,10 @@ impl<P: Exported> Internal for Typed<P> {
         self.0.protocol.events().map(|events| events.names(&self.0.protocol)).unwrap_or_default()
     }
 
-    fn events_on(&self, path: &Indices) -> Vec<Vec<String>> {
+    fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>> {
         let states = walk(&self.world(), path).expect("the path comes from this configuration");
-        self.0.protocol.events().map(|events| events.of_path(&self.0.protocol, &states)).unwrap_or_default()
+        let model = &self.0.protocol;
+        model.events().map(|events| events.of_path(model, &states, model.properties()[property].id)).unwrap_or_default()
     }
 
     fn facts_after(&self, script: &Script) -> Facts {

@@ -51,7 +51,10 @@ fn known_cause(run: &Run, verdict: &Verdict) -> Option<String> {
     match run.causes.get(verdict.property.as_str())? {
         Cause::Finding(finding) => Some(format!("Finding {}: {}\n", finding.name, finding.title)),
         Cause::FixedInKafka(bug, _) => Some(format!("Kafka bug {}: {}\n", bug.label(), bug.title)),
-        Cause::Limit(limit) => Some(format!("Known limit:  {}\n", limit.cause)),
+        Cause::Limit(limit) => Some(match limit.finding() {
+            Some(finding) => format!("Finding {}: {}\n", finding.name, limit.cause),
+            None => format!("Known limit:  {}\n", limit.cause),
+        }),
         Cause::Permitted(when) => Some(format!("Permitted:    the property is not claimed {when}.\n")),
         _ => None,
     }

@@ -33,7 +33,10 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
         let _ = match run.causes.get(verdict.property.as_str()) {
             Some(Cause::Finding(finding)) => writeln!(head, "    {line}: finding {}", finding.name),
             Some(Cause::FixedInKafka(bug, _)) => writeln!(head, "    {line}: Kafka bug {}", bug.label()),
-            Some(Cause::Limit(_)) => writeln!(head, "    {line}: a known limit"),
+            Some(Cause::Limit(limit)) => match limit.finding() {
+                Some(finding) => writeln!(head, "    {line}: finding {}", finding.name),
+                None => writeln!(head, "    {line}: a known limit"),
+            },
             Some(Cause::Permitted(_)) => writeln!(head, "    {line}: permitted by the settings"),
             _ => writeln!(head, "    {line}"),
         };

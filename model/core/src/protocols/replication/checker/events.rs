@@ -1,14 +1,15 @@
 //! The faults of the replication model, and the events that triggers name.
 
 use super::labels::Label;
-use crate::engine::events::{Eventful, Fault, Marks};
+use crate::engine::events::{Eventful, Fault, Marks, Steps};
 use crate::engine::protocol::Walk;
 use crate::engine::scene::last_step;
-use crate::engine::world::{Action, ActionOf};
+use crate::engine::world::{Action, ActionOf, World};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::actors::ActorState;
 use crate::protocols::replication::log::UNDEFINED;
 use crate::protocols::replication::message::{Election, Timer};
+use crate::protocols::replication::properties::steps_to_rest;
 use crate::protocols::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
@@ -100,5 +101,10 @@ impl Eventful for Replication {
             marks.add_if(self.setting.others[id].is_some(), Event::OtherVersion);
             marks.add_if(new.epochs.latest() < old.epochs.latest(), Event::EpochLost);
         }
+    }
+
+    fn look_ahead(&self, walk: &Walk<Self>, property: &str) -> Steps<Self> {
+        let last = walk.last().filter(|_| matches!(property, "P7a" | "P7c"));
+        last.map(|(state, _)| steps_to_rest(&World::new(self.clone()), state)).unwrap_or_default()
     }
 }

@@ -21,7 +21,7 @@ use super::View;
 use super::events::Event;
 use super::labels::Label;
 use crate::engine::condition::Condition;
-use crate::engine::events::{Eventful, Events, Fault, Marks};
+use crate::engine::events::{Eventful, Events, Fault, Marks, Steps};
 use crate::engine::path::States;
 use crate::engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
@@ -376,6 +376,16 @@ impl Eventful for SplitFetch {
 
     fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
         self.model().on_path(&whole_walk(walk), marks);
+    }
+
+    /// These steps handle each fetch at once, so the wrapper's own state stays as it is.
+    fn look_ahead(&self, walk: &Walk<Self>, property: &str) -> Steps<Self> {
+        let wrapped = |(action, WorldState { actors, network, violated })| {
+            let mut state = walk[walk.len() - 1].0.clone();
+            (state.actors.actors, state.network, state.violated) = (actors, network, violated);
+            (action, state)
+        };
+        self.model().look_ahead(&whole_walk(walk), property).into_iter().map(wrapped).collect()
     }
 }
 

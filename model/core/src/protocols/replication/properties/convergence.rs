@@ -8,6 +8,7 @@ use smallvec::SmallVec;
 
 use super::State;
 use super::logs::has_returned;
+use crate::engine::events::Steps;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Action, ActionOf, World};
 use crate::protocols::replication::Replication;
@@ -31,7 +32,7 @@ pub fn is_quiescent(world: &World<Replication>, state: &State) -> bool {
     if !state.network.is_empty() {
         return false;
     }
-    let leads_back = |action| observable(exchange(world, state, action)) == observable(state.clone());
+    let leads_back = |action| observable(exchange(world, state, action, &mut |_, _| {})) == observable(state.clone());
     enabled(world, state, |timer| !is_periodic(timer)).is_empty()
         && enabled(world, state, |timer| timer != Timer::Checkpoint).into_iter().all(leads_back)
 }
@@ -43,30 +44,43 @@ pub(in crate::protocols::replication) fn is_periodic(timer: Timer) -> bool {
 
 /// If `state` is quiescent, returns what becomes of it once the timers that the bounds leave out have run too.
 pub(in crate::protocols::replication) fn at_rest(world: &World<Replication>, state: &State) -> Option<State> {
-    let mut rest = is_quiescent(world, state).then(|| state.clone())?;
+    is_quiescent(world, state).then(|| run_timers(world, state, &mut |_, _| {}))
+}
+
+/// The steps that [`at_rest`] takes.
+pub(in crate::protocols::replication) fn steps_to_rest(world: &World<Replication>, state: &State) -> Steps<Replication> {
+    let mut steps = Vec::new();
+    if is_quiescent(world, state) {
+        run_timers(world, state, &mut |action, next| steps.push((action, next.clone())));
+    }
+    steps
+}
+
+fn run_timers(world: &World<Replication>, state: &State, each: &mut impl FnMut(ActionOf<Replication>, &State)) -> State {
+    let mut rest = state.clone();
     for _ in 0..TIMER_ROUNDS {
         let before = observable(rest.clone());
         for action in enabled(world, &rest, |timer| matches!(timer, Timer::Poll | Timer::Copy)) {
             if enabled(world, &rest, |_| true).contains(&action) {
-                rest = exchange(world, &rest, action);
+                rest = exchange(world, &rest, action, each);
             }
         }
         let pairs = (0..rest.actors.count).flat_map(|id| (0..state.actors.count).map(move |peer| (id, peer)));
         for (id, peer) in pairs {
             if let Some(action) = timeout(&rest, id, peer) {
-                rest = exchange(world, &rest, action);
+                rest = exchange(world, &rest, action, each);
             }
         }
         for id in 0..rest.actors.count {
             if rest.actors.brokers()[usize::from(id)].leads() {
-                rest = exchange(world, &rest, Action::Timeout(id, Timer::ShrinkIsr));
+                rest = exchange(world, &rest, Action::Timeout(id, Timer::ShrinkIsr), each);
             }
         }
         if observable(rest.clone()) == before {
             break;
         }
     }
-    Some(rest)
+    rest
 }
 
 fn enabled(world: &World<Replication>, state: &State, wanted: impl Fn(Timer) -> bool) -> Actions {
@@ -91,13 +105,15 @@ fn timeout(state: &State, id: u8, peer: u8) -> Option<ActionOf<Replication>> {
     })
 }
 
-/// Takes a step, and then delivers messages and applies metadata until neither is left.
-fn exchange(world: &World<Replication>, state: &State, action: ActionOf<Replication>) -> State {
+/// Takes a step, and then delivers messages and applies metadata until neither is left. `each` receives every step.
+fn exchange(world: &World<Replication>, state: &State, action: ActionOf<Replication>, each: &mut impl FnMut(ActionOf<Replication>, &State)) -> State {
     let mut at = world.peek(state, action).expect("a timer can always run out");
+    each(action, &at);
     for _ in 0..EXCHANGE_STEPS {
         let apply = || enabled(world, &at, |timer| matches!(timer, Timer::Apply(_))).pop();
         let Some(next) = at.network.first().copied().map(Action::Deliver).or_else(apply) else { break };
         at = world.peek(&at, next).expect("a listed action can be taken");
+        each(next, &at);
     }
     at
 }

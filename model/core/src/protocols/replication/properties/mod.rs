@@ -17,7 +17,7 @@ mod steps;
 
 pub use self::convergence::is_quiescent;
 use self::convergence::{all_is_committed, everybody_is_in_sync, has_records, is_led, live_followers, may_commit};
-pub(super) use self::convergence::{at_rest, is_periodic};
+pub(super) use self::convergence::{at_rest, is_periodic, steps_to_rest};
 use self::logs::{
     committed_agree, committed_end, in_sync_agree, in_sync_is_complete, is_covered, latest_is_monotone,
     leader_is_complete, lies_in, logs_match, one_writer_per_epoch, pairs,
