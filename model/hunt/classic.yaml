@@ -1,5 +1,5 @@
+smallest: joins=1:commits=1
 sizes:
-- joins=1:commits=1
 - joins=1:transactions=1
 large:
 - partitions=2:joins=2:commits=2:transactions=1

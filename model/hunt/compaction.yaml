@@ -1,3 +1,4 @@
+smallest: offsets=2:rolls=1:clock=2
 sizes:
 - offsets=3:keys=2:rolls=2:clock=2
 - offsets=3:producers=1:rolls=2:clock=2

@@ -1,4 +1,5 @@
 # Unclean elections are on, because this protocol exists to detect the truncations that they cause.
+smallest: start.ends=1,0,0:start.high=1:start.read=1:appends=0,1,0:metadata=1:elapses=1
 sizes:
 - start.ends=1,1,0:start.high=1:start.read=1:appends=1,2,0:metadata=2:elapses=2
 - start.ends=2,1,0:start.high=2:start.read=2:appends=1,2,0:metadata=2:elapses=2

@@ -1,5 +1,6 @@
 # An outage makes the eligible leader replicas matter, so most sizes start in one. Late metadata makes most states, so only
-# the smallest size has it from the start.
+# one small size has it from the start.
+smallest: brokers=2:replicas=1:min_isr=1
 sizes:
 - down=B,C:writes=1
 - down=A,B,C
@@ -14,6 +15,9 @@ large:
 - min_isr=3:writes=2
 - elr=false:writes=2
 sized_by: [brokers, replicas, min_isr, elr]
+raises:
+  min_isr=2: replicas=2
+  min_isr=3: replicas=3
 faults:
   reassignments: [reassignments=1, reassignments=2, reassignments=3]
   cancellations: ["reassignments=1:cancellations=1", "reassignments=2:cancellations=1"]

@@ -1,3 +1,4 @@
+smallest: targets=1
 sizes:
 - partitions=1:targets=1:commits=1
 - partitions=2:targets=2:commits=1

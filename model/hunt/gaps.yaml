@@ -1,3 +1,4 @@
+smallest: writes=1:elections=1:shrinks=1
 sizes:
 - writes=2:elections=1:shrinks=1
 - writes=1:transaction=true:elections=1:shrinks=1

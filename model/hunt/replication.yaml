@@ -1,3 +1,4 @@
+smallest: writes=1,0,0,0
 sizes:
 - writes=1,1,0,0
 - min_isr=2:start.leader=B:start.records=1:writes=1,1,0,0
@@ -15,6 +16,9 @@ large:
 - brokers=3:min_isr=3:start.isr=A,B,C:writes=1
 - brokers=3:min_isr=2:start.isr=A,B,C:writes=1:crashes=1:unfences=2:stops=A,B,C:checkpoints=true:epochs=3
 sized_by: [brokers, min_isr]
+raises:
+  min_isr=3: brokers=3:start.isr=A,B,C
+  min_isr=4: brokers=4:start.isr=A,B,C,D
 faults:
   elections: [chosen=1, chosen=2, chosen=3, chosen=4]
   preferred elections: [preferred=1, preferred=2]

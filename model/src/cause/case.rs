@@ -51,7 +51,8 @@ impl Case {
             let value = self.custom.bound(name)?;
             let faults = self.custom.subject.observed().unwrap_or_default().faults;
             let mut own = faults.iter().filter(|fault| fault.key == name).peekable();
-            let is_unused = own.peek().is_some() && !own.any(|fault| events.iter().flatten().any(|event| event == fault.event));
+            let is_unused =
+                own.peek().is_some() && !own.any(|fault| events.iter().flatten().any(|event| event == fault.event));
             Some(if value.is_u64() && is_unused { "0".to_owned() } else { text(&value) })
         };
         trigger_of(finding).is_on(events) && terms::meet(finding.notes.needs, &value_of)

@@ -128,6 +128,8 @@ pub(super) struct Size {
     pub(super) combinations: Vec<usize>,
     /// True if every combination was exhausted.
     pub(super) complete: bool,
+    /// True for the smallest size, once every combination of up to three kinds of fault is exhausted there.
+    pub(super) all_triples: bool,
 }
 
 impl Coverage {
@@ -143,7 +145,8 @@ impl Coverage {
                 combinations.resize(combinations.len().max(faults + 1), 0);
                 combinations[faults] += 1;
             }
-            Size { bounds: size.text(), combinations, complete: ladder.is_complete(index) }
+            let all_triples = index == 0 && ladder.has_finished_opening();
+            Size { bounds: size.text(), combinations, complete: ladder.is_complete(index), all_triples }
         };
         let (kinds, repeatable) = (plan.faults.len(), plan.faults.values().filter(|levels| levels.len() > 1).count());
         let faults = |wanted: &dyn Fn(usize) -> bool| {

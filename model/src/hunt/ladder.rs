@@ -3,6 +3,8 @@
 //! A set of faults is searched only after all its subsets have been exhausted, and their times estimate its own. Cheap
 //! searches with few kinds of fault go first, and all sizes get equal time. A search that exceeds its time returns later with
 //! more. Part of the time is reserved for the fewest faults, because thousands of cheap larger sets would otherwise go first.
+//!
+//! The *opening* comes before all that: the combinations of up to three kinds of fault on the first size, which is the smallest.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -13,6 +15,8 @@ const LEAST_TIME: Duration = Duration::from_millis(40);
 const GROWTH: u32 = 4;
 /// One part in this many is reserved for the fewest faults.
 const RESERVED: u32 = 3;
+/// The opening combines this many kinds of fault, each at its lowest level.
+const OPENING_KINDS: usize = 3;
 
 /// The index of a size, and the level of each fault.
 pub(super) type Point = (usize, Vec<usize>);
@@ -25,6 +29,10 @@ pub(super) struct Rung {
     pub(super) all_fixes: bool,
     /// True if the search has run out of time before. It has already shown that there is no short violation.
     pub(super) late: bool,
+}
+
+fn is_in_opening((size, levels): &Point) -> bool {
+    *size == 0 && levels.iter().all(|level| *level <= 1) && levels.iter().sum::<usize>() <= OPENING_KINDS
 }
 
 impl Rung {
@@ -72,6 +80,8 @@ pub(super) struct Ladder {
     levels: Vec<usize>,
     /// One queue per size.
     waiting: Vec<Queue>,
+    /// The searches of the opening. They are not in the first size's queue.
+    opening: Queue,
     running: Vec<Point>,
     exhausted: BTreeMap<Point, Duration>,
 }
@@ -79,7 +89,8 @@ pub(super) struct Ladder {
 impl Ladder {
     pub(super) fn new(sizes: usize, levels: Vec<usize>) -> Self {
         let waiting = vec![Queue::default(); sizes];
-        let mut ladder = Self { levels, waiting, running: Vec::new(), exhausted: BTreeMap::new() };
+        let mut ladder =
+            Self { levels, waiting, opening: Queue::default(), running: Vec::new(), exhausted: BTreeMap::new() };
         for size in 0..sizes {
             ladder.add(Rung {
                 point: (size, vec![0; ladder.levels.len()]),
@@ -94,17 +105,29 @@ impl Ladder {
     /// Adds a search, or returns one that must run again.
     pub(super) fn add(&mut self, rung: Rung) {
         self.skip(&rung);
-        self.waiting[rung.point.0].push(rung);
+        self.queue_of(&rung).push(rung);
+    }
+
+    fn queue_of(&mut self, rung: &Rung) -> &mut Queue {
+        if is_in_opening(&rung.point) { &mut self.opening } else { &mut self.waiting[rung.point.0] }
+    }
+
+    /// Like [`Self::take`], but only from the opening.
+    pub(super) fn take_opening(&mut self) -> Option<Rung> {
+        let rung = self.opening.pop()?;
+        self.running.push(rung.point.clone());
+        Some(rung)
     }
 
     pub(super) fn take(&mut self) -> Option<Rung> {
-        let rung = self.waiting.iter_mut().filter(|queue| !queue.is_empty()).min_by_key(|queue| queue.spent)?.pop()?;
+        let queues = std::iter::once(&mut self.opening).chain(&mut self.waiting);
+        let rung = queues.filter(|queue| !queue.is_empty()).min_by_key(|queue| queue.spent)?.pop()?;
         self.running.push(rung.point.clone());
         Some(rung)
     }
 
     pub(super) fn charge(&mut self, rung: &Rung, time: Duration) {
-        self.waiting[rung.point.0].spent += time;
+        self.queue_of(rung).spent += time;
     }
 
     /// Gives up a search whose bounds are invalid, together with those that include its faults.
@@ -139,7 +162,13 @@ impl Ladder {
 
     /// True if every valid combination of faults is exhausted for this size.
     pub(super) fn is_complete(&self, size: usize) -> bool {
-        self.waiting[size].is_empty() && self.running.iter().all(|point| point.0 != size)
+        let is_open = size == 0 && !self.opening.is_empty();
+        !is_open && self.waiting[size].is_empty() && self.running.iter().all(|point| point.0 != size)
+    }
+
+    /// True if every valid combination of the opening is exhausted.
+    pub(super) fn has_finished_opening(&self) -> bool {
+        self.opening.is_empty() && !self.running.iter().any(is_in_opening)
     }
 
     pub(super) fn exhausted(&self) -> impl Iterator<Item = &Point> {
@@ -164,8 +193,19 @@ mod tests {
                 ladder.finish(&rung, Duration::ZERO);
             }
         }
-        assert_eq!(order, [[0, 0], [0, 1], [0, 2], [1, 0], [1, 1]]);
+        assert_eq!(order, [[0, 0], [0, 1], [1, 0], [1, 1], [0, 2]]);
         assert!(ladder.is_done());
+    }
+
+    #[test]
+    fn the_opening_has_every_set_of_up_to_three_kinds_on_the_first_size() {
+        let mut ladder = Ladder::new(2, vec![2; 6]);
+        while let Some(rung) = ladder.take_opening() {
+            assert!(!ladder.has_finished_opening());
+            ladder.finish(&rung, Duration::ZERO);
+        }
+        assert_eq!(ladder.exhausted().count(), 1 + 6 + 15 + 20);
+        assert!(ladder.has_finished_opening() && !ladder.is_complete(0));
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Looks for violations of a design without being told which bounds show them.
 //!
-//! Exhaustive searches with ever more faults share the time with weighted walks on random faults. A third kind of search
+//! It first exhausts the combinations of three kinds of fault on the smallest size, for at most a third of its time. Then
+//! exhaustive searches with ever more faults share the time with weighted walks on random faults. A third kind of search
 //! adds faults to the bounds of a violation, because the worst harm often takes one more fault than the first sign of it.
 //!
 //! | module | subject |
@@ -42,6 +43,8 @@ use crate::registry::custom::{Custom, Question, QuestionError};
 
 /// The steps of the walks on one set of bounds.
 const SAMPLE_STEPS: usize = 10_000;
+/// The opening gets at most one part in this many of the time.
+const OPENING_SHARE: u32 = 3;
 const FOLLOW_UP_TIME: Duration = Duration::from_millis(150);
 const SYMBOLIC_BEYOND_STATES: u64 = 30_000;
 
@@ -109,6 +112,8 @@ pub(crate) struct Hunt<'a> {
     repairs: Vec<Repair>,
     lab: Lab<'a>,
     options: Options,
+    /// The time at which the opening loses its precedence. `None` without a time limit.
+    opening_ends: Option<Instant>,
     found: Mutex<Found>,
     work: Mutex<Work>,
     ended: AtomicBool,
@@ -117,8 +122,9 @@ pub(crate) struct Hunt<'a> {
 struct Work {
     ladder: Ladder,
     tally: Tally,
-    /// The time spent on exhaustive searches, on walks, on searches for worse violations, and on those for permitted losses.
-    spent: [Duration; 4],
+    /// The time spent on exhaustive searches, on walks, on searches for worse violations, on those for permitted losses, and on
+    /// the opening.
+    spent: [Duration; 5],
     /// Why the hunt cannot go on.
     cut: Option<String>,
 }
@@ -137,17 +143,19 @@ impl<'a> Hunt<'a> {
         }
         plan::pin(&mut question, &least);
         let pinned = question.bounds.iter().map(|(key, _)| key.clone()).collect();
-        let plan = Plan::new(&least, &question.bounds);
         let build = |size: &Change| {
             registry.customize(&Question { bounds: [&size.0[..], &question.bounds].concat(), ..question.clone() })
         };
+        let plan = Plan::new(&least, &question.bounds, &|size| build(size).is_ok());
         let custom =
             build(&plan.sizes[0]).or_else(|error| plan.sizes.iter().find_map(|size| build(size).ok()).ok_or(error))?;
         options.until = options.until.map(|until| triage::cause_named(&until, &custom)).transpose()?;
         let limits = Limits { states: Lab::quick(registry).limits.states, deadline: None, ..options.limits.clone() };
         let ladder = Ladder::new(plan.sizes.len(), plan.faults.values().map(Vec::len).collect());
         let work = Work { ladder, tally: Tally::default(), spent: Default::default(), cut: None };
+        let now = Instant::now();
         Ok(Self {
+            opening_ends: options.limits.deadline.map(|end| now + end.saturating_duration_since(now) / OPENING_SHARE),
             repairs: Repair::all(&custom),
             lab: Lab { registry, limits, pinned },
             design: custom,
@@ -229,15 +237,15 @@ impl<'a> Hunt<'a> {
     fn worker(&self, number: u64) {
         let mut random = Random::new(self.options.seed, number);
         while !self.is_over() {
-            let (start, [exhausting, sampling, following, permitting]) = (Instant::now(), self.work().spent);
-            let permit = if permitting <= sampling / 2 { self.open_permit(&mut random) } else { None };
-            let entry =
-                if permit.is_none() && 2 * following < sampling { self.found().next_to_follow_up() } else { None };
-            let rung = if permit.is_none() && entry.is_none() && exhausting <= sampling {
-                self.work().ladder.take()
-            } else {
-                None
-            };
+            let (start, [exhausting, sampling, following, permitting, opening]) = (Instant::now(), self.work().spent);
+            let permit = if permitting <= (sampling + opening) / 2 { self.open_permit(&mut random) } else { None };
+            let may_open = permit.is_none() && self.opening_ends.is_none_or(|end| start < end);
+            let mut rung = if may_open { self.work().ladder.take_opening() } else { None };
+            let (is_opening, is_free) = (rung.is_some(), permit.is_none() && rung.is_none());
+            let entry = if is_free && 2 * following < sampling { self.found().next_to_follow_up() } else { None };
+            if is_free && entry.is_none() && exhausting <= sampling {
+                rung = self.work().ladder.take();
+            }
             let (size, levels) = match &rung {
                 Some(Rung { point: (size, levels), .. }) => (self.plan.sizes[*size].clone(), levels.clone()),
                 None => {
@@ -258,7 +266,9 @@ impl<'a> Hunt<'a> {
                 self.work().spent[3] += permit.map_or(Duration::ZERO, |_| start.elapsed());
                 continue;
             };
-            let kind = if permit.is_some() {
+            let kind = if is_opening {
+                4
+            } else if permit.is_some() {
                 3
             } else if entry.is_some() {
                 2

@@ -1,7 +1,7 @@
 //! The bounds that a hunt varies. `model/hunt/README.md` describes the files.
 
 use fencepost_fixtures::yaml;
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -10,8 +10,11 @@ use crate::engine::keys::{About, text};
 use crate::engine::simulate::Random;
 use crate::registry::custom::{Custom, Question, key_and_value};
 
+/// No model has more brokers or members.
+const MOST_NODES: u8 = 5;
+
 /// Keys and their new values.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize)]
 #[serde(try_from = "String")]
 pub(crate) struct Change(pub(crate) Vec<(String, String)>);
 
@@ -55,9 +58,13 @@ pub(super) fn pin(question: &mut Question, custom: &Custom) {
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(super) struct Plan {
+    smallest: Change,
+    /// After [`Plan::new`], the first is the smallest size.
     pub(super) sizes: Vec<Change>,
     pub(super) large: Vec<Change>,
     sized_by: Vec<String>,
+    /// For a pinned `KEY=VALUE`, the change without which that value has no effect.
+    raises: IndexMap<String, Change>,
     pub(super) faults: IndexMap<String, Vec<Change>>,
     pub(super) off: IndexMap<String, String>,
     /// The keys that permit a loss. After [`Plan::new`], only those that the user has switched on.
@@ -78,22 +85,25 @@ pub(super) struct Permit {
 }
 
 impl Plan {
-    /// The plan for a protocol, without the keys in `pins`.
-    pub(super) fn new(custom: &Custom, pins: &[(String, String)]) -> Self {
+    /// The plan for a protocol, without the keys in `pins`. `is_valid` tells if a size is valid with those.
+    pub(super) fn new(custom: &Custom, pins: &[(String, String)], is_valid: &dyn Fn(&Change) -> bool) -> Self {
         let pinned: Vec<_> = pins.iter().map(|(key, _)| key.clone()).collect();
         let mut plan = Self::stored(custom.protocol).unwrap_or_else(|| Self::of_keys(&custom.bounds));
         for pin in pins.iter().filter(|(key, _)| plan.sized_by.contains(key)) {
-            let [small, large] = [&plan.sizes, &plan.large]
-                .map(|sizes| sizes.iter().filter(|size| size.0.contains(pin)).cloned().collect::<Vec<_>>());
-            if !small.is_empty() || !large.is_empty() {
-                (plan.sizes, plan.large) = (if small.is_empty() { large.clone() } else { small }, large);
+            for sizes in [&mut plan.sizes, &mut plan.large] {
+                if sizes.iter().any(|size| size.0.contains(pin)) {
+                    sizes.retain(|size| size.0.contains(pin));
+                }
             }
         }
+        let raised = |size: &Change| plan.raised(size, custom, pins, is_valid);
+        let small = std::iter::once(&plan.smallest).chain(&plan.sizes).map(raised).collect();
+        (plan.sizes, plan.large) = (small, plan.large.iter().map(raised).collect());
         for changes in [&mut plan.sizes, &mut plan.large].into_iter().chain(plan.faults.values_mut()) {
             for change in &mut *changes {
                 change.0.retain(|(key, _)| !pinned.contains(key));
             }
-            changes.dedup();
+            *changes = changes.drain(..).collect::<IndexSet<_>>().into_iter().collect();
         }
         plan.faults.values_mut().for_each(|levels| levels.retain(|level| !level.0.is_empty()));
         plan.faults.retain(|_, levels| !levels.is_empty());
@@ -102,6 +112,32 @@ impl Plan {
         let is_changed = |key: &str, value: &str| custom.bound(key).is_some_and(|least| text(&least) != value);
         plan.permits.retain(|key, _| pins.iter().rfind(|pin| pin.0 == *key).is_some_and(|pin| is_changed(key, &pin.1)));
         plan
+    }
+
+    /// Raises a size as far as the pins need: by their entries in `raises`, and then by more brokers or members until it is
+    /// valid. If that fails, it stays as it is.
+    fn raised(
+        &self,
+        size: &Change,
+        general: &Custom,
+        pins: &[(String, String)],
+        is_valid: &dyn Fn(&Change) -> bool,
+    ) -> Change {
+        let raise = |size: Change, (key, value): &(String, String)| {
+            let unstated = general.bound(key).filter(|_| size.0.iter().all(|(own, _)| own != key));
+            let is_enough =
+                unstated.and_then(|own| own.as_u64()).zip(value.parse().ok()).is_some_and(|(own, least)| own >= least);
+            if is_enough { size } else { size.with(&Change(vec![(key.clone(), value.clone())])) }
+        };
+        let implied = pins.iter().filter_map(|(key, value)| self.raises.get(&format!("{key}={value}")));
+        let effective = implied.flat_map(|change| &change.0).fold(size.clone(), raise);
+        let nodes = self
+            .sized_by
+            .first()
+            .into_iter()
+            .flat_map(|key| (2..=MOST_NODES).map(|count| (key.clone(), count.to_string())));
+        let larger = nodes.map(|nodes| raise(effective.clone(), &nodes));
+        std::iter::once(effective.clone()).chain(larger).find(is_valid).unwrap_or_else(|| size.clone())
     }
 
     fn stored(protocol: &str) -> Option<Self> {
@@ -158,7 +194,8 @@ mod tests {
             let build = |change: Change| {
                 registry.customize(&Question { base: base.clone(), bounds: change.0, ..Question::default() })
             };
-            let (sizes, faults) = (|| plan.sizes.iter().chain(&plan.large), || plan.faults.values().flatten());
+            let (sizes, faults) =
+                (|| plan.sizes.iter().chain(&plan.large).chain([&plan.smallest]), || plan.faults.values().flatten());
             let named: Vec<_> = sizes().chain(faults()).flat_map(|change| &change.0).map(|(key, _)| key).collect();
             for About { name, .. } in build(Change::default()).expect("valid").bounds {
                 assert!(
@@ -179,6 +216,29 @@ mod tests {
             for fault in faults() {
                 assert!(plan.sizes.iter().any(|size| build(size.clone().with(fault)).is_ok()), "{fault:?}");
             }
+        }
+    }
+
+    #[test]
+    fn a_pin_raises_the_smallest_size_only_as_far_as_it_must() {
+        let registry = Registry::shipped();
+        for (protocol, pins, expected) in [
+            ("controller", "stops=1", "brokers=2 replicas=1 min_isr=1"),
+            ("controller", "min_isr=2", "brokers=2 replicas=2"),
+            ("controller", "min_isr=3", "brokers=3 replicas=3"),
+            ("controller", "replicas=4", "brokers=4 min_isr=1"),
+            ("controller", "late=C", "brokers=3 replicas=1 min_isr=1"),
+            ("gaps", "min_isr=2", "writes=1 elections=1 shrinks=1"),
+            ("gaps", "min_isr=3", "writes=1 elections=1 shrinks=1 brokers=3"),
+            ("replication", "min_isr=3", "writes=1,0,0,0 brokers=3 start.isr=A,B,C"),
+            ("replication", "min_isr=3:brokers=2", "writes=1,0,0,0"),
+        ] {
+            let pins = Change::try_from(pins.to_owned()).expect("a change").0;
+            let base = format!("{protocol}/fixed/general");
+            let build = |bounds| registry.customize(&Question { base: base.clone(), bounds, ..Question::default() });
+            let is_valid = |size: &Change| build([&size.0[..], &pins].concat()).is_ok();
+            let plan = Plan::new(&build(Vec::new()).expect("valid"), &pins, &is_valid);
+            assert_eq!(plan.sizes[0].text(), expected, "{protocol} with {pins:?}");
         }
     }
 }

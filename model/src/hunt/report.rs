@@ -119,11 +119,14 @@ fn coverage(outcome: &Outcome) -> String {
         grouped(exhausted.values().fold(0, |sum, states| states.saturating_add(sum))),
         if fixes { ", mostly with the fixes above" } else { "" },
     );
-    for Size { bounds, combinations, complete } in sizes {
+    for Size { bounds, combinations, complete, all_triples } in sizes {
         let count = |faults: usize| combinations.get(faults).copied().unwrap_or(0);
         let (more, [singles, pairs]) = (combinations.iter().skip(3).sum::<usize>(), possible);
         let reach = match count(0) {
             _ if *complete => "every combination of faults".to_owned(),
+            _ if *all_triples => {
+                format!("every three kinds of fault; {} sets in all", combinations.iter().sum::<usize>())
+            }
             0 => "not exhausted".to_owned(),
             _ => format!("{} of {singles} single faults, {} of {pairs} pairs, {more} larger sets", count(1), count(2)),
         };

@@ -34,7 +34,8 @@ fn unclean_elections_fail_the_starter_of_replication() {
 #[test]
 fn the_starter_of_every_other_model_passes_and_fails_with_its_unsafe_change() {
     let listing = expect(&Folder::new(), "check --list '*/general'", 0, &[]);
-    let protocols: Vec<_> = listing.lines().filter_map(|line| line.split([' ', '/']).filter(|word| !word.is_empty()).nth(1)).collect();
+    let protocols: Vec<_> =
+        listing.lines().filter_map(|line| line.split([' ', '/']).filter(|word| !word.is_empty()).nth(1)).collect();
     assert!(protocols.len() >= 7, "{listing}");
     for protocol in protocols.into_iter().filter(|protocol| *protocol != "replication") {
         guards_its_property(protocol);

@@ -202,5 +202,8 @@ pub(super) fn unrequested_deletion(walk: &Walk<Gaps>) -> Option<Harm> {
     let (before, action, after) = last_step(walk)?;
     let id = violations::unrequested_deletion(&before.actors, step_of(action), &after.actors)?;
     let start = after.actors.replica(id).highest_start();
-    Some(Harm::new(format!("{}'s log starts at {start}, but neither DeleteRecords nor retention went that far.", broker(id))))
+    Some(Harm::new(format!(
+        "{}'s log starts at {start}, but neither DeleteRecords nor retention went that far.",
+        broker(id)
+    )))
 }

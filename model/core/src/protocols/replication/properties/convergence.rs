@@ -48,7 +48,10 @@ pub(in crate::protocols::replication) fn at_rest(world: &World<Replication>, sta
 }
 
 /// The steps that [`at_rest`] takes.
-pub(in crate::protocols::replication) fn steps_to_rest(world: &World<Replication>, state: &State) -> Steps<Replication> {
+pub(in crate::protocols::replication) fn steps_to_rest(
+    world: &World<Replication>,
+    state: &State,
+) -> Steps<Replication> {
     let mut steps = Vec::new();
     if is_quiescent(world, state) {
         run_timers(world, state, &mut |action, next| steps.push((action, next.clone())));
@@ -56,7 +59,11 @@ pub(in crate::protocols::replication) fn steps_to_rest(world: &World<Replication
     steps
 }
 
-fn run_timers(world: &World<Replication>, state: &State, each: &mut impl FnMut(ActionOf<Replication>, &State)) -> State {
+fn run_timers(
+    world: &World<Replication>,
+    state: &State,
+    each: &mut impl FnMut(ActionOf<Replication>, &State),
+) -> State {
     let mut rest = state.clone();
     for _ in 0..TIMER_ROUNDS {
         let before = observable(rest.clone());
@@ -106,7 +113,12 @@ fn timeout(state: &State, id: u8, peer: u8) -> Option<ActionOf<Replication>> {
 }
 
 /// Takes a step, and then delivers messages and applies metadata until neither is left. `each` receives every step.
-fn exchange(world: &World<Replication>, state: &State, action: ActionOf<Replication>, each: &mut impl FnMut(ActionOf<Replication>, &State)) -> State {
+fn exchange(
+    world: &World<Replication>,
+    state: &State,
+    action: ActionOf<Replication>,
+    each: &mut impl FnMut(ActionOf<Replication>, &State),
+) -> State {
     let mut at = world.peek(state, action).expect("a timer can always run out");
     each(action, &at);
     for _ in 0..EXCHANGE_STEPS {
