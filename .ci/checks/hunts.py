@@ -20,7 +20,7 @@ from models import model_names
 ROOT = Path(__file__).resolve().parents[2]
 MISSED_MUTANTS = 6
 # docs/internals/measurements.md names them.
-MISSED_FINDINGS = 4
+MISSED_FINDINGS = 2
 LOST_RECORDS = ["lost-ack", "proposal-dropped"]
 
 
