@@ -308,6 +308,13 @@ rows:
   - S9
   - S11
   - S12
+- configuration: classic/kafka-4.4/starter
+  unique: 11033
+  generated: 38650
+  fails: {}
+  vacuous:
+  - S2
+  - S9
 - configuration: classic/kafka-4.4/leave-plain
   unique: 1950
   generated: 3772

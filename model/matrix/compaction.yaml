@@ -3974,6 +3974,27 @@ rows:
   - L5
   - L6
   - L7
+- configuration: compaction/kafka-4.4/starter
+  unique: 157021
+  generated: 496697
+  fails: {}
+  vacuous:
+  - S6
+  - S8
+  - S9
+  - S10
+  - S11
+  - S12
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
 - configuration: compaction/delete-horizon-repaired/lagging
   unique: 16215
   generated: 33976
@@ -4463,6 +4484,7 @@ rows:
   fails:
     S1: 12
     S10: 11
+    S12: 9
   vacuous:
   - S2
   - S3

@@ -1407,6 +1407,18 @@ rows:
   - P5-once
   - P5-blocked
   - P7d
+- configuration: consumer/kip-320/starter
+  unique: 8473
+  generated: 28017
+  fails: {}
+  vacuous:
+  - P5-java
+  - P5-range
+  - P5-ALO
+  - P5-exception
+  - P5-state
+  - P5-once
+  - P5-blocked
 labels_beyond_smoke:
 - 7 the offset of a time
 - 7c the walk goes on

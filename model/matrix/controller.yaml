@@ -404,6 +404,14 @@ rows:
   - C6
   - C7
   - C8
+- configuration: controller/kafka-4.4/starter
+  unique: 65151
+  generated: 135390
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
 - configuration: controller/fixed/lowered-minimum
   unique: 703
   generated: 1445

@@ -1339,6 +1339,7 @@ rows:
   unique: 3660
   generated: 9880
   fails:
+    L1: 5
     L6: 5
   vacuous:
   - S1
@@ -1842,6 +1843,16 @@ rows:
   - L3
   - L4
   - L5
+  - L6
+- configuration: fencing/kafka-4.4/starter
+  unique: 112430
+  generated: 389085
+  fails: {}
+  vacuous:
+  - S4'
+  - S9
+  - S10
+  - S12
   - L6
 - configuration: fencing/client-listener/no-answer-lost-without-retry-without-listener
   unique: 930

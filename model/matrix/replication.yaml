@@ -929,6 +929,13 @@ rows:
   - P6c
   - P7b
   - P7c
+- configuration: replication/kafka-4.4/starter
+  unique: 790333
+  generated: 4810726
+  fails: {}
+  vacuous:
+  - P7a
+  - P7c
 - configuration: replication/proposal-kept+watermark-at-log-end/one-election
   unique: 210
   generated: 455
