@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use super::names::Name;
 use super::release::{self, Release};
 use super::shipped::Shipped;
+use super::tables::Tables;
 use super::typed::Typed;
 use super::{Entry, GENERAL, Registry, STARTER, Subject, UnknownName};
 use crate::engine::keys::{About, Key, text};
@@ -185,27 +186,27 @@ pub(super) fn build_replication(question: &Question) -> Result<Custom, QuestionE
 
 pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration<P>>, QuestionError> {
     let mut name = Name::of(&question.base);
-    let (variants, mutants, configurations) = (P::variants(), P::mutants(), P::templates());
+    let (tables, mutants) = (Tables::<P>::get(), P::mutants());
+    let Tables { variants, templates: configurations, schema } = &*tables;
     let registered: Vec<_> = configurations.iter().map(|configuration| Name::of(&configuration.name)).collect();
-    let release = Release::named(P::NAME, &variants, name.variant);
+    let release = Release::named(P::NAME, variants, name.variant);
     let mut release = if name.mutant.is_some() { release.map(Release::without_mutants) } else { release };
     let wanted = if name.variant == "fixed" { P::FIXED } else { name.variant };
-    let variant = find_variant(P::NAME, &variants, release.as_ref().map_or(wanted, |release| release.variant))?;
+    let variant = find_variant(P::NAME, variants, release.as_ref().map_or(wanted, |release| release.variant))?;
     name.variant = variant.name;
     let find_mutant = |wanted| {
         let unknown = || UnknownName::new("mutant", wanted, mutants[1..].iter().map(|mutant| mutant.1.clone()));
         mutants[1..].iter().find(|mutant| mutant.1 == wanted).map(|mutant| mutant.0).ok_or_else(unknown)
     };
     let mutant = name.mutant.map_or(Ok(mutants[0].0), find_mutant)?;
-    let schema = schemars::schema_for!(P::Rules).to_value();
     let first_template = &configurations[template(&registered, name)?];
     let (mut bounds, mut rules) = (first_template.protocol.bounds(), variant.rules.clone());
     if let Some(release) = &release {
-        apply(&release.changes, &mut P::keys(&mut bounds), &mut rule_keys(&schema, &mut rules))?;
+        apply(&release.changes, &mut P::keys(&mut bounds), &mut rule_keys(schema, &mut rules))?;
     }
     let bounds_of_release = about(P::keys(&mut bounds));
     let mut change = |rules: &mut Value| {
-        let mut rules = rule_keys(&schema, rules);
+        let mut rules = rule_keys(schema, rules);
         rules.extend(release.iter_mut().flat_map(Release::keys));
         apply(question, &mut P::keys(&mut bounds), &mut rules)
     };
@@ -218,7 +219,7 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
         change(&mut rules)?;
     }
     P::validate(&bounds, mutant).map_err(QuestionError::Invalid)?;
-    let mut described = (about(P::keys(&mut bounds)), about(rule_keys(&schema, &mut rules)));
+    let mut described = (about(P::keys(&mut bounds)), about(rule_keys(schema, &mut rules)));
     let assumptions = release.as_ref().and_then(|release| release.assumptions(&described.0));
     let bugs = release.iter().flat_map(|release| release.mutants(&described.0)).map(find_mutant);
     let bugs = bugs.collect::<Result<Vec<_>, _>>()?;
@@ -230,7 +231,7 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     let (mut full_name, variant, template) = if let Some(mut release) = release.filter(has_own_bugs) {
         let mut full_name = Name { variant: &release.version.to_string(), ..name }.to_string();
         append_changes(&mut full_name, "", &bounds_of_release, &described.0);
-        append_changes(&mut full_name, "rule.", &about(rule_keys(&schema, &mut start)), &described.1);
+        append_changes(&mut full_name, "rule.", &about(rule_keys(schema, &mut start)), &described.1);
         for key in about(release.keys()) {
             if key.value == release::FIXED {
                 let _ = write!(full_name, ":rule.{}={}", key.name, release::FIXED);
@@ -241,12 +242,12 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     } else {
         // If the changed rules equal those of a known variant, use that variant's name. fencepost's reference
         // implementation needs it to replay the traces.
-        let variant = std::iter::once(variant).chain(&variants).find(|known| known.rules == rules).unwrap_or(variant);
+        let variant = std::iter::once(variant).chain(variants).find(|known| known.rules == rules).unwrap_or(variant);
         name.variant = variant.name;
         let (template, mut full_name) = (&configurations[template(&registered, name)?], name.to_string());
         append_changes(&mut full_name, "", &about(P::keys(&mut template.protocol.bounds())), &described.0);
         let mut start = with_implied::<P>(&variant.rules, &rules);
-        append_changes(&mut full_name, "rule.", &about(rule_keys(&schema, &mut start)), &described.1);
+        append_changes(&mut full_name, "rule.", &about(rule_keys(schema, &mut start)), &described.1);
         (full_name, variant, template)
     };
     if question.has_starter_bounds() && !question.unconditional {

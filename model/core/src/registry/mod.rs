@@ -13,6 +13,7 @@ pub mod release;
 pub mod shipped;
 mod shorthand;
 mod subject;
+mod tables;
 mod traces;
 mod typed;
 
