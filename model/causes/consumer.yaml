@@ -28,11 +28,11 @@ limits:
 
 - cause: A committed or stored position has no topic id.
   harm: missed truncation
-  trigger: [Recreation < StoredPosition, Restart + StoredPosition < Recreation]
+  trigger: ["Recreation, StoredPosition"]
 
 - cause: An offset that the application seeks to has no topic id.
   harm: missed truncation
-  trigger: [Recreation < GivenPosition]
+  trigger: ["Recreation, GivenPosition"]
 
 - cause: Topic ids have no order, so the client accepts the metadata of the deleted topic again.
   harm: stale read

@@ -1339,7 +1339,6 @@ rows:
   unique: 3660
   generated: 9880
   fails:
-    L1: 5
     L6: 5
   vacuous:
   - S1

@@ -44,17 +44,10 @@ impl Case {
         self.custom.subject.internal().map(|internal| internal.events_on(&self.path, self.property)).unwrap_or_default()
     }
 
-    /// True if the path has the finding's trigger and meets its conditions. A budget for faults that the path does not use
-    /// counts as 0.
+    /// True if the path has the finding's trigger, and the bounds meet its conditions. In a shrunk case, the bounds allow
+    /// only what the path needs.
     pub(super) fn fits(&self, finding: &'static Finding, events: &Steps) -> bool {
-        let value_of = |name: &str| {
-            let value = self.custom.bound(name)?;
-            let faults = self.custom.subject.observed().unwrap_or_default().faults;
-            let mut own = faults.iter().filter(|fault| fault.key == name).peekable();
-            let is_unused =
-                own.peek().is_some() && !own.any(|fault| events.iter().flatten().any(|event| event == fault.event));
-            Some(if value.is_u64() && is_unused { "0".to_owned() } else { text(&value) })
-        };
+        let value_of = |name: &str| self.custom.bound(name).as_ref().map(text);
         trigger_of(finding).is_on(events) && terms::meet(finding.notes.needs, &value_of)
     }
 }

@@ -47,7 +47,7 @@ impl Limits {
     }
 
     /// The limits that can violate the property with this name. Those whose worst harm is closest to it come first.
-    fn violating<'a>(&'a self, property: &str) -> impl Iterator<Item = &'a Limit> + use<'a> {
+    pub(super) fn violating<'a>(&'a self, property: &str) -> impl Iterator<Item = &'a Limit> + use<'a> {
         let own = self.harms.values().position(|properties| properties.iter().any(|name| name == property));
         let harms = self.harms.keys().skip(own.unwrap_or(self.harms.len()));
         harms.flat_map(|harm| self.limits.iter().filter(move |limit| limit.harm == *harm))

@@ -138,7 +138,9 @@ impl Lab<'_> {
     /// It first shrinks the path and all bounds, even pinned ones, because a property can have several causes within
     /// large bounds. A known cause must also fit the path as it was given, which is the one that the user sees.
     pub(crate) fn cause(&self, case: &Case) -> Cause {
-        let lab = Self::quick(self.registry);
+        // A Kafka feature that is off must stay off, or the shrunk path could meet the conditions of another finding.
+        let features_off = case.custom.bounds.iter().filter(|key| key.kafka_name.is_some() && key.value == false);
+        let lab = Self { pinned: features_off.map(|key| key.name.clone()).collect(), ..Self::quick(self.registry) };
         let cause = lab.cause_within_bounds(&lab.lowered(case.clone()));
         if !cause.fits(case) {
             return lab.cause_within_bounds(case);

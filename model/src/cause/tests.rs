@@ -51,3 +51,13 @@ fn every_name_exists_and_each_finding_has_its_trigger_and_conditions_on_its_path
         all_names_exist(&registry, model.name());
     }
 }
+
+#[test]
+fn a_limit_explains_no_worse_harm_than_its_own() {
+    let harms_of = |property| -> Vec<_> {
+        Limits::of("replication").expect("a file").violating(property).map(|limit| limit.harm.as_str()).collect()
+    };
+    assert!(harms_of("watermark-reaches-end").starts_with(&["stall"]) && harms_of("truncation-ends").contains(&"loss"));
+    assert!(harms_of("no-acked-record-lost").iter().all(|harm| *harm == "loss"));
+    assert_eq!(harms_of("one-leader-per-epoch"), [""; 0]);
+}

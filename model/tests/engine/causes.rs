@@ -28,6 +28,49 @@ fn a_cause_is_not_named_for_a_path_without_its_events() {
 }
 
 #[test]
+fn a_finding_is_named_only_if_its_conditions_hold_on_the_path() {
+    let folder = Folder::new();
+    // The fix of `deleted-records-return` also removes this violation, but ELR is off, and the path does not switch it on.
+    for more in ["", ":switches=1"] {
+        let name =
+            format!("controller/kafka-4.4/general:brokers=2:replicas=2:elr=false:down=A:stops=1:deletions=1{more}");
+        assert_eq!(cause(&folder, &name, "deleted-stays-deleted"), "deleted-records-rejoin", "{name}");
+    }
+    // `late-answer` needs an unclean election.
+    let clean = "consumer/kip-320/starter:appends=1,1,0:fails=0";
+    assert!(cause(&folder, clean, "no-zombie-read").starts_with("After a clean election"));
+}
+
+#[test]
+fn a_limit_is_named_for_a_step_that_only_the_property_takes() {
+    // The leader starts to wait for B only after the last step, when C has joined the ISR.
+    let bounds = "brokers=3:min_isr=2:writes=1,0,0,0:fences=1:fenced=B:unfences=1:crashes=0,1,0,0:restarts=false";
+    let found = cause(&Folder::new(), &format!("replication/fixed/general:{bounds}"), "watermark-reaches-end");
+    assert!(found.contains("waits for a replica outside the ISR"), "{found}");
+}
+
+#[test]
+fn a_limit_explains_a_milder_harm_than_its_worst() {
+    let bounds = "committed=true:pairs=1:elections=2:unclean=true:cleanings=1:new_replicas=1:restarts=1";
+    let found = cause(&Folder::new(), &format!("gaps/fixed/general:{bounds}"), "replicas-rejoin-isr");
+    assert_eq!(found, "unclean-election-after-compaction");
+}
+
+#[test]
+fn a_bug_that_a_cluster_has_shown_is_named_as_a_finding() {
+    let folder = Folder::new();
+    for (bounds, finding) in [("crash", "crash-forgets-log-start"), ("lost-response", "deleted-records-rejoin")] {
+        assert_eq!(cause(&folder, &format!("gaps/kafka-4.4/{bounds}:keys=2"), "committed-value-kept"), finding);
+    }
+}
+
+#[test]
+fn a_truncation_above_the_high_watermark_excuses_no_reopened_transaction() {
+    let name = "reopened-transaction:unconditional=false";
+    assert_eq!(cause(&Folder::new(), name, "cleaner-below-lso"), "reopened-transaction");
+}
+
+#[test]
 fn bounds_that_only_permit_a_limit_do_not_excuse_a_mutant() {
     // A heartbeat may time out, but the group's target stays behind for another reason.
     let name = "fencing/fixed+empty-group-lags/general:members=1:leaves=1:give_ups=1";

@@ -81,6 +81,18 @@ fn a_hunt_without_a_violation_claims_only_what_it_searched() {
 }
 
 #[test]
+fn a_hunt_starts_with_the_smallest_size_that_its_pins_allow() {
+    let folder = Folder::new();
+    let mutant = "full-truncation-keeps-high-watermark";
+    let hunt = format!("hunt gaps/fixed+{mutant} --set min.insync.replicas=2 --until {mutant} --time-limit 600");
+    expect(&folder, &format!("{hunt} --threads 1 --report r.json"), 1, &[]);
+    let coverage = folder.report()["coverage"].take();
+    let exhausted = coverage["exhausted"].as_object().expect("a map");
+    assert!(!exhausted.is_empty() && exhausted.keys().all(|name| !name.contains("brokers=")), "{coverage}");
+    assert_eq!(coverage["walks"], 0);
+}
+
+#[test]
 fn a_hunt_names_the_cause_of_bad_input() {
     for (arguments, cause) in [
         ("fencing", "PROTOCOL/VARIANT"),

@@ -23,12 +23,15 @@ fn lost_cause(world: &World<Fencing>, state: &State, slot: u8) -> bool {
     let stuck = bounds.stuck && consumer == 0 && now(state).rebalances >= bounds.rebalances;
     // A dynamic member's leave removes it, unless a fail-over or a heartbeat that timed out undoes that.
     let may_stay = bounds.is_static(consumer) || client.seq > 0 || now(state).fail_overs > 0;
-    let is_gone = match client.life {
-        Life::Crashed | Life::Failed => true,
-        Life::Left => may_stay,
-        Life::Active | Life::Outside | Life::Unused => client.slot != slot,
-    };
-    stuck || is_gone && now(state).sessions >= bounds.sessions
+    let cannot_expire = now(state).sessions >= bounds.sessions;
+    stuck
+        || match client.life {
+            // `crashed-client-removed` checks the session timeout of a crashed client.
+            Life::Crashed => true,
+            Life::Failed => cannot_expire,
+            Life::Left => may_stay && cannot_expire,
+            Life::Active | Life::Outside | Life::Unused => client.slot != slot && cannot_expire,
+        }
 }
 
 /// True if an UNREVOKED member is exempt from `revocation-ends` (L2), because its client will never acknowledge the
