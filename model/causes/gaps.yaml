@@ -11,6 +11,10 @@ limits:
   trigger: ["UncleanElection, BatchThinned"]
   finding: unclean-election-after-compaction
 
+- cause: A truncation inside a batch leaves a log that ends in a gap. As the leader, it has no batch to send until the next write.
+  harm: stall
+  trigger: ["UncleanElection, TruncatesInsideBatch"]
+
 - cause: "deleted-records-rejoin: a follower joins the ISR before it has the leader's log start offset."
   harm: wrong values
   trigger: [JoinsBelowLogStart]
