@@ -33,6 +33,7 @@ faults:
   preferred elections: [elections=1]
   DeleteRecords: [deletions=1, deletions=2]
   topic deletion: [topic_deletion=true]
+  resent requests: [resends=1, resends=2]
 permits:
   lossy:
     when: after the last electable replica loses records

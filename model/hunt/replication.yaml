@@ -29,6 +29,7 @@ faults:
   a broker that stays down: ["crashes=0,1,0,0:restarts=false:fenced=A,B,C,D:fences=1"]
   controlled shutdowns: [shutdowns=1]
   request timeouts: [fails=1]
+  resent proposals: [resends=1, resends=2]
   fetch timeouts: [expires=true]
   eligible leader replicas: [elr=true]
   batches of two: ["pairs=A,B,C,D:writes=2"]

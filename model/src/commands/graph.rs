@@ -35,8 +35,8 @@ pub(super) fn run(name: &str, states: usize, path: &Indices) -> Result<u8, CliEr
         "compaction" => print(configure::<Compaction>(&question)?, &[], &question, states, path),
         "replication" => {
             let custom = configure::<Replication>(&question)?;
-            if custom.subject.protocol.splits_fetches() {
-                return Err(CliError::Usage("no proof is linked to the model with split_fetches"));
+            if custom.subject.protocol.has_details() {
+                return Err(CliError::Usage("no proof is linked to the model with split_fetches or resends"));
             }
             let others = json!(custom.subject.protocol.setting.others);
             print(custom, &[("other_variants", others)], &question, states, path)

@@ -31,6 +31,7 @@ pub struct ControllerFixes {
     pub election_completes_reassignment: bool,
     pub disk_failure_delays_unfencing: bool,
     pub offline_replica_is_ineligible: bool,
+    pub rejection_raises_epoch: bool,
 }
 
 /// The part of the controller's state that [`super::election::PartitionState`] and the registrations do not hold.
@@ -97,7 +98,8 @@ impl Controller {
         &self.books
     }
 
-    /// Handles one request. A request that fails changes no metadata, except for `NEW_LEADER_ELECTED`.
+    /// Handles one request. A request that fails changes no metadata, except for `NEW_LEADER_ELECTED`, and
+    /// `INELIGIBLE_REPLICA` with the fix `rejection_raises_epoch`.
     #[doc(hidden)]
     pub fn request(&mut self, request: &Request) -> Result<(), ErrorCode> {
         let before = self.clone();

@@ -9,7 +9,7 @@ use super::error::ErrorCode;
 use super::message::{AlterPartitionRequest, AlteredPartition, Content, Message};
 use super::metadata::{BrokerRecord, MetadataRecord, Registrations};
 use super::names::{BrokerEpoch, BrokerId, LeaderEpoch, Node, PartitionEpoch};
-use super::partition_change::Change;
+use super::partition_change::{Change, ChangeRecord};
 use super::slip::Slip;
 
 /// The controller's settings.
@@ -237,7 +237,12 @@ impl Controller {
         request: &AlterPartitionRequest,
         records: &mut Vec<MetadataRecord>,
     ) -> Result<AlteredPartition, ErrorCode> {
-        validate_alter_partition(&self.state, &self.brokers, requester, request, self.setup.slip)?;
+        let validity = validate_alter_partition(&self.state, &self.brokers, requester, request, self.setup.slip);
+        // The leader treats this error as final. An empty record makes it so for every copy of a resent request.
+        if validity == Err(ErrorCode::IneligibleReplica) && self.books.fixes.rejection_raises_epoch {
+            records.push(self.replay(ChangeRecord::default()));
+        }
+        validity?;
         let mut isr: Vec<_> = request.isr.keys().copied().collect();
         if self.books.fixes.offline_replica_is_ineligible && !isr.iter().all(|member| self.is_online(*member)) {
             return Err(ErrorCode::IneligibleReplica);

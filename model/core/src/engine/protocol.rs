@@ -4,6 +4,7 @@
 //! configurations, and the violations and steps to export as traces. [`Exported`] converts a path of the model into a
 //! trace.
 
+use std::any::Any;
 use std::borrow::Cow;
 use std::fmt;
 use std::hash::Hash;
@@ -82,6 +83,12 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
         out: &mut Out<Self::Actor>,
     ) {
         self.actors()[usize::from(id)].on_timeout(id, state, timer, out);
+    }
+    /// Converts the actions of a path in another model of the same protocol. They come as a `Vec`.
+    #[doc(hidden)]
+    fn adopted(actions: &dyn Any) -> Option<Vec<ActionOf<Self>>> {
+        let _ = actions;
+        None
     }
     /// Returns true if the network can drop messages.
     fn lossy(&self) -> bool {

@@ -1,6 +1,7 @@
 //! Follows the actions of a path under other bounds or rules, where some of them may differ or not exist.
 
 use std::any::Any;
+use std::borrow::Cow;
 use std::mem::discriminant;
 use std::sync::Arc;
 
@@ -21,18 +22,19 @@ impl Script {
         Self(Arc::new(states.into_iter().filter_map(|(_, action)| action).collect::<Vec<_>>()))
     }
 
-    pub(crate) fn actions<P: Protocol>(&self) -> &[ActionOf<P>] {
-        self.0.downcast_ref::<Vec<ActionOf<P>>>().expect("the script comes from this protocol")
+    pub(crate) fn actions<P: Protocol>(&self) -> Cow<'_, [ActionOf<P>]> {
+        let own = self.0.downcast_ref::<Vec<ActionOf<P>>>().map(Cow::from);
+        own.or_else(|| P::adopted(&*self.0).map(Cow::from)).expect("the script comes from this protocol")
     }
 
     /// Returns the path up to the first violation of the property with this index, if the actions lead to one.
     pub(crate) fn follow<P: Exported>(&self, world: &World<P>, property: usize) -> Option<Indices> {
-        follow(world, self.actions::<P>(), property).map(|(_, path)| path)
+        follow(world, &self.actions::<P>(), property).map(|(_, path)| path)
     }
 
     /// Leaves out every action that the violation does not need.
     pub(crate) fn shortened<P: Exported>(&self, world: &World<P>, property: usize) -> Self {
-        let (mut actions, mut improved) = (self.actions::<P>().to_vec(), true);
+        let (mut actions, mut improved) = (self.actions::<P>().into_owned(), true);
         while std::mem::take(&mut improved) {
             for length in [8, 3, 1] {
                 let mut end = actions.len();
@@ -56,7 +58,8 @@ fn follow<P: Exported>(
     actions: &[ActionOf<P>],
     property: usize,
 ) -> Option<(Vec<ActionOf<P>>, Indices)> {
-    let holds = world.protocol.properties()[property].holds;
+    // Under other bounds, an optional property may be missing.
+    let holds = world.protocol.properties().get(property)?.holds;
     let (mut state, mut taken, mut path, mut enabled) = (world.initial(), Vec::new(), Indices(vec![0]), Vec::new());
     let mut actions = actions.iter();
     while holds(world, &state) {

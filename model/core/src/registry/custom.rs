@@ -18,7 +18,7 @@ use super::{Entry, GENERAL, Registry, STARTER, Subject, UnknownName};
 use crate::engine::keys::{About, Key, text};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::engine::survey::StateSpace;
-use crate::protocols::replication::{Replication, SplitFetch};
+use crate::protocols::replication::{Detailed, Replication};
 use crate::protocols::tunable::{Tunable, Variant};
 
 /// A configuration's name with changes. A later value replaces an earlier one.
@@ -173,11 +173,11 @@ pub(super) fn build<P: Tunable>(question: &Question, space: fn(&P) -> StateSpace
     Ok(Custom { subject: Arc::new(Typed(subject, space)), protocol, bounds, rules, assumptions })
 }
 
-/// Like [`build`]. The key `split_fetches` selects another model.
+/// Like [`build`]. The keys `split_fetches` and `resends` select another model.
 pub(super) fn build_replication(question: &Question) -> Result<Custom, QuestionError> {
     let Custom { subject, protocol, bounds, rules, assumptions } = configure::<Replication>(question)?;
-    let subject: Arc<dyn Subject> = if subject.protocol.splits_fetches() {
-        Arc::new(Typed(subject.map(SplitFetch::around), StateSpace::cached))
+    let subject: Arc<dyn Subject> = if subject.protocol.has_details() {
+        Arc::new(Typed(subject.map(Detailed::around), StateSpace::cached))
     } else {
         Arc::new(Typed(subject, StateSpace::cached))
     };

@@ -89,7 +89,7 @@ impl<P: Exported> Internal for Typed<P> {
     }
 
     fn repeated(&self, script: &Script) -> Story {
-        Story::new(&self.0.protocol, &Repetition::aligned(&self.world(), script.actions::<P>()))
+        Story::new(&self.0.protocol, &Repetition::aligned(&self.world(), &script.actions::<P>()))
     }
 
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample {
@@ -112,7 +112,7 @@ impl<P: Exported> Internal for Typed<P> {
 
     fn facts_after(&self, script: &Script) -> Facts {
         let world = self.world();
-        let states = Repetition::aligned(&world, script.actions::<P>());
+        let states = Repetition::aligned(&world, &script.actions::<P>());
         Facts { failed: u64::MAX, applied: u64::MAX }.of(&world, &states[states.len() - 1].0)
     }
 

@@ -89,10 +89,12 @@ impl Registry {
         self.with_space(StateSpace::cached::<P>)
     }
 
-    /// Adds the configurations of a second model to the protocol that was added last.
+    /// Adds the configurations and goals of a second model to the protocol that was added last.
     fn with_more_configurations<P: Exported + Reads>(mut self) -> Self {
         let more = Self::default().with_cached::<P>();
-        self.protocols.last_mut().expect("a protocol precedes them").subjects.extend(more.subjects().cloned());
+        let entry = self.protocols.last_mut().expect("a protocol precedes them");
+        entry.subjects.extend(more.subjects().cloned());
+        entry.goals.extend(P::goals());
         self
     }
 

@@ -10,7 +10,7 @@ use crate::protocols::consumer::Consumer;
 use crate::protocols::controller::Controller;
 use crate::protocols::fencing::Fencing;
 use crate::protocols::gaps::Gaps;
-use crate::protocols::replication::{Replication, SplitFetch};
+use crate::protocols::replication::{Detailed, Replication};
 use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
 use crate::protocols::tunable::{Tunable, Variant};
 
@@ -45,7 +45,7 @@ pub(super) const SHIPPED: &[Shipped] = &[
     shipped!("fencing", Fencing, StateSpace::cached),
     shipped!("compaction", Compaction, Compaction::state_space),
     Shipped {
-        register: |registry| registry.with_cached::<Replication>().with_more_configurations::<SplitFetch>(),
+        register: |registry| registry.with_cached::<Replication>().with_more_configurations::<Detailed>(),
         customize: custom::build_replication,
         ..shipped!("replication", Replication, StateSpace::cached)
     },

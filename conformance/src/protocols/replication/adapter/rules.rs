@@ -49,8 +49,8 @@ pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<()
         clamps_watermark: gaps.clamps_watermark,
         checkpoints_log_start: gaps.checkpoints_log_start,
     });
-    // `follower_state` needs a fetch of two steps, which no trace has.
-    let added::ReplicationRules { moved_epoch, future_mark, watermark_check, follower_state: _ } = rules;
+    // `follower_state` needs a fetch of two steps, which no trace has. `of_controller` reads the last rule.
+    let added::ReplicationRules { moved_epoch, future_mark, watermark_check, follower_state: _, rejection_raises_epoch: _ } = rules;
     broker.set_move_rules(reference::MoveRules {
         keeps_empty_epoch: moved_epoch == MovedEpoch::Kept,
         marks_every_truncation: future_mark == FutureMark::EveryTruncation,
@@ -61,7 +61,7 @@ pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<()
 
 /// The controller's rules in `variant`. The others are those of brokers that the controller model has abstracted.
 pub(super) fn of_controller(variant: Option<&str>) -> Result<ControllerFixes, Unavailable> {
-    let rules = find(variant)?.added.added.added;
+    let AllRules { released: shared, added: AllRules { added: rules, .. } } = find(variant)?.added;
     Ok(ControllerFixes {
         removed_leaves_elr: rules.removed_leaves_elr,
         lost_disk_leaves_elr: rules.lost_disk_leaves_elr,
@@ -75,6 +75,7 @@ pub(super) fn of_controller(variant: Option<&str>) -> Result<ControllerFixes, Un
         election_completes_reassignment: rules.election_completes_reassignment,
         disk_failure_delays_unfencing: rules.disk_failure_delays_unfencing,
         offline_replica_is_ineligible: rules.offline_replica_is_ineligible,
+        rejection_raises_epoch: shared.rejection_raises_epoch,
     })
 }
 

@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::labels::{Label, Labels};
-use super::message::{Error, Proposal, Step, Update};
+use super::message::{Error, Proposal, Step, Update, controller_step};
 use super::metadata::{Image, MOST_BROKERS, Partition, Set};
 use super::setting::{ClusterBudget, Mutant, Setting};
 
@@ -237,21 +237,7 @@ impl Brokers {
                 self.lose_records(id);
                 (self.at(id).failed, self.at(id).leader) = (true, None);
             }
-            Step::AlterPartition(_)
-            | Step::Heartbeat { .. }
-            | Step::AssignDisk { .. }
-            | Step::Expire(_)
-            | Step::ElectMissing
-            | Step::Register { .. }
-            | Step::Stop { .. }
-            | Step::Fence(_)
-            | Step::ElectPreferred
-            | Step::Reassign(_)
-            | Step::Cancel
-            | Step::SetMinimum(_)
-            | Step::SetDefaultMinimum
-            | Step::SwitchElr
-            | Step::DeleteTopic => unreachable!("{step:?} is the controller's step"),
+            controller_step!() => unreachable!("{step:?} is the controller's step"),
         }
         self.history.last_copy_lost = self.history.has_lost_last_copy(&self.latest);
     }

@@ -8,6 +8,7 @@ use super::display::NAMES;
 use super::enabled::MOST_MINIMUM;
 use super::events::Event;
 use super::metadata::Set;
+use super::resend::MOST_COPIES;
 use super::setting::{Bounds, Mutant, Setting};
 use crate::engine::keys::{Key, only_existing_brokers, positive, within};
 use crate::engine::protocol::Tier::{Full, Smoke};
@@ -73,6 +74,8 @@ fn designs(list: &mut List) {
         "replicas=1:brokers=2:min_isr=1:reassignments=1:disk_failures=1",
         "a new replica's disk fails before it is reported",
     );
+    let resent = "brokers=2:replicas=2:min_isr=1:down=B:writes=1:fences=1:stops=1:resends=1";
+    list.add(Full, "resent-proposal", with(resent)).about("a rejected proposal has a late copy").under(&[KAFKA, FIXED]);
     let all = "brokers=5:writes=2:late=A,B,C,D,E:stops=2:fences=2:crashes=2:lossy=true:disk_failures=2:shrinks=2:elections=1:\
                reassignments=3:resizes=true:cancellations=1:settings=3:switches=2:deletions=2";
     let walks = crate::engine::protocol::Walks { seed: 0, number: 20_000, steps: 120 };
@@ -221,6 +224,9 @@ impl Tunable for Controller {
                 .needs(true, "an acknowledged record"),
             Key::flag("topic_deletion", &mut bounds.topic_deletion, "The operator can delete the topic")
                 .fault(Event::DeleteTopic, "topic deletion"),
+            Key::number("resends", &mut controller.resends, 0..=MOST_COPIES, "Requests that reach the controller twice")
+                .fault(Event::Resend, "resent requests")
+                .needs(true, "a request of a broker or of the operator"),
         ]
     }
 

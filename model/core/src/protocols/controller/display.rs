@@ -6,6 +6,7 @@ use super::brokers::{Broker, Process};
 use super::message::{Step, Update};
 use super::metadata::{Image, Partition, Set};
 use super::properties::cluster;
+use super::resend::Request;
 use super::{Controller, QUORUM};
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Harm, Scene, last_step, when};
@@ -36,7 +37,30 @@ fn records(records: Set) -> String {
 
 pub(super) fn action(action: &ActionOf<Controller>) -> String {
     let Action::Timeout(_, step) = *action else { return "the controller's update reaches the brokers".to_owned() };
+    describe(step)
+}
+
+fn request(request: Request) -> String {
+    match request {
+        Request::AlterPartition(proposal) => {
+            format!("{}'s proposal of the ISR {}", name(proposal.leader), set(proposal.isr))
+        }
+        Request::Heartbeat { broker, .. } => format!("{}'s heartbeat", name(broker)),
+        Request::AssignDisk { broker, disk, .. } => format!("{}'s report of disk {disk}", name(broker)),
+        Request::Register { broker, .. } => format!("{}'s registration", name(broker)),
+        Request::ElectPreferred => "the request for a preferred election".to_owned(),
+        Request::Reassign(target) => format!("the reassignment to [{}]", names(target.iter())),
+        Request::Cancel => "the cancellation".to_owned(),
+        Request::SetMinimum(minimum) => format!("the change of min.insync.replicas to {minimum}"),
+        Request::SetDefaultMinimum => "the change of the default min.insync.replicas".to_owned(),
+        Request::SetElr(is_on) => format!("the request to switch ELR {}", if is_on { "on" } else { "off" }),
+    }
+}
+
+fn describe(step: Step) -> String {
     match step {
+        Step::Resent(resent) => format!("{} (resent; the first copy is late)", describe(resent.first_step())),
+        Step::Abandoned(copy) => format!("the controller receives an abandoned copy of {}", request(copy)),
         Step::AlterPartition(proposal) => {
             format!("the controller receives {}'s proposal of the ISR {}", name(proposal.leader), set(proposal.isr))
         }
@@ -162,6 +186,7 @@ pub(super) fn state(state: &WorldState<Controller>, formatter: &mut fmt::Formatt
         writeln!(formatter, "{}: {facts}{}", name(id), log.unwrap_or_default())?;
     }
     writeln!(formatter, "acknowledged: {}", records(brokers.history.acknowledged))?;
+    quorum.copies.iter().try_for_each(|copy| writeln!(formatter, "in flight: a copy of {}", request(copy)))?;
     state.network.iter().try_for_each(|sent| writeln!(formatter, "in flight: {}", update(&sent.msg)))
 }
 

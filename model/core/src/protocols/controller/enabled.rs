@@ -6,6 +6,7 @@ use super::labels::Labels;
 use super::message::{Step, broker_step};
 use super::metadata::Set;
 use super::quorum::Quorum;
+use super::resend;
 use super::setting::{Mutant, Setting};
 
 /// The largest `min.insync.replicas`.
@@ -14,10 +15,20 @@ pub(super) const MOST_MINIMUM: u8 = 3;
 /// The controller takes a broker's request from that broker's state, at any later time. It waits until its last update
 /// has arrived, which loses no behaviour, because a `late` broker applies that update whenever it likes.
 pub(super) fn controller_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut dyn FnMut(Step)) {
-    let image = &quorum.image;
-    if brokers.latest != *image || quorum.told.exception {
+    if brokers.latest != quorum.image || quorum.told.exception {
         return;
     }
+    let mut first = Vec::new();
+    first_steps(setting, quorum, brokers, &mut |step| {
+        first.extend((quorum.left.resends > 0).then_some(step));
+        each(step);
+    });
+    resend::steps(quorum, brokers, &first).into_iter().for_each(each);
+}
+
+/// The controller's timers, and the requests that arrive only once.
+fn first_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut dyn FnMut(Step)) {
+    let image = &quorum.image;
     let all = || (0..setting.bounds.brokers).zip(&brokers.all);
     let running = || all().filter(|(_, broker)| broker.process == Process::Running);
     let leaders = all().filter_map(|(_, broker)| broker.leader).filter(|leader| !leader.is_rejected);
@@ -89,7 +100,7 @@ fn admin_steps(setting: &Setting, quorum: &Quorum, each: &mut dyn FnMut(Step)) {
 }
 
 impl Quorum {
-    /// Takes a step's cost from its budget.
+    /// Takes a step's cost from its budget, and tracks the copies in flight.
     pub(super) fn spend(&mut self, step: Step) {
         let left = &mut self.left;
         *match step {
@@ -100,6 +111,14 @@ impl Quorum {
             Step::Cancel => &mut left.cancellations,
             Step::SetMinimum(_) | Step::SetDefaultMinimum => &mut left.settings,
             Step::SwitchElr => &mut left.switches,
+            Step::Resent(request) => {
+                left.resends -= 1;
+                self.copies.add(request);
+                return self.spend(request.first_step());
+            }
+            // A copy that was overtaken is already paid for.
+            Step::Abandoned(request) if self.copies.remove(request) => return,
+            Step::Abandoned(_) => &mut left.resends,
             // These need no budget. A topic can be deleted only once.
             Step::AlterPartition(_)
             | Step::Heartbeat { .. }

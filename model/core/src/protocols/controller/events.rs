@@ -28,6 +28,9 @@ pub(crate) enum Event {
     Switch,
     DeleteRecords,
     DeleteTopic,
+    Resend,
+    /// In a trigger: the controller handles an abandoned copy of a request.
+    AbandonedCopy,
     /// In a trigger: the step makes the controller use a higher minimum.
     MinimumRaised,
 }
@@ -50,7 +53,11 @@ impl Eventful for Controller {
             }
             _ => {}
         }
-        let Action::Timeout(_, step) = action else { return };
+        let Action::Timeout(_, mut step) = *action else { return };
+        marks.add_if(matches!(step, Step::Resent(_) | Step::Abandoned(_)), Event::Resend);
+        if let Step::Resent(request) = step {
+            step = request.first_step();
+        }
         marks.add_if(matches!(step, Step::Crash { lossy: true, .. }), Event::LossyCrash);
         marks.add_if(
             matches!(step, Step::Reassign(target) if target.len() != self.setting.bounds.replicas),
@@ -70,6 +77,8 @@ impl Eventful for Controller {
             Step::SwitchElr => Event::Switch,
             Step::DeleteRecords { .. } => Event::DeleteRecords,
             Step::DeleteTopic => Event::DeleteTopic,
+            Step::Abandoned(_) => Event::AbandonedCopy,
+            Step::Resent(_) => unreachable!("it is unwrapped above"),
             Step::AlterPartition(_)
             | Step::Heartbeat { .. }
             | Step::AssignDisk { .. }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::metadata::{Image, Set};
+use super::resend::Request;
 
 /// The result of one step of the controller. A broker that is not `late` applies the image when this arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -85,6 +86,12 @@ pub(crate) enum Step {
         lossy: bool,
     },
     FailDisk(u8),
+
+    // The controller handles one copy of a request that was sent twice.
+    /// The new copy has overtaken the abandoned one, which stays in flight.
+    Resent(Request),
+    /// The sender has timed out, and does not receive the response.
+    Abandoned(Request),
 }
 
 /// The pattern of every step that the brokers take. A `match` on the controller's steps ends with it, not with `_`, so
@@ -102,6 +109,30 @@ macro_rules! broker_step {
     };
 }
 pub(super) use broker_step;
+
+/// The pattern of every other step.
+macro_rules! controller_step {
+    () => {
+        Step::AlterPartition(_)
+            | Step::Heartbeat { .. }
+            | Step::AssignDisk { .. }
+            | Step::Expire(_)
+            | Step::ElectMissing
+            | Step::Register { .. }
+            | Step::Stop { .. }
+            | Step::Fence(_)
+            | Step::ElectPreferred
+            | Step::Reassign(_)
+            | Step::Cancel
+            | Step::SetMinimum(_)
+            | Step::SetDefaultMinimum
+            | Step::SwitchElr
+            | Step::DeleteTopic
+            | Step::Resent(_)
+            | Step::Abandoned(_)
+    };
+}
+pub(super) use controller_step;
 
 impl Step {
     /// True if the step happens sooner or later. Faults, restarts and the requests of clients and operators may not.

@@ -28,6 +28,7 @@ mod message;
 mod metadata;
 mod properties;
 mod quorum;
+mod resend;
 mod setting;
 
 use std::borrow::Cow;

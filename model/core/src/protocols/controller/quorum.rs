@@ -7,6 +7,7 @@ use super::change::{Change, merged};
 use super::labels::{Label, Labels};
 use super::message::{Error, Proposal, Step, Update, broker_step};
 use super::metadata::{Image, LastLeader, MOST_BROKERS, Partition, Registration, Replicas, Set};
+use super::resend::Copies;
 use super::setting::{ControllerBudget, Mutant, Setting};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -16,6 +17,7 @@ pub(crate) struct Quorum {
     stale_entries: [u8; MOST_BROKERS],
     /// The directories for which `directoriesToPartitions` still lists the deleted partition.
     stale_disks: [Option<u8>; MOST_BROKERS],
+    pub(super) copies: Copies,
     pub(super) left: ControllerBudget,
     pub(super) told: Told,
 }
@@ -53,12 +55,15 @@ impl Quorum {
             image,
             stale_entries: [0; MOST_BROKERS],
             stale_disks: [None; MOST_BROKERS],
+            copies: Copies::default(),
             left: bounds.controller,
             told: Told { target: replicas, original: replicas, exception: false },
         }
     }
 
     pub(super) fn handle(&mut self, setting: &Setting, step: Step, labels: &mut Labels) -> Update {
+        // The controller cannot tell that a request was resent, and the sender receives the response as usual.
+        let step = if let Step::Resent(request) = step { request.first_step() } else { step };
         let before = *self;
         labels.add_if(before.image.partition.is_some_and(|old| old.leader.is_none()), Label::WithoutLeader);
         labels.add_if(!before.image.elr, Label::WithoutElr);
@@ -99,6 +104,11 @@ impl Quorum {
                 self.image.elr = !image.elr;
                 Ok(())
             }
+            (Step::Abandoned(request), _) => {
+                self.amend_registration(request);
+                request.late_step(&image).map_or(Ok(()), |step| self.decide(setting, step, labels))
+            }
+            (Step::Resent(_), _) => unreachable!("`handle` has unwrapped it"),
             (_, None) => Err(Error::UnknownTopicId),
             (Step::AlterPartition(proposal), Some(change)) => self.alter_partition(setting, change, proposal, labels),
             (Step::AssignDisk { broker, disk }, Some(change)) => {
@@ -152,16 +162,22 @@ impl Quorum {
         let checks_epoch = setting.mutant != Mutant::PartitionEpochIgnored;
         let has_offline_disk = proposal.isr.iter().any(|id| !self.image.broker(id).is_online(change.new.disk(id)));
         let is_offline = has_offline_disk && setting.rules.offline_replica_is_ineligible;
+        let has_ineligible_broker = has_restarted || !change.active.covers(proposal.isr);
         let (label, result) = if proposal.leader_epoch < change.new.leader_epoch {
             (Label::OldLeaderEpoch, Err(Error::FencedLeaderEpoch))
         } else if proposal.partition_epoch < change.new.partition_epoch && checks_epoch {
             (Label::OldPartitionEpoch, Err(Error::InvalidUpdateVersion))
-        } else if has_restarted || is_offline || !change.active.covers(proposal.isr) {
+        } else if has_ineligible_broker || is_offline {
             (Label::IneligibleReplica, Err(Error::IneligibleReplica))
         } else {
             (Label::IsrChanged, Ok(()))
         };
         labels.add(label);
+        // The leader will stop waiting for the proposed members, so no other copy of its request may succeed. An offline
+        // directory needs no new epoch here, because the assignment of another one brings that.
+        if result == Err(Error::IneligibleReplica) && has_ineligible_broker && setting.rules.rejection_raises_epoch {
+            self.image.partition = Some(Partition { partition_epoch: change.new.partition_epoch + 1, ..change.new });
+        }
         result?;
         labels.add_if(has_offline_disk, Label::OfflineReplicaJoins);
         (change.new.isr, change.new.recovering) = (proposal.isr, false);

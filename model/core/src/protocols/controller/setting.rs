@@ -68,6 +68,7 @@ pub(crate) struct ControllerBudget {
     pub(super) cancellations: u8,
     pub(super) settings: u8,
     pub(super) switches: u8,
+    pub(super) resends: u8,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]

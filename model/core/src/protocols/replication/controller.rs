@@ -316,13 +316,13 @@ impl Controller {
         let added = Added::implied_by(setting);
         let checked =
             validate((setting, &added), &self.now, from, (epoch, partition_epoch), isr, broker_epochs, broker_epoch);
-        self.answer_alter(setting, from, isr, broker_epoch, checked)
+        self.answer_alter((setting, &added), from, isr, broker_epoch, checked)
     }
 
     /// Applies the new ISR if the request is valid, and responds.
     fn answer_alter(
         &mut self,
-        setting: &Setting,
+        (setting, added): (&Setting, &Added),
         from: u8,
         isr: u8,
         broker_epoch: u8,
@@ -332,6 +332,12 @@ impl Controller {
         let answer = if let Err((refusal, label)) = checked {
             if let Some(label) = label {
                 ruling.trail.mark(label);
+            }
+            if refusal == Refusal::IneligibleReplica && added.rules(from).rejection_raises_epoch {
+                // The leader will stop waiting for the proposed members, so no other copy of its request may succeed.
+                // In Kafka, a copy succeeds once the member is eligible again (`docs/findings/resent-proposal.md`).
+                let next = Image { partition_epoch: self.now.partition_epoch + 1, ..self.now };
+                self.publish(setting, next, &mut ruling);
             }
             Err(refusal)
         } else {
@@ -474,7 +480,7 @@ impl Controller {
                     broker_epochs,
                     broker_epoch,
                 );
-                self.answer_alter(setting, from, isr, broker_epoch, checked)
+                self.answer_alter((setting, added), from, isr, broker_epoch, checked)
             }
             _ => Ruling::default(),
         }

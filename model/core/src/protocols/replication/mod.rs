@@ -41,7 +41,8 @@
 //! [`configurations::scenarios`] and [`configurations::combined`] list the bounds, each with its reason.
 //!
 //! The actors are up to four brokers and the controller. Messages are unordered and can be delayed without limit. A message is lost
-//! if its sender times out first, or if it reaches a broker that is down. It still reaches a broker that has restarted. A broker
+//! if its sender times out first, or if it reaches a broker that is down. It still reaches a broker that has restarted.
+//! A leader can resend its proposal, and the copies arrive in any order. A broker
 //! applies any number of the controller's records in one step, which models both lag and batching ([`bounds::Metadata`]).
 //!
 //! A batch has one or two records and no compression, and the log start never moves. A client uses `acks=all`, and sends only
@@ -62,6 +63,7 @@ pub mod broker;
 mod checker;
 pub mod configurations;
 pub mod controller;
+mod detailed;
 pub mod display;
 pub mod enabled;
 pub mod epochs;
@@ -85,9 +87,9 @@ use std::sync::Arc;
 use self::actors::{Actor, ActorState, Part};
 use self::bounds::Setting;
 use self::broker::Effect;
-pub(crate) use self::checker::SplitFetch;
 pub use self::checker::labels;
 use self::controller::Ruling;
+pub(crate) use self::detailed::Detailed;
 use self::labels::Trail;
 use self::setting::added::{self, Added};
 pub use self::setting::{bounds, mutant, rules};
@@ -176,10 +178,10 @@ impl Replication {
         self.done(before, action).map(|done| done.trail()).unwrap_or_default()
     }
 
-    /// True if `SplitFetch` must run this configuration.
+    /// True if `Detailed` must run this configuration.
     #[doc(hidden)]
     #[must_use]
-    pub fn splits_fetches(&self) -> bool {
-        self.added.split_fetches
+    pub fn has_details(&self) -> bool {
+        self.added.details != added::Details::default()
     }
 }

@@ -63,6 +63,10 @@ impl Exported for Controller {
             (Action::Timeout(_, Step::AlterPartition(one)), Action::Timeout(_, Step::AlterPartition(other))) => {
                 one.leader == other.leader
             }
+            (Action::Timeout(id, Step::Resent(one)), Action::Timeout(_, Step::Resent(other)))
+            | (Action::Timeout(id, Step::Abandoned(one)), Action::Timeout(_, Step::Abandoned(other))) => {
+                Self::same_choice(&Action::Timeout(*id, one.first_step()), &Action::Timeout(*id, other.first_step()))
+            }
             // A broker has one disk in bounds without disk failures.
             (
                 Action::Timeout(_, Step::Register { broker, clean, disks }),

@@ -31,9 +31,9 @@ pub(super) fn behaviour(setting: &Setting, requests: &[Step]) -> Behaviour<Repli
     // A trace's partition has no leader until its first election.
     let mut steps = vec![step(Control::ElectPreferred(NoFields {}), &quorum.image, None)];
     for request in prelude(setting).chain(requests.iter().copied()) {
-        if !fits(&quorum.image, request) {
+        let Some(request) = arriving(&quorum.image, request).filter(|request| fits(&quorum.image, *request)) else {
             continue;
-        }
+        };
         if let Step::Register { broker, .. } = request
             && !quorum.image.broker(broker).fenced
         {
@@ -53,6 +53,17 @@ pub(super) fn behaviour(setting: &Setting, requests: &[Step]) -> Behaviour<Repli
         old_message_format: [].into(),
     };
     Behaviour { configure, setup: Vec::new(), start: State::default(), steps }
+}
+
+/// A trace has each copy of a request as a step of its own. It leaves out those that change no partition.
+fn arriving(image: &Image, step: Step) -> Option<Step> {
+    if let Step::Resent(request) = step {
+        Some(request.first_step())
+    } else if let Step::Abandoned(request) = step {
+        request.late_step(image)
+    } else {
+        Some(step)
+    }
 }
 
 /// False for a request that no broker or operator of the model would send to this controller. Other rules than those of
@@ -111,6 +122,7 @@ fn control(request: Step, after: &Image) -> Control {
         Step::SetDefaultMinimum => Control::SetDefaultMinIsr(minimum(1)),
         Step::SwitchElr => Control::SetElr(after.elr),
         Step::DeleteTopic => Control::DeleteTopic(NoFields {}),
+        Step::Resent(_) | Step::Abandoned(_) => unreachable!("`arriving` has unwrapped it"),
         broker_step!() => unreachable!("{request:?} is a broker's step"),
     }
 }

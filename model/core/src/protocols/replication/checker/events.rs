@@ -35,6 +35,7 @@ pub enum Event {
     LagShrink,
     Move,
     DiskOutage,
+    Resend,
 
     /// A log has a record without a leader epoch.
     RecordWithoutEpoch,

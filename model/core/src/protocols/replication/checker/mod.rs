@@ -4,20 +4,19 @@ pub(super) mod events;
 mod hashing;
 pub mod labels;
 mod lean;
-mod reads;
-mod split_fetch;
+pub(super) mod reads;
 
+use std::any::Any;
 use std::borrow::Cow;
 use std::fmt;
 
 use stateright::actor::{Id, Out};
 
 use self::labels::NAMES;
-use self::reads::{View, merge_entries, progress};
-pub(crate) use self::split_fetch::SplitFetch;
 use super::actors::{Actor, ActorState, Actors, Part};
 use super::broker::Broker;
 use super::controller::Controller;
+use super::detailed::{Detailed, plain};
 use super::message::{Msg, Timer};
 use super::{Replication, display, enabled, properties};
 use crate::engine::condition::Condition;
@@ -89,6 +88,10 @@ impl Protocol for Replication {
 
     fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
         self.actors[usize::from(id)].fire(&self.added, state, timer, out);
+    }
+
+    fn adopted(actions: &dyn Any) -> Option<Vec<ActionOf<Self>>> {
+        Some(actions.downcast_ref::<Vec<ActionOf<Detailed>>>()?.iter().map(plain).collect())
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {

@@ -6,7 +6,7 @@ use fencepost_fixtures::variants::added::{self, AllRules};
 use crate::engine::protocol::{Catalogue, Configuration};
 use crate::protocols::keys::{Key, only_existing_brokers, positive, require, within};
 use crate::protocols::replication::Replication;
-use crate::protocols::replication::added::{Added, AddedMutant};
+use crate::protocols::replication::added::{Added, AddedMutant, Details};
 use crate::protocols::replication::bounds::{Bounds, Setting};
 use crate::protocols::replication::checker::events::Event;
 use crate::protocols::replication::mutant::Mutant;
@@ -15,8 +15,7 @@ use crate::protocols::tunable::{AnyMutant, Bugs, Tunable, any_mutants};
 const BROKERS: &[&str] = &["A", "B", "C", "D"];
 
 impl Tunable for Replication {
-    /// The flag is `split_fetches`.
-    type Bounds = (Bounds, bool);
+    type Bounds = (Bounds, Details);
     type Mutant = AnyMutant<Mutant, AddedMutant>;
     type Rules = AllRules<ReplicationRules, added::ReplicationRules>;
 
@@ -27,14 +26,14 @@ impl Tunable for Replication {
     }
 
     fn templates() -> Vec<Configuration<Self>> {
-        [Self::configurations(), super::with_split_fetches()].concat()
+        [Self::configurations(), super::detailed()].concat()
     }
 
     fn bounds(&self) -> Self::Bounds {
-        (self.setting.bounds, self.added.split_fetches)
+        (self.setting.bounds, self.added.details)
     }
 
-    fn keys((bounds, split_fetches): &mut Self::Bounds) -> Vec<Key<'_>> {
+    fn keys((bounds, Details { split_fetches, resends }): &mut Self::Bounds) -> Vec<Key<'_>> {
         let Bounds { fenced, stops, lossy, damages, moves, .. } = *bounds;
         let having = |budgets: &[u8]| -> u8 {
             (0..bounds.brokers).filter(|id| budgets[usize::from(*id)] > 0).map(|id| 1 << id).sum()
@@ -130,6 +129,9 @@ impl Tunable for Replication {
                 .fault(Event::DiskOutage, "disk outages")
                 .needs(moves != 0, "moves"),
             Key::flag("split_fetches", split_fetches, "A leader reads a fetch and records its position in two steps"),
+            Key::number("resends", resends, 0..=4, "AlterPartition requests that each broker resends after a timeout")
+                .fault(Event::Resend, "resent proposals")
+                .needs(true, "a leader that proposes an ISR change"),
         ]
     }
 
@@ -175,11 +177,11 @@ impl Tunable for Replication {
         _: &'static str,
         rules: Self::Rules,
         mutant: Self::Mutant,
-        (bounds, split_fetches): Self::Bounds,
+        (bounds, details): Self::Bounds,
     ) -> Self {
         let (mutant, added_mutant) = mutant.split();
         let setting = Setting { mutant, bounds, ..self.setting.with_rules(rules.released.into()) };
-        Self::with_added(setting, Added { split_fetches, ..Added::new(&setting, rules.added, added_mutant) })
+        Self::with_added(setting, Added { details, ..Added::new(&setting, rules.added, added_mutant) })
     }
 
     fn with_bugs(self, bugs: &[Self::Mutant]) -> Self {

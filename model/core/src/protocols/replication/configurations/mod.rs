@@ -10,7 +10,7 @@ mod simulated;
 use fencepost_fixtures::variants::added::ReplicationRules;
 
 use super::Replication;
-use super::added::{self, Added, AddedMutant};
+use super::added::{self, Added, AddedMutant, Details};
 use super::bounds::{Bounds, Setting, led_by};
 use super::log::MAX_BROKERS;
 use super::mutant::{self, Mutant};
@@ -43,12 +43,16 @@ const GENERAL: Bounds = Bounds { writes: [0; MAX_BROKERS], fenced: 0, ..Bounds::
 /// Both ISR members can be fenced while the third replica is still behind.
 const STARTER: Bounds = Bounds { elr: true, start: led_by(0, 0, 0b11), fences: 2, fenced: 0b11, ..Bounds::THREE };
 
-/// The configurations that [`SplitFetch`](super::SplitFetch) runs.
-pub(super) fn with_split_fetches() -> Vec<Configuration<Replication>> {
-    List::of(ORACLE, &[scenarios::split_fetches]).configurations(|variant, mutant, scenario| {
-        let whole = model(variant, mutant, scenario)?;
-        Some(Replication { added: Added { split_fetches: true, ..whole.added }, ..whole })
-    })
+/// The configurations that [`Detailed`](super::Detailed) runs.
+pub(super) fn detailed() -> Vec<Configuration<Replication>> {
+    let with = |group: fn(&mut List), details: Details| {
+        List::of(ORACLE, &[group]).configurations(|variant, mutant, scenario| {
+            let whole = model(variant, mutant, scenario)?;
+            Some(Replication { added: Added { details, ..whole.added }, ..whole })
+        })
+    };
+    let split = with(scenarios::split_fetches, Details { split_fetches: true, ..Details::default() });
+    [split, with(scenarios::resends, Details { resends: 1, ..Details::default() })].concat()
 }
 
 impl Catalogue for Replication {

@@ -69,6 +69,15 @@ pub(super) fn split_fetches(list: &mut List) {
         .under(&[ORACLE]);
 }
 
+/// Adds the scenarios in which a leader resends one `AlterPartition` request.
+pub(super) fn resends(list: &mut List) {
+    let bounds =
+        Bounds { start: led_by(0, 0, 0b01), fences: 2, unfences: 1, epochs: 1, writes: [1, 0, 0, 0], ..Bounds::BASE };
+    list.add(Full, "resent-proposal", bounds)
+        .about("one copy of a proposal is rejected, the other is accepted later, and the leader fails")
+        .under(&[KAFKA, ORACLE]);
+}
+
 /// Adds the scenarios about the leader's view of the ISR, which expose bugs in Kafka 4.4.
 pub(super) fn in_sync_set(list: &mut List) {
     let skipped = SKIPPED_EPOCH;

@@ -12,7 +12,7 @@ use fencepost_fixtures::variants::Variant;
 use fencepost_fixtures::variants::added::ReplicationRules;
 use fencepost_fixtures::{Document, KafkaError};
 
-use self::steps::{Choice, Rendering};
+use self::steps::{Choice, Rendering, Resending};
 use super::Replication;
 use super::added::Added;
 use super::bounds::{Bounds, Setting};
@@ -60,15 +60,19 @@ fn begin(world: &World<Replication>) -> Result<(Rendering<'_>, Behaviour<Vocabul
     Ok((rendering, Behaviour { configure, setup, start, steps: Vec::new() }))
 }
 
-fn render(
+/// Writes the trace of these actions, each with the connection of its message.
+pub(super) fn rendered<P: Exporter<Vocabulary = Vocabulary>>(
     world: &World<Replication>,
-    walk: &Walk<Replication>,
-) -> Result<(Behaviour<Vocabulary>, Vec<Choice>), String> {
-    let (mut rendering, behaviour) = begin(world)?;
-    for action in walk.iter().filter_map(|(_, action)| action.as_ref()) {
-        rendering.take(action)?;
+    actions: impl Iterator<Item = (ActionOf<Replication>, u8)>,
+) -> Result<Rendered<P>, String> {
+    let (rendering, behaviour) = begin(world)?;
+    let mut path = Resending::new(rendering);
+    for (action, connection) in actions {
+        path.take(&action, connection)?;
     }
-    Ok((Behaviour { steps: rendering.steps, ..behaviour }, rendering.choices))
+    let Rendering { steps, choices, .. } = path.rendering;
+    let setting = &world.protocol.setting;
+    Rendered::checked(Behaviour { steps, ..behaviour }, |trace, variant| meets(trace, &choices, setting, variant))
 }
 
 /// True if `variant`, without a mutant, turns the same choices into the same steps.
@@ -81,25 +85,27 @@ fn meets(
     let theirs = setting.with_rules(rules(variant).expect("every variant has rules"));
     let added = Added::new(&theirs, ReplicationRules::of(variant), None);
     let world = World::new(Replication::with_added(Setting { mutant: Mutant::None, ..theirs }, added));
-    let (mut rendering, behaviour) = begin(&world)?;
+    let (rendering, behaviour) = begin(&world)?;
     if behaviour.start != trace.start {
         return Ok(false);
     }
+    let mut path = Resending::new(rendering);
     for choice in choices {
-        let Some(action) = rendering.action(choice) else { return Ok(false) };
-        rendering.take(&action)?;
-        let made = rendering.steps.len();
-        if trace.steps.get(..made) != Some(&rendering.steps[..]) {
+        if !path.repeat(choice)? || !trace.steps.starts_with(&path.rendering.steps) {
             return Ok(false);
         }
     }
-    Ok(rendering.steps.len() == trace.steps.len())
+    Ok(path.rendering.steps.len() == trace.steps.len())
 }
 
 /// Returns the parts of a step that show if the fixed variant's trace (the twin) differs from the counterexample.
 fn outcome(step: &Step<Vocabulary>) -> impl PartialEq + use<> {
     let state: Option<State> = step.state.clone();
     (step.at.clone(), step.operation.clone(), step.answer.clone(), step.error, step.completes.clone(), state)
+}
+
+pub(super) fn differ(broken: &Behaviour<Vocabulary>, twin: &Behaviour<Vocabulary>) -> bool {
+    broken.steps.iter().map(outcome).ne(twin.steps.iter().map(outcome))
 }
 
 impl Exporter for Replication {
@@ -139,12 +145,11 @@ impl Exporter for Replication {
         let rules = [rules(ORACLE).expect("the fixed variant exists"); MAX_BROKERS];
         let setting = Setting { rules, others: [None; MAX_BROKERS], mutant: Mutant::None, bounds };
         let added = Added::new(&setting, ReplicationRules::of(ORACLE), None);
-        (ORACLE, Self::with_added(setting, Added { split_fetches: self.added.split_fetches, ..added }))
+        (ORACLE, Self::with_added(setting, Added { details: self.added.details, ..added }))
     }
 
     fn render(_: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
-        let (behaviour, choices) = render(world, walk)?;
-        Rendered::checked(behaviour, |trace, variant| meets(trace, &choices, &world.protocol.setting, variant))
+        rendered(world, walk.iter().filter_map(|(_, action)| Some(((*action)?, 0))))
     }
 
     fn render_twin(
@@ -154,8 +159,8 @@ impl Exporter for Replication {
         fixed: &World<Self>,
     ) -> Result<Option<Rendered<Self>>, String> {
         let twin = Self::render(None, fixed, &Repetition::of(fixed, walk).walk)?;
-        let (broken, _) = render(world, walk)?;
-        Ok(broken.steps.iter().map(outcome).ne(twin.behaviour.steps.iter().map(outcome)).then_some(twin))
+        let broken = Self::render(None, world, walk)?;
+        Ok(differ(&broken.behaviour, &twin.behaviour).then_some(twin))
     }
 
     fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {

@@ -21,8 +21,17 @@ pub(crate) struct Added {
     pub(crate) mutant: Option<AddedMutant>,
     /// The bugs of a release, besides the setting's mutant.
     pub(crate) bugs: Bugs,
+    pub(crate) details: Details,
+}
+
+/// The bounds that need the detailed model, unless they have their defaults.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct Details {
     /// A leader reads a fetch and records its position in two steps.
     pub(crate) split_fetches: bool,
+    /// The `AlterPartition` requests that each broker can resend.
+    pub(crate) resends: u8,
 }
 
 impl Added {
@@ -32,7 +41,7 @@ impl Added {
             rules: setting.others.map(|other| other.map_or(rules, ReplicationRules::of)),
             mutant,
             bugs: Bugs::default(),
-            split_fetches: false,
+            details: Details::default(),
         }
     }
 
@@ -47,7 +56,7 @@ impl Added {
                 .find(has_them)
                 .map_or(before, |variant| ReplicationRules::of(variant.name))
         };
-        Self { rules: setting.rules.map(of_broker), mutant: None, bugs: Bugs::default(), split_fetches: false }
+        Self { rules: setting.rules.map(of_broker), mutant: None, bugs: Bugs::default(), details: Details::default() }
     }
 
     pub(crate) fn rules(&self, broker: u8) -> ReplicationRules {

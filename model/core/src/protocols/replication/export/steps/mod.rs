@@ -7,6 +7,7 @@
 
 mod content;
 mod operation;
+mod resend;
 
 use std::collections::BTreeMap;
 
@@ -21,6 +22,7 @@ use fencepost_fixtures::trace::Step;
 use stateright::Model;
 
 use self::content::{controller, name, set};
+pub(super) use self::resend::Resending;
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use crate::protocols::rendering::{MessageNames, bare_step, parsed};
 use crate::protocols::replication::broker::{Broker, Effect};

@@ -1,0 +1,77 @@
+//! With `split_fetches=true`, a leader handles a follower's fetch in two steps (`docs/protocols/replication-leader.md` 4.4).
+//!
+//! `Partition#fetchRecords` checks the leader epoch and reads the log under a lock. It then releases the lock, and takes it
+//! again to record the follower's position in the `Replica` object that it found first. Any other event can happen in between.
+//!
+//! [`Timer::Expire`] with a slot beyond the delayed fetches' finishes a fetch in progress.
+
+use crate::engine::world::{Action, ActionOf, Envelope};
+use crate::protocols::replication::Replication;
+use crate::protocols::replication::broker::{Broker, Effect, Handler};
+use crate::protocols::replication::display::text;
+use crate::protocols::replication::leader::ReadFetch;
+use crate::protocols::replication::log::MAX_BROKERS;
+use crate::protocols::replication::message::{Fetched, Msg, Timer};
+
+/// The slot of a broker's first fetch in progress.
+#[expect(clippy::cast_possible_truncation, reason = "there are four brokers")]
+const FIRST_SLOT: u8 = MAX_BROKERS as u8;
+
+/// The timers that finish these fetches in progress.
+pub(super) fn timers(fetches: &[ReadFetch]) -> impl Iterator<Item = Timer> {
+    (FIRST_SLOT..).zip(fetches).map(|(place, _)| Timer::Expire { place })
+}
+
+/// The index of the fetch in progress that this timer finishes.
+pub(super) fn finished_by(timer: Timer) -> Option<usize> {
+    let Timer::Expire { place } = timer else { return None };
+    place.checked_sub(FIRST_SLOT).map(usize::from)
+}
+
+/// One step of a broker that has these fetches in progress.
+pub(super) fn step(
+    model: &Replication,
+    broker: &mut Broker,
+    fetches: &mut Vec<ReadFetch>,
+    action: &ActionOf<Replication>,
+) -> Effect {
+    let (setting, added, me, before) = (&model.setting, &model.added, action.actor(), broker.clone());
+    let splits = before.up && added.details.split_fetches;
+    let mut handler = Handler { setting, added, me, broker, effect: Effect::default() };
+    match *action {
+        Action::Deliver(Envelope { src, msg: Msg::Fetch { sent, broker_epoch, log }, .. }) if splits => {
+            let fetch = handler.read_fetch(src, sent, broker_epoch, &log);
+            if matches!(fetch.answer, Fetched::Records { .. }) {
+                fetches.push(fetch);
+            } else {
+                handler.finish_fetch(fetch);
+            }
+        }
+        Action::Timeout(_, timer) => match finished_by(timer) {
+            Some(index) => {
+                handler.finish_fetch(fetches.remove(index));
+                // A fetch that is delayed first reads again, so it sees what has changed since its first step.
+                handler.complete_parked();
+            }
+            None => handler.effect = handler.broker.time_out_with(setting, added, me, timer),
+        },
+        Action::Deliver(Envelope { src, msg, .. }) => {
+            handler.effect = handler.broker.receive_with(setting, added, me, src, msg);
+        }
+        Action::Drop(_) => unreachable!("no actor handles a lost message"),
+    }
+    if !handler.broker.up {
+        fetches.clear();
+    } else if handler.has_discarded_followers(&before) {
+        for fetch in fetches.iter_mut() {
+            fetch.is_orphan = true;
+        }
+    }
+    fetches.sort_unstable();
+    handler.effect
+}
+
+pub(super) fn describe(fetch: &ReadFetch) -> String {
+    let orphan = if fetch.is_orphan { ", for a discarded Replica object" } else { "" };
+    format!("{} at offset {} in epoch {}{orphan}", text::broker(fetch.from), fetch.sent.offset, fetch.sent.epoch)
+}
