@@ -34,8 +34,9 @@ faults:
   DeleteRecords: [deletions=1, deletions=2]
   topic deletion: [topic_deletion=true]
   resent requests: [resends=1, resends=2]
+fixed: [acked_records_survive]
 permits:
   lossy:
-    when: after the last electable replica loses records
+    when: after as many replicas as the minimum ISR lose records
     property: leader-has-acked
-    with: ["crashes=1:stops=2", "crashes=2:stops=2"]
+    with: ["crashes=2:stops=2", "crashes=3:stops=2"]

@@ -4,6 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::faults::Faults;
 use super::labels::{Label, Labels};
 use super::message::{Error, Proposal, Step, Update, controller_step};
 use super::metadata::{Image, MOST_BROKERS, Partition, Set};
@@ -18,27 +19,13 @@ pub(crate) struct Brokers {
     pub(super) history: History,
 }
 
-/// What clients were told, and what the disks have lost. Only the properties read it.
+/// What clients were told, and which faults have occurred. Only the properties read it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct History {
     pub(super) acknowledged: Set,
     /// The highest offset in a `DeleteRecords` response.
     pub(super) deleted_below: u8,
-    /// The brokers that have lost records, and have not copied a leader's log since.
-    pub(super) lost: Set,
-    /// True once only such brokers were left to elect.
-    pub(super) last_copy_lost: bool,
-}
-
-impl History {
-    pub(super) fn has_lost_last_copy(&self, image: &Image) -> bool {
-        let only_lost_ones = |partition: Partition| {
-            let members = (partition.isr | partition.elr) & partition.replicas.set();
-            let last = partition.last_leader.broker().filter(|_| members.is_empty()).map_or(members, Set::one);
-            !last.is_empty() && self.lost.covers(last)
-        };
-        self.last_copy_lost || !self.lost.is_empty() && image.partition.is_some_and(only_lost_ones)
-    }
+    pub(super) faults: Faults,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -150,7 +137,7 @@ impl Broker {
 impl Brokers {
     pub(super) fn new(setting: &Setting, image: Image) -> Self {
         let (bounds, records) = (&setting.bounds, Set::first(setting.bounds.records));
-        let history = History { acknowledged: records, ..History::default() };
+        let history = History { acknowledged: records, deleted_below: 0, faults: Faults::new(bounds) };
         let mut brokers = Self { all: Default::default(), latest: image, left: bounds.cluster, history };
         for id in 0..bounds.brokers {
             let log =
@@ -171,6 +158,7 @@ impl Brokers {
 
     pub(super) fn receive(&mut self, setting: &Setting, update: &Update, labels: &mut Labels) {
         self.latest = update.image;
+        self.note_faults(update);
         match update.cause {
             Step::AlterPartition(proposal) => self.handle_response(setting, proposal, update, labels),
             Step::AssignDisk { broker, .. } => self.at(broker).reports_disk = false,
@@ -196,7 +184,17 @@ impl Brokers {
         for id in (Set::first(setting.bounds.brokers) - setting.bounds.late).iter() {
             self.catch_up(setting, id, labels);
         }
-        self.history.last_copy_lost = self.history.has_lost_last_copy(&self.latest);
+    }
+
+    fn note_faults(&mut self, update: &Update) {
+        let faults = &mut self.history.faults;
+        faults.note_settings(&update.image);
+        if let Step::Stop { broker, .. } | Step::Fence(broker) = update.cause {
+            faults.note_outage(Set::one(broker));
+        }
+        if let Step::Reassign(target) = update.cause {
+            faults.note_reassignment(target);
+        }
     }
 
     pub(super) fn act(&mut self, setting: &Setting, step: Step, labels: &mut Labels) {
@@ -217,6 +215,8 @@ impl Brokers {
             }
             Step::Shrink { leader, isr } => {
                 self.left.shrinks -= 1;
+                let lagging = self.leading(leader).1.isr - isr;
+                self.history.faults.note_outage(lagging);
                 self.propose(leader, isr, None);
             }
             Step::DeleteRecords { leader: id, offset } => {
@@ -227,6 +227,7 @@ impl Brokers {
             }
             Step::Crash { broker: id, lossy } => {
                 self.left.crashes -= 1;
+                self.history.faults.note_outage(Set::one(id));
                 self.at(id).stop(Process::Crashed);
                 if lossy {
                     self.lose_records(id);
@@ -234,16 +235,18 @@ impl Brokers {
             }
             Step::FailDisk(id) => {
                 self.left.disk_failures -= 1;
+                self.history.faults.note_outage(Set::one(id));
                 self.lose_records(id);
                 (self.at(id).failed, self.at(id).leader) = (true, None);
             }
             controller_step!() => unreachable!("{step:?} is the controller's step"),
         }
-        self.history.last_copy_lost = self.history.has_lost_last_copy(&self.latest);
     }
 
     fn lose_records(&mut self, id: u8) {
-        self.history.lost = self.history.lost | Set::one(id).filter(|_| !self.broker(id).records().is_empty());
+        if !self.broker(id).records().is_empty() {
+            self.history.faults.note_loss(id);
+        }
         let log = &mut self.at(id).log;
         *log = log.map(|log| Log { disk: log.disk, ..Log::default() });
     }
@@ -269,10 +272,7 @@ impl Brokers {
         if !is_first && self.at(id).apply_partition(id, &image) {
             self.raise_high_watermark(setting, id, labels);
         }
-        if before.log.is_some() && self.broker(id).log.is_none() {
-            labels.add(Label::LogDeleted);
-            self.history.lost = self.history.lost - Set::one(id);
-        }
+        labels.add_if(before.log.is_some() && self.broker(id).log.is_none(), Label::LogDeleted);
         // A broker that starts reads the settings before it opens its logs.
         if *self.broker(id) == before || before.min_isr == 0 {
             self.at(id).min_isr = image.min_isr;
@@ -299,7 +299,6 @@ impl Brokers {
         let log = self.at(follower).log.as_mut().expect("a follower has a log");
         let start = log.start.min(theirs.records.len()).max(theirs.start);
         *log = Log { start, high_watermark: theirs.high_watermark.max(start), disk: log.disk, ..theirs };
-        self.history.lost = self.history.lost - Set::one(follower);
         self.expand_isr(follower);
         self.raise_high_watermark(setting, id, labels);
         self.answer_deletion(setting, id, labels);

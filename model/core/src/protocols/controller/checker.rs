@@ -58,11 +58,11 @@ impl Protocol for Controller {
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {
-        properties::CLAIMS
+        properties::claims(&self.setting.bounds)
     }
 
     fn conditions(&self) -> &'static [Condition<Self>] {
-        if self.is_unconditional { &[] } else { properties::CONDITIONS }
+        if self.is_unconditional { &[] } else { properties::conditions(&self.setting.bounds) }
     }
 
     fn without_conditions(&self) -> Self {

@@ -50,8 +50,10 @@ impl Cluster<'_> {
             .zip(Some(broker).filter(|one| one.leader.is_some() && one.leader_epoch == partition.leader_epoch))
     }
 
-    pub(super) fn has_lost_last_copy(&self) -> bool {
-        self.brokers.history.has_lost_last_copy(&self.quorum.image)
+    /// The acknowledged records that no broker has, as long as the topic exists.
+    pub(super) fn destroyed(&self) -> Set {
+        let stored = self.brokers.all.iter().fold(Set::EMPTY, |records, broker| records | broker.records());
+        self.partition().map_or(Set::EMPTY, |_| self.brokers.history.acknowledged - stored)
     }
 
     /// The acknowledged records that a broker lacks.

@@ -76,6 +76,12 @@ fn designs(list: &mut List) {
     );
     let resent = "brokers=2:replicas=2:min_isr=1:down=B:writes=1:fences=1:stops=1:resends=1";
     list.add(Full, "resent-proposal", with(resent)).about("a rejected proposal has a late copy").under(&[KAFKA, FIXED]);
+    list.add(Full, "one-loss", with("brokers=3:down=C:writes=1:stops=1:crashes=1:lossy=true:acked_records_survive=true"))
+        .about("one replica loses its records under a minimum of 2, which KIP-966 promises to survive")
+        .under(&[KAFKA, FIXED]);
+    list.add(Full, "loss-and-crash", with("brokers=2:replicas=2:crashes=2:lossy=true:acked_records_survive=true"))
+        .about("both replicas crash, and one loses its records")
+        .under(&[KAFKA, FIXED]);
     let all = "brokers=5:writes=2:late=A,B,C,D,E:stops=2:fences=2:crashes=2:lossy=true:disk_failures=2:shrinks=2:elections=1:\
                reassignments=3:resizes=true:cancellations=1:settings=3:switches=2:deletions=2";
     let walks = crate::engine::protocol::Walks { seed: 0, number: 20_000, steps: 120 };
@@ -227,6 +233,7 @@ impl Tunable for Controller {
             Key::number("resends", &mut controller.resends, 0..=MOST_COPIES, "Requests that reach the controller twice")
                 .fault(Event::Resend, "resent requests")
                 .needs(true, "a request of a broker or of the operator"),
+            Key::flag("acked_records_survive", &mut bounds.acked_records_survive, "Also check the property of this name"),
         ]
     }
 

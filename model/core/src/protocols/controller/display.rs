@@ -246,13 +246,14 @@ pub(super) fn harm(model: &Controller, walk: &Walk<Controller>, property: &str) 
                 "Every replica is running, but the partition has no leader, and no election can give it one.".to_owned()
             }
         },
+        "C9" => format!("No broker has {} any more, although it was acknowledged.", records(all.destroyed())),
         "C7" => format!("The replicas {} are running, but never join the ISR.", set(all.outside_isr())),
         _ => format!("Nothing more happens, but {} has not finished.", all.unfinished_request()?),
     };
     let fact = match property {
         _ if all.quorum.image.partition.is_none() => "topic",
         "C5" => "ELR",
-        "C6" => "leader",
+        "C6" | "C9" => "leader",
         "C7" => "ISR",
         _ => "replicas",
     };

@@ -23,6 +23,7 @@ mod display;
 mod enabled;
 mod events;
 mod export;
+mod faults;
 mod labels;
 mod message;
 mod metadata;

@@ -2,6 +2,8 @@
 
 use super::Controller;
 use super::cluster::Cluster;
+use super::metadata::Set;
+use super::setting::Bounds;
 use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
 use crate::engine::world::{World, WorldState};
@@ -17,18 +19,32 @@ pub(super) const NAMES: &[(&str, &str)] = &[
     ("C6", "leader-elected"),
     ("C7", "isr-becomes-full"),
     ("C8", "requests-take-effect"),
+    ("C9", "acked-records-survive"),
 ];
 
 /// Kafka prefers a leader without some records to none at all (KIP-966, KAFKA-15582).
-pub(super) static CONDITIONS: &[Condition<Controller>] =
-    &[Condition::new("after the last electable replica loses records", &["C1", "C2", "C3"], |world, state| {
-        cluster(&world.protocol, state).has_lost_last_copy()
-    })];
+const fn beyond_promise(properties: &'static [&'static str]) -> Condition<Controller> {
+    Condition::new("after as many replicas as the minimum ISR lose records", properties, |_, state| {
+        state.actors.1.history.faults.permit_loss()
+    })
+}
 
-const KEPT: &str = "some electable replica has never lost records";
+static CONDITIONS: &[Condition<Controller>] = &[beyond_promise(&["C1", "C2", "C3"])];
+static CONDITIONS_WITH_SURVIVAL: &[Condition<Controller>] = &[beyond_promise(&["C1", "C2", "C3", "C9"])];
+
+/// The last property is newer than the stored results, so it is checked only if the bounds ask for it.
+pub(super) fn claims(bounds: &Bounds) -> &'static [Claim<Controller>] {
+    if bounds.acked_records_survive { CLAIMS } else { &CLAIMS[..CLAIMS.len() - 1] }
+}
+
+pub(super) fn conditions(bounds: &Bounds) -> &'static [Condition<Controller>] {
+    if bounds.acked_records_survive { CONDITIONS_WITH_SURVIVAL } else { CONDITIONS }
+}
+
+const KEPT: &str = "fewer replicas than the minimum ISR lose records (with ELR off, none does), or one has no fault at all";
 const AT_REST: &str = "faults and requests have ended";
 
-pub(super) static CLAIMS: &[Claim<Controller>] = &[
+static CLAIMS: &[Claim<Controller>] = &[
     Claim {
         id: "C1",
         statement: "the leader has every acknowledged record",
@@ -117,6 +133,20 @@ pub(super) static CLAIMS: &[Claim<Controller>] = &[
                 || brokers.left.deletions < bounds.cluster.deletions
                 || quorum.image.partition.is_none();
             has_request && is_settled(world, state)
+        },
+    },
+    Claim {
+        id: "C9",
+        statement: "every acknowledged record is still in some broker's log (KIP-966)",
+        assumption: KEPT,
+        holds: |world, state| claimed(world, state).is_none_or(|all| all.destroyed().is_empty()),
+        applies: |world, state| {
+            // A record is at risk only once a replica lacks it.
+            let is_tested = |all: Cluster<'_>| {
+                let replicas = all.quorum.image.partition.map_or(Set::EMPTY, |partition| partition.replicas.set());
+                replicas.iter().any(|id| !all.missing(id).is_empty())
+            };
+            claimed(world, state).is_some_and(is_tested)
         },
     },
 ];

@@ -55,6 +55,7 @@ pub(crate) struct Bounds {
     pub(super) resizes: bool,
     pub(super) topic_deletion: bool,
     pub(super) lossy: bool,
+    pub(super) acked_records_survive: bool,
     pub(super) controller: ControllerBudget,
     pub(super) cluster: ClusterBudget,
 }
@@ -94,6 +95,7 @@ impl Bounds {
             resizes: false,
             topic_deletion: false,
             lossy: false,
+            acked_records_survive: false,
             controller: ControllerBudget::default(),
             cluster: ClusterBudget::default(),
         }
