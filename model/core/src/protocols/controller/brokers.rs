@@ -2,6 +2,7 @@
 //! `ReplicaManager`, `Partition` and `LogManager`). They are one actor, so that a follower can copy the leader's log in
 //! one step.
 
+use fencepost_fixtures::variants::controller::UncleanRecovery;
 use serde::{Deserialize, Serialize};
 
 use super::faults::Faults;
@@ -58,6 +59,8 @@ pub(crate) struct Log {
     pub(super) start: u8,
     pub(super) high_watermark: u8,
     pub(super) disk: u8,
+    /// The leader epoch of the last record. Only unclean recovery reads it, so it stays 0 without that.
+    pub(super) last_epoch: u8,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -141,7 +144,7 @@ impl Brokers {
         let mut brokers = Self { all: Default::default(), latest: image, left: bounds.cluster, history };
         for id in 0..bounds.brokers {
             let log =
-                (id < bounds.replicas).then_some(Log { records, start: 0, high_watermark: bounds.records, disk: 0 });
+                (id < bounds.replicas).then_some(Log { records, high_watermark: bounds.records, ..Log::default() });
             *brokers.at(id) = Broker { process: Process::Running, disks: bounds.disks(), log, ..Broker::default() };
             brokers.catch_up(setting, id, &mut Labels::default());
         }
@@ -208,7 +211,11 @@ impl Brokers {
             Step::Write(id) => {
                 let record = Set::one(setting.bounds.records + setting.bounds.cluster.writes - self.left.writes);
                 self.left.writes -= 1;
+                let epoch = self.broker(id).leader_epoch;
                 let (log, leader) = self.leading(id);
+                if setting.rules.unclean_recovery != UncleanRecovery::LastLeader {
+                    log.last_epoch = epoch;
+                }
                 (log.records, leader.waiting, leader.matched) =
                     (log.records | record, leader.waiting | record, Set::EMPTY);
                 self.raise_high_watermark(setting, id, labels);

@@ -1,5 +1,7 @@
 //! Computes one change of the partition (`docs/protocols/controller.md` 2; Kafka's `PartitionChangeBuilder`).
 
+use fencepost_fixtures::variants::controller::UncleanRecovery;
+
 use super::labels::{Label, Labels};
 use super::message::Error;
 use super::metadata::{Image, LastLeader, Partition, Set};
@@ -18,12 +20,14 @@ pub(super) struct Change<'a> {
     pub(super) active: Set,
     /// The brokers that may have lost records.
     pub(super) unclean: Set,
+    /// The result of an unclean recovery.
+    pub(super) longest_log: Option<u8>,
 }
 
 impl<'a> Change<'a> {
     pub(super) fn of(setting: &'a Setting, image: &'a Image, old: &'a Partition) -> Self {
         let active = Set::first(setting.bounds.brokers).filter(|broker| !image.broker(broker).fenced);
-        Self { setting, image, old, new: *old, preferred: false, active, unclean: Set::EMPTY }
+        Self { setting, image, old, new: *old, preferred: false, active, unclean: Set::EMPTY, longest_log: None }
     }
 
     /// Takes a broker out of the ISR and out of the election.
@@ -46,6 +50,8 @@ impl<'a> Change<'a> {
             Some(leader) if is_unclean => {
                 labels.add(Label::LastLeaderElected);
                 (new.isr, new.recovering) = (Set::one(leader), true);
+                // The new leader's log replaces the committed history, so no other replica is known to match it.
+                (new.elr, new.last_known_elr) = (Set::EMPTY, Set::EMPTY);
             }
             Some(leader) if new.elr.has(leader) => {
                 labels.add(Label::ElectedFromElr);
@@ -101,6 +107,9 @@ impl<'a> Change<'a> {
         let is_below = new.isr.len() < self.image.min_isr.min(old.replicas.set().len());
         let candidates = if is_below { (old.elr | old.isr) - new.isr } else { Set::EMPTY };
         new.elr = candidates - self.unclean;
+        if self.setting.rules.unclean_recovery != UncleanRecovery::LastLeader {
+            new.last_known_elr = if is_below { (old.last_known_elr | candidates) - new.isr - new.elr } else { Set::EMPTY };
+        }
         labels.add_if(new.elr != candidates, Label::UncleanLeavesElr);
         labels.add_if(!new.replicas.set().covers(new.elr), Label::RemovedWhileEligible);
         if self.setting.rules.removed_leaves_elr {
@@ -118,7 +127,9 @@ impl<'a> Change<'a> {
         let clean = preferred.into_iter().chain(old.leader).chain(new.replicas.iter()).filter(|one| members.has(*one));
         // With both sets empty, the last leader probably has the most records.
         let last = old.last_leader.broker().filter(|_| tracks_elr && (new.isr | new.elr).is_empty());
-        for broker in clean.chain(last).filter(|broker| self.active.has(*broker)) {
+        let has_recovery = self.setting.rules.unclean_recovery != UncleanRecovery::LastLeader;
+        let last_resort = if has_recovery { self.longest_log } else { last };
+        for broker in clean.chain(last_resort).filter(|broker| self.active.has(*broker)) {
             // `PartitionRegistration#directory` throws for a broker that was no replica before this change.
             if !old.replicas.set().has(broker) {
                 return Err(Error::UnknownServerError);
@@ -156,7 +167,7 @@ pub(super) fn merged(old: &Partition, first: &Partition, second: &Partition) -> 
             }
         };
     }
-    let both = latest!(replicas, adding, removing, disks, isr, elr, last_leader, recovering);
+    let both = latest!(replicas, adding, removing, disks, isr, elr, last_leader, last_known_elr, recovering);
     // A record with new replicas lists all their directories.
     if second.replicas == old.replicas { both } else { Partition { disks: second.disks, ..both } }
 }

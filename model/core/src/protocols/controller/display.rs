@@ -71,6 +71,7 @@ fn describe(step: Step) -> String {
         Step::AssignDisk { broker, disk } => format!("{} reports that its replica is on disk {disk}", name(broker)),
         Step::Expire(broker) => format!("the controller fences {}, which is down", name(broker)),
         Step::ElectMissing => "the controller holds its periodic election".to_owned(),
+        Step::Recover(longest) => format!("an unclean recovery finds the longest log on {}", name(longest)),
         Step::Register { broker, clean, .. } => {
             format!("{} restarts, and reports {} shutdown", name(broker), if clean { "a clean" } else { "an unclean" })
         }
@@ -133,6 +134,9 @@ fn controller_facts(image: &Image) -> Vec<(&'static str, String)> {
         facts.push(("leader", name_or_none(partition.leader).to_owned()));
         facts.extend([("ISR", set(partition.isr)), ("ELR", set(partition.elr))]);
         facts.extend(partition.last_leader.broker().map(|last| ("last known leader", name(last).to_owned())));
+        if !partition.last_known_elr.is_empty() {
+            facts.push(("last known ELR", set(partition.last_known_elr)));
+        }
         facts.push(("replicas", format!("[{}]", names(partition.replicas.iter()))));
         if partition.is_reassigning() {
             facts.extend([("adding", set(partition.adding)), ("removing", set(partition.removing))]);

@@ -1,10 +1,12 @@
 //! The steps that are possible in a state, in ascending order. Every fault and request is possible whenever its budget
 //! lasts and its subject exists.
 
+use fencepost_fixtures::variants::controller::UncleanRecovery;
+
 use super::brokers::{Broker, Brokers, Process};
 use super::labels::Labels;
 use super::message::{Step, broker_step};
-use super::metadata::Set;
+use super::metadata::{Image, Set};
 use super::quorum::Quorum;
 use super::resend;
 use super::setting::{Mutant, Setting};
@@ -23,7 +25,34 @@ pub(super) fn controller_steps(setting: &Setting, quorum: &Quorum, brokers: &Bro
         first.extend((quorum.left.resends > 0).then_some(step));
         each(step);
     });
-    resend::steps(quorum, brokers, &first).into_iter().for_each(each);
+    resend::steps(quorum, brokers, &first).into_iter().for_each(&mut *each);
+    if let Some(longest) = recovery_winner(setting, &quorum.image, brokers) {
+        each(Step::Recover(longest));
+    }
+}
+
+/// The replica that an unclean recovery (KIP-966) elects, if one can run now. Querying the logs and electing are one step.
+fn recovery_winner(setting: &Setting, image: &Image, brokers: &Brokers) -> Option<u8> {
+    let partition = image.partition.filter(|partition| partition.leader.is_none() && partition.isr.is_empty())?;
+    let awaited = match setting.rules.unclean_recovery {
+        UncleanRecovery::LastLeader => return None,
+        // A member of the ELR is known to be complete, so it is worth waiting for.
+        UncleanRecovery::Balanced if !partition.elr.is_empty() => return None,
+        // These replicas were complete, and an unclean shutdown does not always lose records.
+        UncleanRecovery::Balanced => partition.last_known_elr & partition.replicas.set(),
+        UncleanRecovery::Aggressive => Set::EMPTY,
+    };
+    let response = |id: u8| {
+        let (broker, registration) = (brokers.broker(id), image.broker(id));
+        let is_available = broker.is_healthy() && !registration.fenced && registration.is_online(partition.disk(id));
+        broker.log.filter(|_| is_available).map(|log| (log.last_epoch, log.records.len()))
+    };
+    if awaited.iter().any(|id| response(id).is_none()) {
+        return None;
+    }
+    // The epoch counts first, because a deposed leader can have more records. Of equal logs, the first replica wins.
+    let longest = partition.replicas.iter().filter_map(response).max()?;
+    partition.replicas.iter().find(|id| response(*id) == Some(longest))
 }
 
 /// The controller's timers, and the requests that arrive only once.
@@ -125,6 +154,7 @@ impl Quorum {
             | Step::AssignDisk { .. }
             | Step::Expire(_)
             | Step::ElectMissing
+            | Step::Recover(_)
             | Step::Register { .. }
             | Step::Stop { repairs: true, .. }
             | Step::DeleteTopic => return,

@@ -84,6 +84,7 @@ impl Eventful for Controller {
             | Step::AssignDisk { .. }
             | Step::Expire(_)
             | Step::ElectMissing
+            | Step::Recover(_)
             | Step::Register { .. }
             | Step::Stop { repairs: true, .. }
             | Step::Fetch(_)

@@ -92,6 +92,9 @@ pub(crate) enum Step {
     Resent(Request),
     /// The sender has timed out, and does not receive the response.
     Abandoned(Request),
+
+    /// An unclean recovery (KIP-966) compares the logs, and elects this replica.
+    Recover(u8),
 }
 
 /// The pattern of every step that the brokers take. A `match` on the controller's steps ends with it, not with `_`, so
@@ -130,6 +133,7 @@ macro_rules! controller_step {
             | Step::DeleteTopic
             | Step::Resent(_)
             | Step::Abandoned(_)
+            | Step::Recover(_)
     };
 }
 pub(super) use controller_step;
@@ -144,6 +148,7 @@ impl Step {
                 | Self::AssignDisk { .. }
                 | Self::Expire(_)
                 | Self::ElectMissing
+                | Self::Recover(_)
                 | Self::Apply(_)
                 | Self::Fetch(_)
         )

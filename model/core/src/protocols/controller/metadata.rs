@@ -126,6 +126,8 @@ pub(crate) struct Partition {
     pub(super) isr: Set,
     pub(super) elr: Set,
     pub(super) last_leader: LastLeader,
+    /// The replicas that have left the ELR after an unclean shutdown. It is empty without unclean recovery.
+    pub(super) last_known_elr: Set,
     pub(super) leader: Option<u8>,
     pub(super) recovering: bool,
     pub(super) leader_epoch: u8,

@@ -118,6 +118,10 @@ impl Quorum {
                 change.preferred = true;
                 self.apply(Some(change), labels)
             }
+            (Step::Recover(longest), Some(mut change)) => {
+                change.longest_log = Some(longest);
+                self.apply(Some(change), labels)
+            }
             (Step::Reassign(target), Some(change)) => {
                 self.apply(Some(reassigned(setting, change, target, labels)), labels)
             }
@@ -267,7 +271,7 @@ impl Quorum {
     fn with_cleared_elr(&mut self, setting: &Setting, old: Partition, labels: &mut Labels) -> Partition {
         let (rules, mut new) = (&setting.rules, old);
         labels.add(Label::MinimumChanged);
-        let has_elr = !old.elr.is_empty() || old.last_leader != LastLeader::Unset;
+        let has_elr = !old.elr.is_empty() || old.last_leader != LastLeader::Unset || !old.last_known_elr.is_empty();
         let clears = has_elr && (self.image.elr || rules.elr_drains) && setting.mutant != Mutant::MinimumKeepsElr;
         if clears {
             labels.add(Label::MinimumClearsElr);
@@ -278,6 +282,7 @@ impl Quorum {
                 .filter(|_| rules.clearing_keeps_last_leader && old.isr.is_empty());
             new.last_leader = kept.map_or(LastLeader::Unset, LastLeader::Broker);
             new.elr = old.elr & kept.map_or(Set::EMPTY, Set::one);
+            new.last_known_elr = old.last_known_elr & kept.map_or(Set::EMPTY, Set::one);
             for broker in (old.elr - new.elr).iter().filter(|_| !rules.clearing_updates_index) {
                 self.stale_entries[usize::from(broker)] += 1;
             }

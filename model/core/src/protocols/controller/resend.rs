@@ -49,7 +49,7 @@ impl Request {
             // A second copy finds the broker fenced or restarted, or the topic gone.
             Step::Stop { .. } | Step::DeleteTopic => return None,
             // These are the controller's own timers.
-            Step::Expire(_) | Step::Fence(_) | Step::ElectMissing => return None,
+            Step::Expire(_) | Step::Fence(_) | Step::ElectMissing | Step::Recover(_) => return None,
             Step::Resent(_) | Step::Abandoned(_) | broker_step!() => unreachable!("{step:?} is no first request"),
         })
     }

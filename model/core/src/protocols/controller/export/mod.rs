@@ -6,7 +6,7 @@ mod steps;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
 use fencepost_fixtures::variants::added::ReferenceRules;
-use fencepost_fixtures::variants::controller::ControllerRules;
+use fencepost_fixtures::variants::controller::{ControllerRules, UncleanRecovery};
 use fencepost_fixtures::variants::{self};
 
 pub(super) use self::goals::goals;
@@ -77,6 +77,10 @@ impl Exported for Controller {
     }
 
     fn open_trace(mut header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
+        // Neither Kafka nor the reference has an unclean recovery, so nothing could replay the trace.
+        if world.protocol.setting.rules.unclean_recovery != UncleanRecovery::LastLeader {
+            return None;
+        }
         let requests = walk.iter().filter_map(|(_, action)| match action {
             Some(Action::Timeout(QUORUM, step)) => Some(*step),
             _ => None,

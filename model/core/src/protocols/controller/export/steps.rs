@@ -123,6 +123,7 @@ fn control(request: Step, after: &Image) -> Control {
         Step::SwitchElr => Control::SetElr(after.elr),
         Step::DeleteTopic => Control::DeleteTopic(NoFields {}),
         Step::Resent(_) | Step::Abandoned(_) => unreachable!("`arriving` has unwrapped it"),
+        Step::Recover(_) => unreachable!("a design with unclean recovery has no traces"),
         broker_step!() => unreachable!("{request:?} is a broker's step"),
     }
 }
