@@ -29,7 +29,8 @@ faults:
   a broker that stays down: ["crashes=0,1,0,0:restarts=false:fenced=A,B,C,D:fences=1"]
   controlled shutdowns: [shutdowns=1]
   request timeouts: [fails=1]
-  resent proposals: [resends=1, resends=2]
+  # A leader proposes nothing while its ISR is full and no follower lags.
+  resent proposals: ["start.leader=A:start.isr=A:resends=1", "shrinks=1:resends=2"]
   fetch timeouts: [expires=true]
   eligible leader replicas: [elr=true]
   batches of two: ["pairs=A,B,C,D:writes=2"]

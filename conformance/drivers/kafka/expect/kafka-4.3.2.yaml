@@ -852,7 +852,7 @@
   message: 'answer: expected error INELIGIBLE_REPLICA, got error NEW_LEADER_ELECTED'
   reason: Kafka lacks our fix (docs/findings/offline-replica-joins.md)
 - pinned:
-    count: 2351
+    count: 2352
     compared:
     - compaction/*
     - consumer/*
@@ -992,5 +992,5 @@
       ec0dade1 ec18a7df ec47de70 ecad71b6 ecb4445c ecb47244 ecb5fa13 ecd98ccb ed24803c ed802d42 ed98e4c0 eda4702d eda8a74b eda95687 ede189aa ede3af6d ee057a4d ee26789d ee2b5e51 ee5039ad ee517653 ee856c0d ee94cf21 eea17166 eef04f9a ef13f5d0 ef5e9836 ef6916ff efc7b1cb efd4832b efe01605
       f019affd f01ab96e f0272608 f046892b f06976e8 f075a53f f0fc8cfb f10176d5 f115f03b f11976ac f13657f7 f16f645e f175e271 f18600f5 f1ae8d08 f1c158e2 f1e0a271 f1e67dee f1ff8393 f201aa20 f21280c1 f2164cac f23371b1 f2550d63 f261a10c f263adfa f28a4822 f2a42a55 f2a46b9b f2a5ff76 f2ab9582 f2ad8929 f317e6a0 f3690aa4 f3690b08 f37039e0 f3b581ac f3bf3c66 f3eb6a7a
       f4065f8a f4263a2e f461a481 f46870d7 f4801693 f4b16cce f4dc5ef3 f4eaccec f4f4119f f52ef27c f52f3d4a f5368ce7 f5767166 f57e26f2 f59ae20d f5b10034 f5c01c53 f5d71512 f5f4aa51 f648f9f6 f65f32f7 f6d4de29 f6f3a382 f7525278 f7724e19 f7887739 f7ab1b68 f7b11b73 f7ec5a50
-      f8235153 f82533f8 f84912d4 f854168a f85a35e7 f8788213 f8791bdc f87e6501 f8b230cf f8bec327 f8d72acf f8ee67be f8f62095 f94680ad f983d00e f99252e6 f9a58bb7 f9c7d0c9 f9dfa9ae fa0db473 fa29a5ea fa459310 fa49a1fe fa583989 fa625a2e fa8077fd fa869957 fac38c30 fac9e85f facaf1da fad9ba91 fae9489e faf9a41b faf9f500 fb049dd5 fb08314c fb128107 fb23df71 fb282425 fb6391e6 fbab9e7d fbba8c95 fbfb7cc8
+      f8235153 f82533f8 f84912d4 f854168a f85a35e7 f8788213 f8791bdc f87e6501 f8b230cf f8bec327 f8d72acf f8ee67be f8f62095 f94680ad f983d00e f99252e6 f9a58bb7 f9c7d0c9 f9dfa9ae fa0db473 fa29a5ea fa459310 fa49a1fe fa583989 fa625a2e fa8077fd fa869957 fac38c30 fac9e85f facaf1da fad9ba91 fae9489e faf9a41b faf9f500 fb049dd5 fb08314c fb128107 fb23df71 fb282425 fb6391e6 fbab9e7d fbb293e6 fbba8c95 fbfb7cc8
       fc0bbd2a fc110f3d fc37fd95 fc39cc52 fc905347 fcb0cfbb fcc0c46b fcd49907 fcedc2e0 fd4c635c fd81d7d6 fd8cbe17 fda1a56c fda9510a fdaddc52 fdbdc23f fdc2c158 fdcccdb0 fde0e4d7 fde5032a fdfc41cc fe122a2a fe28bed5 fe342f30 fe486d33 fe4e1e41 fe4ed4f2 fe61c606 fe92f96d fed2c0d5 fed42576 fef786b7 fef8f365 ff19da0d ff2a656f ff2c395a ff4060a9 ffabfeee ffc7531d ffc7af92 ffd6f037 fff8d72a

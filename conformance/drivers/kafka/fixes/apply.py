@@ -7,6 +7,7 @@ A fix is an edit script in this folder. It holds only our own lines, and edits f
   after N                     inserts the following lines, which start with `+`
   delete FIRST LAST           removes lines
   also CLASS                  names one more of Kafka's test classes that covers the change (see unit_tests.py)
+  changes TRACE               names a built-in trace that expects the behaviour that the fix changes
 
 A fix that consists of separate changes has a script NAME.PART.edits for each.
 A fix adds at least one test, which compiles against the release and fails there.
@@ -79,6 +80,7 @@ class Edits:
     inserted: dict[int, list[str]] = field(default_factory=dict)
     deleted: set[int] = field(default_factory=set)
     test_classes: set[str] = field(default_factory=set)
+    changed_traces: set[str] = field(default_factory=set)
 
     def apply(self, old: list[str]) -> list[str]:
         new = list(self.inserted.get(0, []))
@@ -128,6 +130,8 @@ def read_script(script: Path, files: dict[Source, Edits]) -> None:
                 edits, inserted = files.setdefault(Source(artifact, path, checksum, kind == "test"), Edits()), None
             case ["also", test_class] if edits:
                 edits.test_classes.add(test_class)
+            case ["changes", trace] if edits:
+                edits.changed_traces.add(trace)
             case ["after", position] if edits and position.isdigit():
                 inserted = edits.inserted.setdefault(int(position), [])
             case ["delete", first, last] if edits and (first + last).isdigit():

@@ -15,7 +15,7 @@ import tempfile
 from dataclasses import dataclass
 from pathlib import Path
 
-from apply import BUILD, HERE, KAFKA_VERSION, FixError, compile_fixes, findings_by_fix, select
+from apply import BUILD, HERE, KAFKA_VERSION, FixError, changes, compile_fixes, findings_by_fix, select
 from catalogue import findings
 from unit_tests import added_tests, kafkas_tests
 
@@ -69,8 +69,11 @@ def succeeds(title: str, command: list[str | Path], **variables: str) -> bool:
     return report(title, result.returncode == 0, result.stdout)
 
 
-def no_trace_breaks(protocol: str, classes: str) -> bool:
-    """Replay against the release's expectation list. A listed failure may pass now, or fail at another step."""
+def no_trace_breaks(protocol: str, classes: str, changed: set[str]) -> bool:
+    """Replay against the release's expectation list. A listed failure may pass now, or fail at another step.
+
+    The traces in `changed` expect what a fix changes, so they must fail.
+    """
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder, "report.json")
         command: list[str | Path] = [DRIVER / "replay", KAFKA_VERSION, "--protocol", protocol, "--json", path]
@@ -81,9 +84,12 @@ def no_trace_breaks(protocol: str, classes: str) -> bool:
     traces = results["traces"]
     expectations = (DRIVER / f"expect/kafka-{KAFKA_VERSION}.yaml").read_text(encoding="utf-8")
     listed = set(re.findall(r"^- trace: (\S+)", expectations, re.MULTILINE))
-    broken = [trace["id"] for trace in traces if trace["verdict"] == "failed" and trace["id"] not in listed]
+    failed = {trace["id"] for trace in traces if trace["verdict"] == "failed"} - listed
+    changed = {name for name in changed if name.startswith(f"{protocol}/")}
+    broken = sorted(failed - changed) + [f"{name} is listed as changed, but is not" for name in sorted(changed - failed)]
     repaired = sum(trace["verdict"] == "passed" and trace["id"] in listed for trace in traces)
     title = f"replay of {len(traces)} {protocol} traces: {repaired} listed failures pass, {len(broken)} traces break"
+    title += f", {len(changed & failed)} change as listed" if changed else ""
     return report(title, not broken, "\n".join(broken))
 
 
@@ -125,7 +131,9 @@ def check(fixes: list[str], options: argparse.Namespace) -> bool:
         if alone:
             results.append(succeeds(f"the release has {finding}", command))
         results.append(succeeds(f"{finding} is fixed", [*command, "--expect-fixed"], KAFKA_CLASSPATH=classes))
-    results += [no_trace_breaks(protocol, classes) for protocol in sorted({scope.protocol for scope in scopes})]
+    changed = {trace for edits in changes(fixes).values() for trace in edits.changed_traces}
+    protocols = sorted({scope.protocol for scope in scopes})
+    results += [no_trace_breaks(protocol, classes, changed) for protocol in protocols]
     for scope in scopes:
         if alone and scope.variant:
             results.append(fuzz_agrees(scope.protocol, scope.variant, classes, options.fuzz))

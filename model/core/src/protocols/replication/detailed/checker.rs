@@ -152,8 +152,7 @@ impl Protocol for Detailed {
     }
 
     fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
-        !has_fetch_in_progress(state)
-            && Replication::is_quiescent(&world.protocol.whole, &whole(state))
+        !has_fetch_in_progress(state) && Replication::is_quiescent(&world.protocol.whole, &whole(state))
     }
 
     fn label_names(&self) -> &'static [&'static str] {
@@ -208,7 +207,10 @@ impl Protocol for Detailed {
         if let Some((before, action, _)) = last_step(walk)
             && before.actors.extras[usize::from(action.actor())].channel.is_on_closed_connection(action)
         {
-            scene.note(format!("the response is lost, because {} has closed that connection", text::broker(action.actor())));
+            scene.note(format!(
+                "the response is lost, because {} has closed that connection",
+                text::broker(action.actor())
+            ));
         }
         for (id, extra) in (0..).zip(&walk[walk.len() - 1].0.actors.extras) {
             if let Some(row) = scene.rows.iter_mut().find(|row| row.name == text::broker(id)) {

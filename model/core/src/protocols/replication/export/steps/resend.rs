@@ -78,7 +78,8 @@ impl<'a> Resending<'a> {
     fn put_first(&mut self, envelope: &Envelope<Msg>, connection: u8) {
         let in_flight = &self.rendering.messages.in_flight;
         let first = in_flight.iter().position(|(sent, _)| sent == envelope);
-        let wanted = in_flight.iter().position(|(sent, name)| sent == envelope && self.connection_of(name) == connection);
+        let wanted =
+            in_flight.iter().position(|(sent, name)| sent == envelope && self.connection_of(name) == connection);
         let (first, wanted) = first.zip(wanted).expect("the message is in flight");
         self.rendering.messages.in_flight.swap(first, wanted);
     }
