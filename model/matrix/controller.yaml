@@ -182,8 +182,8 @@ rows:
   - C3
   - C4
 - configuration: controller/kafka-4.4/deleted-in-outage
-  unique: 23272
-  generated: 41851
+  unique: 21996
+  generated: 40259
   fails:
     C1: 7
     C2: 4
@@ -193,8 +193,8 @@ rows:
   - C3
   - C4
 - configuration: controller/fixed/deleted-in-outage
-  unique: 23045
-  generated: 42304
+  unique: 22127
+  generated: 41116
   fails: {}
   vacuous:
   - C3
@@ -227,16 +227,16 @@ rows:
   vacuous:
   - C4
 - configuration: controller/kafka-4.4/offline-replica
-  unique: 11783
-  generated: 17893
+  unique: 12707
+  generated: 19101
   fails:
     C5: 12
     C6: 6
   vacuous:
   - C3
 - configuration: controller/fixed/offline-replica
-  unique: 11353
-  generated: 17442
+  unique: 12297
+  generated: 18724
   fails: {}
   vacuous:
   - C3
@@ -263,17 +263,19 @@ rows:
   vacuous:
   - C4
 - configuration: controller/kafka-4.4/restart
-  unique: 394
-  generated: 743
+  unique: 530
+  generated: 972
   fails: {}
   vacuous:
   - C3
   - C4
   - C8
 - configuration: controller/kafka-4.4/last-replica
-  unique: 49772
-  generated: 94778
-  fails: {}
+  unique: 70733
+  generated: 128583
+  fails:
+    C1: 10
+    C2: 7
   vacuous:
   - C3
   - C4
@@ -287,10 +289,104 @@ rows:
   - C4
   - C8
 - configuration: controller/kafka-4.4/new-replica
-  unique: 744
-  generated: 1052
+  unique: 794
+  generated: 1104
   fails:
     C5: 13
+  vacuous:
+  - C3
+- configuration: controller/kafka-4.4/resent-proposal
+  unique: 17613
+  generated: 32649
+  fails:
+    C1: 16
+    C2: 13
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed/resent-proposal
+  unique: 17613
+  generated: 32649
+  fails:
+    C1: 16
+    C2: 13
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/kafka-4.4/resent-reassignment
+  unique: 81
+  generated: 107
+  fails:
+    C4: 8
+  vacuous:
+  - C3
+- configuration: controller/fixed/resent-reassignment
+  unique: 81
+  generated: 107
+  fails:
+    C4: 8
+  vacuous:
+  - C3
+- configuration: controller/kafka-4.4/loss-and-crash
+  unique: 1683
+  generated: 2269
+  fails:
+    C1: 8
+    C2: 6
+    C9: 9
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed/loss-and-crash
+  unique: 1683
+  generated: 2269
+  fails:
+    C1: 8
+    C2: 6
+    C9: 9
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/kafka-4.4/loss-and-minimum
+  unique: 2487
+  generated: 3403
+  fails:
+    C1: 7
+    C2: 5
+    C6: 11
+    C9: 10
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/fixed/loss-and-minimum
+  unique: 1936
+  generated: 2833
+  fails:
+    C1: 7
+    C2: 4
+    C9: 10
+  vacuous:
+  - C3
+  - C4
+- configuration: controller/kafka-4.4/loss-and-cancellation
+  unique: 264552
+  generated: 667521
+  fails:
+    C6: 16
+    C9: 10
+  vacuous:
+  - C3
+- configuration: controller/fixed/loss-and-cancellation
+  unique: 259263
+  generated: 659846
+  fails:
+    C1: 12
+    C2: 10
+    C9: 10
   vacuous:
   - C3
 - configuration: controller/fixed/everything
@@ -298,9 +394,11 @@ rows:
     seed: 0
     number: 20000
     steps: 120
-  unique: 1968496
-  generated: 2061192
-  fails: {}
+  unique: 1962008
+  generated: 2053292
+  fails:
+    C1: 55
+    C2: 30
 - configuration: controller/fixed+minimum-keeps-elr/lowered-minimum
   unique: 710
   generated: 1452
@@ -312,8 +410,8 @@ rows:
   - C4
   - C6
 - configuration: controller/fixed+registers-unfenced/quick-restart
-  unique: 93
-  generated: 118
+  unique: 117
+  generated: 137
   fails:
     C1: 3
     C2: 3
@@ -405,8 +503,8 @@ rows:
   - C7
   - C8
 - configuration: controller/kafka-4.4/starter
-  unique: 65151
-  generated: 135390
+  unique: 90942
+  generated: 182466
   fails: {}
   vacuous:
   - C3
@@ -422,8 +520,8 @@ rows:
   - C4
   - C6
 - configuration: controller/fixed/quick-restart
-  unique: 66
-  generated: 82
+  unique: 84
+  generated: 97
   fails: {}
   vacuous:
   - C3

@@ -989,6 +989,30 @@ rows:
   vacuous:
   - P7a
   - P7c
+- configuration: replication/kafka-4.4/resent-proposal
+  unique: 96127
+  generated: 520336
+  fails:
+    P1b: 12
+    P1c: 10
+    P1d: 12
+    P4b: 11
+    P4d: 12
+    P4e: 15
+  vacuous:
+  - P7a
+- configuration: replication/proposal-kept/resent-proposal
+  unique: 96127
+  generated: 520336
+  fails:
+    P1b: 12
+    P1c: 10
+    P1d: 12
+    P4b: 11
+    P4d: 12
+    P4e: 15
+  vacuous:
+  - P7a
 labels_beyond_smoke:
 - '2.5 row 4: another epoch, ask again'
 - 1.4 recovery finds epochs in the records

@@ -7,6 +7,7 @@ use serde::Deserialize;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
 
+use super::Limit;
 use crate::engine::keys::text;
 use crate::findings::{FINDINGS, Finding};
 use crate::registry::custom::{Custom, Question, key_and_value};
@@ -114,9 +115,13 @@ impl Repair {
     pub(crate) fn all(custom: &Custom) -> Vec<Self> {
         let Some([kafka, fixed]) = kafka_and_fixed(custom) else { return Vec::new() };
         let name = Name::of(custom.subject.name().split(':').next().unwrap_or_default());
+        // A model can also show a finding of another model, and have its rule.
+        let is_shared = |finding: &Finding| {
+            Limit::all(custom.protocol).iter().any(|limit| limit.finding.as_deref() == Some(finding.name))
+        };
         let known: Vec<_> = FINDINGS
             .iter()
-            .filter(|finding| finding.notes.protocol == custom.protocol)
+            .filter(|finding| finding.notes.protocol == custom.protocol || is_shared(finding))
             .filter_map(Repair::of)
             .collect();
         let [mut first, mut second, mut third] = [(); 3].map(|()| Vec::new());

@@ -19,7 +19,10 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         assert_eq!(refusal.map(|error| error.to_string()), None, "{owner}");
     };
     let Limits { harms, limits } = Limits::of(protocol).expect("a file");
-    let mut properties: Vec<_> = model.properties().iter().map(|property| model.property_name(property.id)).collect();
+    // Only some configurations have an optional property.
+    let own = registry.subjects().filter(|subject| subject.name().starts_with(&format!("{protocol}/")));
+    let fullest = own.chain([&model]).max_by_key(|subject| subject.properties().len()).expect("a configuration");
+    let mut properties: Vec<_> = fullest.properties().iter().map(|one| fullest.property_name(one.id)).collect();
     let mut listed: Vec<_> = harms.values().flatten().collect();
     properties.sort_unstable();
     listed.sort_unstable();

@@ -365,7 +365,9 @@ pub(super) fn labels_beyond_smoke<'a>(of_protocol: impl Iterator<Item = (&'a Ite
 
 /// Returns the properties that no smoke configuration exercises.
 pub(super) fn antecedents_beyond_smoke<'a>(of_protocol: impl Iterator<Item = (&'a Item, &'a Results)>) -> Vec<String> {
-    unmet(reached(of_protocol, |item, results| antecedents_met(item, results, false)))
+    // The list must not depend on `--all`, which can add configurations with an optional property.
+    let smoke = of_protocol.filter(|(item, _)| item.subject.tier() == crate::engine::protocol::Tier::Smoke);
+    unmet(reached(smoke, |item, results| antecedents_met(item, results, false)))
 }
 
 impl Dead {

@@ -175,6 +175,8 @@ pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
         }
         for About { name, kafka_name, help, allowed, value, .. } in keys {
             let kafka = kafka_name.map(|(name, _)| format!(" Kafka's name: {name}.")).unwrap_or_default();
+            // A rule's help is its doc comment, which can have several lines.
+            let help = help.replace('\n', " ");
             let _ = writeln!(out, "  # {help}. Allowed: {allowed}.{kafka}\n  {name}: {}", flow(value));
         }
     }
@@ -213,7 +215,7 @@ pub(super) fn schema(registry: &Registry) -> Result<Value, CliError> {
     let steps = json!({"type": "integer", "minimum": 0, "maximum": MAX_WALK_STEPS});
     let mapping = |keys: Map<String, Value>| json!({"type": ["object", "null"], "properties": keys, "additionalProperties": false});
     let mut protocols = Vec::new();
-    for subject in registry.protocols.iter().filter_map(|entry| entry.subjects.first()) {
+    for subject in registry.protocols.iter().filter_map(super::listings::with_all_properties) {
         let custom = registry.customize(&Question::parse(subject.name())?)?;
         let names =
             subject.properties().into_iter().flat_map(|property| [property.id, subject.property_name(property.id)]);

@@ -8,7 +8,7 @@ use clap::Args;
 use super::{CliError, print};
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
-use crate::registry::{Entry, Registry, UnknownName};
+use crate::registry::{Entry, Registry, Subject, UnknownName};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -37,9 +37,14 @@ const PROVED: &[(&str, &[&str])] = &[
     ("compaction", &["S1", "S2", "S3", "S3'"]),
 ];
 
+/// The protocol's first configuration that also has its optional properties.
+pub(super) fn with_all_properties(entry: &Entry) -> Option<&dyn Subject> {
+    entry.subjects.iter().rev().max_by_key(|subject| subject.properties().len()).map(|subject| &**subject)
+}
+
 pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u8, CliError> {
     list(arguments, registry, "Property | Id | Statement", &|entry| {
-        let Some(subject) = entry.subjects.first() else { return Vec::new() };
+        let Some(subject) = with_all_properties(entry) else { return Vec::new() };
         let rows = subject.properties().into_iter().map(|property| {
             let condition = if property.assumption.is_empty() {
                 String::new()

@@ -67,3 +67,60 @@ fn a_release_before_the_fix_never_completes_a_reassignment_beside_a_stopped_repl
 fn a_broker_that_does_not_exist_cannot_be_down() {
     expect(&Folder::new(), "check controller/fixed/general --set brokers=3 --set down=D", 2, &["down"]);
 }
+
+/// Each of these was excused while the condition read the controller's own ISR and ELR.
+#[test]
+fn one_loss_under_a_minimum_of_two_is_judged_and_has_a_cause() {
+    let folder = Folder::new();
+    for (bounds, cause) in [
+        ("brokers=2:down=B:settings=1", "minimum-change-forgets-replica"),
+        ("down=B,D:reassignments=1:cancellations=1", "cancellation-drops-copy"),
+        ("brokers=2:crashes=2", "Without unclean recovery"),
+    ] {
+        expect(
+            &folder,
+            &format!("check controller/fixed/general:replicas=2:crashes=1:lossy=true:{bounds}"),
+            1,
+            &[cause],
+        );
+    }
+}
+
+/// The last leader returns without its records, and the operator then sets the minimum.
+#[test]
+fn a_fix_that_drops_a_complete_replica_does_not_excuse_itself() {
+    let folder = Folder::new();
+    let bounds = "brokers=2:replicas=2:down=A,B:disk_failures=1:settings=1:acked_records_survive=true";
+    let show = format!("show controller/fixed/general:{bounds} --violates acked-records-survive");
+    expect(&folder, &show, 0, &["No broker has r0 any more"]);
+    expect(&folder, &format!("check controller/fixed/general:{bounds}"), 1, &["The fix clearing_keeps_last_leader"]);
+}
+
+#[test]
+fn a_loss_is_excused_once_the_minimum_is_one_and_every_replica_has_had_a_fault() {
+    let (folder, check) = (Folder::new(), "check controller/fixed/general:brokers=2:replicas=2:crashes=1:lossy=true");
+    let excused = "Not checked after as many replicas";
+    for (bounds, is_excused) in
+        [("min_isr=1:down=B", true), ("elr=false:down=B", true), ("min_isr=1", false), ("down=B", false)]
+    {
+        assert_eq!(expect(&folder, &format!("{check}:{bounds}"), 0, &[]).contains(excused), is_excused, "{bounds}");
+    }
+    expect(&folder, &format!("{check}:reassignments=1:resizes=true"), 0, &[excused]);
+}
+
+#[test]
+fn the_promise_of_kip_966_is_checked_only_if_the_question_names_it() {
+    let (folder, check) = (Folder::new(), "check controller/fixed/general:down=C:crashes=1:lossy=true");
+    assert!(!expect(&folder, check, 0, &[]).contains("acked-records-survive"));
+    expect(&folder, &format!("{check} --set acked-records-survive=true"), 0, &["acked-records-survive"]);
+}
+
+#[test]
+fn balanced_recovery_keeps_a_record_that_kafka_and_aggressive_recovery_lose() {
+    let (folder, check) = (Folder::new(), "check controller/4.4/loss-and-crash --set writes=1 --rule unclean_recovery");
+    expect(&folder, &format!("{check}=last-leader"), 1, &["acked-records-survive (C9) fails"]);
+    expect(&folder, &format!("{check}=aggressive"), 1, &["acked-records-survive (C9) fails"]);
+    expect(&folder, &format!("{check}=balanced"), 0, &[]);
+    let show = "show controller/4.4/loss-and-crash --rule unclean_recovery=aggressive --violates C9 --format yaml";
+    expect(&folder, show, 2, &["does not export traces"]);
+}

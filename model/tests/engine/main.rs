@@ -21,6 +21,7 @@ mod path;
 mod program;
 mod questions;
 mod releases;
+mod resend;
 mod scope;
 mod show;
 mod starter;

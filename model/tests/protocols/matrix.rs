@@ -25,10 +25,17 @@ fn a_violated_property_counts_as_exercised() {
 fn the_fixed_replication_variant_violates_nothing_outside_its_known_limits() {
     let matrix = matrix("replication");
     // The exceptions: no variant protects against a damaged leader epoch checkpoint. No variant fixes the stalled
-    // high watermark after a rejected ISR expansion. Safe truncation is not guaranteed if either replica uses a
+    // high watermark after a rejected ISR expansion, or its late copy. Safe truncation is not guaranteed if either replica uses a
     // message format without leader epochs (`docs/protocols/replication.md` 2.12).
-    let said =
-        ["-damaged", "/proposal-taken-back", "-old-format", "-old-formats", "/format-goes-back", "/middle-of-a-batch"];
+    let said = [
+        "-damaged",
+        "/proposal-taken-back",
+        "/resent-proposal",
+        "-old-format",
+        "-old-formats",
+        "/format-goes-back",
+        "/middle-of-a-batch",
+    ];
     let of_oracle = |name: &str| {
         name.starts_with("replication/proposal-kept/") && !said.iter().any(|ending| name.ends_with(ending))
     };

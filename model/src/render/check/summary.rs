@@ -132,7 +132,10 @@ fn violations<'a>(outcome: &'a Outcome, run: &Run) -> impl Iterator<Item = (&'a 
 fn released_violations(outcome: &Outcome, runs: &[&Run], is_brief: bool) -> String {
     let found: Vec<_> = runs.iter().flat_map(|run| violations(outcome, run)).collect();
     let (mut listed, mut names, mut out) = (BTreeSet::new(), Vec::new(), String::new());
-    let item = |(verdict, steps): &(&Verdict, u64)| format!("{} ({steps})", runs[0].property_name(&verdict.property));
+    let item = |(verdict, steps): &(&Verdict, u64)| {
+        let run = runs.iter().find(|run| run.subject.find_property(&verdict.property).is_ok()).expect("a run has it");
+        format!("{} ({steps})", run.property_name(&verdict.property))
+    };
     for finding in FINDINGS {
         let shown = finding.properties.iter().filter_map(|id| {
             found.iter().find(|(verdict, _)| verdict.property == *id && finding.shows_in(&verdict.configuration))

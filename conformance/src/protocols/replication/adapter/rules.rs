@@ -50,7 +50,13 @@ pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<()
         checkpoints_log_start: gaps.checkpoints_log_start,
     });
     // `follower_state` needs a fetch of two steps, which no trace has. `of_controller` reads the last rule.
-    let added::ReplicationRules { moved_epoch, future_mark, watermark_check, follower_state: _, rejection_raises_epoch: _ } = rules;
+    let added::ReplicationRules {
+        moved_epoch,
+        future_mark,
+        watermark_check,
+        follower_state: _,
+        rejection_raises_epoch: _,
+    } = rules;
     broker.set_move_rules(reference::MoveRules {
         keeps_empty_epoch: moved_epoch == MovedEpoch::Kept,
         marks_every_truncation: future_mark == FutureMark::EveryTruncation,

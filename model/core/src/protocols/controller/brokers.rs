@@ -161,7 +161,7 @@ impl Brokers {
 
     pub(super) fn receive(&mut self, setting: &Setting, update: &Update, labels: &mut Labels) {
         self.latest = update.image;
-        self.note_faults(update);
+        self.note_faults(setting, update);
         match update.cause {
             Step::AlterPartition(proposal) => self.handle_response(setting, proposal, update, labels),
             Step::AssignDisk { broker, .. } => self.at(broker).reports_disk = false,
@@ -189,7 +189,9 @@ impl Brokers {
         }
     }
 
-    fn note_faults(&mut self, update: &Update) {
+    fn note_faults(&mut self, setting: &Setting, update: &Update) {
+        let is_down = |broker: &Broker| broker.process == Process::Crashed || broker.failed;
+        let down = Set::first(setting.bounds.brokers).filter(|id| is_down(self.broker(id)));
         let faults = &mut self.history.faults;
         faults.note_settings(&update.image);
         if let Step::Stop { broker, .. } | Step::Fence(broker) = update.cause {
@@ -198,6 +200,7 @@ impl Brokers {
         if let Step::Reassign(target) = update.cause {
             faults.note_reassignment(target);
         }
+        faults.compare(down);
     }
 
     pub(super) fn act(&mut self, setting: &Setting, step: Step, labels: &mut Labels) {

@@ -108,7 +108,8 @@ impl<'a> Change<'a> {
         let candidates = if is_below { (old.elr | old.isr) - new.isr } else { Set::EMPTY };
         new.elr = candidates - self.unclean;
         if self.setting.rules.unclean_recovery != UncleanRecovery::LastLeader {
-            new.last_known_elr = if is_below { (old.last_known_elr | candidates) - new.isr - new.elr } else { Set::EMPTY };
+            new.last_known_elr =
+                if is_below { (old.last_known_elr | candidates) - new.isr - new.elr } else { Set::EMPTY };
         }
         labels.add_if(new.elr != candidates, Label::UncleanLeavesElr);
         labels.add_if(!new.replicas.set().covers(new.elr), Label::RemovedWhileEligible);

@@ -54,6 +54,16 @@ const FINDINGS: &[(&str, &str, &str)] = &[
     ("rejoin", "replicas=2:min_isr=1:down=B:deletions=1:stops=1", "a follower rejoins after DeleteRecords"),
 ];
 
+/// Like [`FINDINGS`], for the violations that the fixed variant has too.
+#[rustfmt::skip]
+const IN_BOTH_VARIANTS: &[(&str, &str, &str)] = &[
+    ("resent-proposal", "brokers=2:replicas=2:min_isr=1:down=B:writes=1:fences=1:stops=1:resends=1", "a rejected proposal has a late copy"),
+    ("resent-reassignment", "brokers=3:replicas=2:reassignments=1:cancellations=1:resends=1", "a cancelled reassignment has a late copy"),
+    ("loss-and-crash", "brokers=2:replicas=2:crashes=2:lossy=true:acked_records_survive=true", "both replicas crash, and one loses its records"),
+    ("loss-and-minimum", "brokers=2:replicas=2:down=B:settings=1:crashes=1:lossy=true:acked_records_survive=true", "the minimum is set, and the last ISR member loses its records"),
+    ("loss-and-cancellation", "replicas=2:down=B,D:writes=1:reassignments=1:cancellations=1:crashes=1:lossy=true:acked_records_survive=true", "a reassignment is cancelled, and the last ISR member loses its records"),
+];
+
 fn designs(list: &mut List) {
     for (name, changes, reason) in FINDINGS {
         list.add(Smoke, name, with(changes)).about(reason).under(&[KAFKA]);
@@ -74,14 +84,9 @@ fn designs(list: &mut List) {
         "replicas=1:brokers=2:min_isr=1:reassignments=1:disk_failures=1",
         "a new replica's disk fails before it is reported",
     );
-    let resent = "brokers=2:replicas=2:min_isr=1:down=B:writes=1:fences=1:stops=1:resends=1";
-    list.add(Full, "resent-proposal", with(resent)).about("a rejected proposal has a late copy").under(&[KAFKA, FIXED]);
-    list.add(Full, "one-loss", with("brokers=3:down=C:writes=1:stops=1:crashes=1:lossy=true:acked_records_survive=true"))
-        .about("one replica loses its records under a minimum of 2, which KIP-966 promises to survive")
-        .under(&[KAFKA, FIXED]);
-    list.add(Full, "loss-and-crash", with("brokers=2:replicas=2:crashes=2:lossy=true:acked_records_survive=true"))
-        .about("both replicas crash, and one loses its records")
-        .under(&[KAFKA, FIXED]);
+    for (name, changes, reason) in IN_BOTH_VARIANTS {
+        list.add(Full, name, with(changes)).about(reason).under(&[KAFKA, FIXED]);
+    }
     let all = "brokers=5:writes=2:late=A,B,C,D,E:stops=2:fences=2:crashes=2:lossy=true:disk_failures=2:shrinks=2:elections=1:\
                reassignments=3:resizes=true:cancellations=1:settings=3:switches=2:deletions=2";
     let walks = crate::engine::protocol::Walks { seed: 0, number: 20_000, steps: 120 };
@@ -230,10 +235,19 @@ impl Tunable for Controller {
                 .needs(true, "an acknowledged record"),
             Key::flag("topic_deletion", &mut bounds.topic_deletion, "The operator can delete the topic")
                 .fault(Event::DeleteTopic, "topic deletion"),
-            Key::number("resends", &mut controller.resends, 0..=MOST_COPIES, "Requests that reach the controller twice")
-                .fault(Event::Resend, "resent requests")
-                .needs(true, "a request of a broker or of the operator"),
-            Key::flag("acked_records_survive", &mut bounds.acked_records_survive, "Also check the property of this name"),
+            Key::number(
+                "resends",
+                &mut controller.resends,
+                0..=MOST_COPIES,
+                "Requests that reach the controller twice",
+            )
+            .fault(Event::Resend, "resent requests")
+            .needs(true, "a request of a broker or of the operator"),
+            Key::flag(
+                "acked_records_survive",
+                &mut bounds.acked_records_survive,
+                "Also check the property of this name",
+            ),
         ]
     }
 

@@ -15,7 +15,7 @@ pub(crate) struct Faults {
     lost: Set,
     /// The lowest minimum ISR so far. It counts as 1 while ELR is off, because a single replica is electable then.
     minimum: u8,
-    /// True once a loss has brought `lost` to `minimum`. KIP-966 promises to survive only one loss fewer.
+    /// True once `lost` has reached `minimum`. KIP-966 promises to survive only one loss fewer.
     exceeds_promise: bool,
     /// The first replicas that no fault or reassignment has affected. They stay in the ISR, so they have every record.
     spared: Set,
@@ -50,11 +50,18 @@ impl Faults {
         self.spared = self.spared - brokers;
     }
 
-    /// The loss is compared with the settings up to now, so lowering the minimum afterwards excuses nothing.
     pub(super) fn note_loss(&mut self, broker: u8) {
         assert!(self.minimum > 0, "the bounds allow a loss");
         assert!(!self.spared.has(broker), "every loss comes with an outage");
         self.lost = self.lost | Set::one(broker);
-        self.exceeds_promise |= self.lost.len() >= self.minimum;
+        self.compare(Set::one(broker));
+    }
+
+    /// Compares the losses with the minimum, if a broker that has lost records is still `down`. The controller cannot know
+    /// of a loss before that broker returns. Once it has, lowering the minimum excuses nothing.
+    pub(super) fn compare(&mut self, down: Set) {
+        if !(self.lost & down).is_empty() {
+            self.exceeds_promise |= self.lost.len() >= self.minimum;
+        }
     }
 }

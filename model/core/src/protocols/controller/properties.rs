@@ -41,7 +41,8 @@ pub(super) fn conditions(bounds: &Bounds) -> &'static [Condition<Controller>] {
     if bounds.acked_records_survive { CONDITIONS_WITH_SURVIVAL } else { CONDITIONS }
 }
 
-const KEPT: &str = "fewer replicas than the minimum ISR lose records (with ELR off, none does), or one has no fault at all";
+const KEPT: &str =
+    "fewer replicas than the minimum ISR lose records (with ELR off, none does), or one has no fault at all";
 const AT_REST: &str = "faults and requests have ended";
 
 static CLAIMS: &[Claim<Controller>] = &[

@@ -17,10 +17,23 @@ pub(super) const MOST_COPIES: u8 = 2;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) enum Request {
     AlterPartition(Proposal),
-    Heartbeat { broker: u8, epoch: u8, failed: Option<u8> },
-    AssignDisk { broker: u8, epoch: u8, disk: u8 },
+    Heartbeat {
+        broker: u8,
+        epoch: u8,
+        failed: Option<u8>,
+    },
+    AssignDisk {
+        broker: u8,
+        epoch: u8,
+        disk: u8,
+    },
     /// `epoch` is the one that the first copy receives.
-    Register { broker: u8, epoch: u8, clean: bool, disks: Set },
+    Register {
+        broker: u8,
+        epoch: u8,
+        clean: bool,
+        disks: Set,
+    },
     ElectPreferred,
     Reassign(Set),
     Cancel,
@@ -46,11 +59,15 @@ impl Request {
             Step::SetMinimum(minimum) => Self::SetMinimum(minimum),
             Step::SetDefaultMinimum => Self::SetDefaultMinimum,
             Step::SwitchElr => Self::SetElr(!image.elr),
-            // A second copy finds the broker fenced or restarted, or the topic gone.
-            Step::Stop { .. } | Step::DeleteTopic => return None,
-            // These are the controller's own timers.
-            Step::Expire(_) | Step::Fence(_) | Step::ElectMissing | Step::Recover(_) => return None,
-            Step::Resent(_) | Step::Abandoned(_) | broker_step!() => unreachable!("{step:?} is no first request"),
+            // A second copy of the first two finds the broker fenced or restarted, or the topic gone. The others are timers.
+            Step::Stop { .. }
+            | Step::DeleteTopic
+            | Step::Expire(_)
+            | Step::Fence(_)
+            | Step::ElectMissing
+            | Step::Recover(_) => return None,
+            Step::Resent(_) | Step::Abandoned(_) => unreachable!("{step:?} is a copy already"),
+            broker_step!() => unreachable!("{step:?} is a broker's step"),
         })
     }
 
@@ -133,7 +150,8 @@ impl Quorum {
 /// The steps with copies, in ascending order. `first` has the controller's other steps.
 pub(super) fn steps(quorum: &Quorum, brokers: &Brokers, first: &[Step]) -> Vec<Step> {
     let mut steps = Vec::new();
-    for request in first.iter().filter(|_| quorum.left.resends > 0).filter_map(|step| Request::of(*step, &quorum.image)) {
+    for request in first.iter().filter(|_| quorum.left.resends > 0).filter_map(|step| Request::of(*step, &quorum.image))
+    {
         steps.push(Step::Resent(request));
         // If the abandoned copy arrives first, only a leader acts differently, because it waits for the response.
         if matches!(request, Request::AlterPartition(_)) {
@@ -141,9 +159,7 @@ pub(super) fn steps(quorum: &Quorum, brokers: &Brokers, first: &[Step]) -> Vec<S
         }
     }
     // The metadata has no flag for a controlled shutdown, which decides what a heartbeat does after one.
-    let is_modelled = |copy: &Request| {
-        !matches!(copy, Request::Heartbeat { broker, .. } if brokers.broker(*broker).process == Process::Stopped)
-    };
+    let is_modelled = |copy: &Request| !matches!(copy, Request::Heartbeat { broker, .. } if brokers.broker(*broker).process == Process::Stopped);
     steps.extend(quorum.copies.iter().filter(is_modelled).map(Step::Abandoned));
     steps.sort_unstable();
     steps.dedup();
