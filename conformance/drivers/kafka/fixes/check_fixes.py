@@ -86,7 +86,7 @@ def no_trace_breaks(protocol: str, classes: str, changed: set[str]) -> bool:
     listed = set(re.findall(r"^- trace: (\S+)", expectations, re.MULTILINE))
     failed = {trace["id"] for trace in traces if trace["verdict"] == "failed"} - listed
     changed = {name for name in changed if name.startswith(f"{protocol}/")}
-    broken = sorted(failed - changed) + [f"{name} is listed as changed, but is not" for name in sorted(changed - failed)]
+    broken = sorted(failed - changed) + [f"{name} did not change as listed" for name in sorted(changed - failed)]
     repaired = sum(trace["verdict"] == "passed" and trace["id"] in listed for trace in traces)
     title = f"replay of {len(traces)} {protocol} traces: {repaired} listed failures pass, {len(broken)} traces break"
     title += f", {len(changed & failed)} change as listed" if changed else ""
