@@ -53,6 +53,8 @@ class Link(ABC):
     fixed: ClassVar[str]
     # Further bounds in which they must, because those reach other steps.
     more: ClassVar[Sequence[str]] = ()
+    # Bounds that the theorem covers and the link cannot follow. They are searched instead.
+    searched: ClassVar[Sequence[str]] = ()
 
     def __init__(self, bounds: Json, rules: Json) -> None:
         self.bounds, self.rules = bounds, rules

@@ -95,7 +95,8 @@ class LinkChecks:
         if not wanted:
             yield "no generated trace violates a property that the theorems cover"
         for (name, path), violated in wanted.items():
-            yield from self.rejected(name, violated, path)
+            if self.link.can_follow(name):
+                yield from self.rejected(name, violated, path)
 
     def random(self, count: int) -> Iterator[str]:
         """Each question runs under its own rules or mutant, and then under a design that the proof covers."""

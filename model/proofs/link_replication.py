@@ -1,5 +1,6 @@
 """Links the proof of replication to the model `replication`."""
 
+import re
 from collections.abc import Hashable, Iterator, Sequence
 from typing import Any, NamedTuple
 
@@ -79,8 +80,10 @@ class ReplicationLink(Link):
             "remote_state=new-epoch": "lost-ack",
             "known_record=keeps-proposal": "proposal-dropped",
             "future_mark=every-truncation": "stale-future-replica",
+            "rejection_raises_epoch=true": "resent-proposal",
         },
     )
+    searched = ("resent-proposal:resends=2", "resent-proposal:min_isr=2:shrinks=1", "known-record:resends=1")
     assumptions = (
         Assumption("clean-elections", "replication/fixed/general:start.isr=A:fences=1:fenced=A:unclean=1"),
         Assumption("no-lost-records", "replication/fixed/general:start.records=1:crashes=0,1:lossy=B"),
@@ -91,8 +94,8 @@ class ReplicationLink(Link):
 
     @staticmethod
     def can_follow(configuration: str) -> bool:
-        """A fetch that takes two steps runs in another model."""
-        return "split_fetches=true" not in configuration and "-during-a-fetch" not in configuration
+        """A fetch that takes two steps and a resent request run in another model, which prints no graph."""
+        return not re.search("split_fetches=true|-during-a-fetch|resends=[1-9]|/resent-proposal", configuration)
 
     def view(self, state: Json) -> Cluster:
         actors, controller = state["actors"], state["actors"]["controller"]
@@ -150,10 +153,10 @@ class ReplicationLink(Link):
         if after.image.version > before.image.version + 1:
             # A registration first fences the broker, which moves it to the ELR.
             self.publish(after.image._replace(elr=after.image.elr | before.image.isr & ~after.image.isr))
-        if after.image != before.image:
-            self.publish(after.image)
         if after.rejections > before.rejections:
             self.take(spec.reject)
+        elif after.image != before.image:
+            self.publish(after.image)
         for replica, (old, new) in enumerate(zip(before.brokers, after.brokers, strict=True)):
             if old != new:
                 self.update_broker(replica, old, new, hint)

@@ -1,8 +1,9 @@
 """Partition replication (KIP-279, KIP-320, KIP-497, KIP-595, KIP-966), for any number of replicas, epochs and records.
 
 An epoch and an offset identify a record, so a log holds only epochs. Messages are never consumed: a replica can apply
-any past version of the metadata, and a leader can handle any past fetch, in any order and more than once. A deposed
-leader goes on until it learns of the election. A crash that loses no record is only a delay.
+any past version of the metadata, a leader can handle any past fetch, and the controller any past ISR proposal, in any
+order and more than once. So a resend needs no step. A deposed leader goes on until it learns of the election. A crash
+that loses no record is only a delay.
 
 This file has the state and the steps. `replication_proof.py` has the lemmas and theorems.
 """
@@ -36,8 +37,10 @@ class Partition:
     # An epoch has at most one leader.
     is_leader: Callable[[Epoch, Replica], Bool]
     last_version: Callable[[Epoch], Version]
-    # A request to add the replica to this version's ISR was sent, and has not been rejected.
+    # A request to add the replica to this version's ISR was sent. A copy can still arrive after a rejection.
     requested: Callable[[Version, Replica], Bool]
+    # A request that was based on this version got INELIGIBLE_REPLICA.
+    rejected: Callable[[Version], Bool]
 
     # Each replica's leader epoch and log.
     epoch: Callable[[Replica], Epoch]
@@ -94,7 +97,7 @@ def start(s: None, leader: Replica, isr: Replicas, enough: Bool, e: Epoch, o: Of
         enough=lambda v: both(v == 0, enough),
         is_leader=lambda epoch, r: both(epoch == 0, r == leader),
         epoch=lambda r: -1,
-        **dict.fromkeys(["elr", "requested", "reported", "began", "pending"], lambda *_: False),
+        **dict.fromkeys(["elr", "requested", "rejected", "reported", "began", "pending"], lambda *_: False),
         **dict.fromkeys(["epoch_of", "last_version", "size", "log", "first", "end", "served"], lambda *_: 0),
         **dict.fromkeys(["view", "position", "watermark"], lambda *_: 0),
         commit_epoch=e,
@@ -135,9 +138,16 @@ def elect(s: Partition, leader: Replica, is_led: Bool, isr: Replicas, elr: Repli
     return when(*step.conditions, implies(is_led, isr(leader))).then(**step.changes, is_leader=chosen)
 
 
-def reject(s: Partition) -> Step:
+def answer_ineligible(s: Partition) -> Step:
     """INELIGIBLE_REPLICA, which only a request with the current version can get."""
-    return when().then(requested=put(s.requested, s.version, to=lambda r: False))
+    return when().then(rejected=put(s.rejected, s.version, to=True))
+
+
+def reject(s: Partition) -> Step:
+    """A rejection also raises the version, so the controller accepts no other copy (`rejection_raises_epoch`)."""
+    v = s.version
+    step = alter(s, lambda r: s.isr(v, r), lambda r: s.elr(v, r), s.enough(v))
+    return step.then(**answer_ineligible(s).changes)
 
 
 def follow(s: Partition, r: Replica, e: Epoch) -> Step:
@@ -165,9 +175,8 @@ def learn(s: Partition, e: Epoch, v: Version) -> Step:
 
 
 def withdraw(s: Partition, e: Epoch) -> Step:
-    """The leader hears that its proposal was rejected."""
-    is_rejected = forall(lambda r: no(s.requested(s.view(e), r)))
-    return when(s.began(e), is_rejected).then(pending=put(s.pending, e, to=lambda r: False))
+    """The leader receives the rejection of one copy of its proposal. It knows nothing about the other copies."""
+    return when(s.began(e), s.rejected(s.view(e))).then(pending=put(s.pending, e, to=lambda r: False))
 
 
 def produce(s: Partition, r: Replica) -> Step:
@@ -245,7 +254,8 @@ def commit(s: Partition, e: Epoch, to: Offset) -> Step:
     return when(*step.conditions, s.enough(s.view(e))).then(**step.changes)
 
 
-# Kafka's wrong rules. `append_next`, `request_addition` and `raise_watermark` are also wrong on their own.
+# Kafka's wrong rules. `answer_ineligible`, `append_next`, `request_addition` and `raise_watermark` are also wrong on
+# their own.
 
 
 def lead_with_old_positions(s: Partition, r: Replica, v: Version, old: Epoch) -> Step:

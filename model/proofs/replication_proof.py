@@ -59,17 +59,26 @@ def epochs_are_published(s: Partition) -> Bool:
     )
 
 
+def rejections_are_past(s: Partition) -> Bool:
+    return forall(lambda v: implies(s.rejected(v), v < s.version))
+
+
+def is_open(s: Partition, v: Version, r: Replica) -> Bool:
+    return both(s.requested(v, r), no(s.rejected(v)))
+
+
 def requests_are_pending(s: Partition) -> Bool:
     def of(v: Version, r: Replica) -> Bool:
         e = s.epoch_of(v)
         is_known = both(below(v, s.version + 1), s.began(e), v <= s.view(e))
-        return implies(s.requested(v, r), both(is_known, implies(v == s.view(e), s.pending(e, r))))
+        is_awaited = implies(both(v == s.view(e), is_open(s, v, r)), s.pending(e, r))
+        return implies(s.requested(v, r), both(is_known, is_awaited))
 
     return forall(of)
 
 
 def candidate(s: Partition, v: Version, r: Replica) -> Bool:
-    return either(electable(s, v, r), s.requested(v, r))
+    return either(electable(s, v, r), is_open(s, v, r))
 
 
 def leader_knows_candidates(s: Partition) -> Bool:
@@ -206,6 +215,7 @@ def while_viable(claim: Callable[[Partition], Bool]) -> Callable[[Partition], Bo
 
 
 METADATA = ["versions", "leaders", "published"]
+REQUESTS = ["rejections", "pending"]
 LOGS = ["published", "written", "served"]
 MATCHING = [*LOGS, "replicas match", "leaders match"]
 SURVIVAL = [*METADATA, *MATCHING[1:], "reports", "later leaders"]
@@ -216,10 +226,12 @@ LEMMAS = [
     Lemma("leaders", leaders_are_in_sync, ["versions"]),
     # Replicas know only what the controller has published, and their epochs only rise.
     Lemma("published", epochs_are_published, ["versions", "leaders", "served"]),
+    # A rejection ends its version, so no copy of a rejected request is applied.
+    Lemma("rejections", rejections_are_past),
     # A leader drops a proposal only when the controller can no longer apply it.
     Lemma("pending", requests_are_pending, METADATA),
     # Only a leader's request adds a replica. So the leader knows everyone who can follow it, however old its view.
-    Lemma("candidates", leader_knows_candidates, [*METADATA, "pending"]),
+    Lemma("candidates", leader_knows_candidates, [*METADATA, *REQUESTS]),
     # Only `produce` creates a record, and a follower copies nothing from an epoch above its own.
     Lemma("written", records_are_written, [*METADATA, "served"]),
     # A leader neither copies nor truncates.
@@ -239,13 +251,13 @@ LEMMAS = [
     # The leader is in its own ISR, so it waits for its own log end.
     Lemma("watermarks", watermarks_are_in_logs, [*METADATA, "served", "positions"]),
     # A commit waits for every candidate, and a later candidate needs the watermark.
-    Lemma("quorum", commit_has_quorum, [*METADATA, "served", "pending", "candidates", "positions", "watermarks"]),
+    Lemma("quorum", commit_has_quorum, [*METADATA, "served", *REQUESTS, "candidates", "positions", "watermarks"]),
     # A new leader was in the quorum, and so reported the record before it left that epoch, or has joined since.
     Lemma("later leaders", while_viable(later_leaders_have_it), [*METADATA, "served", "kept", "later candidates"]),
     # Truncation removes only records that the leader lacks, and all those leaders have this one.
     Lemma("kept", while_viable(reporters_keep_it), SURVIVAL),
     # A replica joins a later ISR only after it has reported everything that its leader began with.
-    Lemma("later candidates", while_viable(later_candidates_have_it), [*SURVIVAL, "pending", "positions", "kept"]),
+    Lemma("later candidates", while_viable(later_candidates_have_it), [*SURVIVAL, *REQUESTS, "positions", "kept"]),
 ]
 
 
@@ -352,9 +364,10 @@ PROOF = Proof(
         (spec.propose, 1, A),
         (spec.reject,),
         (spec.withdraw, 1),
+        (spec.learn, 1, 3),
         (spec.propose, 1, A),
         (spec.alter, AB, NONE, True),
-        (spec.learn, 1, 3),
+        (spec.learn, 1, 4),
     ],
     refutations=[
         Refutation(
@@ -381,6 +394,18 @@ PROOF = Proof(
                 *begin(only(A)),
                 (spec.propose, 0, B),
                 (spec.relearn, 0),
+                (spec.commit, 0, 1),
+                (spec.alter, AB, NONE, True),
+            ],
+        ),
+        Refutation(
+            "resent-proposal",
+            ["isr-has-committed"],
+            [
+                *begin(only(A)),
+                (spec.propose, 0, B),
+                (spec.answer_ineligible,),
+                (spec.withdraw, 0),
                 (spec.commit, 0, 1),
                 (spec.alter, AB, NONE, True),
             ],

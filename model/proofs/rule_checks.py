@@ -4,12 +4,12 @@ import json
 import re
 import subprocess
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
 import questions
-from link import ROOT, Json, Link, Outcome, bounds_of, described, follow_violation
+from link import ROOT, Json, Link, bounds_of, described, follow_violation
 
 
 @dataclass
@@ -46,21 +46,26 @@ class RuleChecks:
         yield from (f"docs/proofs.md does not list {name}" for name in sorted(linked - stated))
         yield from (f"docs/proofs.md lists {name}, but the link does not" for name in sorted(stated - linked))
 
-    def along(self, question: str, finding: Json) -> Outcome:
-        """Links a finding's path. The outcome is empty if the question's rules disable one of its steps."""
+    def failures(self, name: str, rules: Iterable[str]) -> list[str]:
+        """Links a finding's path under these rules. Where the link cannot run, it searches the finding's bounds."""
+        finding = self.findings[name]
+        question = self.link.question(bounds_of(finding["configuration"]), rules)
+        if not self.link.can_follow(question):
+            return self.violations(question)
         try:
-            return follow_violation(self.link, self.model, question, finding["path"])
+            outcome = follow_violation(self.link, self.model, question, finding["path"])
         except subprocess.CalledProcessError as error:
-            if not re.search(r"step \d+ takes action", error.stderr):
-                raise
-            return Outcome()
+            # A rule can disable one of the path's steps.
+            if re.search(r"step \d+ takes action", error.stderr):
+                return []
+            raise
+        return list(described(f"the path of {name} in {question}", outcome))
 
     def findings_are_fixed(self) -> Iterator[str]:
         """Under the theorem's rules, each finding's path follows the proof or breaks an assumption."""
-        for name, finding in self.findings.items():
+        for name in self.findings:
             for design in self.link.designs:
-                question = self.link.question(bounds_of(finding["configuration"]), design)
-                yield from described(f"the path of {name} in {question}", self.along(question, finding))
+                yield from self.failures(name, design)
 
     def rules_are_needed(self) -> Iterator[str]:
         """Without any one rule, the link fails on the path of the rule's finding."""
@@ -68,12 +73,10 @@ class RuleChecks:
             for rule, name in design.items():
                 if name not in self.findings:
                     yield f"{rule} is listed for {name}, which is no finding with a covered property"
-                    continue
-                finding = self.findings[name]
-                question = self.link.question(bounds_of(finding["configuration"]), sorted(design.keys() - {rule}))
-                if not self.along(question, finding).failures:
-                    yield f"{question} does not show that the theorem needs {rule}"
-                self.counts["rules needed"] += 1
+                elif self.failures(name, (other for other in design if other != rule)):
+                    self.counts["rules needed"] += 1
+                else:
+                    yield f"{name} does not show that the theorem needs {rule}"
 
     def violations_are_fixed(self) -> Iterator[str]:
         """Searches all bounds in which the matrix has a violation of a covered property without a mutant."""
@@ -82,17 +85,20 @@ class RuleChecks:
         failing = [name for name, fails in rows if self.link.proof.covered.intersection(re.findall(r"(\S+):", fails))]
         if not failing:
             yield "the matrix has no violation of a property that the theorems cover"
-        for bounds in dict.fromkeys(map(bounds_of, filter(self.link.can_follow, failing))):
+        for bounds in [*dict.fromkeys(map(bounds_of, filter(self.link.can_follow, failing))), *self.link.searched]:
             for design in self.link.designs:
-                question = self.link.question(bounds, design)
                 self.counts["searches"] += 1
-                yield from (f"{question} violates {name} within the assumptions" for name in self.violations(question))
+                yield from self.violations(self.link.question(bounds, design))
 
     def violations(self, question: str) -> list[str]:
-        """The covered properties whose shortest counterexample is not known to break an assumption."""
+        """Reports each covered property whose shortest counterexample is not known to break an assumption."""
+
+        def is_excused(path: str) -> bool:
+            can_follow = self.link.can_follow(question)
+            return can_follow and bool(follow_violation(self.link, self.model, question, path).broken)
+
         return [
-            found["property"]
+            f"{question} violates {found['property']}, path {found['path']}"
             for found in questions.check(self.model, question)[1:]
-            if found["property"] in self.link.proof.covered
-            and not follow_violation(self.link, self.model, question, found["path"]).broken
+            if found["property"] in self.link.proof.covered and not is_excused(found["path"])
         ]
