@@ -21,7 +21,7 @@ class RuleChecks:
     def run(self, *, large: bool) -> Iterator[str]:
         yield from self.page()
         yield from self.findings_are_fixed()
-        yield from self.rules_are_needed()
+        yield from self.rules_are_needed(large)
         if large:
             yield from self.violations_are_fixed()
 
@@ -67,12 +67,14 @@ class RuleChecks:
             for design in self.link.designs:
                 yield from self.failures(name, design)
 
-    def rules_are_needed(self) -> Iterator[str]:
-        """Without any one rule, the link fails on the path of the rule's finding."""
+    def rules_are_needed(self, large: bool) -> Iterator[str]:
+        """Without any one rule, the link fails on the path of the rule's finding. A search needs `large`."""
         for design in self.link.designs:
             for rule, name in design.items():
                 if name not in self.findings:
                     yield f"{rule} is listed for {name}, which is no finding with a covered property"
+                elif not large and not self.link.can_follow(self.findings[name]["configuration"]):
+                    continue
                 elif self.failures(name, (other for other in design if other != rule)):
                     self.counts["rules needed"] += 1
                 else:
