@@ -28,20 +28,23 @@ impl Eventful for Classic {
         faults_of(self)
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     fn in_step(&self, before: &State, action: &ActionOf<Self>, after: &State, marks: &mut Marks<Event>) {
         if let (State::Coordinator(old), State::Coordinator(new)) = (before, after) {
             marks.add_if(new.offsets.committed != old.offsets.committed, Event::OffsetStored);
         }
-        marks.add(match action {
-            Action::Timeout(_, Timer::Consumer(Choice::Join)) => Event::Join,
-            Action::Timeout(_, Timer::Consumer(Choice::Leave)) => Event::Leave,
-            Action::Timeout(_, Timer::Consumer(Choice::Restart)) => Event::Restart,
-            Action::Timeout(_, Timer::Coordinator(message::Event::SessionTimeout(_))) => Event::SessionTimeout,
-            Action::Timeout(_, Timer::Coordinator(message::Event::RebalanceTimeout)) => Event::RebalanceTimeout,
-            Action::Deliver(Envelope { msg: Msg::Request(Request::Commit(commit)), .. }) if commit.sender.is_none() => {
-                Event::StandaloneCommit
-            }
-            _ => return,
+        if let Action::Deliver(Envelope { msg: Msg::Request(Request::Commit(commit)), .. }) = action {
+            marks.add_if(commit.sender.is_none(), Event::StandaloneCommit);
+        }
+        let Action::Timeout(_, timer) = action else { return };
+        marks.add(match timer {
+            Timer::Consumer(Choice::Join) => Event::Join,
+            Timer::Consumer(Choice::Leave) => Event::Leave,
+            Timer::Consumer(Choice::Restart) => Event::Restart,
+            Timer::Coordinator(message::Event::SessionTimeout(_)) => Event::SessionTimeout,
+            Timer::Coordinator(message::Event::RebalanceTimeout) => Event::RebalanceTimeout,
+            Timer::Consumer(Choice::Assign(_) | Choice::Heartbeat | Choice::Commit { .. } | Choice::Fetch)
+            | Timer::Coordinator(message::Event::Marker { .. }) => return,
         });
     }
 }

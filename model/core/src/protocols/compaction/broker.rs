@@ -250,6 +250,7 @@ impl Broker {
     }
 
     /// Handles a message from the consumer or the other replica.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn receive(&mut self, setting: &Setting, msg: Msg) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
@@ -275,7 +276,7 @@ impl Broker {
                 self.world.elected = true;
                 self.log.raise_high(self.log.end);
             }
-            _ => {}
+            Msg::Fetched { .. } | Msg::Replicate { .. } | Msg::Replicated { .. } => {}
         }
         self.truth.tidy(setting.bounds.keys, setting.bounds.replicas == 1, &self.log);
         effect

@@ -224,6 +224,7 @@ impl Cluster {
     }
 
     /// Performs one of the cluster's actions.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Answered {
         let mut answered = Answered::default();
         let trail = &mut answered.trail;
@@ -301,7 +302,14 @@ impl Cluster {
                 self.spent[2] += 1;
                 answered.sends.push(Msg::Metadata(heard));
             }
-            _ => {}
+            Timer::Metadata(_)
+            | Timer::Poll
+            | Timer::Elapse
+            | Timer::Fail(_)
+            | Timer::Seek(_)
+            | Timer::Find
+            | Timer::Commit
+            | Timer::Restart => {}
         }
         self.note_marker();
         answered
@@ -320,6 +328,7 @@ impl Cluster {
     }
 
     /// Passes a request to the broker that it addresses, and returns the response.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn receive(&mut self, setting: &Setting, msg: Msg) -> Answered {
         let mut answered = Answered::default();
         let trail = &mut answered.trail;
@@ -340,7 +349,7 @@ impl Cluster {
                 let answer = self.broker(way.broker).list(setting, spec, epoch, trail);
                 Msg::ListOffsetsReply(way, spec, epoch, answer)
             }
-            other => other,
+            Msg::FetchReply(..) | Msg::EpochEndReply(..) | Msg::ListOffsetsReply(..) | Msg::Metadata(_) => msg,
         };
         answered.sends.push(reply);
         answered

@@ -203,6 +203,7 @@ impl Brokers {
         faults.compare(down);
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn act(&mut self, setting: &Setting, step: Step, labels: &mut Labels) {
         match step {
             Step::Apply(id) => self.apply_metadata(setting, id, labels),

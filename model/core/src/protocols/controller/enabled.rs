@@ -130,6 +130,7 @@ fn admin_steps(setting: &Setting, quorum: &Quorum, each: &mut dyn FnMut(Step)) {
 
 impl Quorum {
     /// Takes a step's cost from its budget, and tracks the copies in flight.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn spend(&mut self, step: Step) {
         let left = &mut self.left;
         *match step {

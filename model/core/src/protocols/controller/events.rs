@@ -45,6 +45,7 @@ impl Eventful for Controller {
         faults_of(self)
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     fn in_step(&self, before: &State, action: &ActionOf<Self>, after: &State, marks: &mut Marks<Event>) {
         match (before, after) {
             (_, State::Brokers(new)) => marks.add_if(!new.history.acknowledged.is_empty(), Event::RecordAcknowledged),

@@ -84,6 +84,7 @@ impl Quorum {
         Update { image: self.image, cause: step, error }
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     fn decide(&mut self, setting: &Setting, step: Step, labels: &mut Labels) -> Result<(), Error> {
         let image = self.image;
         let change = image.partition.as_ref().map(|old| Change::of(setting, &image, old));

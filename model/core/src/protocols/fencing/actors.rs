@@ -136,6 +136,7 @@ impl Broker {
         self.receive_with(setting, added::FencingRules::implied_by(&setting.rules), src, msg)
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn receive_with(&mut self, setting: &Setting, added: added::FencingRules, src: u8, msg: Msg) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
@@ -200,7 +201,14 @@ impl Broker {
                 now.script_version += 1;
                 (None, false)
             }
-            _ => (None, false),
+            Msg::HeartbeatAnswer { .. }
+            | Msg::HeartbeatRefusal { .. }
+            | Msg::CommitAnswer { .. }
+            | Msg::FetchAnswer { .. }
+            | Msg::Hand(_)
+            | Msg::TxnAnswer { .. }
+            | Msg::TransactionEnded { .. }
+            | Msg::Handed { .. } => (None, false),
         };
         effect.refused = refused;
         if let Some(held) = &mut self.held
@@ -226,34 +234,51 @@ impl Broker {
     }
 
     /// Handles one of the coordinator's timers.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
         let rules = rules_of(setting, &self.now);
-        match (timer, &mut self.held) {
-            (Timer::Session(slot), _) => {
+        match timer {
+            Timer::Session(slot) => {
                 self.now.expire_session(setting, &rules, slot, trail);
                 self.now.sessions += 1;
             }
-            (Timer::Rebalance(slot), _) => {
+            Timer::Rebalance(slot) => {
                 self.now.expire_rebalance(setting, &rules, slot, trail);
                 self.now.rebalances += 1;
             }
-            (Timer::Interval, held) => {
+            Timer::Interval => {
                 self.now.expire_interval(trail);
-                if let Some(held) = held {
+                if let Some(held) = &mut self.held {
                     held.expire_interval();
                 }
             }
-            (Timer::Replicate, Some(held)) => {
+            Timer::Replicate => {
+                let Some(held) = &mut self.held else { return effect };
                 self.now.replicate(held, trail);
                 effect.sends.extend(held.answers.drain(..));
             }
-            (Timer::FailOver { other }, Some(held)) => {
+            Timer::FailOver { other } => {
+                let Some(held) = &mut self.held else { return effect };
                 effect.sends.extend(held.answers.iter().map(|(dst, answer)| (*dst, failed(*answer))));
                 self.now.fail_over(setting, held, other, trail);
             }
-            _ => {}
+            Timer::Heartbeat
+            | Timer::Reconcile
+            | Timer::Commit(_)
+            | Timer::Move(_)
+            | Timer::GiveUp
+            | Timer::Leave(_)
+            | Timer::Return
+            | Timer::Crash
+            | Timer::Restart
+            | Timer::Subscribe(_)
+            | Timer::Fetch(_)
+            | Timer::Transaction(_)
+            | Timer::End { .. }
+            | Timer::GiveUpCommit
+            | Timer::Retry => {}
         }
         effect
     }

@@ -189,6 +189,7 @@ impl Consumer {
 
     /// Performs an action and returns the message to send. [`Msg::Hand`] goes to the producer, and all others to the
     /// coordinator.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn act(&mut self, setting: &Setting, consumer: u8, timer: Timer) -> Option<Msg> {
         match timer {
             Timer::Heartbeat => Some(self.heartbeat()),
@@ -272,7 +273,13 @@ impl Consumer {
                     grip: self.grip,
                 }))
             }
-            _ => None,
+            Timer::Move(_)
+            | Timer::End { .. }
+            | Timer::Session(_)
+            | Timer::Rebalance(_)
+            | Timer::Interval
+            | Timer::Replicate
+            | Timer::FailOver { .. } => None,
         }
     }
 
@@ -338,6 +345,7 @@ impl Consumer {
     }
 
     /// Handles a response. A response to a heartbeat that has timed out is ignored.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn receive(&mut self, setting: &Setting, msg: Msg) {
         match msg {
             Msg::HeartbeatAnswer { seq, epoch, assigned } => {
@@ -360,6 +368,7 @@ impl Consumer {
                     return;
                 }
                 self.waiting = false;
+                #[expect(clippy::wildcard_enum_match_arm, reason = "any other error is fatal")]
                 match error {
                     KafkaError::FencedMemberEpoch | KafkaError::UnknownMemberId => self.drop_all(setting),
                     KafkaError::NotCoordinator => self.full = true,
@@ -381,7 +390,18 @@ impl Consumer {
                 self.positions = self.positions | (Partitions::one(partition) & self.owned);
             }
             Msg::Handed { .. } => self.transaction = false,
-            _ => {}
+            Msg::Heartbeat(_)
+            | Msg::Commit(_)
+            | Msg::CommitAnswer { .. }
+            | Msg::Target(_)
+            | Msg::Leave { .. }
+            | Msg::Fetch(_)
+            | Msg::FetchAnswer { .. }
+            | Msg::Hand(_)
+            | Msg::TxnCommit(_)
+            | Msg::TxnAnswer { .. }
+            | Msg::EndTransaction { .. }
+            | Msg::TransactionEnded { .. } => {}
         }
     }
 }

@@ -190,6 +190,7 @@ impl Coordinator {
 
 /// Turns a waiting response into the `NOT_COORDINATOR` error that its request gets after a fail-over.
 #[must_use]
+#[deny(clippy::wildcard_enum_match_arm)]
 pub fn failed(answer: Msg) -> Msg {
     let error = Some(KafkaError::NotCoordinator);
     match answer {
@@ -199,6 +200,15 @@ pub fn failed(answer: Msg) -> Msg {
         Msg::FetchAnswer { partition, .. } => Msg::FetchAnswer { partition, id: 0, error },
         // The marker was lost, and goes back to its sender, which writes it again.
         Msg::TransactionEnded { commit } => Msg::EndTransaction { commit },
-        other => other,
+        Msg::Heartbeat(_)
+        | Msg::HeartbeatRefusal { .. }
+        | Msg::Commit(_)
+        | Msg::Target(_)
+        | Msg::Leave { .. }
+        | Msg::Fetch(_)
+        | Msg::Hand(_)
+        | Msg::TxnCommit(_)
+        | Msg::EndTransaction { .. }
+        | Msg::Handed { .. } => answer,
     }
 }

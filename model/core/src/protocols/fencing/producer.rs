@@ -56,6 +56,7 @@ impl Producer {
 
     /// Handles a message and returns the next one to send. [`Msg::Handed`] goes to the consumer, and all others to the
     /// coordinator.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn receive(&mut self, msg: Msg) -> Option<Msg> {
         match msg {
             Msg::Hand(commit) => {
@@ -74,7 +75,17 @@ impl Producer {
                 *self = Self::default();
                 Some(Msg::Handed { id, committed: commit })
             }
-            _ => None,
+            Msg::Heartbeat(_)
+            | Msg::HeartbeatAnswer { .. }
+            | Msg::HeartbeatRefusal { .. }
+            | Msg::Commit(_)
+            | Msg::CommitAnswer { .. }
+            | Msg::Target(_)
+            | Msg::Leave { .. }
+            | Msg::Fetch(_)
+            | Msg::FetchAnswer { .. }
+            | Msg::TxnCommit(_)
+            | Msg::Handed { .. } => None,
         }
     }
 }

@@ -33,6 +33,7 @@ impl Eventful for Gaps {
         faults_of(self)
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     fn in_step(&self, before: &Cluster, action: &ActionOf<Self>, after: &Cluster, marks: &mut Marks<Event>) {
         marks.add_if(after.history.end() > 0, Event::Committed);
         marks.add(match step_of(action) {

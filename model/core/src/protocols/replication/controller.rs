@@ -467,6 +467,7 @@ impl Controller {
         self.receive_with(setting, &Added::implied_by(setting), from, msg)
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn receive_with(&mut self, setting: &Setting, added: &Added, from: u8, msg: Msg) -> Ruling {
         match msg {
             Msg::Register { broker_epoch, lost } => self.register(setting, from, broker_epoch, lost),
@@ -482,18 +483,41 @@ impl Controller {
                 );
                 self.answer_alter((setting, added), from, isr, broker_epoch, checked)
             }
-            _ => Ruling::default(),
+            Msg::Fetch { .. }
+            | Msg::FetchReply { .. }
+            | Msg::EpochEndRequest { .. }
+            | Msg::EpochEndReply { .. }
+            | Msg::ListOffsets { .. }
+            | Msg::ListOffsetsReply { .. }
+            | Msg::AlterPartitionReply { .. }
+            | Msg::Metadata { .. } => Ruling::default(),
         }
     }
 
     /// Handles a local event: an election, or a broker that is fenced, unfenced or shut down.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Ruling {
         match timer {
             Timer::Elect(election) => self.elect(setting, election),
             Timer::Fence(broker) => self.fence(setting, broker),
             Timer::Unfence(broker) => self.unfence(setting, broker),
             Timer::ShutDown(broker) => self.shut_down(setting, broker),
-            _ => Ruling::default(),
+            Timer::Apply(_)
+            | Timer::Produce
+            | Timer::Poll
+            | Timer::Fail { .. }
+            | Timer::Expire { .. }
+            | Timer::ShrinkIsr
+            | Timer::Checkpoint
+            | Timer::Crash
+            | Timer::Start { .. }
+            | Timer::Stop
+            | Timer::StartDamaged(_)
+            | Timer::ProducePair
+            | Timer::AlterLogDirs
+            | Timer::Copy
+            | Timer::DiskOffline
+            | Timer::DiskOnline => Ruling::default(),
         }
     }
 }

@@ -71,6 +71,7 @@ impl Eventful for Compaction {
         faults_of(self)
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     fn in_step(&self, before: &ActorState, action: &ActionOf<Self>, _: &ActorState, marks: &mut Marks<Event>) {
         let (ActorState::Broker(old), Action::Timeout(_, timer)) = (before, action) else { return };
         let reloads = |end: u8| self.added.bounds.snapshots && old.snapshots().0.iter().any(|one| one.offset <= end);
@@ -111,7 +112,14 @@ impl Eventful for Compaction {
             Timer::RaiseHigh => marks.add(Event::LaggingWatermark),
             Timer::Resign => marks.add(Event::LeaderChange),
             Timer::DeleteOldest => marks.add(Event::Retention),
-            _ => {}
+            Timer::End { .. }
+            | Timer::Roll
+            | Timer::Tick
+            | Timer::StartRound
+            | Timer::BuildMap { .. }
+            | Timer::CleanGroup
+            | Timer::WriteOther
+            | Timer::CleanOther => {}
         }
     }
 

@@ -61,6 +61,7 @@ impl Eventful for Consumer {
         faults_of(self)
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     fn in_step(&self, before: &ActorState, action: &ActionOf<Self>, after: &ActorState, marks: &mut Marks<Event>) {
         if let ActorState::Client(client) = after {
             marks.add_if(client.view.word() != 0, Event::Read);
@@ -74,12 +75,27 @@ impl Eventful for Consumer {
                 Action::Timeout(_, Timer::Metadata(heard))
                 | Action::Deliver(Envelope { msg: Msg::Metadata(heard), .. }),
             ) => marks.add_if(client.is_stale(*heard), Event::StaleMetadata),
-            (_, Action::Timeout(_, Timer::Lead(_))) => marks.add(Event::LateLeader),
-            (_, Action::Timeout(_, Timer::Fail(_))) => marks.add(Event::Disconnect),
-            (_, Action::Timeout(_, Timer::Restart)) => marks.add(Event::Restart),
-            (_, Action::Timeout(_, Timer::Seek(_))) => marks.add(Event::Seek),
-            (_, Action::Timeout(_, Timer::Recreate(_))) => marks.add(Event::Recreation),
             _ => {}
+        }
+        let Action::Timeout(_, timer) = action else { return };
+        match timer {
+            Timer::Lead(_) => marks.add(Event::LateLeader),
+            Timer::Fail(_) => marks.add(Event::Disconnect),
+            Timer::Restart => marks.add(Event::Restart),
+            Timer::Seek(_) => marks.add(Event::Seek),
+            Timer::Recreate(_) => marks.add(Event::Recreation),
+            Timer::Elect(_)
+            | Timer::Follow(_)
+            | Timer::Append(_)
+            | Timer::AppendTransactional(_)
+            | Timer::EndTransaction(..)
+            | Timer::HighWatermark(_)
+            | Timer::Tell(_)
+            | Timer::Metadata(_)
+            | Timer::Poll
+            | Timer::Elapse
+            | Timer::Find
+            | Timer::Commit => {}
         }
     }
 

@@ -342,6 +342,7 @@ impl Client {
     }
 
     /// Performs one of the actions of the client or its application.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Effect {
         let mut effect = Effect::default();
         match timer {
@@ -369,7 +370,15 @@ impl Client {
                 return effect;
             }
             Timer::Restart => self.restart(setting, &mut effect),
-            _ => {}
+            Timer::Elect(_)
+            | Timer::Lead(_)
+            | Timer::Follow(_)
+            | Timer::Append(_)
+            | Timer::AppendTransactional(_)
+            | Timer::EndTransaction(..)
+            | Timer::HighWatermark(_)
+            | Timer::Recreate(_)
+            | Timer::Tell(_) => {}
         }
         if effect.exception.is_none() {
             self.progress(setting, &mut effect);

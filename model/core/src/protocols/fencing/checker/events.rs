@@ -62,6 +62,7 @@ impl Eventful for Fencing {
         faults_of(self)
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     fn in_step(&self, before: &ActorState, action: &ActionOf<Self>, after: &ActorState, marks: &mut Marks<Event>) {
         match (before, after) {
             (ActorState::Broker(old), ActorState::Broker(new)) => {
@@ -90,12 +91,21 @@ impl Eventful for Fencing {
                 Timer::Crash => marks.add(Event::Crash),
                 Timer::Restart => marks.add(Event::Restart),
                 Timer::Subscribe(_) => marks.add(Event::Subscribe),
-                _ => {}
+                Timer::Heartbeat
+                | Timer::Reconcile
+                | Timer::Commit(_)
+                | Timer::Move(_)
+                | Timer::Fetch(_)
+                | Timer::Transaction(_)
+                | Timer::End { .. }
+                | Timer::Interval
+                | Timer::Replicate
+                | Timer::Retry => {}
             },
             Action::Deliver(Envelope { msg: Msg::HeartbeatRefusal { error, .. }, .. }) => {
                 marks.add_if(*error == KafkaError::GroupMaxSizeReached, Event::JoinRejected);
             }
-            _ => {}
+            Action::Drop(_) | Action::Deliver(_) => {}
         }
     }
 

@@ -101,6 +101,7 @@ impl Naming<'_> {
         })
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn message(&self, msg: &Msg) -> Result<Option<Operation>, String> {
         Ok(Some(match msg {
             Msg::Heartbeat(heartbeat) => Operation::Heartbeat(self.heartbeat(heartbeat)?),
@@ -140,10 +141,18 @@ impl Naming<'_> {
                 instance: self.instance(*slot)?,
             }),
             Msg::Target(target) => self.target(*target)?,
-            _ => return Ok(None),
+            Msg::HeartbeatAnswer { .. }
+            | Msg::HeartbeatRefusal { .. }
+            | Msg::CommitAnswer { .. }
+            | Msg::FetchAnswer { .. }
+            | Msg::Hand(_)
+            | Msg::TxnAnswer { .. }
+            | Msg::TransactionEnded { .. }
+            | Msg::Handed { .. } => return Ok(None),
         }))
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     fn timer(&self, timer: Timer, now: &WorldState<Fencing>) -> Result<Option<Operation>, String> {
         let expire = |timer, member| Operation::Expire(Expire { timer, member });
         Ok(Some(match timer {
@@ -162,7 +171,21 @@ impl Naming<'_> {
                 let variant = if same { None } else { variant };
                 Operation::FailOver(FailOver { variant: variant.map(str::to_owned) })
             }
-            _ => return Ok(None),
+            Timer::Heartbeat
+            | Timer::Reconcile
+            | Timer::Commit(_)
+            | Timer::Move(_)
+            | Timer::GiveUp
+            | Timer::Leave(_)
+            | Timer::Return
+            | Timer::Crash
+            | Timer::Restart
+            | Timer::Subscribe(_)
+            | Timer::Fetch(_)
+            | Timer::Transaction(_)
+            | Timer::End { .. }
+            | Timer::GiveUpCommit
+            | Timer::Retry => return Ok(None),
         }))
     }
 

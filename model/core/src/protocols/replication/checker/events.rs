@@ -58,6 +58,7 @@ impl Eventful for Replication {
         faults_of(self)
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     fn in_step(&self, before: &ActorState, action: &ActionOf<Self>, after: &ActorState, marks: &mut Marks<Event>) {
         let timer = if let Action::Timeout(_, timer) = action { Some(*timer) } else { None };
         match (before, after) {
@@ -74,20 +75,30 @@ impl Eventful for Replication {
             }
             _ => {}
         }
+        let Some(timer) = timer else { return };
         marks.add(match timer {
-            Some(Timer::Elect(Election::Preferred)) => Event::PreferredElection,
-            Some(Timer::Elect(Election::Chosen(_))) => Event::ChosenElection,
-            Some(Timer::Fence(_)) => Event::Fence,
-            Some(Timer::Unfence(_)) => Event::Unfence,
-            Some(Timer::ShutDown(_)) => Event::Shutdown,
-            Some(Timer::Crash) => Event::Crash,
-            Some(Timer::Stop) => Event::CleanStop,
-            Some(Timer::StartDamaged(_)) => Event::DamagedCheckpoint,
-            Some(Timer::Fail { .. }) => Event::RequestTimeout,
-            Some(Timer::Expire { .. }) => Event::FetchTimeout,
-            Some(Timer::AlterLogDirs) => Event::Move,
-            Some(Timer::DiskOffline) => Event::DiskOutage,
-            _ => return,
+            Timer::Elect(Election::Preferred) => Event::PreferredElection,
+            Timer::Elect(Election::Chosen(_)) => Event::ChosenElection,
+            Timer::Fence(_) => Event::Fence,
+            Timer::Unfence(_) => Event::Unfence,
+            Timer::ShutDown(_) => Event::Shutdown,
+            Timer::Crash => Event::Crash,
+            Timer::Stop => Event::CleanStop,
+            Timer::StartDamaged(_) => Event::DamagedCheckpoint,
+            Timer::Fail { .. } => Event::RequestTimeout,
+            Timer::Expire { .. } => Event::FetchTimeout,
+            Timer::AlterLogDirs => Event::Move,
+            Timer::DiskOffline => Event::DiskOutage,
+            Timer::Elect(Election::Unclean)
+            | Timer::Apply(_)
+            | Timer::Produce
+            | Timer::Poll
+            | Timer::ShrinkIsr
+            | Timer::Checkpoint
+            | Timer::Start { .. }
+            | Timer::ProducePair
+            | Timer::Copy
+            | Timer::DiskOnline => return,
         });
     }
 
