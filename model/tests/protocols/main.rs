@@ -11,6 +11,7 @@ mod models;
 mod mutants;
 mod own_bounds;
 mod parity;
+mod random_bounds;
 mod replication_bounds;
 mod replication_moves;
 mod replication_tables;

@@ -2,8 +2,6 @@
 
 #[doc(hidden)]
 pub mod custom;
-#[cfg(test)]
-mod custom_tests;
 mod internal;
 #[doc(hidden)]
 pub mod names;
