@@ -1,4 +1,4 @@
-//! Replays every built-in trace on the reference, as one test per trace id. A trace must pass under the variant that it
+//! Replays every built-in trace on the reference, as two tests per trace id. A trace must pass under the variant that it
 //! was recorded with. Under each other variant, it must pass if and only if `holds_for` lists that variant.
 //!
 //! A trace that was recorded with a mutant is replayed with the reference's mutant of the same name.
@@ -8,7 +8,7 @@
 //! traces instead. `fencepost-model export` does that for the generated ones.
 
 use std::collections::BTreeSet;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use fencepost_conformance::fingerprint::oracle;
 use fencepost_conformance::implementation::{Implementation, Reference};
@@ -33,11 +33,13 @@ fn main() {
     let mut tests = vec![Trial::test("every_embedded_fixture_can_be_read", move || {
         if broken.is_empty() { Ok(()) } else { Err(broken.join("\n").into()) }
     })];
-    tests.extend(
-        documents.into_iter().map(|document| {
-            Trial::test(document.header().id.to_string(), move || holds_exactly_where_it_says(&document))
-        }),
-    );
+    for document in documents.into_iter().map(Arc::new) {
+        let (id, other) = (document.header().id.to_string(), Arc::clone(&document));
+        // `export` writes the `holds_for` of a generated trace, so comparing it can wait for the regression run.
+        let is_generated = written_file(&document).is_none();
+        let variants = Trial::test(format!("{id} holds_for"), move || holds_exactly_where_it_says(&other));
+        tests.extend([Trial::test(id, move || reproduces(&document)), variants.with_ignored_flag(is_generated)]);
+    }
     libtest_mimic::run(&Arguments::from_args(), tests).exit();
 }
 
@@ -118,7 +120,11 @@ fn bless(file: &corpus::File, listed: &[String], passed: &[&str]) -> Result<(), 
     Ok(std::fs::write(path, format!("{before}\nholds_for:{list}\n{}", &rest[old_list..]))?)
 }
 
-fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
+fn written_file(document: &Document) -> Option<&'static corpus::File> {
+    corpus::files().iter().find(|file| file.id == document.header().id.as_str() && file.path.starts_with("written"))
+}
+
+fn reproduces(document: &Document) -> Result<(), Failed> {
     let header = document.header();
     let own = header.mutant.as_deref();
     // A mutant must behave the same in the reference as in the model. A trace with several nodes must also pass at each
@@ -137,14 +143,18 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
     if fencepost_fixtures::Document::narrow_exactly(document).is_none() {
         spares_an_older_target(document, Settings { variant: Some(&header.variant), slip: own, only: None })?;
     }
+    Ok(())
+}
+
+fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
+    let header = document.header();
     let verdicts = variants::of(header.protocol).map(|variant| {
         let settings = Settings { variant: Some(variant.name), ..Settings::default() };
-        let passed_above = own.is_none() && variant.name == header.variant;
-        (variant, if passed_above { Verdict::Passed } else { replay(document, settings) })
+        let is_own = header.mutant.is_none() && variant.name == header.variant;
+        (variant, if is_own { Verdict::Passed } else { replay(document, settings) })
     });
     let verdicts: Vec<_> = verdicts.collect();
-    let file = corpus::files().iter().find(|file| file.id == header.id.as_str() && file.path.starts_with("written"));
-    if let Some(file) = file.filter(|_| std::env::var_os("FENCEPOST_BLESS").is_some()) {
+    if let Some(file) = written_file(document).filter(|_| std::env::var_os("FENCEPOST_BLESS").is_some()) {
         let passed = verdicts.iter().filter(|(_, verdict)| *verdict == Verdict::Passed);
         return bless(file, &header.holds_for, &passed.map(|(variant, _)| variant.name).collect::<Vec<_>>());
     }

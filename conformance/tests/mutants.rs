@@ -86,9 +86,12 @@ fn main() -> std::io::Result<ExitCode> {
     let limit = if write_table { usize::MAX } else { 1 };
     let tests = rows.iter().cloned().map(|row| {
         let documents = Arc::clone(&documents);
+        // Such a test runs in the regression run.
+        let tries_every_trace = why_out_of_reach(row.slip).is_some();
         Trial::test(format!("{}/{}", row.slip.protocol(), row.slip.name()), move || {
             is_caught(row.slip, row.caught.get_or_init(|| caught_by(row.slip, &documents, limit)))
         })
+        .with_ignored_flag(tries_every_trace && !write_table)
     });
     let all = Arc::clone(&documents);
     let endless = Trial::test("an_endless_setup_breaks_its_trace", move || endless_setup_breaks(&all));
@@ -104,8 +107,11 @@ fn main() -> std::io::Result<ExitCode> {
 /// The ids of up to `limit` traces that catch this mutant, shortest first.
 fn caught_by(slip: Slip, documents: &[Document], limit: usize) -> Vec<String> {
     let mut was_planted = false;
+    // A trace that was exported for this mutant has its name, and is the likeliest to catch it.
+    let mut documents: Vec<_> = documents.iter().collect();
+    documents.sort_by_cached_key(|document| !document.header().id.as_str().contains(slip.name()));
     let mut caught: Vec<(usize, String)> = documents
-        .iter()
+        .into_iter()
         .filter(|document| document.header().protocol == slip.protocol() && document.header().mutant.is_none())
         .filter_map(|document| {
             let mut reference = Reference::default();

@@ -3,6 +3,7 @@
 use crate::sandbox::{Sandbox, assert_contains};
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_planted_mutant_is_found_shrunk_and_saved() {
     for (mutant, max_steps) in [
         ("abort-commits", 3),

@@ -6,6 +6,7 @@ use fencepost_conformance::cli::Cli;
 use crate::sandbox::Sandbox;
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn every_help_example_succeeds() {
     let sandbox = Sandbox::new();
     sandbox.write("driver.py", include_str!("../../drivers/python/fencing_functions.py"));

@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use crate::children::{Running, hosts_file};
 
-/// The largest configuration that an unoptimised build runs, in states.
+/// The largest configuration that the test build runs, in states.
 const LARGEST: u64 = 1_000;
 /// How long one protocol may take.
 const LIMIT: Duration = Duration::from_secs(900);
@@ -72,6 +72,12 @@ fn assert_the_same_on(entry: &Entry) {
 }
 
 #[test]
+fn fencing_is_the_same_on_one_two_and_four_workers_and_on_two_processes() {
+    assert_the_same_on(Registry::shipped().protocols.iter().find(|entry| entry.name == "fencing").expect("built in"));
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
 fn every_protocol_is_the_same_on_one_two_and_four_workers_and_on_two_processes() {
     let registry = Registry::shipped();
     // The protocols run in parallel, because workers spend part of their time waiting for each other.

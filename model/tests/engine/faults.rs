@@ -39,6 +39,7 @@ fn an_enabled_fault_that_never_occurs_is_a_warning_in_every_format() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn every_engine_records_the_faults_that_occur_and_no_others() {
     let folder = Folder::new();
     // The convergence properties of replication suppose ISR shrinks and timeouts that these bounds do not have.

@@ -39,6 +39,7 @@ impl Folder {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn every_help_example_runs() {
     let mut count = 0;
     let program = cli::command();

@@ -37,6 +37,7 @@ fn a_name_says_what_the_release_lacks() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn a_hunt_names_a_bug_that_kafka_fixed_later() {
     let folder = Folder::new();
     let hunt = "hunt compaction/3.0.1 --until KAFKA-13194 --time-limit 600 --threads 1 --report r.json";
@@ -84,7 +85,7 @@ fn a_backported_fix_counts_only_on_its_branch() {
 #[test]
 fn the_commit_check_that_requires_ownership_still_accepts_a_repeated_static_join() {
     let folder = Folder::new();
-    for variant in ["kafka-4.4", "kafka-4.3"] {
+    for variant in ["kafka-4.4", "assignment-epoch-bumped"] {
         let owned = format!("fencing/{variant}/static-leave-and-lost-answer:rule.commit_check=assignment-epoch-owned");
         expect(&folder, &format!("check {owned}"), 0, &[]);
         // The name must keep the user's value, because traces and other machines rebuild the question from it.

@@ -59,6 +59,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "runs in the regression run"]
     fn replicas_keep_committed_records_and_converge_under_kip_320((brokers, min_isr, ops) in schedule()) {
         let rules = ReplicationRules::Kip320.rules();
         prop_assert_eq!(run(&Setting::new(brokers, min_isr, rules), &ops), Ok(()));
