@@ -1,4 +1,4 @@
-"""Checks that programs and files from the releases still work. The arguments are their commits, the oldest first.
+"""Checks that programs and files from the releases still work. The arguments are their commits.
 
 The traces, the matrix, the drivers and the Rust sources are read from each commit. The other samples are in this
 folder; a release wrote the data among them. Never edit a sample to make this check pass.
@@ -13,6 +13,7 @@ import tempfile
 from pathlib import Path
 
 import formats
+import rules
 from sources import compiler, run, type_check
 
 HERE = Path(__file__).resolve().parent
@@ -20,6 +21,7 @@ ROOT = HERE.parents[1]
 MODEL = ROOT / "target/debug/fencepost-model"
 CONFORMANCE = ROOT / "target/debug/fencepost-conformance"
 HOMES = [f"fixtures/{home}{version}" for home in ("generated", "written") for version in ("", "-v1")]
+NEWEST = re.findall(r"^\[(\w+)\]$", (HERE / "corrected.txt").read_text(), re.MULTILINE)[-1]
 PYTHON_DRIVER = "--target=python3 conformance/drivers/python/fencing_functions.py"
 
 
@@ -48,12 +50,12 @@ def inputs_and_answers(root: Path) -> dict[str, str]:
     return {name: text for text in texts for name in re.findall(r"^id: (\S+)", text, re.MULTILINE)}
 
 
-def traces(release: str, old: Path, *, is_newest: bool) -> None:
+def traces(release: str, old: Path) -> None:
     released, current = inputs_and_answers(old), inputs_and_answers(ROOT)
     if lost := released.keys() - current.keys():
         sys.exit(f"trace ids were removed: {sorted(lost)}")
     # Expectation lists name a trace's steps and messages, so a trace must stay as it is, even if both forms pass.
-    if is_newest:
+    if release == NEWEST:
         changed = {(name, "") for name, text in released.items() if current[name] != text}
         require_corrected(release, changed, "these traces changed")
     homes = [home for home in HOMES if (old / home).is_dir()]
@@ -87,6 +89,17 @@ def expectation_lists(old: Path) -> None:
 
 def question_file(old: Path) -> None:
     run(old, MODEL, "check", f"--config={HERE}/ed8d5f1/question.yaml")
+
+
+def questions(release: str, old: Path) -> None:
+    """Each file expects what its release found, including the number of states."""
+    folder = HERE / release / "questions"
+    changed = set()
+    for file in sorted(folder.glob("*.yaml")):
+        run(old, MODEL, "check", f"--config={file}", "--report=question.json", codes=(0, 1))
+        if json.loads((old / "question.json").read_text())["exit_code"] != 0:
+            changed.add((f"questions/{file.name}", ""))
+    require_corrected(release, changed, "these questions' results changed")
 
 
 def export_manifest(old: Path) -> None:
@@ -126,14 +139,20 @@ def main(releases: list[str]) -> None:
             hidden = HERE / release / "hidden.txt"
             crates = type_check(ROOT, old, rustc, hidden.read_text().splitlines()[1:] if hidden.exists() else [])
             # The samples do not depend on the release, and the first release's programs use the oldest paths.
-            if release == releases[0]:
+            if release == "48a14de":
                 programs(old, rustc)
                 expectation_lists(old)
                 question_file(old)
                 export_manifest(old)
             if release == formats.SAMPLES.name:
                 formats.check(ROOT, old, MODEL, CONFORMANCE)
-            traces(release, old, is_newest=release == releases[-1])
+            if release == formats.FINDINGS.name:
+                formats.findings_json(old, MODEL)
+            questions(release, old)
+            pins = HERE / release / "rules.txt"
+            if release == NEWEST or pins.exists():
+                require_corrected(release, rules.changes(MODEL, pins, old), "the meaning of these rules changed")
+            traces(release, old)
             matrix(release, old)
         print(f"{crates} crates of {release} still compile, and its files still open")
 

@@ -1,7 +1,8 @@
-"""Checks the formats that 583cfd58 added against its samples. That release wrote the reports among them."""
+"""Checks the formats that 583cfd58 and c39c6781 added, against samples. Those releases wrote the reports among them."""
 
 import json
 import re
+import shutil
 import sys
 from collections.abc import Iterator
 from pathlib import Path
@@ -9,6 +10,7 @@ from pathlib import Path
 from sources import run
 
 SAMPLES = Path(__file__).resolve().parent / "583cfd58"
+FINDINGS = SAMPLES.with_name("c39c6781")
 
 
 def keys(value: object, path: str = "") -> Iterator[str]:
@@ -24,7 +26,7 @@ def keys(value: object, path: str = "") -> Iterator[str]:
             yield from keys(part, f"{path}[]")
 
 
-def require_keys(sample: str, report: Path) -> None:
+def require_keys(sample: str | Path, report: Path) -> None:
     released, current = (set(keys(json.loads(file.read_text()))) for file in (SAMPLES / sample, report))
     if lost := released - current:
         sys.exit(f"today's report lacks these keys of {sample}: {sorted(lost)}")
@@ -41,7 +43,7 @@ def hunts(old: Path, model: Path) -> None:
 
 
 def findings(old: Path, model: Path) -> None:
-    """Programs read `findings --markdown`, because this release's `findings` has no JSON."""
+    """Programs read `findings --markdown`, because the `findings` of 583cfd58 has no JSON."""
 
     def columns_and_pages(table: str) -> tuple[list[str], set[str]]:
         return table.splitlines()[0].split("|")[:-1], set(re.findall(r"^\| \[.*?\]\((\S+\.md)\)", table, re.MULTILINE))
@@ -50,6 +52,20 @@ def findings(old: Path, model: Path) -> None:
     new_columns, new_pages = columns_and_pages(run(old, model, "findings", "--markdown"))
     if new_columns[: len(columns)] != columns or pages - new_pages:
         sys.exit(f"`findings --markdown` has the columns {new_columns}, and lacks the rows {sorted(pages - new_pages)}")
+
+
+def findings_json(old: Path, model: Path) -> None:
+    def names(file: Path) -> set[str]:
+        releases = json.loads(file.read_text())["releases"]
+        return {bug["name"] for release in releases for key in ("findings", "fixed_later") for bug in release[key]}
+
+    options = ["--release=3.9.1", "--release=4.4.0", "--config=server.properties", "--set=group.protocol=classic"]
+    # A released report may be replaced, so the program must still recognise it.
+    report = Path(shutil.copy(FINDINGS / "findings.json", old))
+    run(FINDINGS, model, "findings", *options, f"--json={report}")
+    require_keys(FINDINGS / "findings.json", report)
+    if lost := names(FINDINGS / "findings.json") - names(report):
+        sys.exit(f"the JSON of `findings` lacks these bugs: {sorted(lost)}")
 
 
 def scenarios(root: Path, old: Path, conformance: Path) -> None:
