@@ -1,13 +1,16 @@
 # shellcheck shell=bash
-# One function per gate. Sourced by .ci/run, after tools.sh.
+# One function per gate of gates.txt. Sourced by .ci/run, after tools.sh.
 
 drivers=conformance/drivers
 
 gate_format() { cargo fmt --all --check; }
 
+# lint LANGUAGE...: the linters record their files for the gate `linted`.
+lint() { LINTED=${work:?}/linted PATH=${tools:?}/python/bin:$PATH bash .ci/lint/run.sh "$@"; }
+
 gate_scripts() {
   install_linters
-  PATH=${tools:?}/python/bin:$PATH bash .ci/lint/run.sh python shell javascript
+  lint python shell javascript
   bash .ci/checks/skipped-gates.sh
 }
 
@@ -18,7 +21,13 @@ gate_workflows() {
 
 gate_one-build() { bash .ci/checks/one-build.sh; }
 
-gate_lint() { cargo clippy --workspace --all-targets --all-features --locked -- -D warnings; }
+gate_lint() { lint rust; }
+
+gate_linted() {
+  needs_java && needs "Go 1.26" have_go || return 0
+  install_linters
+  lint all
+}
 
 gate_deny() {
   install_deny
@@ -31,11 +40,16 @@ gate_advisories() {
   cargo deny check advisories
 }
 
-# The same run of rustdoc also checks the documentation comments.
-gate_semver() {
+# semver RELEASE...: the same run of rustdoc also checks the documentation comments.
+semver() {
   install_semver_checks
-  bash .ci/checks/semver.sh "$tools" "${releases[@]:?}"
+  bash .ci/checks/semver.sh "$tools" "$@"
 }
+
+gate_semver() { semver "${releases[-1]:?}"; }
+gate_older-semver() { semver "${releases[@]:0:${#releases[@]}-1}"; }
+gate_released() { python3 -B .ci/released/check.py "${releases[-1]}"; }
+gate_older-released() { python3 -B .ci/released/check.py "${releases[@]:0:${#releases[@]}-1}"; }
 
 # The README's test command.
 gate_test() {
@@ -43,18 +57,15 @@ gate_test() {
   cargo test --workspace
 }
 
-gate_manual() {
-  cargo test --workspace --no-run --quiet
-  python3 docs/tools/check_links.py
-  # The guides' commands are much faster with the release programs.
-  build_release
-  mkdir -p target/manual/examples
-  ln -sf "$FENCEPOST_MODEL" "$FENCEPOST_CONFORMANCE" target/manual
-  ln -f target/debug/examples/own_protocol target/manual/examples
-  python3 docs/tools/check_commands.py --bin-dir target/manual
-}
+gate_slow-tests() { cargo test --workspace -- --ignored --skip children::; }
 
-gate_released() { python3 .ci/released/check.py "${releases[@]}"; }
+gate_manual() {
+  python3 docs/tools/check_links.py
+  python3 docs/tools/finding_pages.py
+  # The guides also run an example, which only the tests' build has.
+  cargo test --workspace --no-run --quiet
+  python3 docs/tools/check_commands.py
+}
 
 gate_rust-example() { (cd "$drivers/rust-example" && CARGO_PROFILE_DEV_DEBUG=false cargo test --locked --quiet); }
 
@@ -72,33 +83,33 @@ gate_installed() { bash .ci/checks/installed.sh git; }
 
 # The README's main command, with each engine.
 gate_check() {
-  build_release
+  use_programs
   python3 .ci/checks/engines.py "$FENCEPOST_MODEL"
 }
 
 gate_audit() {
-  build_release
+  use_programs
   "$FENCEPOST_MODEL" audit --states 10000
 }
 
 # Compares workers and processes on all default configurations. The tests do so on the smallest.
 gate_spread() {
-  build_release
-  FENCEPOST_SPREAD_STATES=1000000000 cargo test --workspace --test distributed protocols::
+  use_programs
+  FENCEPOST_SPREAD_STATES=1000000000 cargo test --workspace --test distributed protocols:: -- --ignored
 }
 
 gate_fixtures() {
-  build_release
+  use_programs
   "$FENCEPOST_MODEL" export --check
 }
 
 gate_lists() {
-  build_release
+  use_programs
   python3 .ci/checks/lists.py "$FENCEPOST_CONFORMANCE"
 }
 
 gate_agreement() {
-  build_release
+  use_programs
   python3 .ci/checks/agreement.py --bin-dir "${bin:?}" --seed 1798154055
   # Mutants in bounds where the two implementations of the planted bug can easily differ.
   xargs python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 2 --count 20 --depth 60 <.ci/checks/mutant-corners.txt
@@ -106,7 +117,7 @@ gate_agreement() {
 
 # questions ARGUMENT...: asks the checker random questions.
 questions() {
-  build_release
+  use_programs
   python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" "$@"
 }
 
@@ -115,7 +126,7 @@ gate_questions-fresh() { questions --count 5000; }
 
 # proofs ARGUMENT...: checks the theorems, and their links to the models.
 proofs() {
-  build_release
+  use_programs
   model/proofs/run "$@"
 }
 
@@ -124,24 +135,23 @@ gate_all-links() { proofs --all --states 2000 --walks 100 --questions 100; }
 gate_links-fresh() { proofs --walks 50 --questions 300 --seed fresh; }
 
 gate_python() {
-  build_release
+  use_programs
   "$FENCEPOST_CONFORMANCE" smoke --target "python3 $drivers/python/fencing_functions.py"
   "$FENCEPOST_CONFORMANCE" replay --target "python3 $drivers/python/fencing_functions.py"
 }
 
 gate_franz-go() {
   needs "Go 1.26" have_go || return 0
-  build_release
+  use_programs
   bash "$drivers/franz-go/replay"
 }
 
 gate_kafka() {
   needs_java || return 0
-  build_release
+  use_programs
   for script in replay replay-at replay-consumer; do bash "$drivers/kafka/$script" 4.4.0; done
   "$drivers/kafka/finding" lost-ack
   python3 -B "$drivers/kafka/test_origins.py"
-  bash .ci/lint/run.sh java
 }
 
 gate_broker() {
@@ -153,19 +163,19 @@ gate_broker() {
 # with_java SCRIPT [ARGUMENT...]: runs a check that needs Java and the release programs.
 with_java() {
   needs_java || return 0
-  build_release
+  use_programs
   bash ".ci/checks/$1" "${@:2}"
 }
 
 gate_broker-driver() {
   needs_java || return 0
-  build_release
+  use_programs
   "$drivers/kafka-broker/replay"
 }
 
 replica() {
   needs_java || return 0
-  build_release
+  use_programs
   python3 -B .ci/checks/kafka_replica.py "$@"
 }
 
@@ -202,35 +212,35 @@ gate_histories-strength() {
 
 gate_strength() {
   needs_java || return 0
-  build_release
+  use_programs
   "$drivers/kafka/strength/measure.py" --no-survivors
 }
 
 gate_kfake() {
   needs "Go 1.26" have_go || return 0
-  build_release
+  use_programs
   bash .ci/checks/bootstrap-kfake.sh
 }
 
 gate_other-brokers() {
   needs_java && needs "Go 1.26" have_go || return 0
-  build_release
+  use_programs
   conformance/brokers/survey_brokers.py --check kafka-4.4.0 librdkafka-mock kfake nisshi
 }
 
 gate_explorer() {
   needs "Chromium" install_chromium && needs "Node.js" have npm || return 0
-  build_release
+  use_programs
   bash .ci/checks/explorer.sh
 }
 
 gate_check-action() {
-  build_release
+  use_programs
   bash .ci/checks/check-action.sh
 }
 
 gate_archive() {
-  build_release
+  use_programs
   FENCEPOST_BIN=$bin bash .ci/checks/archive.sh
 }
 
@@ -244,27 +254,26 @@ gate_oldest-rust() {
 gate_installed-package() { bash .ci/checks/installed.sh package; }
 
 gate_check-all() {
-  build_release
+  use_programs
   "$FENCEPOST_MODEL" check --all
   "$FENCEPOST_MODEL" check --all --engine symbolic --memory-limit 16000
   "$FENCEPOST_MODEL" check --all replication --engine lean --memory-limit 16000
   "$FENCEPOST_MODEL" audit
   "$FENCEPOST_MODEL" export --check --prove-all
-  cargo test --workspace --test protocols tla_parity -- --ignored
 }
 
 gate_hunts() {
-  build_release
+  use_programs
   python3 .ci/checks/hunts.py --model "$FENCEPOST_MODEL"
 }
 
 gate_fault-pairs() {
-  build_release
+  use_programs
   for protocol in replication controller; do python3 .ci/checks/fault_pairs.py "$protocol" --model "$FENCEPOST_MODEL"; done
 }
 
 gate_agreement-fresh() {
-  build_release
+  use_programs
   python3 .ci/checks/agreement.py --bin-dir "$bin" --count 1000
 }
 
@@ -273,13 +282,14 @@ gate_random-tests() {
   local seed=${PROPTEST_RNG_SEED:-$SRANDOM}
   echo "PROPTEST_RNG_SEED=$seed"
   # The tests on real files wait for the disk, so they keep their own number of cases.
-  PROPTEST_RNG_SEED=$seed cargo test --workspace --test storage _on_real_files
-  PROPTEST_RNG_SEED=$seed PROPTEST_CASES=${PROPTEST_CASES:-5000} cargo test --workspace --no-fail-fast -- --skip _on_real_files
+  PROPTEST_RNG_SEED=$seed cargo test --workspace --test storage _on_real_files -- --include-ignored
+  PROPTEST_RNG_SEED=$seed PROPTEST_CASES=${PROPTEST_CASES:-5000} cargo test --workspace --no-fail-fast -- \
+    --include-ignored --skip children:: --skip tla_parity:: --skip _on_real_files
 }
 
 gate_older-kafka() {
   needs_java || return 0
-  build_release
+  use_programs
   for version in 4.3.2 4.3.1 4.2.1 4.1.2; do
     bash "$drivers/kafka/replay" "$version"
     bash "$drivers/kafka/replay-at" "$version"
@@ -319,7 +329,7 @@ on_clusters() {
 
 gate_findings() {
   needs_java || return 0
-  build_release
+  use_programs
   sort_findings
   each 1 "$drivers/kafka/finding" "${quick[@]}" franz-go
   on_clusters "$drivers/kafka/finding" "${on_a_cluster[@]}"
@@ -327,7 +337,7 @@ gate_findings() {
 
 gate_fixes() {
   needs_java || return 0
-  build_release
+  use_programs
   local names
   mapfile -t names < <(basename -a "$drivers"/kafka/fixes/*.edits | cut -d . -f 1 | uniq)
   # The checks run side by side, so they must find their tools in place.
@@ -356,7 +366,8 @@ gate_scenarios() {
 
 # Covers the drivers that earlier gates have built.
 gate_tables() {
-  build_release
+  gate_franz-go
+  use_programs
   FENCEPOST_TABLES=1 cargo test --workspace --test mutants
   python3 docs/matrix.py --bin-dir "$bin"
 }

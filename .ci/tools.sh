@@ -45,12 +45,20 @@ install_linters() {
   "$tools/python/bin/pip" install --quiet --disable-pip-version-check -r .ci/lint/requirements.txt
 }
 
-# The folder of the release programs. Set FENCEPOST_BIN to test programs that are already built.
+# The folder of both programs. Set FENCEPOST_BIN to test programs that are already built.
 bin=${FENCEPOST_BIN:-}
 
 # Builds both programs together, so that they share their dependencies. The scripts use the variables.
-build_release() {
-  [ -n "$bin" ] || cargo build --release --workspace --locked
-  bin=${bin:-$PWD/target/release}
+# The gates of every commit share the tests' build. The longer ones gain more from a release build than it costs.
+use_programs() {
+  if [ -n "$bin" ]; then
+    :
+  elif gates_of commit/ | grep -Fx -- "${gate:?}" >/dev/null; then
+    cargo test --workspace --locked --no-run --quiet
+    bin=$PWD/target/debug
+  else
+    cargo build --release --workspace --locked
+    bin=$PWD/target/release
+  fi
   export FENCEPOST_CONFORMANCE=$bin/fencepost-conformance FENCEPOST_MODEL=$bin/fencepost-model
 }

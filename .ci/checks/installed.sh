@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Installs both programs from HEAD, removes the sources, and runs them in an empty folder.
 # The argument is `git` (install from a git URL) or `package` (install from the output of `cargo package`).
-# The programs from git stay in target/installed/bin.
 set -euo pipefail
 work=$(mktemp -d)
 name=fencepost-install-$$
@@ -9,8 +8,7 @@ remove_sources() { rm -rf "${work:?}/$name" "$work/packages" "${CARGO_HOME:-$HOM
 trap '[ -z "${server:-}" ] || kill "$server"; remove_sources; rm -rf "$work"' EXIT
 
 git clone --quiet . "$work/$name"
-root=$PWD/target/installed
-[ "$1" = git ] || root=$work/installed
+root=$work/installed
 install=(cargo install --quiet --force --root "$root" --target-dir "$root")
 if [ "$1" = git ]; then
   "${install[@]}" --locked --git "file://$work/$name" fencepost-model fencepost-conformance

@@ -8,6 +8,7 @@ set -euo pipefail
 cache=$1
 shift
 released=$PWD/.ci/released
+target=$PWD/target
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -20,23 +21,24 @@ document() {
   rm -rf target/doc
   RUSTDOC=$work/rustdoc \
     RUSTDOCFLAGS="-Zunstable-options --output-format=json --document-private-items --document-hidden-items $1" \
-    cargo doc --workspace --lib --no-deps --locked --quiet --target-dir target "${@:2}"
+    cargo doc --workspace --lib --no-deps --locked --quiet --target-dir "$target" "${@:2}"
   [ ! -d model/core ] || python3 "$released/merge_core.py" target/doc
 }
 
 baseline() { echo "$cache/api-$1-$(rustc --version | cut -d ' ' -f 2)"; }
 
-mkdir -p "$cache"
+printf 'profile.dev.package.fencepost-%s.codegen-units = 3\n' fixtures reference core model conformance >"$work/apart.toml"
+mkdir -p "$cache" target
 for release in "$@"; do
   [ ! -d "$(baseline "$release")" ] || continue
   mkdir "$work/$release"
-  # With -m the files are newer than the previous release's build, whose dependencies this one shares.
+  # With -m the files are newer than the build of the previous release.
   git archive "$release" | tar -xm -C "$work/$release"
   cp rust-toolchain.toml "$work/$release"
-  mkdir -p "$work/target"
-  ln -s ../target "$work/$release/target"
-  (cd "$work/$release" && document --cap-lints=allow --config 'profile.dev.package."*".opt-level=0' --config profile.dev.debug=false)
-  mv "$work/target/doc" "$(baseline "$release")"
+  ln -s "$target" "$work/$release/target"
+  # A profile of their own keeps the release's crates apart from today's, and the dependencies are shared.
+  (cd "$work/$release" && document --cap-lints=allow --config "$work/apart.toml")
+  mv target/doc "$(baseline "$release")"
 done
 document -Dwarnings
 for release in "$@"; do

@@ -23,9 +23,13 @@ if output=$(bash .ci/run format advisories lint 2>&1) || [[ $output != *"== FAIL
   exit 1
 fi
 
+# A gate that is missing from the table would never run.
+diff <(sed -n 's/^gate_\([a-z-]*\)().*/\1/p' .ci/gates.sh | sort) <(bash .ci/run --list | cut -d ' ' -f 1 | sort) ||
+  { echo "gates.sh (<) and gates.txt (>) have different gates" >&2; exit 1; }
+
 # The nightly run gives each part its own verdict, and a failure in the first does not prevent the second.
-mkdir -p "$stubs/copy/.ci"
-cp .ci/{run,tools.sh} "$stubs/copy/.ci"
+mkdir "$stubs/copy"
+cp --parents .ci/{run,tools.sh,gates.txt,released/corrected.txt} "$stubs/copy"
 for broken in strength hunts; do
   sed -n "s/^\(gate_[a-z-]*\)().*/\1() { [ \1 != gate_$broken ]; }/p" .ci/gates.sh >"$stubs/copy/.ci/gates.sh"
   if output=$(bash "$stubs/copy/.ci/run" nightly); then echo "the nightly run passed although $broken failed" >&2 && exit 1; fi
