@@ -23,7 +23,18 @@ pub(crate) struct Model {
     pub(crate) subject: &'static str,
     /// Conditions on Kafka's settings that each switch off what it models.
     pub(crate) off_if: &'static [&'static str],
+    pub(crate) starter: Starter,
 }
+
+/// What the question file of a model's `starter` bounds guards.
+pub(crate) struct Starter {
+    /// The property that the file expects to hold.
+    pub(crate) property: &'static str,
+    /// Flags that violate the property within these bounds. `tests/engine/starter.rs` runs them.
+    pub(crate) unsafe_change: &'static str,
+}
+
+const UNCLEAN: &str = "--set unclean.leader.election.enable=true";
 
 macro_rules! files {
     ($name:literal) => {
@@ -36,7 +47,7 @@ macro_rules! files {
 }
 
 macro_rules! model {
-    ($name:literal, $summary:literal, $subject:literal, $off_if:expr) => {
+    ($name:literal, $summary:literal, $subject:literal, $off_if:expr, $property:literal fails with $change:expr) => {
         Model {
             files: files!($name),
             plan: include_str!(concat!("../hunt/", $name, ".yaml")),
@@ -44,33 +55,61 @@ macro_rules! model {
             summary: $summary,
             subject: $subject,
             off_if: &$off_if,
+            starter: Starter { property: $property, unsafe_change: $change },
         }
     };
 }
 
 pub(crate) static MODELS: &[Model] = &[
-    model!("replication", "leader epochs, the ISR and the high watermark", "replication", ["replication.factor is 1"]),
+    model!(
+        "replication",
+        "leader epochs, the ISR and the high watermark",
+        "replication",
+        ["replication.factor is 1"],
+        "no-acked-record-lost" fails with UNCLEAN
+    ),
     model!(
         "gaps",
         "leader epochs on a log that is compacted or loses its start",
         "logs with gaps",
-        ["replication.factor is 1"]
+        ["replication.factor is 1"],
+        "committed-value-kept" fails with UNCLEAN
     ),
-    model!("controller", "reassignments, eligible leader replicas, settings and disks", "the controller", []),
+    model!(
+        "controller",
+        "reassignments, eligible leader replicas, settings and disks",
+        "the controller",
+        [],
+        "leader-has-acked" fails with "--set min.insync.replicas=1"
+    ),
     model!(
         "compaction",
         "the log cleaner, tombstones and transaction markers",
         "compaction",
-        ["cleanup.policy lacks compact", "log.cleaner.enable is false"]
+        ["cleanup.policy lacks compact", "log.cleaner.enable is false"],
+        "consumer-sees-deletion" fails with "--set altered=0"
     ),
-    model!("consumer", "how a consumer detects a truncated log", "the consumer", []),
+    model!(
+        "consumer",
+        "how a consumer detects a truncated log",
+        "the consumer",
+        [],
+        "consumed-record-kept" fails with UNCLEAN
+    ),
     model!(
         "fencing",
         "offset commits in consumer groups (KIP-848)",
         "the consumer group protocol",
-        ["group.protocol is classic"]
+        ["group.protocol is classic"],
+        "no-zombie-commit" fails with "--rule commit_check=none"
     ),
-    model!("classic", "offset commits in classic groups", "classic groups", ["group.protocol is consumer"]),
+    model!(
+        "classic",
+        "offset commits in classic groups",
+        "classic groups",
+        ["group.protocol is consumer"],
+        "no-zombie-commit" fails with "--rule transaction_metadata=false"
+    ),
 ];
 
 /// The ports of the public TLA+ modules. They have no plan, known limits or findings.

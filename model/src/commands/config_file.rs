@@ -10,8 +10,8 @@ use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value, json};
 
 use super::CliError;
-use super::starter::Starter;
 use crate::check::own::{Expected, ExpectedVerdict};
+use crate::embedded::Starter;
 use crate::engine::keys::{About, text};
 use crate::engine::protocol::Walks;
 use crate::registry::custom::{Custom, MAX_WALK_STEPS, Question, QuestionError};
