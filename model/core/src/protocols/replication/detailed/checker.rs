@@ -4,7 +4,7 @@ use std::any::Any;
 use std::fmt;
 use std::sync::LazyLock;
 
-use super::split_fetch::{self, describe, finished_by};
+use super::split_fetch::{self, finished_by};
 use super::{Detailed, Extra, Local, Node, Packed, Packet, on_first_connection, plain};
 use crate::engine::condition::Condition;
 use crate::engine::events::{Eventful, Events, Fault, Marks, Steps};
@@ -17,6 +17,7 @@ use crate::protocols::replication::checker::events::Event;
 use crate::protocols::replication::checker::reads::{View, merge_entries, progress};
 use crate::protocols::replication::display::{scene, text};
 use crate::protocols::replication::labels::Label;
+use crate::protocols::replication::leader::ReadFetch;
 use crate::protocols::replication::message::{Msg, Timer};
 use crate::protocols::replication::properties::{CLAIMS, CONDITIONS, is_periodic};
 use crate::protocols::replication::{Done, Replication};
@@ -308,4 +309,9 @@ impl Reads for Detailed {
     fn prune(last_actor: &mut Local, entries: u32) {
         Replication::prune(&mut last_actor.actor, entries);
     }
+}
+
+fn describe(fetch: &ReadFetch) -> String {
+    let orphan = if fetch.is_orphan { ", for a discarded Replica object" } else { "" };
+    format!("{} at offset {} in epoch {}{orphan}", text::broker(fetch.from), fetch.sent.offset, fetch.sent.epoch)
 }

@@ -8,7 +8,6 @@
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::broker::{Broker, Effect, Handler};
-use crate::protocols::replication::display::text;
 use crate::protocols::replication::leader::ReadFetch;
 use crate::protocols::replication::log::MAX_BROKERS;
 use crate::protocols::replication::message::{Fetched, Msg, Timer};
@@ -69,9 +68,4 @@ pub(super) fn step(
     }
     fetches.sort_unstable();
     handler.effect
-}
-
-pub(super) fn describe(fetch: &ReadFetch) -> String {
-    let orphan = if fetch.is_orphan { ", for a discarded Replica object" } else { "" };
-    format!("{} at offset {} in epoch {}{orphan}", text::broker(fetch.from), fetch.sent.offset, fetch.sent.epoch)
 }
