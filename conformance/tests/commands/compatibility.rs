@@ -15,6 +15,7 @@ fn kafka_passes_every_protocol_and_its_bugs_are_named() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn the_fixed_variant_passes_without_known_bugs() {
     let report = replay("kafka-4.4 'fencing/*' --variant assignment-epoch-owned", 0);
     assert!(!report.contains("known Kafka bug"), "{report}");

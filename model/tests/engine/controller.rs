@@ -20,6 +20,7 @@ fn a_rule_removes_only_its_own_finding() {
 
 /// Each of these needs three kinds of events, and remains when all other findings are fixed.
 #[test]
+#[ignore = "runs in the regression run"]
 fn the_fixed_variant_needs_each_of_its_rules_for_longer_paths() {
     let folder = Folder::new();
     for (bounds, rule, finding) in [

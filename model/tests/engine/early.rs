@@ -51,6 +51,7 @@ fn a_limit_keeps_the_violations_of_every_search() {
 
 #[test]
 #[cfg(target_os = "linux")]
+#[ignore = "runs in the regression run"]
 fn the_memory_limit_holds_and_a_change_of_engine_keeps_the_violations() {
     // Before KIP-1251, an owner's commit is rejected in 6 steps (`docs/protocols/fencing.md` 8).
     let huge = HUGE.replace("no-fencing", "kafka-4.2");

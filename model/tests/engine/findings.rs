@@ -112,6 +112,7 @@ fn each_release_has_its_own_defaults() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn one_topic_or_client_is_enough_to_keep_a_finding() {
     let folder = folder(&[
         ("s", SERVER),

@@ -49,6 +49,7 @@ fn a_hunt_names_a_bug_that_kafka_fixed_later() {
 
 /// Also shows that the table names only existing rules, mutants and bounds.
 #[test]
+#[ignore = "runs in the regression run"]
 fn each_listed_bug_has_a_counterexample_with_the_other_bugs_of_its_release() {
     let folder = Folder::new();
     for bug in &history().bugs {

@@ -66,6 +66,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "runs in the regression run"]
     fn logs_match_despite_unclean_elections_and_disk_loss((brokers, min_isr, ops) in schedule()) {
         let setting = Setting { assumption: Assumption::Any, ..Setting::new(brokers, min_isr, oracle()) };
         prop_assert_eq!(run(&setting, &ops), Ok(()));
@@ -115,6 +116,7 @@ fn search(setting: &Setting<'_>, cases: usize) -> Option<(usize, String)> {
 const FOUND_BY_CHANCE: &[Slip] = &[Slip::FollowsOnlyNewLeader, Slip::DivergingHighWatermarkUsed, Slip::EmptyEpochKept];
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn random_schedules_detect_mutants() {
     for slip in FOUND_BY_CHANCE {
         assert!(search(&Setting::new(2, 1, oracle().with(*slip)), 600).is_some(), "{slip}");

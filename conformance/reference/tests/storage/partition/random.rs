@@ -148,6 +148,7 @@ fn breaks(rules: LogRules, ample_map: bool, property: &str) -> bool {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
 fn some_mutant_or_known_bug_violates_each_of_these_properties() {
     let slip = |mutation| LogRules { cleaner: Rules::repaired().with(mutation), ..LogRules::repaired() };
     let files = LogRules { cleaner: Rules::kafka_3_0(), ..LogRules::kafka_4_4() };
