@@ -54,7 +54,7 @@ gate_older-released() { python3 -B .ci/released/check.py "${releases[@]:0:${#rel
 # The README's test command.
 gate_test() {
   needs "Chromium for the browser test" install_chromium || true
-  cargo test --workspace
+  time cargo test --workspace
 }
 
 gate_slow-tests() { cargo test --workspace -- --ignored --skip children::; }

@@ -45,6 +45,9 @@ jobs:
       # Ubuntu's default blocks the sandbox of Chromium, which the browser test uses.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash .ci/run ${{ inputs.gates }}
+        env:
+          # Incremental state would only enlarge the cache.
+          CARGO_INCREMENTAL: "0"
       - uses: actions/upload-artifact@v7
         if: inputs.gates == 'regression'
         with:
