@@ -121,7 +121,8 @@ questions() {
   python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" "$@"
 }
 
-gate_questions() { questions --seed 1 --count 300 --pinned .ci/checks/questions.json; }
+gate_questions() { questions --seed 1 --count 70; }
+gate_all-questions() { questions --seed 1 --count 300 --pinned .ci/checks/questions.json; }
 gate_questions-fresh() { questions --count 5000; }
 
 # proofs ARGUMENT...: checks the theorems, and their links to the models.
