@@ -11,6 +11,7 @@ import re
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
@@ -82,23 +83,40 @@ def root_causes(catalogue: Catalogue) -> list[list[Finding]]:
     ]
 
 
+def numbers(release: str) -> tuple[int, ...]:
+    return tuple(int(part) for part in release.split("."))
+
+
 def in_order(releases: set[str]) -> str:
-    return ", ".join(sorted(releases, key=lambda release: [int(part) for part in release.split(".")]))
+    return ", ".join(sorted(releases, key=numbers))
+
+
+def as_range(releases: set[str], others: set[str]) -> str:
+    """Return "FIRST to LAST" if the releases have every line between those two, and none of `others` lies between."""
+    first, last = min(releases, key=numbers), max(releases, key=numbers)
+    lines = sorted({numbers(release)[:2] for release in releases})
+    adjacent = all(
+        newer == (major, minor + 1) or ((major, minor), newer) == ((3, 9), (4, 0))
+        for (major, minor), newer in pairwise(lines)
+    )
+    if len(lines) > 2 and adjacent and not any(numbers(first) < numbers(other) < numbers(last) for other in others):
+        return f"{first} to {last}"
+    return in_order(releases)
 
 
 def kind_line(finding: Finding, catalogue: Catalogue) -> str:
     keys = finding.keys
     first = catalogue.get(keys.get("same_cause_as", ""))
     cause = f"shares a fix with {first.link()}" if first else f"`{keys['root_cause']}`"
-    return f"**{keys['kind'].capitalize()}:** {cause}. Takes {', '.join(keys['takes'])}."
+    return f"**{keys['kind'].capitalize()}:** {cause}"
 
 
 def releases_line(finding: Finding) -> str:
     seen = {*finding.keys.get("classes", []), *finding.keys.get("scripted", []), *finding.clusters}
     client = "Java client " if finding.keys.get("client") else ""
-    line = f"**Seen in:** {client + in_order(seen) if seen else 'the model only'}"
     absent = finding.releases_with("bug", "absent") - seen
-    return f"{line}; not in {in_order(absent)}" if absent else line
+    line = f"**Seen in:** {client + as_range(seen, absent) if seen else 'the model only'}"
+    return f"{line}; not in {as_range(absent, seen)}" if absent else line
 
 
 def workaround_line(finding: Finding, catalogue: Catalogue) -> str:
@@ -139,6 +157,8 @@ def head(finding: Finding, catalogue: Catalogue) -> str:
     ]
     if "arranges" in keys:
         lines.append(f"**Demo:** {keys['arranges'].removeprefix('The demo ')}")
+    if "patch_withdrawn" in keys:
+        lines.append(f"**Our patch is withdrawn:** {keys['patch_withdrawn']}")
     if "page" not in keys:
         lines.insert(0, f"**Impact:** {keys['impact']}")
         if found := ", ".join(f"`{command}`" for command in commands(finding)):
@@ -147,23 +167,23 @@ def head(finding: Finding, catalogue: Catalogue) -> str:
 
 
 def evidence(findings: list[Finding]) -> str:
-    """Return the strongest evidence for any of the findings."""
+    """Return the strongest evidence for any of the findings, or nothing if that is a cluster."""
     if any(finding.clusters for finding in findings):
-        return "cluster"
-    for key, label in (("scripted", "scripted controller"), ("classes", "classes")):
+        return ""
+    for key, label in (("scripted", "scripted controller"), ("classes", "Kafka's classes")):
         if any(finding.keys.get(key) for finding in findings):
             return label
     return "model"
 
 
 def table(catalogue: Catalogue) -> str:
-    rows = ["| Finding | Harm and likelihood | [Evidence](#evidence) |", "| --- | --- | --- |"]
+    rows = ["| Finding | Harm and likelihood |", "| --- | --- |"]
     for first, *others in root_causes(catalogue):
         keys = first.keys
         also = f"; also {', '.join(other.link() for other in others)}" if others else ""
-        kind = "" if keys["kind"] == "bug" else f" ({keys['kind']})"
-        harm = f"{keys['harm']}, {keys['likelihood']}{kind}"
-        rows.append(f"| {first.link(first.title)}{also} | {harm} | {evidence([first, *others])} |")
+        remarks = "; ".join(filter(None, ["" if keys["kind"] == "bug" else keys["kind"], evidence([first, *others])]))
+        harm = f"{keys['harm']}, {keys['likelihood']}" + (f" ({remarks})" if remarks else "")
+        rows.append(f"| {first.link(first.title)}{also} | {harm} |")
     return "\n".join(rows) + "\n"
 
 
