@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import pairwise
 from pathlib import Path
+from statistics import mode
 from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -104,6 +105,11 @@ def as_range(releases: set[str], others: set[str]) -> str:
     return in_order(releases)
 
 
+def usual_search(catalogue: Catalogue) -> str:
+    """Return the date of most searches upstream. The index states it for the pages whose search found nothing."""
+    return str(mode(finding.keys["searched"] for finding in catalogue.values()))
+
+
 def kind_line(finding: Finding, catalogue: Catalogue) -> str:
     keys = finding.keys
     first = catalogue.get(keys.get("same_cause_as", ""))
@@ -149,12 +155,10 @@ def commands(finding: Finding) -> list[str]:
 def head(finding: Finding, catalogue: Catalogue) -> str:
     """Return the first list of a page. A section has no impact and no commands, which its page gives."""
     keys = finding.keys
-    lines = [
-        kind_line(finding, catalogue),
-        f"**Upstream ({keys['searched']}):** {keys['upstream']}",
-        releases_line(finding),
-        workaround_line(finding, catalogue),
-    ]
+    lines = [kind_line(finding, catalogue)]
+    if (keys["searched"], keys["upstream"]) != (usual_search(catalogue), "No report found."):
+        lines.append(f"**Upstream ({keys['searched']}):** {keys['upstream']}")
+    lines += [releases_line(finding), workaround_line(finding, catalogue)]
     if "arranges" in keys:
         lines.append(f"**Demo:** {keys['arranges'].removeprefix('The demo ')}")
     if "patch_withdrawn" in keys:
@@ -178,13 +182,17 @@ def evidence(findings: list[Finding]) -> str:
 
 def table(catalogue: Catalogue) -> str:
     rows = ["| Finding | Harm and likelihood |", "| --- | --- |"]
+    lesser = []
     for first, *others in root_causes(catalogue):
         keys = first.keys
+        if keys["harm"] == "minor" or (keys["kind"] != "bug" and keys["harm"] != "loss"):
+            lesser += [finding.link() for finding in (first, *others)]
+            continue
         also = f"; also {', '.join(other.link() for other in others)}" if others else ""
         remarks = "; ".join(filter(None, ["" if keys["kind"] == "bug" else keys["kind"], evidence([first, *others])]))
         harm = f"{keys['harm']}, {keys['likelihood']}" + (f" ({remarks})" if remarks else "")
         rows.append(f"| {first.link(first.title)}{also} | {harm} |")
-    return "\n".join(rows) + "\n"
+    return "\n".join([*rows, "", f"Minor, by design, or improvements: {', '.join(lesser)}.", ""])
 
 
 def private_list(catalogue: Catalogue) -> str:
@@ -215,7 +223,9 @@ def passages(catalogue: Catalogue) -> Iterator[tuple[Path, str, str, str]]:
             yield finding.page, f"`{heading}` and an empty line", rf"(^{heading}\n\n){HEAD}", text
         else:
             yield finding.page, "a title and an empty line", rf"(\A# ).+\n\n{HEAD}", f"{finding.title}\n\n{text}"
-    yield PAGES / "README.md", "a table of findings", r"(^)\| Finding \|.*\n(?:\|.*\n)+", table(catalogue)
+    place = r"(^)\| Finding \|.*\n(?:\|.*\n)+(?:\nMinor, .*\n)?"
+    yield PAGES / "README.md", "a table of findings", place, table(catalogue)
+    yield PAGES / "README.md", "the date of the search", r"(Jira's mail on )[\d-]+", usual_search(catalogue)
     for heading, text in (("First, in private", private_list(catalogue)), ("Then, in Jira", filing_list(catalogue))):
         place = rf"(^## {heading}\n\n(?:.+\n)+\n)(?:(?:(?:-|\d+\.) .+\n)+\n)?"
         yield PAGES / "filing.md", f"`## {heading}` and a paragraph", place, text
