@@ -25,6 +25,7 @@ RELEASES = ["3.9.2", "4.0.2", "4.1.2", "4.2.2", "4.3.2", "4.4.0"]
 # A run without the bug may have missed a race or a time limit, so it is repeated.
 ATTEMPTS = 2
 PROTOCOLS = "group.coordinator.rebalance.protocols"
+TIERING = "remote.log.storage.system.enable"
 # The brokers' setting with which a second run checks a condition: Kafka must refuse a request before the bug appears.
 # A client with another group.protocol never sends that request, so the same run checks the client's condition.
 REFUSALS = {
@@ -32,7 +33,11 @@ REFUSALS = {
     f"{PROTOCOLS} lacks streams": f"{PROTOCOLS}=classic,consumer",
     "group.protocol is classic": f"{PROTOCOLS}=classic",
     "group.protocol is consumer": f"{PROTOCOLS}=classic,consumer",
+    f"{TIERING} is false": f"{TIERING}=false",
 }
+REFUSED = "UnsupportedVersionException|InvalidConfigurationException: Tiered Storage functionality is disabled"
+# All demos of tiered storage have the same set-up, which Kafka refuses, so one of them runs for all.
+REFUSED_DEMOS = {f"{TIERING} is false": "late-upload"}
 # No model covers this release, and ELR is off there by default. So the demo runs again without it.
 WITHOUT_ELR = ("4.0.2", "eligible.leader.replicas.version is 0", "eligible.leader.replicas.version=0")
 Keys = dict[str, Any]
@@ -140,10 +145,10 @@ class Demos:
         result = results[-1]
         for condition in finding.get("ruled_out_by", []):
             if condition in REFUSALS and condition not in result["ruled_out_by"]:
-                refused, _ = self.run(finding["demo"], release, 1, REFUSALS[condition])
+                refused, _ = self.run(REFUSED_DEMOS.get(condition, finding["demo"]), release, 1, REFUSALS[condition])
                 if re.search("^bug: ", refused, re.MULTILINE):
                     result["ruled_out_by"][condition] = False
-                elif "UnsupportedVersionException" in refused:
+                elif re.search(REFUSED, refused):
                     result["ruled_out_by"][condition] = True
             elif (release, condition) == WITHOUT_ELR[:2] and condition not in result["ruled_out_by"]:
                 without = judge(self.run(finding["demo"], release, 1, WITHOUT_ELR[2])[0].splitlines())["bug"]
