@@ -113,6 +113,7 @@ pub(super) static SETTINGS: &[Setting] = {
         setting("log.cleaner.threads", Broker, Number, &[("0.8", "1")]),
         setting("log.cleaner.dedupe.buffer.size", Broker, Number, &[("0.8", "524288000"), ("0.9.0.1", "134217728")]),
         setting("producer.id.expiration.ms", Broker, Number, &[("3.4", "86400000")]),
+        setting("remote.log.storage.system.enable", Broker, Flag, &[("3.0", "false")]),
         setting("replica.selector.class", Broker, Text, &[("2.4", "")]),
         setting(
             "group.coordinator.rebalance.protocols",

@@ -21,7 +21,8 @@ public final class BootstrapDropsProducers extends TieringScenario {
         }
         for (Topic topic : topics) {
             expireLocally(topic, 10, 1, 2);
-            topic.lead(1, 2, 3);
+            topic.reassign(1, 2, 3);
+            topic.awaitIsr(1, 2, 3);
         }
         say("offsets 3 to 12 are aborted, and broker 3 is in the ISR", bug, control, workaround);
         Reading before = read(bug);

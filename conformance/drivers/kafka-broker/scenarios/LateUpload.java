@@ -25,7 +25,8 @@ public final class LateUpload extends TieringScenario {
         Topic topic = create(name, false, 1);
         write(topic, 25);
         topic.set("segment.bytes", 2 * SEGMENT_BYTES);
-        topic.lead(1, 2);
+        topic.reassign(1, 2);
+        topic.awaitIsr(1, 2);
 
         Hold finished = startUpload(topic);
         if (!isLate) {
