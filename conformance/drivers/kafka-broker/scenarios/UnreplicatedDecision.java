@@ -36,6 +36,9 @@ public final class UnreplicatedDecision extends Scenario {
         }
         for (Result result : List.of(commit("commit", true), timeOut("timeout", true))) {
             bug(!result.isAtomic, result.text);
+            if (!result.isAtomic) {
+                lostDespite(log);
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import harness.Scenario;
 import harness.Topic;
 import harness.Wait;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
@@ -117,7 +118,10 @@ public abstract class TieringScenario extends Scenario {
     /** Waits until the broker believes that the records up to this offset are uploaded. */
     protected final void awaitUpload(Topic topic, int broker, long offset) throws Exception {
         var log = cluster.node(broker).broker().replicaManager().localLog(topic.partition()).get();
-        Wait.until("the upload of offset " + offset + " of " + topic.name(), () -> log.highestOffsetInRemoteStorage() >= offset);
+        // Not every release makes this method public.
+        Method highest = log.getClass().getDeclaredMethod("highestOffsetInRemoteStorage");
+        highest.setAccessible(true);
+        Wait.until("the upload of offset " + offset + " of " + topic.name(), () -> (long) highest.invoke(log) >= offset);
     }
 
     /** Lets local retention pass from now on, and waits until these brokers have deleted their segments below the offset. */
