@@ -20,6 +20,10 @@ fn of_object(object: &Node) -> Vec<Section> {
             let mut pairs = pairs(object.get(&["spec", "kafka", "config"]));
             // The disks belong to the node pools.
             pairs.push(Pair::new("log.dirs", "", object.line, Origin::Unresolved));
+            // The operator writes the brokers' setting for this section.
+            if let Some(tiering) = object.get(&["spec", "kafka", "tieredStorage"]) {
+                pairs.push(Pair::new("remote.log.storage.system.enable", "true", tiering.line, Origin::Plain));
+            }
             vec![Section { owner: Owner::Node { is_whole: true }, pairs }]
         }
         Some("KafkaTopic") if is_strimzi => Vec::from_iter(topic(object)),

@@ -300,6 +300,19 @@ fn yaml_is_read_as_compose_kubernetes_and_strimzi_read_it() {
 }
 
 #[test]
+fn the_bugs_of_tiered_storage_apply_only_where_it_is_on() {
+    let strimzi = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nspec:\n  kafka:\n    config: {num.io.threads: 2}\n";
+    for (text, status) in [
+        ("node.id=1\n".to_owned(), "ruled-out"),
+        ("node.id=1\nremote.log.storage.system.enable=true\n".to_owned(), "applies"),
+        (strimzi.to_owned(), "ruled-out"),
+        (format!("{strimzi}    tieredStorage: {{type: custom}}\n"), "applies"),
+    ] {
+        statuses(&folder(&[("f", &text)]), "late-upload --config f", &[("late-upload", status)]);
+    }
+}
+
+#[test]
 fn each_release_has_its_own_defaults() {
     let folder = folder(&[("s", "broker.id=1\n")]);
     statuses(&folder, "--config s --release 0.10.2", &[("KAFKA-7747", "applies"), ("KAFKA-1211", "applies")]);
