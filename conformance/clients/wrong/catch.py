@@ -16,11 +16,16 @@ HERE = Path(__file__).resolve().parent
 PROGRAM = HERE.parents[1] / "drivers/fencepost-conformance"
 PROTOCOLS = ["consumer", "cooperative", "eager"]
 QUICK = ["busy-kept/revoke", "busy-kept/elect", "buffered-kept/close", "batch-restart", "commit-overtakes-a-retry"]
+# These wait for the time limit, although their outcome is no stall.
+STALLING = ["PoolLosesARecord"]
+LOGS = ["log-*"]
+FILES = ["flaws.py", "gaps.py", "pools.py", "blind.py"]
 
 
 def play(file: Path, name: str, protocol: str, scenarios: list[str], *options: str) -> dict[str, str]:
-    """Return the outcome of each scenario that failed, or that a broken program could not finish."""
+    """Return the outcome of each scenario that failed, that a broken program could not finish, or that wasted work."""
     folder, mode = ("consumer", []) if protocol == "truncation" else ("group", ["--group"])
+    mode += ["--no-seeks"] if mode and not name.startswith("Seeks") else []
     ids = [name if name.startswith("candidate/") else f"{folder}/{name}" for name in scenarios]
     start = f"import sys; sys.path[:0] = sys.argv[1:]; from {file.stem} import {name}; {name}({protocol!r}).run()"
     member = [sys.executable, "-S", "-c", start, str(HERE), str(file.parent)]
@@ -33,6 +38,8 @@ def play(file: Path, name: str, protocol: str, scenarios: list[str], *options: s
             outcomes[trace["id"]] = f"{trace['why']['differences'][0]['got']}: {notes[trace['id']]}"
         elif trace["verdict"] == "broken":
             outcomes[trace["id"]] = f"broken: {trace['why']['message']} {trace['why']['standard_error']}"
+        elif "needlessly" in notes.get(trace["id"], ""):
+            outcomes[trace["id"]] = notes[trace["id"]]
     return outcomes
 
 
@@ -41,7 +48,7 @@ def check_wrong(file: Path, name: str, case: tuple[str, str, str]) -> str | None
     # The timing decides which harm comes first, so a flaw gets three plays. A correct member gets only one.
     for _ in range(3):
         # A stall takes the whole time limit.
-        found = play(file, name, protocol, [scenario], f"--step-timeout={12 if outcome == 'stalled' else 30}")
+        found = play(file, name, protocol, [scenario], f"--step-timeout={12 if outcome == 'stalled' or name in STALLING else 30}")
         if any(text.startswith(outcome) for text in found.values()):
             return None
     return f"{name}: expected `{outcome}` in {scenario}, got {found or 'a pass'}"
@@ -75,7 +82,7 @@ def main() -> None:
     parser.add_argument("--file", type=Path, help="print that for the subclasses of Member in another file")
     parser.add_argument("--jobs", type=int, default=12, help="how many members run at once")
     arguments = parser.parse_args()
-    files = [arguments.file.resolve()] if arguments.file else [HERE / "flaws.py", HERE / "blind.py"]
+    files = [arguments.file.resolve()] if arguments.file else [HERE / name for name in FILES]
     classes = {name: (file, case) for file in files for name, case in cases_in(file).items()}
     cases = {name: found for name, found in classes.items() if name in arguments.names or not arguments.names}
     if not cases or set(arguments.names) - set(cases):
@@ -90,13 +97,17 @@ def main() -> None:
     correct += [("SeeksBeforeARelease", "consumer", ["handover", "busy-revoke"])]
     correct += [("IsStarvedAfterItsReturn", "consumer", ["handover", "poll-interval-expires"])]
     correct += [("Member", protocol, ["*", "candidate/*"] if arguments.all else QUICK) for protocol in PROTOCOLS]
+    correct += [("Member", "eager", LOGS)]
+    pooled = ["*"] if arguments.all else ["busy-revoke", "out-of-order", "close-with-a-buffer", "log-missing-offsets"]
+    pools = [("Pool", "consumer"), ("Pool", "eager"), ("Reorders", "cooperative")]
     with ThreadPoolExecutor(arguments.jobs) as pool:
         checks = [pool.submit(check_correct, *control) for control in correct if not arguments.names]
+        checks += [pool.submit(check_correct, *it, pooled, HERE / "pools.py") for it in pools if not arguments.names]
         # The blind members that validate must owe their failures to their flaws.
         blind = [case[1] for file, case in cases.values() if file.stem == "blind" and case[0] == "truncation"]
         if blind:
             checks.append(pool.submit(check_correct, "_WithoutGroupScenarios", "truncation", blind, HERE / "blind.py"))
-        slow_first = sorted(cases.items(), key=lambda item: item[1][1][2] != "stalled")
+        slow_first = sorted(cases.items(), key=lambda it: it[1][1][2] != "stalled" and it[0] not in STALLING)
         checks += [pool.submit(check_wrong, file, name, case) for name, (file, case) in slow_first]
     if problems := [problem for check in checks if (problem := check.result())]:
         sys.exit("\n".join(problems))

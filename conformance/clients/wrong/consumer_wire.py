@@ -10,8 +10,10 @@ TOPIC, GROUP = environ.get("TOPIC", ""), environ.get("GROUP", "")
 BOOTSTRAP = int(environ.get("BOOTSTRAP", ":0").split(":")[1])
 INSTANCE = environ.get("INSTANCE")
 MAX_POLL_MS = int(environ.get("MAX_POLL_MS", "300000"))
+READ_COMMITTED = environ.get("ISOLATION") != "read_uncommitted"
 TOPIC_ID = b"fencepost-topic1"
 EARLIEST, LATEST = -2, -1
+CONTROL_BIT = 0x20
 
 OFFSET_OUT_OF_RANGE, ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID, REBALANCE_IN_PROGRESS = 1, 22, 25, 27
 MEMBER_ID_REQUIRED, FENCED_MEMBER_EPOCH = 79, 110
@@ -44,6 +46,20 @@ class Leader:
 
 
 Batch = list[Record]
+
+
+@dataclass(frozen=True)
+class StoredBatch:
+    """A batch as the broker sends it. After compaction, `records` may lack some or all offsets below `end`."""
+
+    base: int
+    end: Position
+    records: Batch
+    is_control: bool
+    is_aborted: bool
+
+    def data(self) -> Batch:
+        return [] if self.is_control or self.is_aborted else self.records
 
 
 class Response(io.BytesIO):
@@ -103,32 +119,37 @@ def metadata() -> Leader:
     return Leader(ports[response.take(f"{len(TOPIC) + 23}xi")], response.take("i"))
 
 
-def fetch(leader: Leader, offsets: dict[int, int], wait_ms: int) -> dict[int, int | list[Batch]]:
+def fetch(leader: Leader, offsets: dict[int, int], wait_ms: int) -> dict[int, int | list[StoredBatch]]:
     """Return the batches or the error code of each partition. The first batch may start below the fetch offset."""
     wanted = b"".join(pack("iiqqi", index, leader.epoch, offset, -1, 9999) for index, offset in offsets.items())
-    body = pack("iiiibii", -1, wait_ms, 1, 9999, 0, 0, -1) + topic(len(offsets)) + wanted + bytes(4)
+    body = pack("iiiibii", -1, wait_ms, 1, 9999, READ_COMMITTED, 0, -1) + topic(len(offsets)) + wanted + bytes(4)
     response = call(leader.port, 1, 9, body)
-    results: dict[int, int | list[Batch]] = {}
+    results: dict[int, int | list[StoredBatch]] = {}
     for _ in range(response.take(f"{TOPIC_BYTES + 6}xi")):
         partition, error = response.take("i"), response.take("h")
-        response.read(16 * max(response.take("24xi"), 0))
-        results[partition] = batches(partition, Response(response.read(max(response.take("i"), 0))))
+        aborted = [(response.take("q"), response.take("q")) for _ in range(response.take("24xi"))]
+        results[partition] = batches(partition, Response(response.read(max(response.take("i"), 0))), aborted)
         if error:
             results[partition] = error
     return results
 
 
-def batches(partition: int, data: Response) -> list[Batch]:
+def batches(partition: int, data: Response, aborted: list[tuple[int, int]]) -> list[StoredBatch]:
+    """`aborted` has the producer and the first offset of each aborted transaction."""
     found = []
     while base_offset := data.read(8):
-        batch, records = Response(data.read(data.take("i"))), []
-        epoch = batch.take("i")
-        for _ in range(batch.take("41xi")):
+        base, batch, records = int.from_bytes(base_offset, "big"), Response(data.read(data.take("i"))), []
+        epoch, is_control = batch.take("i"), bool(batch.take("5xh") & CONTROL_BIT)
+        end, producer = Position(base + batch.take("i") + 1, epoch), batch.take("16xq")
+        for _ in range(batch.take("6xi")):
             record = Response(batch.read(batch.varint())[1:])
-            _timestamp, delta, _no_key = record.varint(), record.varint(), record.varint()
+            _timestamp, delta, _key = record.varint(), record.varint(), record.read(max(record.varint(), 0))
             value = record.read(record.varint()).decode()
-            records.append(Record(partition, int.from_bytes(base_offset, "big") + delta, epoch, value))
-        found.append(records)
+            records.append(Record(partition, base + delta, epoch, "marker" if is_control else value))
+        begun = [(owner, first) for owner, first in aborted if owner == producer and first < end.offset]
+        found.append(StoredBatch(base, end, records, is_control, bool(begun)))
+        if is_control:
+            aborted = [transaction for transaction in aborted if transaction not in begun]
     return found
 
 

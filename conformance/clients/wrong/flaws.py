@@ -20,6 +20,7 @@ REPEAT = "repeated records"
 REWIND = "rewound the committed offset"
 SKIP = "skipped records"
 STALL = "stalled"
+TOO_LOW = "committed too low an offset"
 UNCOMMITTED = "released a partition without committing"
 SILENT_SKIP = "records skipped silently"
 
@@ -50,7 +51,7 @@ class CommitsWhatItFetched(Member):
 class CommitsTheLastOffset(Member):
     """Commits the last record's offset instead of the next one."""
 
-    case = "consumer", "busy-revoke", UNCOMMITTED
+    case = "consumer", "busy-revoke", TOO_LOW
 
     def store(self, record: Record) -> None:
         self.stored[record.partition] = Position(record.offset)
@@ -145,6 +146,12 @@ class CloseCommitsItsBatch(Member):
     def commit_on_close(self) -> None:
         rest = (record for record in self.buffer if self.current and record.partition == self.current.partition)
         self.commit(self.stored | {record.partition: record.after() for record in rest})
+
+
+class CloseCommitsItsBuffer(CloseCommitsItsBatch):
+    """The same in a member that has no instance id."""
+
+    case = "consumer", "close-with-a-buffer", AHEAD
 
 
 class CloseCommitsOtherBuffers(Member):
@@ -477,7 +484,38 @@ class ReadsUnstableOffsets(Member):
     reads_stable_offsets = False
 
 
+class ResumeGoesBack(Member):
+    """Goes back to its first offset when it is idle, as librdkafka 2.3.0 does at a needless resume (issue 4686)."""
+
+    case = "cooperative", "handover", REPEAT
+
+    def commit(self, positions: dict[int, Position]) -> None:
+        super().commit(positions)
+        if not self.buffer and not self.is_busy:
+            self.fetch_offsets |= {index: to.offset - 2 for index, to in self.accepted.items() if to.offset == 5}
+
+
 # Membership.
+
+
+class RefusedCommitEndsItsMembership(Member):
+    """Gives up its partitions if its own join overtakes a commit, as librdkafka 2.8.0 does (issue 4059)."""
+
+    case = "cooperative", "commit-behind-a-join", "partitions given up needlessly"
+
+    def work_in_background(self) -> None:
+        self.heartbeat()
+
+    def commit(self, positions: dict[int, Position]) -> None:
+        if not self.must_rejoin:
+            super().commit(positions)
+
+    def join(self) -> None:
+        generation = self.epoch
+        super().join()
+        late = {index: to for index, to in self.stored.items() if self.accepted.get(index) != to}
+        if late:
+            self.check(wire.commit(self.port(), self.id, generation, late))
 
 
 class IgnoresAnEmptyAssignment(Member):

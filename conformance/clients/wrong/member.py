@@ -11,7 +11,7 @@ import time
 import uuid
 
 import consumer_wire as wire
-from consumer_wire import Batch, Position, Record
+from consumer_wire import Batch, Position, Record, StoredBatch
 
 HEARTBEAT_SECONDS = 0.1
 
@@ -211,8 +211,15 @@ class Member:
                 self.refresh_leader()
                 continue
             for batch in result:
-                self.buffer += self.new_records(batch, self.fetch_offsets[partition])
-                self.fetch_offsets[partition] = batch[-1].offset + 1
+                if records := self.unpack(batch):
+                    self.buffer += self.new_records(records, self.fetch_offsets[partition])
+                self.fetch_offsets[partition] = self.offset_after(batch, self.fetch_offsets[partition])
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        return batch.data()
+
+    def offset_after(self, batch: StoredBatch, _fetch_offset: int) -> int:
+        return batch.end.offset
 
     def new_records(self, batch: Batch, fetch_offset: int) -> Batch:
         return [record for record in batch if record.offset >= fetch_offset]

@@ -5,7 +5,7 @@ import time
 from os import environ
 
 import consumer_wire as wire
-from consumer_wire import Leader, Position, Record
+from consumer_wire import Batch, Leader, Position, Record, StoredBatch
 
 
 class Reader:
@@ -43,10 +43,19 @@ class Reader:
             return self.reset()
         if isinstance(result, int):
             raise ConnectionError(f"Fetch failed with code {result}")
-        for record in (record for batch in result for record in batch):
-            print("read", record.offset, record.value, flush=True)
-            self.position = record.after()
-            wire.commit(self.coordinator, "", -1, {0: self.to_commit(record)})
+        for batch in result:
+            for record in self.unpack(batch):
+                if record.offset >= self.position.offset:
+                    print("read", record.offset, record.value, flush=True)
+                    self.position = record.after()
+                    wire.commit(self.coordinator, "", -1, {0: self.to_commit(record)})
+            self.position = self.position_after(batch)
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        return batch.data()
+
+    def position_after(self, batch: StoredBatch) -> Position:
+        return batch.end
 
     def to_commit(self, record: Record) -> Position:
         return record.after()

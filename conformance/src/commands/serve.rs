@@ -38,7 +38,7 @@ const DEFAULT_JOBS: u8 = 6;
 ///
 /// Examples:
 ///   fencepost-conformance serve 'consumer/fetch/*' --junit report.xml -- python3 consumer.py
-///   fencepost-conformance serve --group 'group/lost-*' --repeat 2 -- python3 member.py
+///   fencepost-conformance serve --group --no-seeks 'group/lost-*' --repeat 2 -- python3 member.py
 ///
 /// The exit codes are those of `replay`. A program that crashes or never connects gives 2.
 #[derive(Debug, Args)]
@@ -63,6 +63,9 @@ pub(super) struct ServeArgs {
     /// Accept a release without a commit, and a commit that falls, if the client's settings explain them
     #[arg(long, requires = "group")]
     allow_repeats: bool,
+    /// Fail a record that is repeated below the client's own commit; use this unless the program seeks back
+    #[arg(long, requires = "group")]
+    no_seeks: bool,
     /// Accept the known bugs of this release's Java client
     #[arg(long, value_name = "RELEASE", default_value_t = Release::baseline())]
     compatible_with: Release,
@@ -107,6 +110,7 @@ fn play_scenarios(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
         repeat: arguments.repeat.map_or(1, NonZeroU16::get).into(),
         jobs: jobs.into(),
         allows_repeats: arguments.allow_repeats,
+        may_seek: !arguments.no_seeks,
     };
     let (bar, cancelled) = (ProgressBar::new(scenarios.len() as u64), interruption_flag());
     bar.tick();
@@ -145,7 +149,7 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     Ok(outcome(served, subjects, names != DEFAULT_TRACES))
 }
 
-fn outcome(Served { run, annotations, outcomes, .. }: Served, subjects: Subjects, filtered: bool) -> Outcome {
+fn outcome(Served { run, annotations, outcomes, notes, .. }: Served, subjects: Subjects, filtered: bool) -> Outcome {
     Outcome {
         assessment: Assessment { run, faults_apart: false, fingerprints: Vec::new(), checked: None },
         annotations,
@@ -153,6 +157,6 @@ fn outcome(Served { run, annotations, outcomes, .. }: Served, subjects: Subjects
         target_noun: "client",
         filtered,
         errors: Vec::new(),
-        notes: outcomes.into_values().collect(),
+        notes: outcomes.into_values().chain(notes).collect(),
     }
 }

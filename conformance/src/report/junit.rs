@@ -23,6 +23,9 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
         let mut suite = TestSuite::new(protocol.name());
         let cases = summary.reported().filter(|result| result.protocol == protocol);
         suite.add_test_cases(cases.map(|result| case(summary, result)));
+        if !summary.notes.is_empty() {
+            suite.set_system_out(printable_lines(&summary.notes.join("\n")));
+        }
         if suite.tests > 0 {
             report.add_test_suite(suite);
         }

@@ -21,6 +21,8 @@ const WRITTEN: &[&str] = files!(
     "static-restart" "static-crash" "static-removed" "join-coordinator-loads" "join-coordinator-moves"
     "rejoin-coordinator-loads" "rejoin-unknown-member" "sync-overtaken" "sync-coordinator-loads"
     "records-during-the-last-commit" "commit-overtakes-a-retry" "batch-handover" "batch-restart"
+    "close-with-a-buffer" "out-of-order" "commit-behind-a-join"
+    "log-missing-offsets" "log-batch-without-its-tail" "log-empty-batch" "log-empty-marker" "log-marker-at-the-end"
 );
 
 /// Each request of a handover: the half that it belongs to, its kind, and its name in a title.

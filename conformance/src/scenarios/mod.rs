@@ -123,7 +123,7 @@ pub(crate) enum Step {
     /// Assigns these partitions if the target differs. Waits until the client has read and committed a new record of each.
     Settle(#[serde(deserialize_with = "listed")] Partitions),
     /// Appends records.
-    Produce { partition: Partition, records: u8 },
+    Produce(Produce),
     /// Keeps the application in the first record of this partition's latest `produce`.
     Busy(Partition),
     /// Lets the application finish its record.
@@ -160,6 +160,33 @@ pub(crate) enum Step {
     Pause(u16),
     /// Plays these steps several times.
     Repeat { times: u8, steps: Vec<Step> },
+}
+
+/// Records to append. With any of the optional keys, they are one batch.
+#[derive(Clone, Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Produce {
+    pub(crate) partition: Partition,
+    pub(crate) records: u8,
+    /// The records that the cleaner removes before the client can fetch them, counted from 0.
+    #[serde(default)]
+    pub(crate) compacted: BTreeSet<u8>,
+    /// Makes this the last batch of an idempotent producer. If all its records are compacted, an empty batch stays.
+    #[serde(default)]
+    pub(crate) idempotent: bool,
+    /// Writes the records in a transaction, and appends its marker.
+    #[serde(default)]
+    pub(crate) transaction: Option<Transaction>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Transaction {
+    Commit,
+    /// Only a `read_uncommitted` client delivers the records.
+    Abort,
+    /// The cleaner has removed the records and the marker. An empty control batch stays.
+    Cleaned,
 }
 
 /// YAML would read a missing value as an empty list, which takes every partition away.

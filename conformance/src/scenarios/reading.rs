@@ -8,7 +8,9 @@ use std::{fs, io};
 use fencepost_fixtures::yaml;
 
 use super::built_in::candidates;
-use super::{Condition, Effect, InjectedError, RequestKind, Scenario, Selector, Step, built_in, names_built_in};
+use super::{
+    Condition, Effect, InjectedError, Produce, RequestKind, Scenario, Selector, Step, built_in, names_built_in,
+};
 use crate::pattern;
 
 const SIZE_LIMIT: u64 = 1 << 20;
@@ -115,9 +117,13 @@ impl Checker {
                 require(times > 0 && !steps.is_empty(), "`repeat` needs at least one step and one round")?;
                 return (0..times).flat_map(|_| steps).try_for_each(|step| self.add(step));
             }
-            Step::Produce { records, .. } => require(records > 0, "`produce` needs at least one record")?,
+            Step::Produce(Produce { records, ref compacted, .. }) => {
+                require(records > 0, "`produce` needs at least one record")?;
+                let error = format!("`compacted` counts the batch's records from 0 to {}", records - 1);
+                require(compacted.iter().all(|index| *index < records), &error)?;
+            }
             Step::Busy(partition) => {
-                let is_fed = |step: &Step| matches!(step, Step::Produce { partition: fed, .. } if *fed == partition);
+                let is_fed = |step: &Step| matches!(step, Step::Produce(fed) if fed.partition == partition);
                 let mut recent = self.steps.iter().rev().take_while(|step| self.is_busy || is_immediate(step));
                 require(recent.any(is_fed), "`busy` must follow a `produce` for its partition, with no wait between")?;
                 self.is_busy = true;
@@ -193,6 +199,7 @@ mod tests {
             ("{asign: [0]}", "unknown variant `asign`"),
             ("remove, resume", "step 2: `resume` and `close` need an earlier `busy`"),
             ("{produce: {partition: 1, records: 1}}, {pause: 1}, {busy: 1}", "must follow a `produce`"),
+            ("{produce: {partition: 1, records: 2, compacted: [2]}}", "records from 0 to 1"),
             ("{deliver: commit}", "no earlier step holds `commit`"),
             ("{hold_request: {request: fetch}}", "only `hold_response`"),
             ("{hold_request: {request: join, partition: 0}}", "does not accept a `partition`"),

@@ -2,8 +2,10 @@
 
 use fencepost_reference::client::message::{Answer, Question};
 use fencepost_reference::client::reader::Place;
+use fencepost_reference::client::record::Record;
 use fencepost_reference::replica::error::ErrorCode;
 
+use super::batch::{self, Response};
 use super::exchange::{Exchange, OUT_OF_RANGE, current_leader_epoch, error_of, refusal, without_leader_epoch};
 use super::experience::Experience;
 use super::phase::{Leader, Phase, Start};
@@ -20,6 +22,10 @@ pub(super) struct Cluster {
     pub(super) phase: Phase,
     pub(super) committed: Option<Place>,
     pub(super) experience: Experience,
+    /// The batches that the script's producers write. If there are none, each record is a batch.
+    pub(super) appended: Vec<Vec<Record>>,
+    /// The offset of the latest fetch, if it got only the rest of a cleaned batch.
+    pub(super) remnant: Option<i64>,
     /// The distinct requests for the partition, with their responses.
     pub(super) exchanges: Vec<Exchange>,
     /// The distinct `OffsetCommit`, `OffsetFetch` and refused first validations, each with the number of `exchanges` before it.
@@ -50,6 +56,8 @@ impl Cluster {
             phase,
             committed: None,
             experience: Experience::new(script.configure.reset),
+            appended: script.appended.clone(),
+            remnant: None,
             exchanges: Vec::new(),
             offset_requests: Vec::new(),
             resumed_without_epoch: None,
@@ -163,10 +171,10 @@ impl Cluster {
         response
     }
 
-    pub(super) fn respond(&mut self, broker: usize, request: &Question) -> Answer {
+    pub(super) fn respond(&mut self, broker: usize, request: &Question) -> Response {
         let response = self.peek(broker, request);
         if !self.is_informed(broker, request) {
-            return response;
+            return response.into();
         }
         // Clients can learn of an election before the new leader does, so they must retry a validation.
         if matches!((request, &response), (Question::EpochEnd(_), Answer::EpochEnd(Ok(_))))
@@ -175,11 +183,16 @@ impl Cluster {
             let has_epoch = current_leader_epoch(request).is_some();
             let error = if has_epoch { ErrorCode::UnknownLeaderEpoch } else { ErrorCode::NotLeaderOrFollower };
             self.note("OffsetsForLeaderEpoch".to_owned(), format!("{error} (the leader is not ready yet)"));
-            return refusal(request, error);
+            return refusal(request, error).into();
         }
         let replica = &self.phase.replicas[broker];
+        let log = replica.broker.view().log;
+        let response = Response::batched(response, request, log, &batch::of_trace(log, &self.appended));
+        if let Question::Fetch(fetch) = request {
+            self.remnant = response.has_only_a_remnant().then_some(fetch.offset.0);
+        }
         let is_current = current_leader_epoch(request).is_none_or(|epoch| Some(epoch) >= self.phase.advertised.epoch);
-        match error_of(&response) {
+        match error_of(&response.answer) {
             None => {}
             // After `OFFSET_OUT_OF_RANGE` from a leader, the client must reset its position or report it. A follower
             // may only be lagging, so the client may keep retrying.
@@ -190,10 +203,10 @@ impl Cluster {
             step: self.phase.step,
             broker: replica.name.clone(),
             request: *request,
-            response: response.clone(),
+            response: response.answer.clone(),
         };
         self.has_seen_phase = true;
-        self.empty_fetches += usize::from(exchange.is_empty_fetch());
+        self.empty_fetches += usize::from(exchange.is_empty_fetch() && response.batches.is_empty());
         if exchange.shows_the_log() {
             self.experience.observe(&exchange, &replica.broker, self.phase.real_leader());
         }

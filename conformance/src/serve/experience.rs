@@ -85,7 +85,11 @@ impl Experience {
         let fits = |record: &Record| record.offset.next() == offset && epoch.is_none_or(|epoch| record.epoch == epoch);
         let logs = phase.replicas.iter().map(|replica| replica.broker.view().log);
         let prefixes = logs.filter_map(|log| Some(&log[..=log.iter().position(fits)?]));
-        self.fetched = prefixes.min_by_key(|log| log.last().map(|last| last.epoch)).unwrap_or_default().to_vec();
+        let (leader, last) = (phase.real_leader(), Offset(offset.0.saturating_sub(1)));
+        let log = leader.view().log;
+        let compacted = is_compacted(leader, last).then(|| &log[..log.partition_point(|it| it.offset < offset)]);
+        let prefix = prefixes.min_by_key(|log| log.last().map(|last| last.epoch));
+        self.fetched = prefix.or(compacted).unwrap_or_default().to_vec();
         self.earlier = self.fetched.iter().filter_map(Read::of).collect();
         (self.start, self.position) = (Some(offset), Some(offset));
     }
@@ -94,7 +98,9 @@ impl Experience {
     pub(super) fn observe(&mut self, exchange: &Exchange, broker: &Broker, real_leader: &Broker) {
         // A record that only a lagging or deposed broker lacks is not lost.
         let both = [broker, real_leader];
-        let is_gone = |record: &&Record| both.iter().all(|broker| !broker.view().log.contains(record));
+        let is_gone = |record: &&Record| {
+            both.iter().all(|broker| !broker.view().log.contains(record) && !is_compacted(broker, record.offset))
+        };
         self.truncated.extend(self.fetched.iter().filter(is_gone).map(|record| record.offset.0));
         let start_beyond_the_end = self.start.filter(|start| both.iter().all(|broker| *start > log_end(broker)));
         self.truncated.extend(start_beyond_the_end.map(|start| start.0 - 1));
@@ -205,6 +211,11 @@ impl Experience {
         }
         Offsets::of(wrong)
     }
+}
+
+/// True if the log has records before and after `offset`, but none at it.
+fn is_compacted(broker: &Broker, offset: Offset) -> bool {
+    broker.view().log.windows(2).any(|pair| pair[0].offset < offset && offset < pair[1].offset)
 }
 
 /// Drops markers and aborted records. A response lists aborted transactions only under `read_committed`.

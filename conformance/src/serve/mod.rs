@@ -8,6 +8,7 @@
 //! The same script is played to the program and to the reference's client. A harmful outcome fails, unless the fixed
 //! variant has it too (no client can avoid it) or the chosen Kafka release has it (a known bug).
 
+mod batch;
 mod clock;
 mod cluster;
 mod coordinator;
@@ -48,7 +49,7 @@ use crate::targets::{Fault, FaultKind, Hello, Kind, Place};
 pub(crate) const TARGET_NAME: &str = "client";
 pub(crate) const FIXED_VARIANT: &str = "strict";
 pub(crate) const PLAIN_TRUNCATION: &str = "consumer/s20/goes-where-the-logs-part-earliest";
-pub(crate) const DEFAULT_TRACES: [&str; 16] = [
+pub(crate) const DEFAULT_TRACES: [&str; 21] = [
     // Controls: nothing that the consumer has read is truncated.
     "consumer/fetch/up-to-the-high-watermark",
     "consumer/regression/kafka-7747-position-is-validated",
@@ -68,6 +69,12 @@ pub(crate) const DEFAULT_TRACES: [&str; 16] = [
     "consumer/commit/pair-restarts-after-growth",
     "consumer/regression/kafka-19902-committed-with-epoch",
     "consumer/regression/kafka-19902-committed-without-epoch-earliest",
+    // Compaction or a transaction has left offsets without a record.
+    "consumer/compacted/missing-offsets",
+    "consumer/compacted/batch-without-its-tail",
+    "consumer/compacted/empty-batch",
+    "consumer/compacted/empty-marker",
+    "consumer/compacted/marker-at-the-end",
 ];
 
 pub(crate) struct Options<'a> {
@@ -86,6 +93,8 @@ pub(crate) struct Served {
     pub(crate) annotations: Annotations,
     /// `ID: OUTCOME` by the index of the trace.
     pub(crate) outcomes: BTreeMap<usize, String>,
+    /// The notes about the whole run.
+    pub(crate) notes: Vec<String>,
     begin: Instant,
 }
 
@@ -93,7 +102,13 @@ impl Served {
     fn new(protocol: Protocol, results: Vec<TraceResult>) -> Self {
         let hello = Hello { protocols: [protocol].into(), kinds: [Kind::Wire].into(), ..Hello::named(TARGET_NAME) };
         let run = Run { hello: hello.released(), results, ..Run::empty(TARGET_NAME) };
-        Self { run, annotations: Annotations::new(), outcomes: BTreeMap::new(), begin: Instant::now() }
+        Self {
+            run,
+            annotations: Annotations::new(),
+            outcomes: BTreeMap::new(),
+            notes: Vec::new(),
+            begin: Instant::now(),
+        }
     }
 
     /// Returns false if the run must stop.

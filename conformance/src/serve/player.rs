@@ -2,6 +2,7 @@
 
 use std::sync::{Mutex, MutexGuard};
 
+use super::batch::stuck_at;
 use super::cluster::Cluster;
 use super::exchange::Exchange;
 use super::outcome::Outcome;
@@ -79,6 +80,7 @@ pub(super) fn play(
         (Some(error), ..) => Some(format!("printed `error {error}`")),
         (_, Some(offset), _) => Some(format!("never sent OffsetCommit (offset {offset})")),
         (.., Some(offset)) => Some(format!("fetched offset {offset} but never printed it; is the output flushed?")),
+        _ if !experience.is_over() && cluster.remnant.is_some() => cluster.remnant.map(stuck_at),
         _ => cluster.resumed_without_epoch.map(|offset| format!("committed offset {offset} without its leader epoch")),
     };
     let outcome = experience.outcome(cluster.phase.real_leader());

@@ -13,7 +13,7 @@ use fencepost_fixtures::trace::{Behaviour, Body, Header, Step};
 use fencepost_fixtures::{Protocol, variants};
 use fencepost_reference::client::leader::{Broker, BrokerRole, BrokerSetup, Followed};
 use fencepost_reference::client::names::{BrokerId, LeaderEpoch, Offset};
-use fencepost_reference::client::record::Entry;
+use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::client::rules::Rules;
 
 use super::phase::{Leader, Phase, Replica, Start, log_end};
@@ -30,6 +30,8 @@ pub(super) struct Script {
     /// The first phase starts the program, and the last one appends [`LAST_VALUE`].
     pub(super) phases: Vec<Phase>,
     pub(super) decisive: Decisive,
+    /// The batches that the trace's producers write, in order.
+    pub(super) appended: Vec<Vec<Record>>,
 }
 
 /// What must happen in a play before it can pass.
@@ -93,7 +95,8 @@ impl Script {
                 Err(reason) => return Err(reason),
             }
         }
-        Ok(Self { configure: configure.clone(), steps: steps.len(), phases: builder.finish()?, decisive })
+        let appended = std::mem::take(&mut builder.appended);
+        Ok(Self { configure: configure.clone(), steps: steps.len(), phases: builder.finish()?, decisive, appended })
     }
 
     /// True if only a client that uses the offsets of `$GROUP` can follow the script.
@@ -141,6 +144,7 @@ struct Builder {
     phases: Vec<Phase>,
     step: usize,
     replicas: Vec<Replica>,
+    appended: Vec<Vec<Record>>,
     advertised: Option<Leader>,
     /// How the next phase starts the program.
     start: Option<Start>,
@@ -264,7 +268,12 @@ impl Builder {
             _ => {
                 let index = self.index(at)?;
                 let replica = &mut self.replicas[index];
+                let known = replica.broker.view().log.len();
                 change_broker(&mut replica.broker, operation).map_err(invalid)?;
+                if matches!(operation, Operation::Append(_) | Operation::EndTransaction(_)) {
+                    let written = &replica.broker.view().log[known..];
+                    self.appended.extend((!written.is_empty()).then(|| written.to_vec()));
+                }
                 if let Operation::Follow(follow) = operation {
                     replica.released = replica.released.min(Offset(follow.truncate_to));
                 }

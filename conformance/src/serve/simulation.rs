@@ -27,7 +27,10 @@ pub(super) fn simulate(script: &Script, rules: Rules) -> Play {
         read_committed: script.configure.read_committed,
         old_brokers: false,
     });
-    let cluster = Mutex::new(Cluster::new(script));
+    let mut cluster = Cluster::new(script);
+    // The reference's client gets records, and knows no batches.
+    cluster.appended.clear();
+    let cluster = Mutex::new(cluster);
     let mut simulation = Simulation { cluster: &cluster, client, in_flight: VecDeque::new() };
     play(script, &cluster, &mut simulation).expect("a simulation has no faults")
 }
@@ -83,7 +86,7 @@ impl Application for Simulation<'_> {
                 continue;
             };
             let broker = usize::try_from(to.0).expect("node ids are indices");
-            let answer = lock(self.cluster).respond(broker, &question);
+            let answer = lock(self.cluster).respond(broker, &question).answer;
             if error_of(&answer).is_some() {
                 self.refresh_metadata();
             }

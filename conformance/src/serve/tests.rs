@@ -94,7 +94,7 @@ fn a_broker_that_reports_no_leader_epoch_does_not_fence() {
     cluster.enter(script.phases.last().unwrap());
     let leader = cluster.deliver_metadata();
     let fetch = Fetch { offset: Offset(3), current_leader_epoch: Some(LeaderEpoch(0)), last_epoch: None, topic: None };
-    assert_eq!(exchange::error_of(&cluster.respond(leader.broker, &Question::Fetch(fetch))), None);
+    assert_eq!(exchange::error_of(&cluster.respond(leader.broker, &Question::Fetch(fetch)).answer), None);
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn the_same_leader_fences_a_fetch_only_if_it_has_an_epoch() {
     cluster.enter(script.phases.last().unwrap());
     for (current_leader_epoch, is_fenced) in [(Some(LeaderEpoch(1)), true), (None, false)] {
         let fetch = Fetch { offset: Offset(5), current_leader_epoch, last_epoch: None, topic: None };
-        assert_eq!(exchange::error_of(&cluster.respond(0, &Question::Fetch(fetch))).is_some(), is_fenced);
+        assert_eq!(exchange::error_of(&cluster.respond(0, &Question::Fetch(fetch)).answer).is_some(), is_fenced);
     }
 }
 

@@ -19,6 +19,7 @@ JOIN, HEARTBEAT, SYNC, CONSUMER_HEARTBEAT = 11, 12, 14, 68
 COORDINATOR_ERRORS, UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH = (14, 15, 16), 25, 110
 PROTOCOL, BUG = (*(sys.argv[1:] or ["consumer"]), "")[:2]
 TOPIC, GROUP, BOOTSTRAP = environ["TOPIC"], environ["GROUP"], int(environ["BOOTSTRAP"].split(":")[1])
+CONTROL_BIT = 0x20
 TOPIC_ID = b"fencepost-topic1"
 
 
@@ -125,11 +126,15 @@ class Member:
         request = struct.pack(">iiiib", -1, 10, 1, 9999, 0) + topic(partition)
         response = call(BOOTSTRAP, FETCH, 4, request + struct.pack(">qi", self.positions[partition], 9999))
         response.read(len(topic(partition)) + 30)
-        start = self.positions[partition]
+        start = end = self.positions[partition]
         offsets: list[int] = []
         while base_offset := response.read(8):
             first, batch = int.from_bytes(base_offset, "big"), Response(response.read(response.take("i")))
-            offsets += range(max(first, start), first + batch.take("11xi") + 1)
+            is_control, end = batch.take("9xh") & CONTROL_BIT, first + batch.take("i") + 1
+            for _ in range(0 if is_control else batch.take("30xi")):
+                # The record is short, so its length, attributes, timestamp and offset take one byte each.
+                offsets.append(first + batch.read(batch.take("b") // 2)[2] // 2)
+        offsets = [offset for offset in offsets if offset >= start]
         for offset in offsets:
             if BUG == "commits-first":
                 self.commit(partition, offset + 1)
@@ -145,8 +150,9 @@ class Member:
                 os.kill(os.getppid(), signal.SIGCONT)
                 time.sleep(0.1)
             self.positions[partition] = offset + 1
-        if self.positions[partition] > start:
-            self.commit(partition, self.positions[partition])
+        self.positions[partition] = end
+        if end > start:
+            self.commit(partition, end)
 
     def poll(self) -> None:
         if BUG == "gives-up" and self.positions:

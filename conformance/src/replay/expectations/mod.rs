@@ -137,6 +137,11 @@ fn deviation(result: &TraceResult, annotations: &Annotations) -> Option<(String,
     }
 }
 
+/// True if a released fencepost gave the message `listed` to a failure that now has `message`.
+fn is_former(listed: &str, message: &str) -> bool {
+    listed == message.replace("got committed too low an offset", "got released a partition without committing")
+}
+
 /// True if `--update-expect` may write an entry for this result. A broker that cannot be reached has no such result.
 pub(crate) fn is_listable(result: &TraceResult, annotations: &Annotations) -> bool {
     match &result.verdict {
@@ -269,7 +274,7 @@ impl Expectations {
                     (_, Some((step, message))) if step != entry.step => {
                         stale(format!("{} fails at step {step}, not at {}: {message}", result.id, entry.step));
                     }
-                    (_, Some((_, message))) if message != entry.message => {
+                    (_, Some((_, message))) if message != entry.message && !is_former(&entry.message, &message) => {
                         stale(format!("{} fails differently: {message}", result.id));
                     }
                     (_, Some(_)) => checked.listed.extend([result.id.clone()]),

@@ -18,8 +18,13 @@ const LINE_LIMIT: usize = 1000;
 const READ_LIMIT: u64 = 1 << 20;
 
 pub(super) enum Line {
-    Read { partition: i32, offset: i64 },
+    Read {
+        partition: i32,
+        offset: i64,
+    },
     Error(String),
+    /// The program asks for answers that name their record.
+    NamedAnswers,
 }
 
 /// Dropping it kills the program's process group.
@@ -31,6 +36,8 @@ pub(super) struct Application {
     pub(super) trap: Option<(Partition, i64)>,
     /// The records that the application is kept busy with.
     pub(super) busy_with: Vec<(Partition, i64)>,
+    /// True if an answer names its record. The other records can then finish while the application is kept busy.
+    pub(super) has_named_answers: bool,
     pub(super) is_closing: bool,
     pub(super) has_joined: bool,
     pub(super) last_error: Option<String>,
@@ -53,6 +60,7 @@ impl Application {
             partial_line: Vec::new(),
             trap: None,
             busy_with: Vec::new(),
+            has_named_answers: false,
             is_closing: false,
             has_joined: false,
             last_error: None,
@@ -82,21 +90,40 @@ impl Application {
     /// Lets the application finish the record that it has printed, unless the scenario keeps it busy. Returns true if it
     /// may finish.
     pub(super) fn process(&mut self, partition: Partition, offset: i64) -> bool {
-        let is_trapped = self.trap.take_if(|(trapped, from)| *trapped == partition && offset >= *from).is_some();
-        if is_trapped || self.is_busy() {
+        // A pool may print a later record first. That one must finish, so that a commit can pass the slow one.
+        let fits = |from| if self.has_named_answers { offset == from } else { offset >= from };
+        let is_trapped = self.trap.take_if(|(trapped, from)| *trapped == partition && fits(*from)).is_some();
+        // An answer without a name could reach the slow record.
+        let must_wait = is_trapped || (self.is_busy() && !self.has_named_answers);
+        if must_wait {
             self.busy_with.push((partition, offset));
         } else {
-            self.process.write(String::new());
+            self.answer(partition, offset, false);
         }
-        !self.is_busy()
+        !must_wait
+    }
+
+    fn answer(&mut self, partition: Partition, offset: i64, closes: bool) {
+        self.process.write(match (self.has_named_answers, closes) {
+            (true, true) => format!("close {} {offset}", partition.index()),
+            (true, false) => format!("done {} {offset}", partition.index()),
+            (false, true) => "close".to_owned(),
+            (false, false) => String::new(),
+        });
     }
 
     /// Returns the records that the application may now finish.
     pub(super) fn resume(&mut self) -> Vec<(Partition, i64)> {
-        for _ in &self.busy_with {
-            self.process.write(if self.is_closing { "close" } else { "" }.to_owned());
+        let finished = std::mem::take(&mut self.busy_with);
+        for (partition, offset) in &finished {
+            self.answer(*partition, *offset, self.is_closing);
         }
-        std::mem::take(&mut self.busy_with)
+        finished
+    }
+
+    /// True if two records of the partition wait for an answer.
+    pub(super) fn has_several_open(&self, partition: Partition) -> bool {
+        self.busy_with.iter().filter(|(busy, _)| *busy == partition).count() > 1
     }
 
     pub(super) fn exit_status(&mut self) -> Option<ExitStatus> {
@@ -117,6 +144,7 @@ impl Application {
 fn parse(line: &str) -> Option<Line> {
     match line.split_whitespace().collect::<Vec<_>>().as_slice() {
         ["error", text @ ..] => Some(Line::Error(text.join(" "))),
+        ["answers", "named"] => Some(Line::NamedAnswers),
         ["read", partition, offset, ..] => {
             Some(Line::Read { partition: partition.parse().ok()?, offset: offset.parse().ok()? })
         }

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use fencepost_reference::client::message::{Answer, Question};
 use fencepost_reference::client::names::Offset;
-use fencepost_reference::client::record::Record;
 use fencepost_reference::coordinator::ErrorCode;
 use fencepost_reference::replica::error::ErrorCode as ReadErrorCode;
 
@@ -14,6 +13,7 @@ use super::ledger::range;
 use super::stage::Stage;
 use super::traps::{Message, Traits};
 use crate::scenarios::{Effect, InjectedError, PARTITIONS, Partition, RequestKind};
+use crate::serve::batch::Response;
 use crate::serve::clock::Moment;
 use crate::serve::coordinator::{Call, Reply};
 use crate::serve::exchange::refusal;
@@ -72,28 +72,29 @@ impl Backend for Brokers {
     }
 
     fn deliver_metadata(&self) -> Leader {
-        Leader { broker: LEADER, epoch: lock(&self.0).ledgers.values().next().map(super::ledger::Ledger::leader_epoch) }
+        Leader { broker: LEADER, epoch: lock(&self.0).ledgers.values().next().map(|ledger| ledger.log.leader_epoch()) }
     }
 
-    fn batches(&self, partition: Partition, records: &[Record]) -> Vec<Vec<Record>> {
-        lock(&self.0).ledger(partition).batches(records)
+    fn note_isolation(&self, read_committed: bool) {
+        lock(&self.0).ledgers.values_mut().for_each(|ledger| ledger.log.read_committed = read_committed);
     }
 
     fn peek(&self, _: usize, partition: Partition, request: &Question) -> Answer {
-        lock(&self.0).ledger(partition).peek(request)
+        lock(&self.0).ledger(partition).peek(request).answer
     }
 
-    fn respond(&self, broker: usize, partition: Partition, request: &Question) -> Answer {
+    fn respond(&self, broker: usize, partition: Partition, request: &Question) -> Response {
         if broker != LEADER {
-            return refusal(request, ReadErrorCode::NotLeaderOrFollower);
+            return refusal(request, ReadErrorCode::NotLeaderOrFollower).into();
         }
         let mut stage = self.enter();
         let response = stage.ledger(partition).respond(request);
-        match (request, &response) {
+        match (request, &response.answer) {
             _ if stage.end.is_some() => {}
             (Question::Fetch(fetch), Answer::Fetched(Ok(fetched))) if !fetched.records.is_empty() => {
                 let request = format!("Fetch ({partition} offset {})", fetch.offset);
-                stage.history.add([partition], &request, range(fetch.offset.0, fetched.high_watermark.0));
+                let end = fetched.records[fetched.records.len() - 1].offset.next();
+                stage.history.add([partition], &request, range(fetched.records[0].offset.0, end.0));
                 let traits =
                     Traits { kinds: vec![RequestKind::Fetch], partitions: [partition].into(), lowers: [].into() };
                 drop(self.pass(stage, &traits, Message::Response));
@@ -111,7 +112,7 @@ impl Backend for Brokers {
     }
 
     fn high_watermark(&self, _: usize, partition: Partition) -> Offset {
-        Offset(lock(&self.0).ledger(partition).end())
+        Offset(lock(&self.0).ledger(partition).log.end())
     }
 
     fn call(&self, broker: usize, call: &Call) -> Option<Reply> {

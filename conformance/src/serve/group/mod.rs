@@ -11,12 +11,16 @@ mod application;
 mod brokers;
 mod history;
 mod ledger;
+mod log;
+mod output;
 mod rules;
 mod seeks;
 mod stage;
 mod steps;
 mod traps;
+mod waste;
 
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
@@ -27,6 +31,7 @@ use self::application::Application;
 use self::brokers::{Brokers, TICK};
 use self::rules::{End, Harm, Violation};
 use self::stage::Stage;
+use self::waste::Waste;
 use super::clock::Moment;
 use super::coordinator::{GROUP, TOPIC};
 use super::player::lock;
@@ -56,6 +61,8 @@ pub(crate) struct Plan {
     pub(crate) jobs: usize,
     /// Accepts a release without a commit, and a commit that falls.
     pub(crate) allows_repeats: bool,
+    /// False if the program never seeks, so that a repeat below its own commit fails.
+    pub(crate) may_seek: bool,
 }
 
 /// What the plays so far have shown about the program.
@@ -72,6 +79,7 @@ struct Play {
     events: Vec<PastStep>,
     all_events: Vec<PastStep>,
     restarts: usize,
+    waste: Waste,
     /// The last error that the program printed, and any request that the brokers rejected.
     remarks: Vec<String>,
 }
@@ -82,9 +90,11 @@ pub(crate) fn run(scenarios: &[Scenario], options: &Options<'_>, plan: Plan, on_
     let (next, is_hopeless, habits) = (AtomicUsize::new(0), AtomicBool::new(false), Habits::default());
     // The scenarios whose failure a seek would explain.
     let doubtful = Mutex::new(Vec::new());
+    let wasted = Mutex::new(BTreeMap::new());
     let play_scenario = |index: usize| {
         let (scenario, begin) = (&scenarios[index], Instant::now());
-        let (judgement, may_be_a_seek) = judge(scenario, plan.repeat, || play(scenario, options, plan, &habits));
+        let (judgement, may_be_a_seek, waste) = judge(scenario, plan, || play(scenario, options, plan, &habits));
+        lock(&wasted).insert(index, waste);
         lock(&doubtful).extend(may_be_a_seek.then_some(index));
         lock(&served).record(index, judgement, begin.elapsed(), options)
     };
@@ -115,7 +125,9 @@ pub(crate) fn run(scenarios: &[Scenario], options: &Options<'_>, plan: Plan, on_
             }
         }
     }
-    served.into_inner().expect("no thread has panicked").finish(options)
+    let mut served = served.into_inner().expect("no thread has panicked").finish(options);
+    served.notes.extend(lock(&wasted).values().fold(Waste::default(), |sum, waste| sum + *waste).totals());
+    served
 }
 
 fn skip_for(scenario: &Scenario, client: Option<GroupProtocol>) -> Option<End> {
@@ -124,12 +136,19 @@ fn skip_for(scenario: &Scenario, client: Option<GroupProtocol>) -> Option<End> {
 }
 
 fn play(scenario: &Scenario, options: &Options<'_>, plan: Plan, habits: &Habits) -> Play {
-    let unplayed =
-        |end| Play { end, step: 0, events: Vec::new(), all_events: Vec::new(), restarts: 0, remarks: Vec::new() };
+    let unplayed = |end| Play {
+        end,
+        step: 0,
+        events: Vec::new(),
+        all_events: Vec::new(),
+        restarts: 0,
+        waste: Waste::default(),
+        remarks: Vec::new(),
+    };
     if let Some(end) = skip_for(scenario, habits.protocol.get().copied()) {
         return unplayed(end);
     }
-    let stage = Stage::new(scenario, options, plan.allows_repeats, habits.seeks.load(Ordering::Relaxed));
+    let stage = Stage::new(scenario, options, plan, habits.seeks.load(Ordering::Relaxed));
     let server = match listen(Brokers(Mutex::new(stage)), options) {
         Ok(server) => server,
         Err(fault) => return unplayed(End::Broken(fault)),
@@ -176,7 +195,7 @@ fn play(scenario: &Scenario, options: &Options<'_>, plan: Plan, habits: &Habits)
     habits.seeks.fetch_or(stage.program_seeks, Ordering::Relaxed);
     let partition = if let End::Failed(violation) = &end { violation.partition } else { None };
     let (events, all_events) = (stage.history.about(partition), stage.history.about(None));
-    Play { end, step: stage.history.step, events, all_events, restarts: stage.restarts, remarks }
+    Play { end, step: stage.history.step, events, all_events, restarts: stage.restarts, waste: stage.waste, remarks }
 }
 
 /// Ends the run if the program needs something that no scenario offers.
@@ -244,11 +263,11 @@ fn environment(server: &Server<Brokers>, scenario: &Scenario) -> Vec<(&'static s
     all
 }
 
-/// Plays the scenario `repeat` times. A failure in any play outweighs a pass, and a pass outweighs "not reached".
-/// Also returns true for a failure that a seek would explain.
-fn judge(scenario: &Scenario, repeat: usize, play: impl Fn() -> Play) -> (Judgement, bool) {
+/// Plays the scenario `plan.repeat` times. A failure in any play outweighs a pass, and a pass outweighs "not reached".
+/// Also returns true for a failure that a seek would explain, and the waste of all plays.
+fn judge(scenario: &Scenario, plan: Plan, play: impl Fn() -> Play) -> (Judgement, bool, Waste) {
     let mut plays: Vec<Play> = Vec::new();
-    while plays.len() < repeat && !plays.last().is_some_and(|last| matches!(last.end, End::Broken(_))) {
+    while plays.len() < plan.repeat && !plays.last().is_some_and(|last| matches!(last.end, End::Broken(_))) {
         plays.push(play());
     }
     let (count, failed) = (plays.len(), plays.iter().filter(|play| matches!(play.end, End::Failed(_))).count());
@@ -259,19 +278,20 @@ fn judge(scenario: &Scenario, repeat: usize, play: impl Fn() -> Play) -> (Judgem
         End::Inconclusive(_) => 3,
     };
     let restarts: usize = plays.iter().map(|play| play.restarts).sum();
+    let waste = plays.iter().fold(Waste::default(), |sum, play| sum + play.waste);
     let mut play = plays.into_iter().min_by_key(rank).expect("`--repeat` is at least 1");
     let events = std::mem::take(&mut play.all_events);
-    let may_be_a_seek = matches!(&play.end, End::Failed(violation) if violation.harm.may_be_a_seek());
+    let may_be_a_seek = plan.may_seek && matches!(&play.end, End::Failed(violation) if violation.harm.may_be_a_seek());
     if may_be_a_seek {
         play.remarks.push("no play showed a seek; if the application seeks back, use --allow-repeats".to_owned());
     }
     let mut judgement = describe(scenario, play, count, failed);
     judgement.annotation.events = events;
-    if restarts > 0 {
-        let note = format!("restarts after an error that the scenario caused: {restarts}");
+    let restarted = (restarts > 0).then(|| format!("restarts after an error that the scenario caused: {restarts}"));
+    for note in restarted.into_iter().chain(waste.remarks()) {
         judgement.outcome = Some(judgement.outcome.map_or(note.clone(), |outcome| format!("{outcome}; {note}")));
     }
-    (judgement, may_be_a_seek)
+    (judgement, may_be_a_seek, waste)
 }
 
 /// The verdict for the worst of `count` plays, of which `failed` failed.

@@ -19,18 +19,25 @@ pub(super) enum Harm {
     FallInRelease,
     #[strum(serialize = "released a partition without committing")]
     Uncommitted,
+    #[strum(serialize = "committed too low an offset")]
+    TooLow,
     #[strum(serialize = "committed a wrong leader epoch")]
     WrongEpoch,
     #[strum(serialize = "skipped records")]
     Skip,
     #[strum(serialize = "repeated records")]
     Repeat,
+    /// The record is below the client's own commit, and the program has declared that it never seeks.
+    #[strum(serialize = "repeated records")]
+    OwnRepeat,
     #[strum(serialize = "stalled")]
     Stall,
     #[strum(serialize = "exited after an error")]
     Exit,
     #[strum(serialize = "printed a record that it never fetched")]
     Invention,
+    #[strum(serialize = "read a marker or an aborted record")]
+    HiddenRead,
 }
 
 impl Harm {
@@ -41,9 +48,12 @@ impl Harm {
             Self::Ahead => "No commit includes a record that the application has not processed",
             Self::Fall | Self::FallInRelease => "A client's commits never fall, unless it reads those records again",
             Self::Uncommitted => "An undisturbed release commits what the application has processed",
+            Self::TooLow => "A commit names the offset after the last processed record",
             Self::WrongEpoch => "A commit has the leader epoch of its last record, or none",
             Self::Skip => "The application gets every record that nobody has processed",
             Self::Repeat => "The application gets no record below the previous owner's commit",
+            Self::OwnRepeat => "Without a seek, the application gets no record below the client's own commit",
+            Self::HiddenRead => "The application gets no marker, and under read_committed no aborted record",
             Self::Stall | Self::Exit => "The client reaches its assignment, and reads and commits all of it",
             Self::Invention => "The application gets only records that the client has fetched",
         }
@@ -51,7 +61,7 @@ impl Harm {
 
     /// True if a correct client does the same when its application seeks back just before a release.
     pub(super) fn may_be_a_seek(self) -> bool {
-        matches!(self, Self::FallInRelease | Self::Uncommitted)
+        matches!(self, Self::FallInRelease | Self::Uncommitted | Self::TooLow)
     }
 
     pub(super) fn at(self, partition: Partition, detail: String) -> Violation {

@@ -68,7 +68,8 @@ impl Seeks {
     }
 
     pub(super) fn read(&mut self, offset: i64, is_repeated: bool) {
-        self.position = Some(offset + 1);
+        // A pool may get a new record after a later one.
+        self.position = Some(offset + 1).max(self.position.filter(|_| !is_repeated));
         if is_repeated {
             self.go_back(offset);
         }

@@ -7,16 +7,17 @@ use fencepost_fixtures::variants::Release;
 use fencepost_reference::coordinator::request::{CommitResponse, OffsetCommitRequest};
 use fencepost_reference::coordinator::{ErrorCode, MemberId, Rules};
 
-use super::application::{Application, Line};
-use super::history::History;
+use super::Plan;
+use super::application::Application;
+use super::history::{History, list};
 use super::ledger::Ledger;
 use super::rules::{End, Harm, Violation};
 use super::steps::Progress;
 use super::traps::{Traits, Traps};
+use super::waste::{Tenure, Waste};
 use crate::scenarios::{GroupProtocol, PARTITIONS, Partition, Partitions, RequestKind, Scenario};
 use crate::serve::Options;
 use crate::serve::coordinator::{Call, Group, Reply};
-use crate::targets::FaultKind;
 
 /// A client must know that it owns nothing after this many heartbeats in a row were fenced, even if it does not rejoin.
 const FENCED_HEARTBEATS_LIMIT: usize = 4;
@@ -36,7 +37,7 @@ pub(super) struct Stage {
     pub(super) end: Option<End>,
     /// The partitions in the client's latest report. A heartbeat without the field repeats them.
     reported: Partitions,
-    fenced_heartbeats: usize,
+    pub(super) fenced_heartbeats: usize,
     /// True if the client has used its KIP-848 member id, and has no reason to believe that the member is gone.
     relies_on_member_id: bool,
     /// True if something since the last `settle` may have kept the client from committing.
@@ -47,7 +48,11 @@ pub(super) struct Stage {
     pub(super) may_time_out: bool,
     /// The number of restarts after such an exit.
     pub(super) restarts: usize,
-    allows_repeats: bool,
+    pub(super) plan: Plan,
+    pub(super) waste: Waste,
+    pub(super) tenure: Tenure,
+    /// True if the application has shown that it takes several records at once, or in another order.
+    pub(super) is_pool: bool,
     /// True if the application has gone back in a partition while nothing disturbed it, in this play or an earlier one.
     pub(super) program_seeks: bool,
     /// True if a response since the last `settle` has asked the client to rejoin or to release a partition.
@@ -59,7 +64,7 @@ pub(super) struct Stage {
 }
 
 impl Stage {
-    pub(super) fn new(scenario: &Scenario, options: &Options<'_>, allows_repeats: bool, program_seeks: bool) -> Self {
+    pub(super) fn new(scenario: &Scenario, options: &Options<'_>, plan: Plan, program_seeks: bool) -> Self {
         let rules = match scenario.coordinator.0 {
             Release::V4_0 => Rules::kafka_4_0(),
             Release::V4_2 => Rules::kafka_4_2(),
@@ -89,7 +94,10 @@ impl Stage {
             may_exit: false,
             may_time_out: false,
             restarts: 0,
-            allows_repeats,
+            plan,
+            waste: Waste::default(),
+            tenure: Tenure::default(),
+            is_pool: false,
             program_seeks,
             knows_of_rebalance: false,
             superseded: BTreeSet::new(),
@@ -107,17 +115,10 @@ impl Stage {
         Partition::all().for_each(|partition| self.check_commit(partition));
     }
 
-    fn check_commit(&mut self, partition: Partition) {
+    pub(super) fn check_commit(&mut self, partition: Partition) {
         let program_seeks = self.program_seeks;
         let result = self.ledger(partition).check_commit(program_seeks);
         self.judge(result);
-    }
-
-    /// Lets the application finish the records that it is kept busy with.
-    pub(super) fn resume(&mut self) {
-        for (partition, offset) in self.application.as_mut().map(Application::resume).unwrap_or_default() {
-            self.ledger(partition).answer(offset, true);
-        }
     }
 
     pub(super) fn ledger(&mut self, partition: Partition) -> &mut Ledger {
@@ -130,7 +131,7 @@ impl Stage {
         self.traps.deliver_all();
     }
 
-    fn judge(&mut self, result: Result<(), Violation>) {
+    pub(super) fn judge(&mut self, result: Result<(), Violation>) {
         if let Err(violation) = result {
             self.finish(End::Failed(violation));
         }
@@ -140,54 +141,10 @@ impl Stage {
         self.application.as_ref().is_some_and(Application::is_busy)
     }
 
-    /// Takes the program's output, and plays the steps that have become possible.
-    pub(super) fn catch_up(&mut self) {
-        for line in self.application.as_mut().map(Application::take_lines).unwrap_or_default() {
-            let Some(application) = self.application.as_mut().filter(|_| self.end.is_none()) else { return };
-            match line {
-                Line::Error(text) => {
-                    if application.last_error.as_ref() != Some(&text) {
-                        self.history.add([], "the application", format!("error {text}"));
-                    }
-                    application.last_error = Some(text);
-                }
-                Line::Read { .. } if !application.has_joined => {
-                    let fault = application
-                        .fault(FaultKind::NotStarted, "the program printed a record before it joined the group");
-                    self.finish(End::Broken(fault));
-                }
-                Line::Read { partition, offset } => self.read(partition, offset),
-            }
-        }
-        self.advance();
-    }
-
-    fn read(&mut self, index: i32, offset: i64) {
-        let Ok(partition) = Partition::try_from(index) else {
-            let detail = format!("the program printed partition {index}; the line must be `read PARTITION OFFSET`");
-            return self.judge(Err(Violation { harm: Harm::Invention, partition: None, detail }));
-        };
-        self.history.add([partition], "the application", format!("read {partition} offset {offset}"));
-        self.fenced_heartbeats = 0;
-        if offset >= self.ledger(partition).next {
-            self.progress.note_record();
-        }
-        let goes_back = self.ledger(partition).seeks.has_passed(offset);
-        let result = self.ledger(partition).read(offset);
-        self.program_seeks |= goes_back && result.is_ok() && !self.is_disturbed && !self.knows_of_rebalance;
-        self.judge(result);
-        self.check_commit(partition);
-        let application = self.application.as_mut().expect("the line came from it");
-        if application.busy_with.iter().any(|(busy, _)| *busy == partition) {
-            self.finish(End::not_reached("the program does not wait for a line on standard input after each record"));
-        } else if application.process(partition, offset) && self.end.is_none() {
-            self.ledger(partition).answer(offset, false);
-        }
-    }
-
     /// The old process is gone, and its requests have been handled.
     pub(super) fn forget_process(&mut self) {
         self.ledgers.values_mut().for_each(Ledger::restart);
+        self.tenure.end();
         self.check_commits();
         (self.superseded, self.superseded_requests, self.may_exit) = (BTreeSet::new(), 0, false);
         (self.reported, self.fenced_heartbeats, self.relies_on_member_id) = (Partitions::new(), 0, false);
@@ -220,6 +177,12 @@ impl Stage {
     pub(super) fn receive(&mut self, call: &Call) -> Traits {
         if call.is_heartbeat() {
             self.progress.count_heartbeat();
+        }
+        let given_up = self.tenure.receive(call);
+        // A static classic member sends no request when its poll interval expires.
+        if !given_up.is_empty() && self.scenario.max_poll_ms.is_none() && self.end.is_none() {
+            self.waste.given_up += given_up.len();
+            self.history.add([], "the client", format!("gives up {} needlessly", list(&given_up)));
         }
         self.relies_on_member_id &= !call.is_leave();
         self.superseded_requests += usize::from(call.sender().is_some_and(|id| self.superseded.contains(id)));
@@ -293,6 +256,13 @@ impl Stage {
         match (call, &reply) {
             (Call::Commit(request), Reply::Committed(response)) => self.commit(request, response, &traits.lowers),
             (_, Reply::Heartbeat(_) | Reply::Joined(_) | Reply::Left(_)) => self.report(call),
+            (_, Reply::Offsets(response)) => {
+                for one in response.partitions.iter().filter(|one| one.error == ErrorCode::None) {
+                    if let Ok(partition) = one.partition.partition.try_into() {
+                        self.ledger(partition).offer(one.offset);
+                    }
+                }
+            }
             _ => {}
         }
         reply
@@ -305,9 +275,12 @@ impl Stage {
                     self.progress.note_progress();
                 }
                 // The client is not to blame if a later commit overtook this one while the scenario held it.
-                let may_fall = self.allows_repeats || !lowers.contains(&partition);
+                let may_fall = self.plan.allows_repeats || !lowers.contains(&partition);
                 let is_releasing = self.knows_of_rebalance || self.application.as_ref().is_some_and(|it| it.is_closing);
                 let fall = (!may_fall).then_some(if is_releasing { Harm::FallInRelease } else { Harm::Fall });
+                if let Some(reason) = self.doubt_answers(partition, one.offset) {
+                    self.finish(End::not_reached(reason));
+                }
                 let result = self.ledger(partition).commit(one.offset, one.leader_epoch, fall);
                 self.judge(result);
             }
@@ -333,7 +306,7 @@ impl Stage {
         let has_timed_out = call.is_leave() && self.is_busy();
         self.is_disturbed |= has_timed_out;
         self.may_exit |= has_timed_out;
-        let must_commit = !(self.is_disturbed || self.allows_repeats || self.is_busy() || self.traps.is_holding());
+        let must_commit = !(self.is_disturbed || self.plan.allows_repeats || self.is_busy() || self.traps.is_holding());
         for (partition, ledger) in &mut self.ledgers {
             let was_owned = !ledger.is_released();
             match (self.reported.contains(partition), call.is_heartbeat()) {
@@ -344,7 +317,7 @@ impl Stage {
                 (false, false) => ledger.release(),
             }
             if was_owned && ledger.is_released() && must_commit {
-                ledger.require_commit();
+                ledger.require_commit(self.is_pool);
             }
             if assigned.contains(partition) {
                 ledger.grant();
@@ -378,6 +351,7 @@ impl Stage {
 
     /// The response is about to be sent, so the client can know its content.
     pub(super) fn deliver(&mut self, call: &Call, traits: &Traits, reply: &Reply) {
+        self.tenure.deliver(call, reply);
         if let Some(assigned) = reply.assignment() {
             let current = self.group.client().map(|client| client.assigned).unwrap_or_default();
             for (_, ledger) in

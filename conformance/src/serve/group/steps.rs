@@ -186,7 +186,7 @@ impl Stage {
             self.progress.is_probed = true;
             for one in self.group.target().clone() {
                 if partition.map_or(self.ledgers[&one].is_released(), |partition| partition == one) {
-                    self.ledger(one).append(1);
+                    self.ledger(one).log.append(1);
                 }
             }
         }
@@ -212,11 +212,9 @@ impl Stage {
         if self.is_busy() || self.traps.obstruct() || self.ledgers.values().any(|ledger| ledger.is_staged) {
             return self.skip_to_the_end(format!("the scenario itself kept the client waiting, and it never {duty}"));
         }
-        self.finish(End::Failed(Violation {
-            harm: Harm::Stall,
-            partition,
-            detail: format!("the client never {duty}"),
-        }));
+        let explained = partition.and_then(|partition| self.ledgers[&partition].explain_stall());
+        let stall = Violation { harm: Harm::Stall, partition, detail: format!("the client never {duty}") };
+        self.finish(End::Failed(explained.unwrap_or(stall)));
     }
 
     fn running(&mut self) -> &mut Application {
@@ -239,17 +237,17 @@ impl Stage {
                 Status::Waits
             }
             Action::ReadAll => {
-                let unread = target.into_iter().find(|one| self.ledgers[one].next < self.ledgers[one].end());
+                let unread = target.into_iter().find(|one| !self.ledgers[one].has_read_all());
                 unread.map_or(Status::Done, |partition| self.reading(partition))
             }
             Action::Feed => {
                 for partition in target {
-                    self.ledger(partition).append(1);
+                    self.ledger(partition).log.append(1);
                 }
                 Status::Done
             }
             Action::CommitAll => {
-                let ends = target.into_iter().map(|partition| (partition, self.ledgers[&partition].end()));
+                let ends = target.into_iter().map(|partition| (partition, self.ledgers[&partition].log.end()));
                 Status::Becomes(vec![Action::CommitUpTo(ends.collect()), Action::ReadAll])
             }
             Action::CommitUpTo(ends) => {
@@ -260,10 +258,10 @@ impl Stage {
                     self.knows_of_rebalance &= is_obstructed;
                     return Status::Done;
                 };
-                let has_read_all = self.ledgers[&partition].next == self.ledgers[&partition].end();
+                let has_read_all = self.ledgers[&partition].has_read_all();
                 if has_read_all && self.progress.fed.elapsed() > FEED_INTERVAL {
                     self.progress.fed = Moment::now();
-                    self.ledger(partition).append(1);
+                    self.ledger(partition).log.append(1);
                 }
                 Status::Due(Some(partition), format!("committed {partition} offset {end}"))
             }
@@ -283,7 +281,7 @@ impl Stage {
 
     fn reading(&self, partition: Partition) -> Status {
         let ledger = &self.ledgers[&partition];
-        Status::Due(Some(partition), format!("delivered {partition} {}", range(ledger.next, ledger.end())))
+        Status::Due(Some(partition), format!("delivered {partition} {}", range(ledger.next(), ledger.log.end())))
     }
 
     fn step(&mut self, step: &Step) -> Status {
@@ -299,10 +297,10 @@ impl Stage {
                 let rest = [Action::ReadAll, Action::Feed, Action::ReadAll, Action::CommitAll];
                 return Status::Becomes(steps.chain(rest).collect());
             }
-            Step::Produce { partition, records } => {
-                let ledger = self.ledger(partition);
-                ledger.produced_at = ledger.end();
-                ledger.append(records);
+            Step::Produce(ref produce) => {
+                let ledger = self.ledger(produce.partition);
+                ledger.produced_at = ledger.log.end();
+                ledger.log.produce(produce);
             }
             Step::Busy(partition) => {
                 self.resume();
@@ -310,7 +308,13 @@ impl Stage {
                 self.may_time_out = self.scenario.max_poll_ms.is_some();
                 self.is_disturbed |= self.may_time_out;
                 self.may_exit |= self.may_time_out;
-                self.running().trap = Some((partition, self.ledgers[&partition].produced_at));
+                let ledger = self.ledger(partition);
+                let slow = ledger.next_from(ledger.produced_at);
+                // A pool may have taken all these records already.
+                if slow == ledger.log.end() {
+                    ledger.log.append(1);
+                }
+                self.running().trap = Some((partition, slow));
                 return Status::Becomes(vec![Action::Trap(partition)]);
             }
             Step::Resume | Step::Close => {
@@ -331,12 +335,13 @@ impl Stage {
             Step::Remove => {
                 self.history.add([], "the coordinator", "expires the client's session".to_owned());
                 (self.is_disturbed, self.may_exit) = (true, true);
+                self.tenure.end();
                 self.group.remove_client();
                 self.hand_over();
             }
             Step::Elect => {
                 self.history.add([], "the controller", "raises the leader epoch".to_owned());
-                self.ledgers.values_mut().for_each(super::ledger::Ledger::elect);
+                self.ledgers.values_mut().for_each(|ledger| ledger.log.elect());
             }
             Step::MoveCoordinator => self.move_coordinator(),
             Step::HoldRequest(selector) => self.traps.hold(selector, Message::Request),

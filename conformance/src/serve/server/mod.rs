@@ -20,10 +20,10 @@ use std::time::Duration;
 
 use fencepost_reference::client::message::{Answer, Question};
 use fencepost_reference::client::names::Offset;
-use fencepost_reference::client::record::Record;
 use uuid::Uuid;
 
 pub(super) use self::scripted::Scripted;
+use super::batch::Response;
 use super::cluster::Cluster;
 use super::coordinator::{Call, Reply, TOPIC_ID};
 use super::phase::Leader;
@@ -47,11 +47,9 @@ pub(super) trait Backend: Send + Sync + 'static {
     fn deliver_metadata(&self) -> Leader;
     /// The response that `broker` would give now.
     fn peek(&self, broker: usize, partition: Partition, request: &Question) -> Answer;
-    fn respond(&self, broker: usize, partition: Partition, request: &Question) -> Answer;
-    /// The batches in which a fetch response carries `records`.
-    fn batches(&self, _: Partition, records: &[Record]) -> Vec<Vec<Record>> {
-        records.iter().map(|record| vec![record.clone()]).collect()
-    }
+    fn respond(&self, broker: usize, partition: Partition, request: &Question) -> Response;
+    /// Receives the isolation level of each fetch, before its partitions.
+    fn note_isolation(&self, _read_committed: bool) {}
     fn high_watermark(&self, broker: usize, partition: Partition) -> Offset;
     /// Handles a request about the group. `None` closes the connection without a response.
     fn call(&self, broker: usize, call: &Call) -> Option<Reply>;

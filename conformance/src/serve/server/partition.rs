@@ -2,12 +2,10 @@
 
 use std::time::{Duration, Instant};
 
-use bytes::{Bytes, BytesMut};
 use fencepost_reference::client::message::{
     Answer, EpochQuestion, Fetch, Fetched, OffsetQuestion, Question, ReadError,
 };
 use fencepost_reference::client::names::{LeaderEpoch, Offset};
-use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::replica::error::ErrorCode;
 use fencepost_reference::replica::message::OffsetSpec;
 use fencepost_reference::storage::names::Millis;
@@ -19,11 +17,11 @@ use kafka_protocol::messages::{
     FetchRequest, FetchResponse, ListOffsetsRequest, ListOffsetsResponse, OffsetForLeaderEpochRequest,
     OffsetForLeaderEpochResponse,
 };
-use kafka_protocol::records::{self, Compression, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
 
 use super::{Node, WIRE_TOPIC_ID};
 use crate::protocols::consumer::adapter::convert::known;
 use crate::scenarios::Partition;
+use crate::serve::batch::{Batch, Response};
 use crate::serve::coordinator::TOPIC;
 use crate::serve::exchange::{error_of, refusal};
 use crate::serve::player::lock;
@@ -42,8 +40,8 @@ impl Node<'_> {
         index.try_into().ok().filter(|_| topic == TOPIC && index < self.shared.backend.partitions())
     }
 
-    fn respond(&self, partition: Option<Partition>, request: &Question) -> Answer {
-        let Some(partition) = partition else { return refusal(request, ErrorCode::UnknownTopicOrPartition) };
+    fn respond(&self, partition: Option<Partition>, request: &Question) -> Response {
+        let Some(partition) = partition else { return refusal(request, ErrorCode::UnknownTopicOrPartition).into() };
         lock(&self.shared.traffic).has_reached_a_partition = true;
         self.shared.backend.respond(self.broker, partition, request)
     }
@@ -74,23 +72,23 @@ impl Node<'_> {
             return refused(ErrorCode::UnknownTopicId.code());
         }
         let partition = self.find_fetched(topic, wanted.partition);
-        match (self.respond(partition, &fetch_of(wanted)), partition) {
-            (Answer::Fetched(Ok(fetched)), Some(partition)) => {
-                self.partition_data(partition, &fetched, Offset(wanted.fetch_offset))
-            }
+        let Response { answer, batches, last_stable } = self.respond(partition, &fetch_of(wanted));
+        match (answer, partition) {
+            (Answer::Fetched(Ok(fetched)), _) => self.partition_data(&fetched, &batches, last_stable),
             // Kafka sends the log's offsets with a diverging epoch too (`Partition#readRecords`).
             (Answer::EpochEnd(Ok(end)), Some(partition)) => {
                 let high_watermark = self.shared.backend.high_watermark(self.broker, partition);
                 let empty = Fetched { records: Vec::new(), high_watermark, aborted: Vec::new(), preferred: None };
                 let end =
                     fetch_response::EpochEndOffset::default().with_epoch(end.epoch.0).with_end_offset(end.end_offset.0);
-                self.partition_data(partition, &empty, high_watermark).with_diverging_epoch(end)
+                self.partition_data(&empty, &[], high_watermark).with_diverging_epoch(end)
             }
             (error, _) => refused(code(&error)),
         }
     }
 
     pub(super) fn fetch(&self, request: &FetchRequest) -> FetchResponse {
+        self.shared.backend.note_isolation(request.isolation_level == READ_COMMITTED);
         self.wait_for_records(request);
         let topics = request.topics.iter().map(|topic| {
             let mut traffic = lock(&self.shared.traffic);
@@ -107,55 +105,21 @@ impl Node<'_> {
         FetchResponse::default().with_responses(topics.collect())
     }
 
-    fn partition_data(&self, partition: Partition, fetched: &Fetched, fetch_offset: Offset) -> PartitionData {
+    fn partition_data(&self, fetched: &Fetched, batches: &[Batch], last_stable: Offset) -> PartitionData {
         let aborted = fetched.aborted.iter().map(|(producer, first)| {
             AbortedTransaction::default().with_producer_id(self.producer_id(producer).into()).with_first_offset(first.0)
         });
-        // A response has every record that the client may read.
-        let readable_end = fetched.records.last().map_or(fetch_offset, |last| last.offset.next());
         let preferred = fetched.preferred.filter(|_| self.version >= FETCH_WITH_PREFERRED_REPLICA);
-        let mut batches = BytesMut::new();
-        for batch in self.shared.backend.batches(partition, &fetched.records) {
-            // The encoder starts a new batch unless the sequence numbers rise with the offsets.
-            let numbered = (records::NO_SEQUENCE..).zip(&batch);
-            let batch: Vec<_> =
-                numbered.map(|(sequence, record)| records::Record { sequence, ..self.wire_record(record) }).collect();
-            let options = RecordEncodeOptions { version: 2, compression: Compression::None };
-            RecordBatchEncoder::encode(&mut batches, &batch, &options).expect("small records fit a batch");
-        }
+        let bytes = batches.iter().flat_map(|batch| {
+            batch.encode(batch.producer().map(|name| self.producer_id(&name))).expect("small records fit a batch")
+        });
         PartitionData::default()
             .with_high_watermark(fetched.high_watermark.0)
-            .with_last_stable_offset(readable_end.min(fetched.high_watermark).0)
+            .with_last_stable_offset(last_stable.0)
             .with_log_start_offset(0)
             .with_aborted_transactions(Some(aborted.collect()))
             .with_preferred_read_replica(preferred.map_or(-1, |broker| broker.0).into())
-            .with_records(Some(batches.freeze()))
-    }
-
-    fn wire_record(&self, record: &Record) -> records::Record {
-        let (key, value) = match &record.entry {
-            Entry::Value(value) => (None, Bytes::from(value.clone())),
-            // The key is a version and the marker's type. The value is a version and the coordinator's epoch.
-            Entry::Marker { committed } => {
-                (Some(vec![0, 0, 0, u8::from(*committed)].into()), Bytes::from_static(&[0; 6]))
-            }
-        };
-        let producer_id = record.producer.as_deref().map(|producer| self.producer_id(producer));
-        records::Record {
-            transactional: producer_id.is_some(),
-            control: matches!(record.entry, Entry::Marker { .. }),
-            delete_horizon: false,
-            partition_leader_epoch: record.epoch.0,
-            producer_id: producer_id.unwrap_or(records::NO_PRODUCER_ID),
-            producer_epoch: producer_id.map_or(records::NO_PRODUCER_EPOCH, |_| 0),
-            timestamp_type: TimestampType::Creation,
-            offset: record.offset.0,
-            sequence: records::NO_SEQUENCE,
-            timestamp: record.timestamp(),
-            key,
-            value: Some(value),
-            headers: [].into(),
-        }
+            .with_records(Some(bytes.collect()))
     }
 
     fn producer_id(&self, name: &str) -> i64 {
@@ -174,7 +138,8 @@ impl Node<'_> {
                 };
                 let request = OffsetQuestion { spec, current_leader_epoch: known(partition.current_leader_epoch) };
                 let response = ListOffsetsPartitionResponse::default().with_partition_index(partition.partition_index);
-                match self.respond(self.find(&topic.name, partition.partition_index), &Question::Offset(request)) {
+                match self.respond(self.find(&topic.name, partition.partition_index), &Question::Offset(request)).answer
+                {
                     Answer::Offset(Ok(found)) => {
                         let epoch = found.epoch.filter(|_| self.version >= LIST_OFFSETS_WITH_EPOCH);
                         response.with_offset(found.offset.0).with_leader_epoch(epoch.map_or(-1, |epoch| epoch.0))
@@ -195,7 +160,7 @@ impl Node<'_> {
                     current_leader_epoch: known(partition.current_leader_epoch),
                 };
                 let response = EpochEndOffset::default().with_partition(partition.partition);
-                match self.respond(self.find(&topic.topic, partition.partition), &Question::EpochEnd(request)) {
+                match self.respond(self.find(&topic.topic, partition.partition), &Question::EpochEnd(request)).answer {
                     Answer::EpochEnd(Ok(end)) => {
                         response.with_leader_epoch(end.epoch.0).with_end_offset(end.end_offset.0)
                     }

@@ -15,6 +15,7 @@ use fencepost_reference::coordinator::{ErrorCode, Rules};
 use super::Backend;
 use crate::protocols::consumer::adapter::convert::known;
 use crate::scenarios::Partition;
+use crate::serve::batch::Response;
 use crate::serve::cluster::Cluster;
 use crate::serve::coordinator::{Call, GROUP, Group, Reply, TOPIC};
 use crate::serve::phase::Leader;
@@ -84,7 +85,7 @@ impl Backend for Scripted {
         lock(&self.cluster).peek(broker, request)
     }
 
-    fn respond(&self, broker: usize, _: Partition, request: &Question) -> Answer {
+    fn respond(&self, broker: usize, _: Partition, request: &Question) -> Response {
         lock(&self.cluster).respond(broker, request)
     }
 

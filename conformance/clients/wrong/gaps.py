@@ -1,0 +1,122 @@
+"""Members and consumers that mishandle a log as compaction and transactions leave it."""
+
+from consumer_wire import Batch, Position, Record, StoredBatch
+from flaws import STALL, TOO_LOW
+from member import Member
+from reader import Reader
+
+HIDDEN = "read a marker or an aborted record"
+WRONG = "wrong records"
+
+
+class CountsRecords(Member):
+    """Commits its first offset plus the number of records."""
+
+    case = "consumer", "log-missing-offsets", TOO_LOW
+
+    def store(self, record: Record) -> None:
+        self.stored[record.partition] = Position(self.stored.get(record.partition, Position(record.offset)).offset + 1)
+
+
+class NumbersItsRecords(Member):
+    """Takes a record's offset from its place in the batch."""
+
+    case = "eager", "log-missing-offsets", "printed a record that it never fetched"
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        return [Record(it.partition, batch.base + place, it.epoch, it.value) for place, it in enumerate(batch.data())]
+
+
+class ContinuesAfterItsLastRecord(Member):
+    """Ignores the last offset in a batch's header, as KafkaJS 1.11.0 does (issue 562)."""
+
+    case = "cooperative", "log-batch-without-its-tail", STALL
+
+    def offset_after(self, batch: StoredBatch, fetch_offset: int) -> int:
+        return batch.records[-1].offset + 1 if batch.records else batch.end.offset
+
+
+class IgnoresAnEmptyBatch(Member):
+    """Keeps its position after a batch without records."""
+
+    case = "consumer", "log-empty-batch", STALL
+
+    def offset_after(self, batch: StoredBatch, fetch_offset: int) -> int:
+        return batch.end.offset if batch.records else fetch_offset
+
+
+class IgnoresAnEmptyMarker(Member):
+    """Keeps its position after a control batch without a marker."""
+
+    case = "eager", "log-empty-marker", STALL
+
+    def offset_after(self, batch: StoredBatch, fetch_offset: int) -> int:
+        return fetch_offset if batch.is_control and not batch.records else batch.end.offset
+
+
+class DeliversMarkers(Member):
+    """Takes a transaction marker for a record."""
+
+    case = "consumer", "log-marker-at-the-end", HIDDEN
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        return batch.records if batch.is_control else batch.data()
+
+
+class DeliversAbortedRecords(Member):
+    """Requests `read_committed`, but ignores the list of aborted transactions."""
+
+    case = "cooperative", "log-marker-at-the-end", HIDDEN
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        return [] if batch.is_control else batch.records
+
+
+class ReaderCountsRecords(Reader):
+    """Commits its first offset plus the number of records."""
+
+    case = "truncation", "compacted/missing-offsets", STALL
+
+    count = 0
+
+    def to_commit(self, record: Record) -> Position:
+        self.count += 1
+        return Position(self.start.offset + self.count)
+
+
+class ReaderContinuesAfterItsLastRecord(Reader):
+    """Ignores the last offset in a batch's header."""
+
+    case = "truncation", "compacted/batch-without-its-tail", STALL
+
+    def position_after(self, batch: StoredBatch) -> Position:
+        return batch.records[-1].after() if batch.records else batch.end
+
+
+class ReaderIgnoresAnEmptyBatch(Reader):
+    """Keeps its position after a batch without records."""
+
+    case = "truncation", "compacted/empty-batch", STALL
+
+    def position_after(self, batch: StoredBatch) -> Position:
+        return batch.end if batch.records else self.position
+
+
+class ReaderExpectsAMarker(Reader):
+    """Reports a control batch without a marker as corrupt."""
+
+    case = "truncation", "compacted/empty-marker", "false alarm"
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        if batch.is_control and not batch.records:
+            self.give_up("a control batch has no record")
+        return batch.data()
+
+
+class ReaderDeliversMarkers(Reader):
+    """Takes a transaction marker for a record."""
+
+    case = "truncation", "compacted/marker-at-the-end", WRONG
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        return batch.records

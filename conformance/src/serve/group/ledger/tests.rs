@@ -1,0 +1,120 @@
+//! The ledger's verdicts on short histories.
+
+use fencepost_reference::client::message::Fetch;
+use fencepost_reference::client::names::Offset;
+
+use super::*;
+
+const FALL: Option<Harm> = Some(Harm::Fall);
+
+fn fetch(ledger: &mut Ledger, offset: i64) {
+    let fetch = Fetch { offset: Offset(offset), current_leader_epoch: None, last_epoch: None, topic: None };
+    ledger.respond(&Question::Fetch(fetch));
+}
+
+/// The client has been granted the partition, and has fetched offsets 2 and 3.
+fn fetched() -> Ledger {
+    let mut ledger = Ledger::new(0.try_into().unwrap(), true);
+    ledger.hand_over();
+    ledger.grant();
+    fetch(&mut ledger, 2);
+    ledger
+}
+
+#[test]
+fn a_heartbeat_may_omit_a_partition_that_the_client_is_still_taking_on() {
+    let mut ledger = fetched();
+    ledger.omit();
+    assert_eq!(ledger.read(2, true), Ok(()));
+}
+
+#[test]
+fn a_withdrawn_partition_is_released_only_by_the_clients_next_heartbeat() {
+    let mut ledger = fetched();
+    ledger.withdraw();
+    assert_eq!(ledger.read(2, true), Ok(()));
+    ledger.omit();
+    assert_eq!(ledger.read(3, true).unwrap_err().harm, Harm::ReleasedRead);
+}
+
+/// The application has processed offsets 2 and 3 long ago, and the client has committed `offset`.
+fn processed(offset: i64) -> Ledger {
+    let mut ledger = fetched();
+    for offset in [2, 3] {
+        ledger.read(offset, true).unwrap();
+        ledger.answer(offset, true);
+    }
+    ledger.commit(offset, 0, FALL).unwrap();
+    ledger
+}
+
+#[test]
+fn a_seek_explains_a_lower_commit_whichever_comes_first() {
+    let (mut one, mut other) = (processed(4), processed(4));
+    let results = [one.commit(3, 0, FALL), one.read(3, true), other.read(2, true), other.commit(3, 0, FALL)];
+    assert!(results.iter().all(Result::is_ok), "{results:?}");
+    assert_eq!((one.check_commit(false), other.check_commit(false)), (Ok(()), Ok(())));
+}
+
+#[test]
+fn a_lower_commit_without_a_seek_has_fallen_even_if_a_later_one_rises() {
+    let mut ledger = processed(4);
+    assert_eq!((ledger.commit(3, 0, FALL), ledger.commit(4, 0, FALL)), (Ok(()), Ok(())));
+    assert_eq!(ledger.check_commit(false).unwrap_err().harm, Harm::Fall);
+}
+
+fn harm_of_release(mut ledger: Ledger, program_seeks: bool) -> Option<Harm> {
+    ledger.release();
+    ledger.require_commit(false);
+    ledger.check_commit(program_seeks).err().map(|violation| violation.harm)
+}
+
+#[test]
+fn a_release_before_the_next_read_does_not_turn_a_seek_into_a_failure() {
+    let in_release = Some(Harm::FallInRelease);
+    for (fall, fetches, program_seeks, expected) in [
+        (FALL, &[][..], false, None),
+        (FALL, &[4, 4], false, None),
+        (FALL, &[4, 4, 4, 3], false, None),
+        (FALL, &[4, 4, 4], true, FALL),
+        (in_release, &[], false, in_release),
+        (in_release, &[], true, None),
+        (in_release, &[3], false, None),
+    ] {
+        let mut ledger = processed(4);
+        ledger.commit(3, 0, fall).unwrap();
+        for offset in fetches {
+            fetch(&mut ledger, *offset);
+        }
+        assert_eq!(harm_of_release(ledger, program_seeks), expected, "{fall:?}, {fetches:?}, {program_seeks}");
+    }
+}
+
+#[test]
+fn a_seek_explains_a_release_below_the_processed_records() {
+    let mut refetched = processed(3);
+    fetch(&mut refetched, 3);
+    assert_eq!(harm_of_release(refetched, false), None);
+    assert_eq!(harm_of_release(processed(3), true), None);
+}
+
+#[test]
+fn a_record_that_was_just_answered_need_not_be_committed_in_a_release() {
+    for (was_busy, expected) in [(false, None), (true, Some(Harm::Uncommitted))] {
+        let mut ledger = processed(3);
+        ledger.answer(3, was_busy);
+        assert_eq!(harm_of_release(ledger, false), expected);
+    }
+}
+
+#[test]
+fn a_restart_forgets_a_record_whose_line_was_not_answered() {
+    let mut ledger = fetched();
+    ledger.read(2, true).unwrap();
+    assert_eq!(ledger.commit(3, -1, FALL).unwrap_err().harm, Harm::Ahead);
+    ledger.restart();
+    ledger.grant();
+    ledger.read(3, true).unwrap();
+    ledger.answer(3, false);
+    assert_eq!(ledger.commit(4, -1, FALL).unwrap_err().harm, Harm::Skip);
+}
