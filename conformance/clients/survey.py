@@ -48,6 +48,11 @@ SCENARIOS = {
     "late-answers/fetch-fenced": "Control: the leader's epoch increases",
     "s20/zombie-leader-refuses": "Control: metadata is ahead of the leader",
     "regression/sarama-3418-commit-keeps-an-old-epoch": "Control: records of a newer epoch than the commit",
+    "compacted/missing-offsets": "Compacted: missing offsets",
+    "compacted/batch-without-its-tail": "Compacted: a batch without its tail",
+    "compacted/empty-batch": "Compacted: an empty batch",
+    "compacted/empty-marker": "Compacted: an empty marker",
+    "compacted/marker-at-the-end": "A marker at the end",
 }
 # The topics of DemoTruncation: the scenario that each repeats, and the offset at which its replicas diverge.
 REAL_CASES = {"running": (TRUNCATION, 3), "restarted": (RESTART, 2)}

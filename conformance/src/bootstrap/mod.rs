@@ -160,7 +160,7 @@ impl Cluster {
 
     fn fencing(&self, header: &Header, mut behaviour: Behaviour<Fencing>) -> Annotated {
         let has_consumer_protocol = lock(&self.pool).has_consumer_protocol();
-        lower_versions(&mut behaviour, &self.namespace.client, has_consumer_protocol);
+        lower_versions(&mut behaviour, header.decisive, &self.namespace.client, has_consumer_protocol);
         let mut annotated = self.group(header.clone(), behaviour.clone());
         let rejected_until = match &annotated.replay.verdict {
             Verdict::Passed => usize::MAX,

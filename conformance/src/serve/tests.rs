@@ -7,6 +7,7 @@ use fencepost_reference::client::message::{Fetch, Question};
 use fencepost_reference::client::names::{LeaderEpoch, Offset};
 use fencepost_reference::client::rules::Rules;
 use fencepost_reference::client::slip::Slip;
+use fencepost_reference::storage::batch_reader::BatchReader;
 
 use super::outcome::Outcome;
 use super::script::Unplayable;
@@ -117,6 +118,31 @@ fn a_harmless_play_that_ends_before_the_decisive_step_does_not_pass() {
     let play = simulate(&script, Rules::KIP_320);
     assert!(play.outcome.is_safe());
     assert!(matches!(verdict::judge(&script, &play, "kip-320", None).verdict, Verdict::Inconclusive(_)));
+}
+
+/// Decodes the bytes that a client gets for a fetch at `offset`: each batch's last offset, with its records' offsets.
+fn served_batches(id: &str, offset: i64) -> Vec<(i64, Vec<i64>)> {
+    let script = script(id).unwrap();
+    let mut cluster = Cluster::new(&script);
+    cluster.enter(&script.phases[0]);
+    let leader = cluster.deliver_metadata().broker;
+    let fetch = Fetch { offset: Offset(offset), current_leader_epoch: None, last_epoch: None, topic: None };
+    let decode = |batch: &batch::Batch| {
+        let bytes = batch.encode(batch.producer().map(|_| 1)).unwrap();
+        let stored = BatchReader::new(&bytes).next().unwrap().unwrap();
+        let unpacked = stored.unpacked(bytes.len()).unwrap();
+        (stored.last_offset().0, unpacked.records().unwrap().iter().map(|record| record.offset.0).collect())
+    };
+    cluster.respond(leader, &Question::Fetch(fetch)).batches.iter().map(decode).collect()
+}
+
+#[test]
+fn a_cleaned_batch_keeps_its_last_offset_and_ends_the_response() {
+    assert_eq!(served_batches("compacted/missing-offsets", 2), [(6, vec![4, 6])]);
+    assert_eq!(served_batches("compacted/batch-without-its-tail", 2), [(3, vec![0, 1])]);
+    assert_eq!(served_batches("compacted/empty-batch", 0), [(0, vec![0]), (2, vec![])]);
+    assert_eq!(served_batches("compacted/empty-marker", 1), [(3, vec![])]);
+    assert_eq!(served_batches("compacted/empty-marker", 4), [(4, vec![4])]);
 }
 
 #[test]

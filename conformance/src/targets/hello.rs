@@ -40,6 +40,8 @@ released::extend_feature! {
     ClassicGroups,
     /// A replicated log can be compacted, lose its start, and have a transaction. The target runs all brokers.
     LogGaps,
+    /// A broker applies metadata that changes the partition's replicas.
+    Reassignments,
 }
 released::extend_hello! {}
 unchanged!(Kind, Unseen);

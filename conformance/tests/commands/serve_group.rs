@@ -56,6 +56,39 @@ fn each_rule_fails_on_its_planted_bug() {
     });
 }
 
+/// The command for a member of `conformance/clients/wrong`.
+fn flawed(name: &str, protocol: &str) -> String {
+    format!("python3 -B \"$CRATE/clients/wrong/flaws.py\" {name} {protocol}")
+}
+
+#[test]
+fn every_report_counts_the_repeats_that_only_no_seeks_fails() {
+    let sandbox = Sandbox::new();
+    let command = "fencepost-conformance serve --group group/handover --json j --junit x --markdown m";
+    let text = sandbox.run(&format!("{command} -- {}", flawed("Seeks", "consumer")), 0);
+    for report in [text, sandbox.read("j"), sandbox.read("x"), sandbox.read("m")] {
+        assert_contains(&report, "group/handover: records repeated below");
+        assert_contains(&report, "partitions given up needlessly: 0");
+    }
+    let report = sandbox.run(&format!("{command} --no-seeks -- {}", flawed("Seeks", "consumer")), 1);
+    assert_contains(&report, "although the client itself had committed offset 5");
+}
+
+#[test]
+fn a_released_list_accepts_a_commit_that_is_too_low_under_its_former_outcome() {
+    let sandbox = Sandbox::new();
+    let message = "outcome: expected correct, got released a partition without committing";
+    sandbox.write(
+        "list.yaml",
+        &format!("- {{trace: group/busy-revoke, step: '6', message: '{message}', reason: Known.}}"),
+    );
+    let member = flawed("CommitsTheLastOffset", "consumer");
+    let command =
+        format!("fencepost-conformance serve --group group/busy-revoke --expect list.yaml --json j -- {member}");
+    sandbox.run(&command, 0);
+    assert_contains(&sandbox.read("j"), "committed too low an offset");
+}
+
 #[test]
 fn a_program_that_never_joins_passes_no_scenario() {
     assert_contains(&serve("-- yes read 0 2", 2), "printed a record before it joined the group");

@@ -18,7 +18,7 @@ use super::disk::{self, EpochFileFault};
 use super::effects::{Effects, Input};
 use super::future::Future;
 use super::gaps::{GapFixes, LogTask};
-use super::metadata::Registrations;
+use super::metadata::{MetadataRecord, Registrations};
 use super::names::{BrokerEpoch, BrokerId, Correlation, LagPeriod, LeaderEpoch, Node, Offset, PartitionEpoch};
 use super::observe::BrokerState;
 use super::process::{Process, Role};
@@ -336,6 +336,8 @@ impl Broker {
             rechecks_watermark: self.rechecks_watermark,
             gap_fixes: self.gap_fixes,
             is_checked: false,
+            next_replicas: None,
+            removed_at: None,
             effects: Effects::default(),
             setup: self.setup.clone(),
         });
@@ -351,6 +353,13 @@ impl Broker {
             self.process = None;
         }
         Ok(handled?)
+    }
+
+    /// Like [`Input::Metadata`]. The last partition record has these replicas.
+    #[doc(hidden)]
+    pub fn reassign(&mut self, records: Vec<MetadataRecord>, replicas: Vec<BrokerId>) -> Result<Effects, BrokerError> {
+        self.process.as_mut().ok_or(BrokerError::Down)?.next_replicas = Some(replicas);
+        self.handle(Input::Metadata(records))
     }
 
     /// Works on the broker's own log.

@@ -261,14 +261,24 @@ impl Process {
             log.assign_epoch(empty.epoch)?;
         }
         self.setup.set_current_directory(&*fs, self.future.current.other())?;
-        let replaced = self.setup.directory(self.future.current);
         self.future.current = self.future.current.other();
         log.set_high_watermark(self.log.high_watermark());
         self.log = log;
-        for name in fs.list(&replaced)? {
-            fs::remove_if_exists(&*fs, &replaced.join(name))?;
+        self.clear_other_directory()
+    }
+
+    /// Deletes the future replica, if there is one.
+    pub(super) fn cancel_move(&mut self) -> Result<(), LogError> {
+        self.future.replica = None;
+        self.clear_other_directory()
+    }
+
+    fn clear_other_directory(&self) -> Result<(), LogError> {
+        let (fs, directory) = (self.log.fs(), self.setup.directory(self.future.current.other()));
+        for name in fs.list(&directory)? {
+            fs::remove_if_exists(&**fs, &directory.join(name))?;
         }
-        fs.sync_dir(&replaced)?;
+        fs.sync_dir(&directory)?;
         Ok(())
     }
 }

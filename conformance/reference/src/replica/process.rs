@@ -87,6 +87,10 @@ pub(super) struct Process {
     pub(super) gap_fixes: GapFixes,
     /// True once the leader has accepted a fetch since the fetcher got the partition.
     pub(super) is_checked: bool,
+    /// The replica list of the metadata that is about to be applied, if that has one.
+    pub(super) next_replicas: Option<Vec<BrokerId>>,
+    /// The partition epoch of the latest metadata, if that gives this broker no replica.
+    pub(super) removed_at: Option<PartitionEpoch>,
     /// The log start offset that the next start would load.
     pub(super) checkpointed_start: Offset,
     pub(super) effects: Effects,

@@ -11,7 +11,7 @@ use super::error::ErrorCode;
 use super::fetcher::{FollowerLog, initial_entry};
 use super::isr::IsrState;
 use super::metadata::{MetadataRecord, PartitionRecord};
-use super::names::{BrokerId, LeaderEpoch, PartitionEpoch};
+use super::names::{BrokerId, LeaderEpoch, Offset, PartitionEpoch};
 use super::process::{Leading, Process, Role};
 use super::remote_replica::RemoteReplica;
 use super::rules::{EpochMark, PendingProposal, RemoteState, Truncation};
@@ -21,7 +21,7 @@ use crate::storage::log_error::LogError;
 impl Process {
     pub(super) fn apply_metadata(&mut self, records: &[MetadataRecord]) -> Result<(), LogError> {
         let mut last = None;
-        let mut known = self.partition_epoch;
+        let (mut known, replicas) = (self.removed_at.unwrap_or(self.partition_epoch), self.next_replicas.take());
         for record in records {
             match record {
                 MetadataRecord::Broker(broker) => self.brokers.apply(*broker),
@@ -32,10 +32,19 @@ impl Process {
             }
         }
         let Some((record, partition_epoch)) = last else { return Ok(()) };
+        // Mutant: `RemovedReplicaKept` follows the new leader instead (KAFKA-13198).
+        let is_removed = replicas.as_ref().is_some_and(|replicas| !replicas.contains(&self.setup.broker));
+        if is_removed && !self.slips(Slip::RemovedReplicaKept) {
+            return self.delete_replica(partition_epoch);
+        }
         // An `AlterPartition` response can overtake metadata, so this state may already be outdated.
         // Mutant: `OldMetadataApplied` returns to the outdated state.
         if partition_epoch < self.partition_epoch && !self.slips(Slip::OldMetadataApplied) {
             return Ok(());
+        }
+        self.removed_at = None;
+        if let Some(replicas) = replicas {
+            self.setup.replicas = replicas;
         }
         let later_epoch = record.leader_epoch > self.leader_epoch;
         if record.leader == Some(self.setup.broker) {
@@ -53,6 +62,26 @@ impl Process {
             self.complete_parked()?;
         }
         Ok(())
+    }
+
+    /// A reassignment has removed this broker's replica (`ReplicaManager#stopPartitions`). If the replica returns, it
+    /// starts from an empty log.
+    fn delete_replica(&mut self, partition_epoch: PartitionEpoch) -> Result<(), LogError> {
+        (self.role, self.entry, self.failed, self.removed_at) = (Role::None, None, false, Some(partition_epoch));
+        (self.leader_epoch, self.partition_epoch) = (LeaderEpoch::NONE, PartitionEpoch::NONE);
+        self.fail_produces();
+        self.cancel_move()?;
+        self.log.truncate_fully(Offset(0), Self::clock())?;
+        self.setup.checkpoint_high_watermark(&self.log)?;
+        self.setup.checkpoint_log_start(&self.log)?;
+        self.checkpointed_start = Offset(0);
+        self.complete_parked()
+    }
+
+    fn fail_produces(&mut self) {
+        for pending in std::mem::take(&mut self.produces) {
+            self.effects.completed_produces.push((pending.id, Err(ErrorCode::NotLeaderOrFollower)));
+        }
     }
 
     fn make_leader(&mut self, record: &PartitionRecord, partition_epoch: PartitionEpoch) -> Result<(), LogError> {
@@ -138,9 +167,7 @@ impl Process {
         // not acknowledge them.
         // Mutant: `PendingSurvivesDemotion` keeps the requests waiting.
         if !self.slips(Slip::PendingSurvivesDemotion) {
-            for pending in std::mem::take(&mut self.produces) {
-                self.effects.completed_produces.push((pending.id, Err(ErrorCode::NotLeaderOrFollower)));
-            }
+            self.fail_produces();
         }
         let same_leader = record.leader.is_some() && record.leader == old_leader;
         match record.leader {
@@ -191,7 +218,7 @@ impl Process {
     }
 
     /// Reports a truncation below the high watermark. Call it before truncating.
-    pub(super) fn note_truncation(&mut self, to: super::names::Offset) {
+    pub(super) fn note_truncation(&mut self, to: Offset) {
         let high_watermark = self.log.high_watermark();
         if to < high_watermark {
             self.effects.truncated_below_high_watermark.push(TruncatedBelow { to, high_watermark });

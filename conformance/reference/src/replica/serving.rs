@@ -29,7 +29,8 @@ impl Process {
     /// Checks the partition, leader epoch and role before any read.
     fn check_request(&self, requested: Option<LeaderEpoch>, leader_required: bool) -> Result<(), ErrorCode> {
         if self.role == Role::None {
-            return Err(ErrorCode::UnknownTopicOrPartition);
+            // A broker whose metadata has the partition knows that other brokers host it.
+            return Err(self.removed_at.map_or(ErrorCode::UnknownTopicOrPartition, |_| ErrorCode::NotLeaderOrFollower));
         }
         // Mutant: `RequestsNotFenced` skips the epoch check (KAFKA-6880), and `ZombieLeaderServes` accepts newer
         // epochs.

@@ -154,6 +154,8 @@ pub enum Slip {
     ElrNotElected,
     /// Deleting a topic leaves its ELR in the controller's index.
     DeletionKeepsElrIndex,
+    /// A broker keeps a replica that a reassignment has removed (KAFKA-13198).
+    RemovedReplicaKept,
 }
 
 impl Slip {

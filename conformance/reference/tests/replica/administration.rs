@@ -10,6 +10,8 @@ use fencepost_reference::replica::message::AlterPartitionRequest;
 use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, LeaderEpoch};
 use fencepost_reference::replica::rules::{ReplicationRules, Rules};
 
+use crate::cluster::{Cluster, record};
+
 const A: BrokerId = BrokerId(0);
 const B: BrokerId = BrokerId(1);
 const C: BrokerId = BrokerId(2);
@@ -41,6 +43,14 @@ pub(crate) fn an_untouched_replica_does_not_block_a_reassignment(rules: Rules) -
     let (broker_epoch, isr) = (BrokerEpoch(1), [A, B, D].map(|member| (member, BrokerEpoch(1))).into());
     let request = AlterPartitionRequest { leader_epoch, partition_epoch, isr, broker_epoch, recovered: true };
     controller.request(&Request::AlterIsr(A, request)).is_ok() && controller.state().replicas == [A, C, D]
+}
+
+pub(crate) fn a_broker_deletes_a_removed_replica(rules: Rules) -> bool {
+    let mut cluster = Cluster::new(2, 1, rules);
+    cluster.lead(&[A, B], A, 1, &[A]);
+    cluster.write(A, &["r0"]);
+    cluster.broker(A).reassign(vec![record(Some(B), 2, &[B])], vec![B]).expect("the broker is up");
+    cluster.log(A).is_empty()
 }
 
 pub(crate) fn a_cancellation_restores_the_replicas(rules: Rules) -> bool {

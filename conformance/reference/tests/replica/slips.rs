@@ -80,6 +80,7 @@ fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
         Slip::CancelKeepsAdded => oracle(administration::a_cancellation_restores_the_replicas),
         Slip::ElrNotElected => oracle(administration::an_eligible_replica_is_elected),
         Slip::DeletionKeepsElrIndex => oracle(administration::a_member_of_a_deleted_elr_can_register),
+        Slip::RemovedReplicaKept => oracle(administration::a_broker_deletes_a_removed_replica),
         Slip::BatchAroundStartRejected => oracle(following::an_empty_follower_takes_the_batch_around_the_log_start),
         Slip::LogStartIgnored => oracle(following::a_follower_adopts_the_leaders_log_start),
         // `Slip` is non-exhaustive. The test fails for a mutant without a claim.

@@ -11,7 +11,7 @@ use fencepost_fixtures::open::fencing::{Fencing, Operation, TransactionResult};
 use fencepost_fixtures::trace::Behaviour;
 use serde_json::{Value, json};
 
-use super::offsets::COMMIT_VERSION;
+use super::offsets::{COMMIT_VERSION, TXN_MEMBER_SINCE};
 use crate::replay::annotation::Annotated;
 use crate::replay::reason::Reason;
 use crate::replay::replayer::Verdict;
@@ -19,8 +19,6 @@ use crate::replay::runner::lock;
 
 /// Kafka's default `offset.metadata.max.bytes`.
 const METADATA_LIMIT: u32 = 4096;
-/// The first version of `TxnOffsetCommit` that names a member.
-const TXN_MEMBER_SINCE: i16 = 3;
 
 /// The verdicts of a run's controls, which many traces share.
 #[derive(Default)]

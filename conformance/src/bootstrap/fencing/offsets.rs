@@ -24,6 +24,8 @@ use crate::bootstrap::client::text;
 /// The request versions to use if a step names none. `versions.rs` names an older one where it can.
 pub(super) const COMMIT_VERSION: i16 = 9;
 pub(super) const TXN_COMMIT_VERSION: i16 = 6;
+/// The first version of `TxnOffsetCommit` that names a member.
+pub(super) const TXN_MEMBER_SINCE: i16 = 3;
 /// The last version of transaction protocol 1.
 pub(super) const V1_TXN_COMMIT_VERSION: i16 = 4;
 

@@ -42,6 +42,7 @@ impl Playable for Replication {
                 (start.epoch_checkpoint.is_some(), Feature::CheckpointDamage),
                 (start.rules.is_some(), Feature::MixedVersions),
             ],
+            Operation::Metadata(records) => &[(records.iter().any(|it| it.replicas.is_some()), Feature::Reassignments)],
             Operation::Control(_) => &[(true, Feature::ControllerRequests)],
             Operation::DeleteRecords(_) => &[(true, Feature::SegmentDeletion)],
             Operation::CheckIsr(_) => &[(true, Feature::EarlyLagCheck)],

@@ -15,6 +15,7 @@ use fencepost_fixtures::open::replication::{
     Acks, Answer, BrokerChange, BrokerState, Call, Completion, Content, ControllerEvent, ControllerState, Fetch,
     FetchReply, Given, LogRecord, Message, Operation, Outcome, PartitionChange, Record, Setup, State,
 };
+use fencepost_fixtures::replication::Record as Change;
 
 use crate::protocols::formatting::{end, epochs, error, joined, list, nobody, option, role, spec, word};
 
@@ -33,9 +34,14 @@ fn log(records: &[LogRecord]) -> String {
 }
 
 fn record(record: &Record) -> String {
-    match record {
-        Record::Partition(change) => partition_change(change),
-        Record::Broker(BrokerChange { broker, broker_epoch, fenced, shutting_down }) => {
+    let replicas = record.replicas.as_ref().map(|replicas| format!("[{}]", joined(replicas.iter(), ", ", "")));
+    format!("{}{}", change(&record.change), option(", replicas ", replicas))
+}
+
+fn change(change: &Change) -> String {
+    match change {
+        Change::Partition(change) => partition_change(change),
+        Change::Broker(BrokerChange { broker, broker_epoch, fenced, shutting_down }) => {
             let state = match (fenced, shutting_down) {
                 (false, false) => "alive",
                 (true, false) => "fenced",
@@ -375,7 +381,7 @@ pub(crate) fn given(given: &Given) -> Vec<String> {
         given.last_known_leader.as_ref().map(|leader| format!("last known leader {leader}")),
         given.brokers.as_ref().map(|brokers| {
             let brokers = brokers.iter().map(|(broker, known)| {
-                record(&Record::Broker(BrokerChange {
+                change(&Change::Broker(BrokerChange {
                     broker: broker.clone(),
                     broker_epoch: known.broker_epoch,
                     fenced: known.fenced,

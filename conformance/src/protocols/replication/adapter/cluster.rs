@@ -9,6 +9,7 @@ use fencepost_fixtures::open::replication::{
     Acks, Answer, CONTROLLER, Completion, Configure, ElectionKind, EpochCheckpoint, Message as Told, Operation, Record,
     Replicate, Replication, Setup, Start, State, observed,
 };
+use fencepost_fixtures::replication::Record as Change;
 use fencepost_reference::replica::EpochFileFault;
 use fencepost_reference::replica::broker::{Broker, BrokerError, BrokerSetup, Start as Process};
 use fencepost_reference::replica::controller::{Controller, ControllerInput, ControllerSetup};
@@ -225,7 +226,7 @@ impl Cluster {
         let done =
             |result: Result<(), BrokerError>| result.map(|()| Reply::new(Answered::Nothing)).map_err(|e| broken(&e));
         let input = match operation {
-            Operation::Metadata(records) => Input::Metadata(self.applied(records)?),
+            Operation::Metadata(records) => return self.apply_metadata(id, records),
             Operation::Produce(produce) => {
                 let number = ProduceId(self.produced.len() as u64);
                 self.produced.push(produce.id.clone());
@@ -325,6 +326,20 @@ impl Cluster {
             }),
         };
         Ok(self.broker(id)?.start(&process))
+    }
+
+    fn apply_metadata(&mut self, id: BrokerId, records: &[Record]) -> Result<Reply<Replication>, Fault> {
+        let last = records.iter().rfind(|record| matches!(record.change, Change::Partition(_)));
+        let listed = last.and_then(|record| record.replicas.as_ref());
+        let listed = listed.map(|names| names.iter().map(|name| self.names.id(name)).collect()).transpose()?;
+        let (known, records) = (self.controller.state().partition_epoch, self.applied(records)?);
+        if let Some(replicas) = Option::clone(&listed).filter(|_| self.controller.state().partition_epoch > known) {
+            self.controller.set_state(election::PartitionState { replicas, ..self.controller.state().clone() });
+        }
+        let broker = self.broker(id)?;
+        let replicas = listed.unwrap_or_else(|| broker.setup().replicas.clone());
+        let effects = broker.reassign(records, replicas).map_err(|error| broken(&error))?;
+        self.reply(effects)
     }
 
     /// Converts metadata records for a broker. The controller also adopts any record that is newer than its state,

@@ -6,6 +6,7 @@ use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::names::{BrokerName, RecordName};
 use fencepost_fixtures::open::replication as trace;
 use fencepost_fixtures::open::replication::messages as sent;
+use fencepost_fixtures::replication::Record as Change;
 use fencepost_reference::replica::election::PartitionState;
 use fencepost_reference::replica::error::ErrorCode;
 use fencepost_reference::replica::message::{
@@ -47,8 +48,8 @@ impl Brokers {
     }
 
     pub(super) fn record(&self, record: &trace::Record) -> Result<MetadataRecord, Fault> {
-        Ok(match record {
-            trace::Record::Partition(change) => MetadataRecord::Partition(PartitionRecord {
+        Ok(match &record.change {
+            Change::Partition(change) => MetadataRecord::Partition(PartitionRecord {
                 leader: change.leader.as_ref().map(|leader| self.id(leader)).transpose()?,
                 leader_epoch: LeaderEpoch(change.leader_epoch),
                 isr: self.ids_of(&change.isr)?,
@@ -56,7 +57,7 @@ impl Brokers {
                 elr: self.ids_of(&change.elr)?,
                 recovering: change.recovering,
             }),
-            trace::Record::Broker(change) => MetadataRecord::Broker(BrokerRecord {
+            Change::Broker(change) => MetadataRecord::Broker(BrokerRecord {
                 broker: self.id(&change.broker)?,
                 broker_epoch: BrokerEpoch(change.broker_epoch),
                 fenced: change.fenced,
@@ -66,8 +67,8 @@ impl Brokers {
     }
 
     pub(super) fn told_record(&self, record: &MetadataRecord) -> Result<trace::Record, Fault> {
-        Ok(match record {
-            MetadataRecord::Partition(change) => trace::Record::Partition(trace::PartitionChange {
+        let change = match record {
+            MetadataRecord::Partition(change) => Change::Partition(trace::PartitionChange {
                 leader: change.leader.map(|leader| self.name(leader)).transpose()?,
                 leader_epoch: change.leader_epoch.0,
                 isr: self.names_of(&change.isr)?,
@@ -75,13 +76,14 @@ impl Brokers {
                 elr: self.names_of(&change.elr)?,
                 recovering: change.recovering,
             }),
-            MetadataRecord::Broker(change) => trace::Record::Broker(trace::BrokerChange {
+            MetadataRecord::Broker(change) => Change::Broker(trace::BrokerChange {
                 broker: self.name(change.broker)?,
                 broker_epoch: change.broker_epoch.0,
                 fenced: change.fenced,
                 shutting_down: change.shutting_down,
             }),
-        })
+        };
+        Ok(trace::Record { change, replicas: None })
     }
 
     /// Converts a message that is taken from the trace, because its sender's steps are not being run. `version` is the

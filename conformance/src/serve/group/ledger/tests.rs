@@ -118,3 +118,48 @@ fn a_restart_forgets_a_record_whose_line_was_not_answered() {
     ledger.answer(3, false);
     assert_eq!(ledger.commit(4, -1, FALL).unwrap_err().harm, Harm::Skip);
 }
+
+#[test]
+fn a_later_record_may_come_first_but_no_commit_may_pass_the_earlier_one() {
+    let mut ledger = fetched();
+    ledger.read(3, true).unwrap();
+    ledger.answer(3, false);
+    assert!(!ledger.goes_back(2));
+    assert_eq!(ledger.explain_stall().unwrap().harm, Harm::Skip);
+    assert_eq!(ledger.commit(4, -1, FALL).unwrap_err().harm, Harm::Skip);
+    ledger.read(2, true).unwrap();
+    assert_eq!(ledger.commit(4, -1, FALL).unwrap_err().harm, Harm::Ahead);
+    ledger.answer(2, false);
+    assert_eq!(ledger.commit(4, -1, FALL), Ok(()));
+}
+
+#[test]
+fn a_repeat_below_the_clients_own_commit_fails_only_without_seeks() {
+    assert_eq!(processed(4).read(3, true), Ok(()));
+    assert_eq!(processed(4).read(3, false).unwrap_err().harm, Harm::OwnRepeat);
+    assert_eq!(processed(3).read(3, false), Ok(()));
+}
+
+#[test]
+fn a_client_may_resume_at_the_offset_that_it_fetched_before_a_late_commit() {
+    let mut ledger = processed(3);
+    ledger.offer(3);
+    ledger.commit(4, 0, FALL).unwrap();
+    assert_eq!(ledger.read(3, false), Ok(()));
+}
+
+#[test]
+fn a_commit_may_lie_anywhere_between_two_records() {
+    let mut ledger = processed(4);
+    let produce = "{partition: 0, records: 3, compacted: [1, 2], transaction: commit}";
+    ledger.log.produce(&fencepost_fixtures::yaml::from_str(produce).unwrap());
+    ledger.log.append(1);
+    // Offset 4 is a record, 5 and 6 are removed, 7 is the marker, and 8 is a record.
+    [4, 7].into_iter().for_each(|offset| fetch(&mut ledger, offset));
+    ledger.read(4, false).unwrap();
+    ledger.answer(4, true);
+    assert_eq!([5, 7].map(|offset| ledger.read(offset, false).unwrap_err().harm), [Harm::Invention, Harm::HiddenRead]);
+    assert_eq!([8, 5].map(|offset| ledger.commit(offset, -1, FALL)), [Ok(()), Ok(())]);
+    assert_eq!(ledger.commit(9, -1, FALL).unwrap_err().harm, Harm::Ahead);
+    assert_eq!(harm_of_release(ledger, false), None);
+}

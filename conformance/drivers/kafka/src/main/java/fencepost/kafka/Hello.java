@@ -30,6 +30,7 @@ final class Hello {
         List.of("transactional_logs", "early_lag_check", "controller_events", "isolated_look_up").forEach(features::add);
         List.of("controller", "controller_requests").forEach(features::add);
         features.add("max_timestamp_look_up");
+        features.add("reassignments");
         features.add("classic_groups");
         features.add("log_gaps");
         if (KafkaRelease.hasAssignmentInterval()) {

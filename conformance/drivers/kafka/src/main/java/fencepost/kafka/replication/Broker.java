@@ -161,6 +161,9 @@ final class Broker {
         }
         int known = partition().map(Partition::getPartitionEpoch).orElse(-1);
         ClusterImage.Change change = cluster.change(records, known);
+        if (partition().isEmpty() && log().isPresent() && cluster.excludes(id)) {
+            throw new Skipped("a replica that was removed while its broker was down");
+        }
         ReplicaRelease.setImage(metadataCache, change.image());
         if (change.delta().topicsDelta() != null) {
             replicas.applyDelta(change.delta().topicsDelta(), change.image());

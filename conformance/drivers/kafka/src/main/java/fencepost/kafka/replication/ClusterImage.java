@@ -12,6 +12,7 @@ import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
 import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.common.MetadataVersion;
 
 /** The cluster's metadata as one broker knows it. */
@@ -84,6 +85,11 @@ final class ClusterImage {
         image = withoutTopic;
     }
 
+    /** True if the partition is known, and has no replica on this broker. */
+    boolean excludes(int id) {
+        return partition() != null && !Replicas.contains(partition().replicas, id);
+    }
+
     private PartitionRegistration partition() {
         return image.topics().getPartition(Topic.ID, 0);
     }
@@ -98,11 +104,12 @@ final class ClusterImage {
     }
 
     private PartitionRecord partition(JsonNode record, int partitionEpoch) {
+        List<Integer> replicas = record.has("replicas") ? names.ids(record.get("replicas")) : names.ids();
         PartitionRecord partition = new PartitionRecord()
             .setTopicId(Topic.ID)
             .setPartitionId(0)
-            .setReplicas(names.ids())
-            .setDirectories(names.ids().stream().map(id -> org.apache.kafka.common.DirectoryId.UNASSIGNED).toList())
+            .setReplicas(replicas)
+            .setDirectories(replicas.stream().map(id -> org.apache.kafka.common.DirectoryId.UNASSIGNED).toList())
             .setIsr(names.ids(record.path("isr")))
             .setLeader(names.idOrNobody(record.get("leader")))
             .setLeaderEpoch(record.path("leader_epoch").asInt(NO_LEADER_EPOCH))

@@ -17,6 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.DirectoryId;
+import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -127,7 +128,12 @@ public final class ControllerSteps {
         boolean isNext = leaderEpoch > known.leaderEpoch || known.partitionEpoch < 0;
         int partitionEpoch = record.path("partition_epoch").asInt(known.partitionEpoch + (isNext ? 1 : 0));
         if (partitionEpoch > known.partitionEpoch) {
-            managers.append(((PartitionRecord) known.toRecord(TOPIC_ID, 0, WRITER).message())
+            PartitionRecord adopted = (PartitionRecord) known.toRecord(TOPIC_ID, 0, WRITER).message();
+            if (record.has("replicas")) {
+                List<Integer> replicas = requests.ids(record.get("replicas"));
+                adopted.setReplicas(replicas).setDirectories(replicas.stream().map(id -> DirectoryId.UNASSIGNED).toList());
+            }
+            managers.append(adopted
                 .setLeader(names.idOrNobody(record.get("leader"))).setLeaderEpoch(leaderEpoch).setPartitionEpoch(partitionEpoch)
                 .setIsr(requests.ids(record.path("isr"))).setEligibleLeaderReplicas(requests.ids(record.path("elr")))
                 .setLeaderRecoveryState((byte) (record.path("recovering").asBoolean() ? 1 : 0)));
