@@ -21,7 +21,8 @@ def main() -> None:
                 for record in batch:
                     print("read", record.offset, record.value.decode(), flush=True)
                 consumer.commit()
-    except kafka.errors.KafkaError as error:
+    # An empty control batch raises RuntimeError.
+    except (kafka.errors.KafkaError, RuntimeError) as error:
         print("error", error, flush=True)
 
 

@@ -19,7 +19,8 @@ def main() -> None:
                     closing |= input() == "close"
             if MANUAL and batch:
                 consumer.commit()
-        except KafkaError as error:
+        # An empty control batch raises RuntimeError.
+        except (KafkaError, RuntimeError) as error:
             print("error", repr(error), flush=True)
     consumer.close()
 
