@@ -515,7 +515,8 @@ class RefusedCommitEndsItsMembership(Member):
         super().join()
         late = {index: to for index, to in self.stored.items() if self.accepted.get(index) != to}
         if late:
-            self.check(wire.commit(self.port(), self.id, generation, late))
+            error = wire.commit(self.port(), self.id, generation, late)
+            self.check(error and wire.heartbeat(self.port(), self.id, -1))
 
 
 class IgnoresAnEmptyAssignment(Member):

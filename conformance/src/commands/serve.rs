@@ -34,7 +34,8 @@ const DEFAULT_JOBS: u8 = 6;
 ///
 /// With --group, it plays rebalances instead. The program gets BOOTSTRAP, TOPIC and GROUP, and subscribes.
 /// For each record it prints `read PARTITION OFFSET` and waits for a line on standard input. It prints
-/// `error TEXT` and carries on. The same page describes this.
+/// `error TEXT` and carries on. A worker pool first prints `answers named`, and then gets lines
+/// such as `done PARTITION OFFSET`. The same page describes this.
 ///
 /// Examples:
 ///   fencepost-conformance serve 'consumer/fetch/*' --junit report.xml -- python3 consumer.py

@@ -290,8 +290,12 @@
   step: '5'
   message: 'answer: expected committed 1 behind a record of epoch 1, got no answer'
   reason: CommitUncommittedOffsets sends nothing until a record has been polled
+- trace: consumer/compacted/marker-at-the-end
+  step: '4'
+  message: 'answer: expected committed 4 behind a record of epoch 1, got committed 3 behind a record of epoch 1'
+  reason: not explained yet
 - pinned:
-    count: 419
+    count: 424
     compared:
     - consumer/*
     except:
@@ -333,11 +337,11 @@
       14d3460a 15b85e1e 16660cb7 16b3f8cb 16d4ae5f 179f6799
       18528b7e 18d2576a 18f95fc7 1a0ab122 1b2151bb
       1c25ea6e 1c7f0916 1ce1265c 1db3c81f 1e407b13 1f4a12df
-      2021e45a 209f95e6 20cb0c08 20e723c5 20e932cf 20ea1dab 211d8b1b 2146721c 21ed6924 22c816dd 22e48282 237e2128
+      2021e45a 2094c270 209f95e6 20cb0c08 20e723c5 20e932cf 20ea1dab 211d8b1b 2146721c 21ed6924 22c816dd 22e48282 237e2128
       240f8d4f 24e81e97 2542f403 25885abf 26bdd2ea 2754e291
       282fb1e4 290a8f40 293a796e 2960ad4f 29ad18b2 29d5066d 2acf24a6 2ba507b1 2bf2ee43
       2cc857fc 2d04e7fa 2d12d1fc 2d171ec2 2e65a56b 2ef35d1c 2f1891db 2fbf4662
-      30022713 30ca298f 315d7f11 3178dd66 32136b59 32297cac 325a5cdc 32bc2209 32d3f6d3 33da8ebd
+      30022713 304a085e 30ca298f 315d7f11 3178dd66 32136b59 32297cac 325a5cdc 32bc2209 32d3f6d3 33da8ebd
       340b145c 34682837 34f55f2d 365cc255 36a4b4c2 36cd0e93 36f0b97c 36f29c4d 37963728 37fca9e3
       38c5d91f 38d7df67 38f57789 395c7e86 3a94e858 3b24792f 3b6ae02f 3b968c56 3bb9a8b0 3bc2e432
       3cd22d5b 3cdd4ed9 3d21b0f2 3dfcafbb 3f339705
@@ -351,7 +355,7 @@
       5c8b5996 5d344f89 5d61276a 5ddff93d 5defbdb8 5df571b6 5ef800b8 5fa2fcb1
       603a6b86 6054089d 619bc2ca 61c65556 61d541c0 63ce3fdf
       640c5c04 64680409 64fd54d3 661f6664
-      694f7c10 6a137ef8 6bcf19db
+      69014572 694f7c10 6a137ef8 6bcf19db
       6c59f6f3 6c7f8914 6d72ef63 6e3a40f2 6e5a3a60 6e5fa211 6e5fb991
       71d6feee 729e1166 72b4aec0 72da3731 72dbcb79 73004ee4 7310cfbd 739d8e41 73d6f000 73f5a5a6
       741a5569 756f56b6 75f78952 7625e55b 77181a65 77275917 777af343 777ec9e3 779ce6c7 77a6cdfe
@@ -366,7 +370,7 @@
       9824c339 98de2abf 99d24148 99d489b1 99f0f526 9ad04bde 9b35bac9 9bd8d72d 9bde25ea
       9c27b6a2 9c3dfc3e 9c527734 9cb4b05f 9cf53b10 9dbeee0b 9e34d519 9e53971f 9f8d6735 9f97a881
       a0cb4321 a1059bf1 a1a6f0ce a36eab5a a3c7f526
-      a41019a9 a55a9b80 a57ffe49 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a79a4f88 a7ec7ff8
+      a41019a9 a4850774 a55a9b80 a57ffe49 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a79a4f88 a7ec7ff8
       a8aa9ac2 a951e250 a995161b aaaa9229 ab6af6ae abb78259
       accaf53e ae35f2a7 ae592ffb aff6b83b
       b105f739 b1742b8a b1c32548 b3db4cfc b3dfb166
@@ -383,7 +387,7 @@
       dd3b6273 de9fb445 dff697cc
       e086c49a e13539f3 e1dd727f e3e210a2
       e4213f43 e45360f9 e47e97ac e4862874 e64d69ab
-      e8323aef e97b83bb e9bed50d e9cd4773 eb4bd27f
+      e8323aef e8cf4b9d e97b83bb e9bed50d e9cd4773 eb4bd27f
       ec18a7df ecad71b6 ede189aa ee057a4d ee2b5e51 ee5039ad eea17166
       f0272608 f075a53f f1c158e2 f23371b1 f261a10c f2a42a55 f2ad8929 f3bf3c66
       f57e26f2 f59ae20d f648f9f6 f7ab1b68

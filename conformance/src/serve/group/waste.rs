@@ -78,7 +78,13 @@ impl Tenure {
             self.kept = if matches!(call, Call::Sync(_)) { assigned.clone() } else { &self.kept & &assigned };
             self.assigned = assigned;
         }
-        match reply.error() {
+        // A client that has dropped its generation causes the error itself.
+        let has_generation = match call {
+            Call::ClassicHeartbeat(.., generation) => generation.0 >= 0,
+            Call::Commit(request) => request.member_epoch.0 >= 0,
+            _ => true,
+        };
+        match reply.error().filter(|_| has_generation) {
             Some(ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch) => self.end(),
             // A commit also gets this error if the member's own join has overtaken it.
             Some(ErrorCode::IllegalGeneration) if !matches!(call, Call::Commit(_)) => self.end(),
