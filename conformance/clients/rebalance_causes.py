@@ -14,6 +14,7 @@ EXIT = "exited after an error"
 FALL = "lowered its own commit"
 UNCOMMITTED = "released a partition without committing"
 EPOCH = "committed a wrong leader epoch"
+HIDDEN = "read a marker or an aborted record"
 
 
 class Kind(Enum):
@@ -203,6 +204,36 @@ CAUSES = [
         source="consumer.js:#commit",
     ),
     Cause(
+        "empty batch not passed",
+        Kind.BUG,
+        ("kafkajs*",),
+        ("log-empty-*",),
+        (STALL,),
+        "If a response has only an empty batch, KafkaJS fetches it forever.",
+        "log-empty-batch",
+        source="runner.js:handleBatch",
+    ),
+    Cause(
+        "empty batch rewinds",
+        Kind.BUG,
+        ("kafka-go*",),
+        ("log-empty-*",),
+        (REPEAT,),
+        "If a response has only an empty batch, kafka-go continues at offset 1.",
+        "log-empty-batch",
+        source="batch.go:readMessage",
+    ),
+    Cause(
+        "empty marker raises",
+        Kind.BUG,
+        ("aiokafka*", "kafka-python*"),
+        ("log-empty-marker",),
+        (STALL,),
+        "Under `read_committed`, both libraries raise an error at an empty control batch, and never pass it.",
+        "log-empty-marker",
+        source="aiokafka:_contains_abort_marker, kafka-python:_unpack_records",
+    ),
+    Cause(
         "commit retried",
         Kind.BUG,
         ("franz-go-1.22.3 consumer manual",),
@@ -235,6 +266,16 @@ CAUSES = [
         "open-transaction",
         source="aiokafka:_do_fetch_commit_offsets, KafkaJS:requests/offsetFetch, kafka-go:Conn.offsetFetch, "
         "platformatic:#listCommittedOffsets",
+    ),
+    Cause(
+        "transactions ignored",
+        Kind.MISSING,
+        ("kafka-go*",),
+        ("log-marker-at-the-end",),
+        (HIDDEN,),
+        "kafka-go delivers markers and aborted records, even with `ReadCommitted`.",
+        "log-marker-at-the-end",
+        source="message_reader.go:readMessageV2",
     ),
     Cause(
         "no automatic rejoin",

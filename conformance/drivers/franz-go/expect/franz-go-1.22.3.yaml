@@ -293,7 +293,7 @@
 - trace: consumer/compacted/marker-at-the-end
   step: '4'
   message: 'answer: expected committed 4 behind a record of epoch 1, got committed 3 behind a record of epoch 1'
-  reason: not explained yet
+  reason: same cause as consumer/regression/librdkafka-4434-commit-after-a-marker
 - pinned:
     count: 424
     compared:
