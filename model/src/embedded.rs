@@ -83,6 +83,13 @@ pub(crate) static MODELS: &[Model] = &[
         "leader-has-acked" fails with "--set min.insync.replicas=1"
     ),
     model!(
+        "tiering",
+        "remote segments, their metadata and new replicas (KIP-405)",
+        "tiered storage",
+        ["remote.log.storage.system.enable is false"],
+        "committed-record-readable" fails with "--set switches=2"
+    ),
+    model!(
         "compaction",
         "the log cleaner, tombstones and transaction markers",
         "compaction",

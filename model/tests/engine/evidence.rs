@@ -23,7 +23,7 @@ fn assert_red(folder: &Folder, code: i32, cause: &str) {
 #[test]
 fn a_question_without_work_or_a_fault_fails_in_every_model() {
     let folder = Folder::new();
-    for model in ["replication", "controller", "gaps", "compaction", "fencing", "classic", "consumer"] {
+    for model in ["replication", "controller", "gaps", "tiering", "compaction", "fencing", "classic", "consumer"] {
         write(&folder, "idle.yaml", &format!("configuration: {model}/4.4/general"));
         expect(&folder, &format!("check --config idle.yaml {REPORTS}"), 2, &["NOTHING TESTED", "--print-config"]);
         assert_red(&folder, 2, "no fault occurred");

@@ -81,4 +81,4 @@ macro_rules! models {
     };
 }
 
-models!(controller, replication, gaps, compaction, fencing, classic, consumer);
+models!(controller, replication, gaps, tiering, compaction, fencing, classic, consumer);

@@ -105,3 +105,16 @@ fn every_mutant_of_a_log_with_gaps_violates_a_property_that_its_control_satisfie
 fn every_mutant_of_the_controller_violates_a_property_that_its_control_satisfies() {
     assert_each_mutant_fails_alone("controller", 10);
 }
+
+#[test]
+fn every_mutant_of_tiered_storage_violates_a_property_that_its_control_satisfies() {
+    assert_each_mutant_fails_alone("tiering", 15);
+}
+
+#[test]
+fn each_property_of_tiered_storage_has_a_mutant() {
+    let matrix = crate::matrix::matrix("tiering");
+    let mutated = matrix.rows.iter().filter(|row| row.configuration.contains('+'));
+    let violated: BTreeSet<_> = mutated.flat_map(|row| row.fails.keys().cloned()).collect();
+    assert_eq!(violated, (1..=10).map(|number| format!("T{number}")).collect());
+}

@@ -10,7 +10,7 @@
 //! | `export` | which paths become traces, and how |
 //! | `display` | states and steps as text and pictures |
 //!
-//! `classic` and `gaps` are small, so most of these are single files there. [`tla`] ports the public TLA+ modules and shares no rules with the actors.
+//! `classic`, `gaps` and `tiering` are small, so most of these are single files there. [`tla`] ports the public TLA+ modules and shares no rules with the actors.
 
 pub(crate) mod classic;
 pub mod compaction;
@@ -23,6 +23,7 @@ mod goal_list;
 mod rendering;
 pub mod replication;
 mod scenario;
+pub(crate) mod tiering;
 pub mod tla;
 pub(crate) mod tunable;
 

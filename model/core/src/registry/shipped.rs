@@ -11,6 +11,7 @@ use crate::protocols::controller::Controller;
 use crate::protocols::fencing::Fencing;
 use crate::protocols::gaps::Gaps;
 use crate::protocols::replication::{Detailed, Replication};
+use crate::protocols::tiering::Tiering;
 use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
 use crate::protocols::tunable::{Tunable, Variant};
 
@@ -55,6 +56,7 @@ pub(super) const SHIPPED: &[Shipped] = &[
     shipped!("classic", Classic, StateSpace::cached),
     shipped!("gaps", Gaps, StateSpace::single),
     shipped!("controller", Controller, StateSpace::unshared),
+    shipped!("tiering", Tiering, StateSpace::single),
 ];
 
 // Inlining `all` would compile every search again in the calling crate, which is not optimised.

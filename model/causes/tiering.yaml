@@ -1,0 +1,47 @@
+# README.md describes the format.
+
+harms:
+  stall: [log-start-readable, followers-catch-up, closed-segments-uploaded, old-segments-expire]
+  lost or wrong records:
+  - committed-record-readable
+  - log-start-justified
+  - response-has-committed-records
+  - response-lists-aborts
+  - replicas-have-same-epochs
+  - replicas-have-same-producers
+
+limits:
+- cause: A crash between the writes of a bootstrap leaves a log without its epochs or its producer state.
+  harm: lost or wrong records
+  trigger: [BootstrapCrashes]
+  fix: repeats_bootstrap=true
+  finding: interrupted-bootstrap
+
+- cause: The search for aborted transactions skips the offsets that a truncated remote segment shares with newer records.
+  harm: lost or wrong records
+  trigger: [UncleanElection]
+  fix: aborts_within_epochs=true
+  finding: unclean-remote-read
+
+- cause: "leftover-moves-log-start: the first remaining remote segment begins above the local log."
+  harm: lost or wrong records
+  trigger: [Switch, UncleanElection]
+  fix: keeps_local_records=true
+
+- cause: "crash-forgets-log-start: the log start offset falls back below the deleted records."
+  harm: lost or wrong records
+  trigger: [StartForgotten]
+  fix: checkpoints_log_start=true
+  finding: crash-forgets-log-start
+
+- cause: An unclean election's winner needs remote segments that an earlier leader has deleted.
+  harm: stall
+  trigger: [WinnerLacksRemoteRecords]
+
+- cause: A deposed leader's last deletion removes a segment that the winner of an unclean election needs.
+  harm: lost or wrong records
+  trigger: ["UncleanElection < DeletionLandsLate"]
+
+- cause: A follower keeps the log start offset of a history that an unclean election has dropped.
+  harm: lost or wrong records
+  trigger: ["Deletion|Aging|LocalRetentionMovesStart|ExpiresBySize|Switch < UncleanElection < JoinsAboveLogStart"]

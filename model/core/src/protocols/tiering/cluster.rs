@@ -1,0 +1,355 @@
+//! The replicas of one partition with its remote tier, and the effect of each [`Step`].
+
+use serde::{Deserialize, Serialize};
+
+use super::copy::{CopyTask, first_unindexed};
+use super::epochs::{Epoch, Offset};
+use super::expiration::ExpirationTask;
+use super::fetch::Fetcher;
+use super::history::History;
+use super::labels::{Label, Labels};
+use super::list::List;
+use super::log::{Checkpoint, Kind, Log, Record};
+use super::read::read;
+use super::remote::{Remote, SegmentIds, State, Update};
+use super::setting::{Bounds, Budget, Context, Setting};
+use super::steps::Step;
+
+pub(super) type Broker = u8;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct Replica {
+    pub(super) log: Log,
+    pub(super) fetcher: Fetcher,
+    pub(super) checkpoint: Checkpoint,
+    pub(super) in_isr: bool,
+    /// The log end offset that the leader has recorded for this follower in its epoch. It is 0 outside the ISR, where it
+    /// decides nothing.
+    pub(super) position: Offset,
+}
+
+impl Replica {
+    fn new(in_isr: bool, is_tiered: bool) -> Self {
+        let (log, fetcher, checkpoint) = (Log::new(is_tiered), Fetcher::default(), Checkpoint::default());
+        Self { log, fetcher, checkpoint, in_isr, position: 0 }
+    }
+}
+
+impl Default for Replica {
+    fn default() -> Self {
+        Self::new(false, false)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(crate) struct Cluster {
+    pub(super) replicas: List<Replica, { Bounds::MOST_BROKERS as usize }>,
+    pub(super) leader: Broker,
+    pub(super) epoch: Epoch,
+    /// The leader's log end offset when its epoch began.
+    pub(super) epoch_start: Offset,
+    /// `remote.log.copy.disable`.
+    pub(super) is_copy_disabled: bool,
+    pub(super) copy_task: CopyTask,
+    pub(super) expiration_task: ExpirationTask,
+    pub(super) remote: Remote,
+    pub(super) left: Budget,
+    pub(super) history: History,
+}
+
+impl Cluster {
+    /// Broker A leads in epoch 0, and all logs are empty.
+    pub(super) fn empty(setting: &Setting) -> Self {
+        let Bounds { brokers, outside, tiering, uploaded, budget: mut left, .. } = setting.bounds;
+        (left.writes, left.rolls) = (left.writes + uploaded, left.rolls + uploaded * (brokers - outside));
+        let mut cluster = Self {
+            replicas: (0..brokers).map(|broker| Replica::new(broker < brokers - outside, tiering)).collect(),
+            leader: 0,
+            epoch: 0,
+            epoch_start: 0,
+            is_copy_disabled: false,
+            copy_task: CopyTask::default(),
+            expiration_task: ExpirationTask::default(),
+            remote: Remote::default(),
+            left,
+            history: History::default(),
+        };
+        cluster.replicas[0].log.epochs.assign(0, 0);
+        cluster
+    }
+
+    /// The steps that lead from [`Self::empty`] to the initial state. Three fetches spread a record and its high watermark.
+    pub(super) fn prelude(bounds: &Bounds) -> Vec<Step> {
+        let (isr, mut steps) = (0..bounds.brokers - bounds.outside, Vec::new());
+        for offset in 0..bounds.uploaded {
+            steps.push(Step::Write);
+            steps.extend((0..3).flat_map(|_| isr.clone().skip(1)).map(Step::Fetch));
+            steps.extend(isr.clone().map(Step::Roll));
+            steps.extend((offset == 0).then_some(Step::StartTask));
+            steps.extend([Step::StartCopy, Step::FinishCopy]);
+            let readers = (1..bounds.brokers).filter(|_| bounds.late_metadata);
+            steps.extend(readers.flat_map(|broker| [Step::Apply(broker); 2]));
+            steps.extend(isr.clone().skip(1).map(Step::Learn));
+        }
+        steps
+    }
+
+    pub(super) fn new(setting: &Setting) -> Self {
+        let prelude = Self::prelude(&setting.bounds);
+        prelude.into_iter().fold(Self::empty(setting), |cluster, step| cluster.after(setting, step))
+    }
+
+    pub(super) fn replica(&self, broker: Broker) -> &Replica {
+        &self.replicas[usize::from(broker)]
+    }
+
+    pub(super) fn replica_mut(&mut self, broker: Broker) -> &mut Replica {
+        &mut self.replicas[usize::from(broker)]
+    }
+
+    pub(super) fn numbered(&self) -> impl Iterator<Item = (Broker, &Replica)> {
+        (0..).zip(&*self.replicas)
+    }
+
+    pub(super) fn followers(&self) -> impl Iterator<Item = (Broker, &Replica)> {
+        self.numbered().filter(|(broker, _)| *broker != self.leader)
+    }
+
+    pub(super) fn leader_log(&self) -> &Log {
+        &self.replica(self.leader).log
+    }
+
+    pub(super) fn is_tiered(&self) -> bool {
+        self.leader_log().is_tiered
+    }
+
+    pub(super) fn isr_has_log_start(&self) -> bool {
+        self.replicas.iter().all(|replica| !replica.in_isr || replica.log.start >= self.leader_log().start)
+    }
+
+    /// Kafka's tasks do not wait. So the next leader can have a log start offset below the records that the remote tier serves.
+    pub(super) fn may_change_remote(&self, context: &Context<'_>) -> bool {
+        !context.rules().waits_for_log_start || self.isr_has_log_start()
+    }
+
+    pub(super) fn after(&self, setting: &Setting, step: Step) -> Self {
+        let mut next = self.clone();
+        next.take(setting, step);
+        next
+    }
+
+    /// Takes a step that [`Self::steps`] or [`Self::routine`] offers.
+    #[deny(clippy::wildcard_enum_match_arm)]
+    pub(super) fn take(&mut self, setting: &Setting, step: Step) -> Labels {
+        self.left.spend(step);
+        let context = &mut Context::new(setting);
+        match step {
+            Step::Write => self.append(Kind::Plain),
+            Step::WriteInTransaction => self.append(Kind::Transactional),
+            Step::Abort => self.append(Kind::Abort),
+            Step::Fetch(follower) => self.fetch(follower, context),
+            Step::Download(follower) => self.download(follower, context),
+            Step::Roll(broker) => self.replica_mut(broker).log.roll(),
+            Step::StartTask => self.start_task(context),
+            Step::StartCopy => self.start_copy(context),
+            Step::FinishCopy => self.finish_copy(context),
+            Step::Learn(follower) => self.learn(follower, context),
+            Step::DeleteLocal(broker) => self.delete_local(broker, context),
+            Step::Expire => self.expire(context),
+            Step::DeleteRemote => self.continue_deletion(context),
+            Step::Apply(broker) => self.remote.read(broker, self.remote.lag(broker) - 1, context),
+            Step::Land(index) => self.land(index, context),
+            Step::Age(offset) => self.history.age(offset),
+            Step::DeleteRecords(offset) => {
+                self.history.allow(offset);
+                self.replica_mut(self.leader).log.advance_start(offset);
+            }
+            Step::Elect(broker) => self.elect(broker, context),
+            Step::BumpEpoch => self.elect(self.leader, context),
+            Step::Shrink(follower) => self.leave_isr(follower),
+            Step::Replace(follower) => {
+                *self.replica_mut(follower) = Replica::new(false, self.is_tiered());
+                self.remote.read(follower, 0, context);
+                self.leave_isr(follower);
+            }
+            Step::Restart(broker) => self.restart(broker, context),
+            Step::Crash(broker, has_watermark) => self.crash(broker, has_watermark, context),
+            Step::FailDownload(follower) => self.replica_mut(follower).fail_download(context),
+            Step::FailCopy => self.copy_task.upload = None,
+            Step::RejectCopy => self.reject_copy(context),
+            Step::TimeOutCopy => self.abandon_copy(),
+            Step::FailDelete => self.expiration_task.end_run(),
+            Step::DisableTiering(store_fails) => self.disable_tiering(store_fails, context),
+            Step::EnableTiering => self.enable_tiering(context),
+            Step::SwitchCopy => {
+                self.is_copy_disabled = !self.is_copy_disabled;
+                self.cancel_copy_task();
+            }
+        }
+        self.history.observe(&self.replicas[usize::from(self.leader)].log, setting.bounds.retention_size);
+        context.labels
+    }
+
+    fn append(&mut self, kind: Kind) {
+        let record = Record { epoch: self.epoch, kind };
+        self.replica_mut(self.leader).log.append(record);
+        self.raise_high_watermark();
+    }
+
+    /// `Partition#maybeIncrementLeaderHW`.
+    pub(super) fn raise_high_watermark(&mut self) {
+        let in_sync = self.followers().filter(|(_, replica)| replica.in_isr);
+        let replicated = in_sync.fold(self.leader_log().end(), |lowest, (_, one)| lowest.min(one.position));
+        let log = &mut self.replica_mut(self.leader).log;
+        log.high_watermark = log.high_watermark.max(replicated);
+    }
+
+    fn leave_isr(&mut self, follower: Broker) {
+        let replica = self.replica_mut(follower);
+        (replica.in_isr, replica.position) = (false, 0);
+        self.raise_high_watermark();
+    }
+
+    fn delete_local(&mut self, broker: Broker, context: &mut Context<'_>) {
+        let (copies, log) = (self.copies(), &mut self.replicas[usize::from(broker)].log);
+        let next = log.segments[1].base;
+        // Kafka's local retention by size sees only the local segments.
+        let is_too_large = context.setting.bounds.retention_size.is_some_and(|size| log.end() - next >= size);
+        let is_due = is_too_large || self.history.is_expired(&log.records[..next.into()]);
+        let lacks_copy = copies && first_unindexed(log, &self.remote.view(broker, context.setting)) < next;
+        if lacks_copy && context.rules().rechecks_uploads {
+            return;
+        }
+        log.delete_first_segment(copies, is_due, context);
+        context.mark_if(lacks_copy && log.base() == next, Label::OnlyCopyDeleted);
+    }
+
+    /// Keeps a cancelled task's last record, if the bounds still let it arrive.
+    pub(super) fn leave_in_flight(&mut self, update: Update) {
+        if self.left.late_records > 0 && !self.remote.in_flight.contains(&update) {
+            self.remote.in_flight.push(update);
+            self.remote.in_flight.sort_unstable();
+        }
+    }
+
+    fn land(&mut self, index: u8, context: &mut Context<'_>) {
+        let (update, may_follow) = (self.remote.in_flight[usize::from(index)], self.left.late_records > 0);
+        self.remote.in_flight.retain(|other| *other != update && may_follow);
+        context.mark_if(update.state >= State::DeleteStarted, Label::DeletionLandsLate);
+        self.remote.write(update, None, context);
+    }
+
+    fn cancel_tasks(&mut self, context: &Context<'_>) {
+        self.cancel_copy_task();
+        self.cancel_expiration_task(context);
+    }
+
+    /// Begins a new leader epoch.
+    fn elect(&mut self, leader: Broker, context: &mut Context<'_>) {
+        if leader != self.leader {
+            self.cancel_tasks(context);
+        }
+        self.replicas.iter_mut().for_each(|replica| replica.stop_fetcher(&self.remote, context));
+        let is_unclean = !self.replica(leader).in_isr;
+        if is_unclean {
+            let (log, view) = (&self.replicas[usize::from(leader)].log, self.remote.latest(context.setting));
+            let lacked = (log.start..log.base()).rfind(|offset| read(log, &view, *offset, context.setting).is_none());
+            context.mark_if(lacked.is_some(), Label::WinnerLacksRemoteRecords);
+            self.history.elect_uncleanly(log, lacked.map_or(log.start, |offset| offset + 1));
+        }
+        (self.leader, self.epoch, self.epoch_start) = (leader, self.epoch + 1, self.replica(leader).log.end());
+        for (broker, replica) in (0..).zip(&mut *self.replicas) {
+            (replica.in_isr, replica.position) = (broker == leader || replica.in_isr && !is_unclean, 0);
+            if broker == leader {
+                replica.log.epochs.assign(self.epoch, self.epoch_start);
+            } else {
+                replica.start_fetcher(context);
+            }
+        }
+        self.raise_high_watermark();
+    }
+
+    fn restart(&mut self, broker: Broker, context: &mut Context<'_>) {
+        let replica = &mut self.replicas[usize::from(broker)];
+        replica.stop_fetcher(&self.remote, context);
+        let (start, high_watermark) = (replica.log.start_checkpoint(context), replica.log.high_watermark);
+        replica.checkpoint = Checkpoint { start, high_watermark };
+        self.start_broker(broker, true, context);
+    }
+
+    fn crash(&mut self, broker: Broker, has_watermark: bool, context: &mut Context<'_>) {
+        let Replica { log, fetcher, checkpoint, .. } = self.replica_mut(broker);
+        if has_watermark {
+            checkpoint.high_watermark = log.high_watermark;
+        }
+        if context.setting.rules.checkpoints_log_start {
+            checkpoint.start = log.start_checkpoint(context);
+        }
+        if std::mem::take(fetcher).download().is_some() {
+            context.mark(Label::BootstrapCrashes);
+            if context.rules().repeats_bootstrap {
+                let records = log.records;
+                log.restart_after(
+                    &records[..checkpoint.start.min(log.start).into()],
+                    checkpoint.start.min(log.start),
+                    context,
+                );
+            }
+        }
+        self.start_broker(broker, false, context);
+    }
+
+    fn start_broker(&mut self, broker: Broker, was_clean: bool, context: &mut Context<'_>) {
+        if broker == self.leader {
+            self.cancel_tasks(context);
+        }
+        // The tasks and the bootstrap wait until the broker has read the metadata log (`isReady`).
+        self.remote.read(broker, 0, context);
+        let replica = self.replica_mut(broker);
+        replica.log.load(replica.checkpoint, was_clean, context);
+        if broker == self.leader {
+            return self.elect(broker, context);
+        }
+        self.replica_mut(broker).start_fetcher(context);
+        self.leave_isr(broker);
+    }
+
+    /// `TopicConfigHandler#maybeUpdateRemoteLogComponents`, with `remote.log.delete.on.disable`.
+    fn disable_tiering(&mut self, store_fails: bool, context: &mut Context<'_>) {
+        self.cancel_tasks(context);
+        for (broker, Replica { log, .. }) in (0..).zip(&mut *self.replicas) {
+            // The operator gives up the records that a replica has only in the remote tier.
+            self.history.allow(log.local_start);
+            log.is_tiered = false;
+            if context.rules().followers_drop_remote_range {
+                log.high_watermark = log.high_watermark.max(log.local_start.min(log.end()));
+                log.advance_start(log.local_start);
+            } else if broker == self.leader {
+                log.advance_start(log.local_start);
+            }
+            context.mark_if(log.start < log.base(), Label::RemoteRangeKept);
+            context.mark_if(log.start < log.uploaded, Label::UploadsOutliveTiering);
+            if context.rules().forgets_deleted_uploads {
+                log.uploaded = 0;
+            }
+        }
+        // The leader's handler has thrown if its high watermark lags behind its local log start offset.
+        if self.leader_log().start < self.leader_log().local_start {
+            return;
+        }
+        // `deleteRemoteLogPartition` blocks the thread that applies elections and settings. Nothing repeats it after a failure.
+        let ids: SegmentIds = self.remote.view(self.leader, context.setting).all().collect();
+        for state in [State::DeleteStarted].into_iter().chain((!store_fails).then_some(State::DeleteFinished)) {
+            ids.iter().for_each(|id| self.remote.write(Update { id: *id, state }, Some(self.leader), context));
+        }
+    }
+
+    fn enable_tiering(&mut self, context: &mut Context<'_>) {
+        context.mark_if(!self.remote.segments.is_empty(), Label::TieringResumes);
+        for broker in 0..self.replicas.length() {
+            self.replica_mut(broker).log.is_tiered = true;
+            // The broker reads the metadata log from its beginning, so it finds the highest offsets of deleted segments again.
+            self.remote.read(broker, 0, context);
+        }
+    }
+}

@@ -1,0 +1,213 @@
+//! The leader's `RLMExpirationTask` (`cleanupExpiredRemoteLogSegments`).
+//!
+//! A run chooses segments by the log start offset, by time and by size. It moves the log start offset past them, and then deletes
+//! them one by one. Last, it deletes the segments whose epochs all precede the leader's earliest one.
+
+use serde::{Deserialize, Serialize};
+
+use super::cluster::Cluster;
+use super::copy::find_uploaded;
+use super::epochs::Offset;
+use super::labels::Label;
+use super::log::Log;
+use super::remote::{Segment, SegmentIds, State, Update, View};
+use super::setting::{Context, Mutant};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct ExpirationTask {
+    /// The segments that the current run has yet to delete.
+    pub(super) chosen: SegmentIds,
+    /// True if the deletion of the first of them has started.
+    pub(super) is_deleting: bool,
+    /// `isAllSegmentsValid`. Once it is set, the task takes the size of every finished segment without checking its epochs.
+    trusts_segments: bool,
+}
+
+impl ExpirationTask {
+    /// The record that the run writes next.
+    pub(super) fn next_update(&self) -> Option<Update> {
+        let state = if self.is_deleting { State::DeleteFinished } else { State::DeleteStarted };
+        self.chosen.first().map(|id| Update { id: *id, state })
+    }
+
+    pub(super) fn end_run(&mut self) {
+        (self.chosen, self.is_deleting) = (SegmentIds::new(), false);
+    }
+}
+
+/// True if the segment's records are a part of the log's own history (`isRemoteSegmentWithinLeaderEpochs`).
+fn is_within_epochs(segment: &Segment, log: &Log, context: &Context<'_>) -> bool {
+    let (Some(earliest), Some(last)) = (log.epochs.earliest(), segment.epochs.latest()) else { return false };
+    if context.has(Mutant::OverlapNeverExpires) && starts_before_epochs(segment, log) {
+        return false;
+    }
+    // The log start offset can lie inside the segment, so the cache may have dropped the segment's earlier epochs.
+    let mut compared = segment.epochs.entries().filter(|(epoch, _)| *epoch >= earliest).peekable();
+    let Some(&(first, offset)) = compared.peek() else { return false };
+    if first != earliest && log.epochs.start_of(first).is_some_and(|start| offset < start) {
+        return false;
+    }
+    let is_shared = |(epoch, _)| {
+        let following = log.epochs.after(epoch);
+        log.epochs.start_of(epoch).is_some()
+            && if epoch == last {
+                // The uploader may have had more of its last epoch than this log has.
+                following.is_none_or(|(_, start)| segment.next() <= start)
+            } else {
+                following == segment.epochs.after(epoch)
+            }
+    };
+    compared.all(is_shared) && segment.next() <= log.end()
+}
+
+fn starts_before_epochs(segment: &Segment, log: &Log) -> bool {
+    segment
+        .epochs
+        .entries()
+        .next()
+        .is_some_and(|(epoch, offset)| log.epochs.start_of(epoch).is_none_or(|start| offset < start))
+}
+
+/// `isSegmentBreachByLogStartOffset`.
+fn is_below_start(segment: &Segment, log: &Log) -> bool {
+    segment.epochs.latest() <= log.epochs.earliest() && segment.next() <= log.start
+}
+
+/// The size of the partition, as `buildRetentionSizeData` adds it up: the local segments that are not uploaded, and the remote ones.
+fn total_size(log: &Log, view: &View<'_>, limit: u8, trusts_segments: &mut bool, context: &Context<'_>) -> u8 {
+    let uploaded = log.uploaded.saturating_sub(context.has(Mutant::LastUploadCountedTwice).into());
+    let local: u8 = log.ranges().filter(|(base, _)| *base >= uploaded).map(|(base, next)| next - base).sum();
+    let finished: u8 = view.finished().map(|id| view.segment(id).size()).sum();
+    let counts_more = context.has(Mutant::FailedCopyCounted) || context.has(Mutant::SegmentCountedPerEpoch);
+    if !counts_more && (local + finished <= limit || *trusts_segments) {
+        return local + finished;
+    }
+    let (mut visited, mut remote) = (SegmentIds::new(), 0);
+    for id in log.epochs.entries().flat_map(|(epoch, _)| view.list(epoch)) {
+        // An unfinished copy has its records on the local disk too, and a segment is listed under each of its epochs.
+        let is_finished = view.state(id) == State::CopyFinished || context.has(Mutant::FailedCopyCounted);
+        let is_new = !visited.contains(&id) || context.has(Mutant::SegmentCountedPerEpoch);
+        if is_finished && is_new && is_within_epochs(view.segment(id), log, context) {
+            visited.push(id);
+            remote += view.segment(id).size();
+        }
+    }
+    *trusts_segments = remote == finished;
+    local + remote
+}
+
+/// The size of the segments that begin at or after `offset`, without any that overlaps a later one.
+fn size_from(offset: Offset, log: &Log, view: &View<'_>, context: &Context<'_>) -> u8 {
+    let mut lowest = log.ranges().find(|(base, _)| *base >= offset).map_or(log.end(), |(base, _)| base);
+    let mut size = log.end() - lowest;
+    loop {
+        let below = view.finished().map(|id| view.segment(id)).filter(|one| offset <= one.base && one.next() <= lowest);
+        let next = below.filter(|one| is_within_epochs(one, log, context)).max_by_key(|one| (one.next(), one.size()));
+        let Some(segment) = next else { return size };
+        (size, lowest) = (size + segment.size(), segment.base);
+    }
+}
+
+/// True if retention by size takes the segment. Kafka's `excess` also counts overlaps, and records below the log start offset.
+fn is_beyond_size(segment: &Segment, excess: u8, log: &Log, view: &View<'_>, context: &Context<'_>) -> bool {
+    let leaves_enough = || Some(size_from(segment.next(), log, view, context)) >= context.setting.bounds.retention_size;
+    segment.size() <= excess && (!context.rules().counts_offsets_once || leaves_enough())
+}
+
+impl Cluster {
+    /// A run up to its first deletion.
+    pub(super) fn expire(&mut self, context: &mut Context<'_>) {
+        let (view, mut log) = (self.remote.view(self.leader, context.setting), *self.leader_log());
+        if view.all().next().is_none() {
+            return;
+        }
+        // The copy task may not have run yet, and then every local segment would count beside its remote copy.
+        if log.uploaded == 0 && !context.has(Mutant::BothTiersCounted) {
+            let next = find_uploaded(&log, &view, context);
+            log.note_upload(next);
+        }
+        let mut task = self.expiration_task.clone();
+        let excess = context.setting.bounds.retention_size.map_or(0, |limit| {
+            total_size(&log, &view, limit, &mut task.trusts_segments, context).saturating_sub(limit)
+        });
+        let (mut chosen, start) = self.choose(&log, &view, excess, context);
+        // No consumer must be sent to a segment that is gone, so the log start offset moves first. If the high watermark lags
+        // behind it, the run fails.
+        if context.has(Mutant::DeletesBeforeStartMoves) || log.advance_start(start) {
+            let earliest = log.epochs.earliest().expect("a leader has its own epoch");
+            for id in (0..earliest).flat_map(|epoch| view.list(epoch)) {
+                if view.segment(id).epochs.latest() < Some(earliest) && !chosen.contains(&id) {
+                    context.mark(Label::ExpiresByEpoch);
+                    chosen.push(id);
+                }
+            }
+            task.chosen = chosen;
+        }
+        (self.replica_mut(self.leader).log, self.expiration_task) = (log, task);
+    }
+
+    /// Returns the segments to delete, and the log start offset after them.
+    fn choose(&self, log: &Log, view: &View<'_>, mut excess: u8, context: &mut Context<'_>) -> (SegmentIds, Offset) {
+        let (mut chosen, mut start) = (SegmentIds::new(), 0);
+        for id in log.epochs.entries().flat_map(|(epoch, _)| view.list(epoch)) {
+            let segment = view.segment(id);
+            if self.copy_task.upload == Some(id) {
+                break;
+            }
+            if chosen.contains(&id) {
+                continue;
+            }
+            if view.state(id) == State::DeleteStarted {
+                // An earlier run has failed. Kafka supposes that the log start offset has already passed the segment.
+                context.mark(Label::DeletionRetried);
+            } else if is_below_start(segment, log) {
+                context.mark(Label::ExpiresByStart);
+            } else if !is_within_epochs(segment, log, context) {
+                // The segment belongs to another history. It stays until the log start offset or the earliest epoch passes it.
+                context.mark(Label::ForeignSegmentSkipped);
+                continue;
+            } else {
+                if self.history.is_expired(&segment.records) {
+                    context.mark(Label::ExpiresByTime);
+                } else if is_beyond_size(segment, excess, log, view, context) {
+                    context.mark(Label::ExpiresBySize);
+                } else {
+                    break;
+                }
+                excess = excess.saturating_sub(segment.size());
+                // A segment can end below the one that is listed before it.
+                start =
+                    if context.has(Mutant::LastSegmentSetsStart) { segment.next() } else { start.max(segment.next()) };
+            }
+            chosen.push(id);
+        }
+        (chosen, start)
+    }
+
+    /// The run writes its next record. The store deletes the files between a segment's two records.
+    pub(super) fn continue_deletion(&mut self, context: &mut Context<'_>) {
+        let update = self.expiration_task.next_update().expect("the run has chosen a segment");
+        if !self.expiration_task.is_deleting && !self.may_change_remote(context) {
+            return;
+        }
+        context.mark_if(!self.isr_has_log_start(), Label::StartUnreplicated);
+        self.remote.write(update, Some(self.leader), context);
+        let task = &mut self.expiration_task;
+        task.is_deleting = !task.is_deleting;
+        if !task.is_deleting {
+            task.chosen.remove(0);
+            if context.has(Mutant::DeletesBeforeStartMoves) {
+                let next = self.remote.segment(update.id).next();
+                self.replica_mut(self.leader).log.advance_start(next);
+            }
+        }
+    }
+
+    pub(super) fn cancel_expiration_task(&mut self, context: &Context<'_>) {
+        let is_sent = self.expiration_task.is_deleting || self.may_change_remote(context);
+        if let Some(update) = self.expiration_task.next_update().filter(|_| is_sent) {
+            self.leave_in_flight(update);
+        }
+        self.expiration_task = ExpirationTask::default();
+    }
+}

@@ -1,0 +1,272 @@
+//! A follower's fetch (`Partition#readRecords` and `AbstractFetcherThread`), and its bootstrap (`TierStateMachine`).
+//!
+//! A request and its response are one step. A bootstrap takes three:
+//!
+//! 1. The leader answers that the fetch offset is only in the remote tier. The follower finds the segment before the leader's local
+//!    log, and **empties its own log** to start after that segment.
+//! 2. It downloads the segment's leader epochs.
+//! 3. It downloads the segment's producer snapshot, and only now moves its fetch offset.
+//!
+//! After a failure, the old fetch offset leads to step 1 again. But a new fetcher starts at the log end, and skips the rest.
+
+use serde::{Deserialize, Serialize};
+
+use super::cluster::{Broker, Cluster, Replica};
+use super::epochs::{Epoch, Offset};
+use super::labels::Label;
+use super::log::{Log, Record};
+use super::remote::{Remote, SegmentId, State};
+use super::setting::{Context, Mutant};
+
+/// `PartitionFetchState`. It differs from the log's end after a failed bootstrap.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct Fetcher {
+    pub(super) offset: Offset,
+    pub(super) last_epoch: Option<Epoch>,
+    pub(super) stage: Stage,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) enum Stage {
+    #[default]
+    Fetching,
+    NeedsEpochs(SegmentId),
+    NeedsSnapshot(SegmentId),
+    /// The fetcher has dropped the partition until the next leader epoch.
+    Failed,
+}
+
+impl Fetcher {
+    pub(super) fn at_end_of(log: &Log) -> Self {
+        Self { offset: log.end(), last_epoch: log.epochs.latest(), stage: Stage::Fetching }
+    }
+
+    /// The segment from which the follower bootstraps.
+    pub(super) fn download(self) -> Option<SegmentId> {
+        match self.stage {
+            Stage::NeedsEpochs(id) | Stage::NeedsSnapshot(id) => Some(id),
+            Stage::Fetching | Stage::Failed => None,
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Response {
+    OutOfRange,
+    /// `OFFSET_MOVED_TO_TIERED_STORAGE`.
+    Moved,
+    Diverging {
+        epoch: Epoch,
+        end: Offset,
+    },
+    Records(Option<Record>),
+}
+
+/// `Partition#readRecords` and `ReplicaManager#handleOffsetOutOfRangeError`.
+pub(super) fn respond(leader: &Log, Fetcher { offset, last_epoch, .. }: Fetcher) -> Response {
+    let is_remote = leader.is_tiered && (leader.start..leader.local_start).contains(&offset);
+    let range_error = if is_remote { Response::Moved } else { Response::OutOfRange };
+    if let Some(last) = last_epoch {
+        let Some((epoch, end)) = leader.epochs.end_of(last, leader.end()) else { return range_error };
+        // Below its log start offset, the leader has no epochs to compare.
+        if offset < leader.start {
+            return range_error;
+        }
+        // Either the leader never had the follower's epoch, or the follower has more of it.
+        if epoch < last || end < offset {
+            return Response::Diverging { epoch, end };
+        }
+    }
+    if offset < leader.start.max(leader.base()) || offset > leader.end() {
+        return range_error;
+    }
+    Response::Records(leader.records.get(usize::from(offset)).copied())
+}
+
+/// The offset at which a follower with KIP-1023 starts (`fetchEarliestPendingUploadOffset`). `None` if the leader does not know it.
+fn first_pending_upload(leader: &Log) -> Option<Offset> {
+    if leader.uploaded > 0 {
+        return Some(leader.uploaded.max(leader.start));
+    }
+    // A remote range without a known upload means that the leader's tasks have not run yet.
+    (leader.local_start == leader.start).then_some(leader.start)
+}
+
+impl Cluster {
+    pub(super) fn fetch(&mut self, follower: Broker, context: &mut Context<'_>) {
+        let (leader, replica) = (*self.leader_log(), self.replica(follower));
+        assert_eq!(replica.fetcher.stage, Stage::Fetching, "the fetcher thread does one thing at a time");
+        // `shouldFetchFromLastTieredOffset`.
+        let skips_uploads =
+            context.setting.bounds.last_tiered && replica.log.is_tiered && replica.log.end() == 0 && leader.end() > 0;
+        match respond(&leader, replica.fetcher) {
+            Response::Records(record) => {
+                self.accept_fetch(follower, context);
+                // A fetch without records waits, and the leader then reads its high watermark again.
+                let leader = if record.is_some() { &leader } else { self.leader_log() };
+                let (high_watermark, start) = (leader.high_watermark, leader.start);
+                self.replica_mut(follower).receive(record, high_watermark, start, context);
+            }
+            Response::Diverging { epoch, end } => self.replica_mut(follower).diverge(epoch, end, context),
+            Response::Moved | Response::OutOfRange if skips_uploads => self.skip_uploads(follower, context),
+            Response::Moved => self.begin_bootstrap(follower, leader.local_start, context),
+            Response::OutOfRange => self.replica_mut(follower).reset_offset(&leader, context),
+        }
+    }
+
+    /// The leader records the follower's position. The controller accepts an ISR expansion at once.
+    fn accept_fetch(&mut self, follower: Broker, context: &mut Context<'_>) {
+        let (needed, start) = (self.leader_log().high_watermark.max(self.epoch_start), self.leader_log().start);
+        let replica = self.replica_mut(follower);
+        let joins = !replica.in_isr && replica.fetcher.offset >= needed;
+        context.mark_if(joins, Label::Joins);
+        context.mark_if(joins && replica.log.start > start, Label::JoinsAboveLogStart);
+        replica.in_isr |= joins;
+        if replica.in_isr {
+            replica.position = replica.fetcher.offset;
+            self.raise_high_watermark();
+        }
+    }
+
+    /// With KIP-1023, an empty follower bootstraps after the leader's last upload, and after either range error.
+    fn skip_uploads(&mut self, follower: Broker, context: &mut Context<'_>) {
+        let leader = *self.leader_log();
+        let has_empty_tier = leader.uploaded.max(leader.local_start) <= leader.start;
+        context.mark_if(has_empty_tier, Label::NothingToSkip);
+        if has_empty_tier && context.rules().skips_empty_tier {
+            return self.replica_mut(follower).reset_offset(&leader, context);
+        }
+        if let Some(offset) = first_pending_upload(&leader) {
+            context.mark(Label::SkipsUploads);
+            self.begin_bootstrap(follower, offset, context);
+        }
+    }
+
+    /// The segment with the record before `offset`, in the follower's index (`buildRemoteLogAuxState`).
+    fn segment_before(&self, follower: Broker, offset: Offset, context: &Context<'_>) -> Option<SegmentId> {
+        let (leader, previous) = (self.leader_log(), offset.checked_sub(1)?);
+        let mut epoch = leader.epochs.at(offset)?;
+        // The leader has named only the epoch of `offset` itself. The record before it may end the preceding epoch.
+        if let Some((earlier, end)) =
+            epoch.checked_sub(1).and_then(|earlier| leader.epochs.end_of(earlier, leader.end()))
+        {
+            epoch = if previous < end { earlier } else { epoch };
+        }
+        self.remote.view(follower, context.setting).lookup(epoch, previous)
+    }
+
+    /// Step 1. Without a segment, the fetcher backs off and tries again.
+    fn begin_bootstrap(&mut self, follower: Broker, offset: Offset, context: &mut Context<'_>) {
+        let Some(id) = self.segment_before(follower, offset, context) else { return };
+        let (records, start) = (self.remote.segment(id).records, self.leader_log().start);
+        context.mark(Label::BootstrapBegins);
+        let replica = self.replica_mut(follower);
+        replica.log.restart_after(&records, start, context);
+        replica.fetcher.stage = Stage::NeedsEpochs(id);
+    }
+
+    /// Step 2 or 3.
+    pub(super) fn download(&mut self, follower: Broker, context: &mut Context<'_>) {
+        let replica = &mut self.replicas[usize::from(follower)];
+        let id = replica.fetcher.download().expect("a bootstrap has begun");
+        // The leader may have deleted the segment since the lookup.
+        if self.remote.latest(context.setting).state(id) == State::DeleteFinished && !context.rules().downloads_first {
+            return replica.fail_download(context);
+        }
+        replica.apply_download(&self.remote, context);
+    }
+}
+
+impl Replica {
+    /// `ReplicaFetcherThread#processPartitionData`.
+    fn receive(&mut self, record: Option<Record>, high_watermark: Offset, start: Offset, context: &mut Context<'_>) {
+        if self.fetcher.offset != self.log.end() {
+            context.mark(Label::FailsAtOffset);
+            self.fetcher.stage = Stage::Failed;
+            return;
+        }
+        if let Some(record) = record {
+            self.log.append(record);
+            self.fetcher = Fetcher::at_end_of(&self.log);
+        }
+        self.log.set_high_watermark(high_watermark);
+        context.mark_if(start > self.log.start, Label::FollowsLogStart);
+        if !self.log.advance_start(start) {
+            self.fetcher.stage = Stage::Failed;
+        }
+    }
+
+    /// `getOffsetTruncationState`.
+    fn diverge(&mut self, epoch: Epoch, end: Offset, context: &mut Context<'_>) {
+        let offset = match self.log.epochs.end_of(epoch, self.log.end()) {
+            // We never had the leader's epoch. Remove our later ones, and fetch again.
+            Some((own, own_end)) if own != epoch => own_end,
+            Some((_, own_end)) => own_end.min(end),
+            None => end,
+        };
+        self.log.truncate(offset, context);
+        self.fetcher = Fetcher::at_end_of(&self.log);
+    }
+
+    /// `fetchOffsetAndTruncate`, after `OFFSET_OUT_OF_RANGE`. It compares the log's end, and not the fetch offset.
+    fn reset_offset(&mut self, leader: &Log, context: &mut Context<'_>) {
+        context.mark(Label::OutOfRange);
+        if leader.end() < self.log.end() {
+            self.log.truncate(leader.end(), context);
+        } else if leader.start > self.log.end() {
+            context.mark(Label::RestartsAtLogStart);
+            self.log.restart_after(&leader.records[..leader.start.into()], leader.start, context);
+        }
+        self.fetcher = Fetcher::at_end_of(&self.log);
+    }
+
+    fn apply_download(&mut self, remote: &Remote, context: &mut Context<'_>) {
+        match self.fetcher.stage {
+            Stage::NeedsEpochs(id) => {
+                assert_eq!(self.log.epochs.latest(), None, "the bootstrap has emptied the cache");
+                if !context.has(Mutant::BootstrapSkipsEpochs) {
+                    self.log.epochs = remote.segment(id).checkpoint;
+                }
+                self.fetcher.stage = Stage::NeedsSnapshot(id);
+            }
+            Stage::NeedsSnapshot(id) => {
+                let snapshot = remote.segment(id).snapshot;
+                context.mark_if(snapshot.is_some(), Label::SnapshotHasTransaction);
+                // Kafka's reload deletes the downloaded file, which has the name of the empty snapshot from step 1.
+                if context.rules().restores_producers && !context.has(Mutant::BootstrapSkipsSnapshot) {
+                    self.log.restore_producers(snapshot);
+                }
+                self.fetcher = Fetcher::at_end_of(&self.log);
+                context.mark(Label::BootstrapEnds);
+            }
+            Stage::Fetching | Stage::Failed => unreachable!("no bootstrap has begun"),
+        }
+    }
+
+    /// The fetcher keeps its old offset.
+    pub(super) fn fail_download(&mut self, context: &mut Context<'_>) {
+        context.mark(Label::BootstrapInterrupted);
+        self.fetcher.stage = Stage::Fetching;
+    }
+
+    /// Stops the fetcher for a new leader epoch or a shutdown. Kafka waits for a download, so this stands for one that then fails.
+    pub(super) fn stop_fetcher(&mut self, remote: &Remote, context: &mut Context<'_>) {
+        while self.fetcher.download().is_some() {
+            if context.rules().downloads_first {
+                // Only local writes remain.
+                self.apply_download(remote, context);
+            } else {
+                self.fail_download(context);
+            }
+        }
+        self.fetcher = Fetcher::default();
+    }
+
+    /// Starts the fetcher. Without an epoch the leader cannot check the log, so only the committed records stay.
+    pub(super) fn start_fetcher(&mut self, context: &mut Context<'_>) {
+        if self.log.epochs.latest().is_none() {
+            self.log.truncate(self.log.high_watermark, context);
+        }
+        self.fetcher = Fetcher::at_end_of(&self.log);
+    }
+}

@@ -1,0 +1,86 @@
+//! Coverage labels: one for each branch of the brokers' decisions.
+
+use strum::VariantArray as _;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum Label {
+    // A fetch.
+    Joins,
+    /// The follower joins the ISR with a higher log start offset than the leader's.
+    JoinsAboveLogStart,
+    FollowsLogStart,
+    OutOfRange,
+    RestartsAtLogStart,
+    /// The leader sends records for a fetch offset that is not the log's end.
+    FailsAtOffset,
+    Truncates,
+    /// The truncation offset is below the first local segment, but above the log start offset.
+    TruncatesIntoRemoteRange,
+    /// The log now ends below the offset up to which the replica believes it uploaded.
+    TruncatesBelowUploaded,
+    /// The log now ends below its local log start offset.
+    TruncatesBelowLocalStart,
+    // A bootstrap.
+    BootstrapBegins,
+    BootstrapEnds,
+    BootstrapInterrupted,
+    BootstrapCrashes,
+    SnapshotHasTransaction,
+    SkipsUploads,
+    /// With KIP-1023, a follower gets a range error from a leader that has uploaded nothing above its log start offset.
+    NothingToSkip,
+    // The copy task.
+    /// A new leader moves its log start offset to that of the remote tier.
+    StartFound,
+    /// The uploads of an epoch go further than the replica's records of it.
+    UploadPassesEpoch,
+    UploadOverlaps,
+    Uploaded,
+    /// The leader changes the remote tier while an ISR member has a lower log start offset.
+    StartUnreplicated,
+    // The index.
+    SegmentSuperseded,
+    LongerSegmentHidden,
+    UpdateIgnored,
+    /// A record of a cancelled expiration task reaches the metadata log.
+    DeletionLandsLate,
+    // The expiration task.
+    ExpiresByStart,
+    ExpiresByTime,
+    ExpiresBySize,
+    ExpiresByEpoch,
+    ForeignSegmentSkipped,
+    DeletionRetried,
+    // The local log.
+    LocalCopyDeleted,
+    LocalRetentionMovesStart,
+    StartForgotten,
+    /// Local retention deletes a record that the index does not have.
+    OnlyCopyDeleted,
+    // The operator.
+    /// Tiering is switched off, and a replica's log still starts below its first local segment.
+    RemoteRangeKept,
+    UploadsOutliveTiering,
+    TieringResumes,
+    /// An unclean election chooses a replica whose log starts below the records that the remote tier serves.
+    WinnerLacksRemoteRecords,
+}
+
+/// The labels of one step.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Labels(u64);
+
+impl Labels {
+    pub(super) fn add_if(&mut self, applies: bool, label: Label) {
+        self.0 |= u64::from(applies) << label as u8;
+    }
+
+    pub(super) fn has(self, label: Label) -> bool {
+        self.0 >> label as u8 & 1 == 1
+    }
+
+    pub(super) fn iter(self) -> impl Iterator<Item = Label> {
+        Label::VARIANTS.iter().copied().filter(move |label| self.has(*label))
+    }
+}

@@ -1,0 +1,312 @@
+//! One replica's local log (`UnifiedLog`, `LogLoader` and `ProducerStateManager`).
+//!
+//! ```text
+//! offset      0    1    2    3    4
+//! remote     [e0   e0] [e1]
+//! local                [e1] [e1   e2
+//!             ^start    ^local_start
+//!                            ^uploaded
+//! ```
+
+use serde::{Deserialize, Serialize};
+
+use super::epochs::{Epoch, Epochs, MOST_RECORDS, Offset};
+use super::labels::Label;
+use super::list::List;
+use super::setting::{Context, Mutant};
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) enum Kind {
+    #[default]
+    Plain,
+    /// A record of the only transactional producer.
+    Transactional,
+    Abort,
+}
+
+/// A leader writes each offset once in its epoch, so two records at one offset differ in their epochs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct Record {
+    pub(super) epoch: Epoch,
+    pub(super) kind: Kind,
+}
+
+impl Record {
+    /// The first offset of the transaction that is open after this record.
+    fn leaves_open(self, offset: Offset, open: Option<Offset>) -> Option<Offset> {
+        match self.kind {
+            Kind::Plain => open,
+            Kind::Transactional => open.or(Some(offset)),
+            Kind::Abort => None,
+        }
+    }
+}
+
+/// The records from offset 0 on.
+pub(super) type Records = List<Record, MOST_RECORDS>;
+
+/// The first offset of the transaction that `records` leave open, if a producer state had `open` at the offset `from`.
+pub(super) fn replay(records: &[Record], from: Offset, open: Option<Offset>) -> Option<Offset> {
+    (0..).zip(records).skip(from.into()).fold(open, |open, (offset, record)| record.leaves_open(offset, open))
+}
+
+/// An entry of a transaction index.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct Aborted {
+    pub(super) first: Offset,
+    pub(super) marker: Offset,
+}
+
+pub(super) type Aborts = List<Aborted, 3>;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct LocalSegment {
+    pub(super) base: Offset,
+    /// The producer snapshot at `base`: the first offset of the open transaction.
+    pub(super) snapshot: Option<Offset>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct Log {
+    /// The replica has only the records from its first segment on. The earlier ones are those that its log continues, which
+    /// the properties need.
+    pub(super) records: Records,
+    pub(super) segments: List<LocalSegment, { MOST_RECORDS + 1 }>,
+    pub(super) epochs: Epochs,
+    /// `remote.storage.enable`.
+    pub(super) is_tiered: bool,
+    pub(super) start: Offset,
+    /// Kafka keeps this apart from the first segment's base, and does not update it at every change of the segments.
+    pub(super) local_start: Offset,
+    /// The replica believes that every offset below this one is uploaded (`highestOffsetInRemoteStorage` + 1). A restart resets it.
+    pub(super) uploaded: Offset,
+    pub(super) high_watermark: Offset,
+    /// The producer state: the first offset of the open transaction.
+    pub(super) open: Option<Offset>,
+    /// The transaction indexes of the local segments.
+    pub(super) aborts: Aborts,
+}
+
+impl Log {
+    pub(super) fn new(is_tiered: bool) -> Self {
+        Self {
+            records: Records::default(),
+            segments: List::of(LocalSegment::default()),
+            epochs: Epochs::default(),
+            is_tiered,
+            start: 0,
+            local_start: 0,
+            uploaded: 0,
+            high_watermark: 0,
+            open: None,
+            aborts: Aborts::default(),
+        }
+    }
+
+    pub(super) fn end(&self) -> Offset {
+        self.records.length()
+    }
+
+    /// The first offset on the local disk.
+    pub(super) fn base(&self) -> Offset {
+        self.segments[0].base
+    }
+
+    pub(super) fn active(&self) -> LocalSegment {
+        self.segments[self.segments.len() - 1]
+    }
+
+    /// Each local segment's base and the offset after it. The last one is the active segment.
+    pub(super) fn ranges(&self) -> impl Iterator<Item = (Offset, Offset)> {
+        let nexts = self.segments.iter().skip(1).map(|segment| segment.base).chain([self.end()]);
+        self.segments.iter().map(|segment| segment.base).zip(nexts)
+    }
+
+    pub(super) fn append(&mut self, record: Record) {
+        let offset = self.end();
+        self.epochs.assign(record.epoch, offset);
+        // A marker enters the index only if the producer state knows the transaction that it ends.
+        if let (Kind::Abort, Some(first)) = (record.kind, self.open) {
+            self.aborts.push(Aborted { first, marker: offset });
+        }
+        self.open = record.leaves_open(offset, self.open);
+        self.records.push(record);
+    }
+
+    pub(super) fn roll(&mut self) {
+        assert!(self.active().base < self.end(), "an empty segment does not roll");
+        self.segments.push(LocalSegment { base: self.end(), snapshot: self.open });
+    }
+
+    pub(super) fn set_high_watermark(&mut self, offset: Offset) {
+        self.high_watermark = offset.min(self.end()).max(self.start);
+    }
+
+    /// The offset below which no transaction is undecided, as far as the replicated records show.
+    pub(super) fn last_stable_offset(&self) -> Offset {
+        let unreplicated = self.aborts.iter().find(|aborted| aborted.marker >= self.high_watermark);
+        let first = unreplicated.map(|aborted| aborted.first).or(self.open);
+        first.map_or(self.high_watermark, |first| first.max(self.start).min(self.high_watermark))
+    }
+
+    /// `updateHighestOffsetInRemoteStorage`, which never lowers the offset.
+    pub(super) fn note_upload(&mut self, next: Offset) {
+        if self.is_tiered {
+            self.uploaded = self.uploaded.max(next);
+        }
+    }
+
+    /// `maybeIncrementLogStartOffset`. Returns false for an offset above the high watermark, where Kafka throws.
+    pub(super) fn advance_start(&mut self, offset: Offset) -> bool {
+        if offset > self.high_watermark {
+            return false;
+        }
+        if self.is_tiered {
+            self.local_start = self.local_start.max(offset);
+        }
+        if offset > self.start {
+            self.start = offset;
+            self.epochs.truncate_from_start(offset);
+        }
+        true
+    }
+
+    /// Local retention deletes the first segment (`deleteOldSegments`), if the rules allow that. `copies` is true if the topic
+    /// uploads its segments, and `is_due` if the topic's own retention has passed this one.
+    pub(super) fn delete_first_segment(&mut self, copies: bool, is_due: bool, context: &mut Context<'_>) {
+        let Some(next) = self.segments.get(1).map(|segment| segment.base) else { return };
+        // The log start offset must never pass the high watermark.
+        if next > self.high_watermark {
+            return;
+        }
+        if copies {
+            // Local retention can be of any length, so only the belief in an upload protects the records.
+            if next > self.uploaded && next > self.start {
+                return;
+            }
+            self.local_start = self.local_start.max(next);
+            context.mark(Label::LocalCopyDeleted);
+        } else {
+            // Without uploads, the local retention is the topic's, and moves the log start offset.
+            if !is_due && next > if self.is_tiered { self.local_start } else { self.start } {
+                return;
+            }
+            context.mark_if(next > self.start, Label::LocalRetentionMovesStart);
+            self.advance_start(next);
+        }
+        self.segments.retain(|segment| segment.base >= next);
+        self.aborts.retain(|aborted| aborted.marker >= next);
+    }
+
+    /// `truncateFullyAndStartAt`. The empty log continues `earlier`.
+    pub(super) fn restart_after(&mut self, earlier: &[Record], start: Offset, context: &mut Context<'_>) {
+        self.records = earlier.iter().copied().collect();
+        let end = self.end();
+        assert!(start <= end, "a log does not start after its end");
+        self.segments = List::of(LocalSegment { base: end, snapshot: None });
+        (self.epochs, self.aborts, self.open) = (Epochs::default(), Aborts::default(), None);
+        (self.start, self.high_watermark) = (start, end);
+        if self.is_tiered && !context.has(Mutant::LocalStartLeftBehind) {
+            self.local_start = end;
+        }
+        self.check_tier_offsets(context);
+    }
+
+    /// `truncateTo`.
+    pub(super) fn truncate(&mut self, offset: Offset, context: &mut Context<'_>) {
+        if offset >= self.end() {
+            return self.epochs.truncate_from_end(self.end());
+        }
+        context.mark(Label::Truncates);
+        if offset < self.base() {
+            return self.truncate_below_segments(offset, context);
+        }
+        self.records.truncate(offset);
+        self.segments.retain(|segment| segment.base <= offset);
+        self.aborts.retain(|aborted| aborted.marker < offset);
+        self.epochs.truncate_from_end(offset);
+        self.start = self.start.min(offset);
+        self.high_watermark = self.high_watermark.min(offset);
+        self.rebuild_producers();
+        self.check_tier_offsets(context);
+    }
+
+    /// Kafka starts a new log at `offset`, although the records below it are still in the remote tier.
+    fn truncate_below_segments(&mut self, offset: Offset, context: &mut Context<'_>) {
+        let old = *self;
+        self.restart_after(&old.records[..offset.into()], offset, context);
+        if old.is_tiered && old.start < offset {
+            context.mark(Label::TruncatesIntoRemoteRange);
+            if context.rules().keeps_tiered_history {
+                (self.start, self.epochs) = (old.start, old.epochs);
+                self.epochs.truncate_from_end(offset);
+                self.restore_producers(replay(&self.records, self.start, None));
+            }
+        }
+    }
+
+    /// After a truncation, other records will take the offsets that the replica believes uploaded or deleted. Kafka keeps
+    /// both beliefs.
+    fn check_tier_offsets(&mut self, context: &mut Context<'_>) {
+        context.mark_if(self.uploaded > self.end(), Label::TruncatesBelowUploaded);
+        if context.rules().truncates_uploaded_offset {
+            self.uploaded = self.uploaded.min(self.end());
+        }
+        context.mark_if(self.local_start > self.end(), Label::TruncatesBelowLocalStart);
+        if context.rules().truncates_local_start {
+            self.local_start = self.local_start.min(self.end());
+        }
+    }
+
+    /// Loads a producer snapshot into an empty log.
+    pub(super) fn restore_producers(&mut self, snapshot: Option<Offset>) {
+        assert_eq!(self.base(), self.end(), "only an empty log takes a snapshot from elsewhere");
+        (self.segments[0].snapshot, self.open) = (snapshot, snapshot);
+    }
+
+    /// Kafka deletes the snapshots up to the log start offset, and replays the log from the latest other one.
+    fn rebuild_producers(&mut self) {
+        let start = self.start;
+        for segment in self.segments.iter_mut().filter(|segment| segment.base <= start) {
+            segment.snapshot = None;
+        }
+        self.open = replay(&self.records, self.active().base.max(start), self.active().snapshot);
+    }
+
+    /// The log start offset in the checkpoint file. Kafka omits one that the first segment implies.
+    pub(super) fn start_checkpoint(&self, context: &Context<'_>) -> Offset {
+        let is_always_written = self.is_tiered && !context.has(Mutant::StartNotCheckpointed);
+        if is_always_written || self.start > self.base() { self.start } else { 0 }
+    }
+
+    /// Loads the log from its files and checkpoints (`LogLoader#load`, and the constructor of `UnifiedLog`).
+    pub(super) fn load(&mut self, checkpoint: Checkpoint, was_clean: bool, context: &mut Context<'_>) {
+        let old = *self;
+        if self.end() < checkpoint.start {
+            // A truncation has ended below the checkpoint. No property reads the records that the log skips.
+            let mut earlier = self.records;
+            (self.end()..checkpoint.start).for_each(|_| earlier.push(Record::default()));
+            self.restart_after(&earlier, checkpoint.start, context);
+        }
+        self.epochs.truncate_from_end(self.end());
+        self.epochs.truncate_from_start(checkpoint.start);
+        self.local_start = checkpoint.start.max(self.base());
+        let has_remote_range = self.is_tiered && !context.has(Mutant::RestartDropsRemoteRange);
+        self.start = if has_remote_range { checkpoint.start } else { self.local_start };
+        context.mark_if(self.start < old.start, Label::StartForgotten);
+        self.uploaded = 0;
+        self.set_high_watermark(checkpoint.high_watermark);
+        self.rebuild_producers();
+        // A clean shutdown has left a snapshot at the log end.
+        if was_clean && self.start < self.end() {
+            self.open = old.open;
+        }
+    }
+}
+
+/// The contents of a broker's checkpoint files.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct Checkpoint {
+    pub(super) start: Offset,
+    pub(super) high_watermark: Offset,
+}

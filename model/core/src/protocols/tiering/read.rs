@@ -1,0 +1,88 @@
+//! A consumer's fetch with `read_committed` (`UnifiedLog#read` and `RemoteLogManager#read`). It changes nothing, so it is no
+//! step. The properties read every offset of every replica that could lead.
+
+use super::epochs::{Epoch, Offset};
+use super::log::{Aborted, Log, Records};
+use super::remote::{SegmentId, View};
+use super::setting::{Mutant, Setting};
+
+/// A response that is as long as Kafka allows: it ends with its segment.
+pub(super) struct Fetched<'a> {
+    /// The response has those from the fetch offset up to `next`.
+    pub(super) records: &'a Records,
+    pub(super) next: Offset,
+    /// The remote segment that was read.
+    pub(super) source: Option<SegmentId>,
+}
+
+/// Returns `None` for `OFFSET_OUT_OF_RANGE`.
+pub(super) fn read<'a>(log: &'a Log, view: &View<'a>, offset: Offset, setting: &Setting) -> Option<Fetched<'a>> {
+    assert!(log.start <= offset && offset < log.end(), "the offset is in the log");
+    if let Some((_, next)) = log.ranges().find(|(base, next)| (*base..*next).contains(&offset)) {
+        return Some(Fetched { records: &log.records, next, source: None });
+    }
+    if !log.is_tiered || offset >= log.local_start {
+        return None;
+    }
+    if setting.mutants.contains(Mutant::ReadIgnoresEpoch as u8) {
+        let id = view.finished().find(|id| (view.segment(*id).base..view.segment(*id).next()).contains(&offset))?;
+        return Some(Fetched { records: &view.segment(id).records, next: offset + 1, source: Some(id) });
+    }
+    let id = view.lookup(log.epochs.at(offset)?, offset)?;
+    let records = &view.segment(id).records;
+    // Kafka has checked only the first offset's epoch, and returns the rest of the segment unchecked.
+    let next =
+        if setting.rules.tiering.reads_within_epochs { shared_end(log, records, offset) } else { records.length() };
+    Some(Fetched { records, next, source: Some(id) })
+}
+
+/// The first offset from `from` on at which a remote segment's records leave the log's epochs, or their end.
+fn shared_end(log: &Log, records: &Records, from: Offset) -> Offset {
+    let is_foreign = |at: &Offset| log.epochs.at(*at) != Some(records[usize::from(*at)].epoch);
+    (from..records.length()).find(is_foreign).unwrap_or(records.length())
+}
+
+/// The aborted transactions in the response to a fetch at `offset` (`collectAbortedTransactions`).
+///
+/// A marker can lie in any later segment. So the search goes through the remote segments and then the local ones, until it finds
+/// a marker at or after the end of the response.
+pub(super) fn aborts(
+    log: &Log,
+    view: &View<'_>,
+    offset: Offset,
+    fetched: &Fetched<'_>,
+    setting: &Setting,
+) -> Vec<Aborted> {
+    let (mut found, mut current, mut from) = (Vec::new(), fetched.source, offset);
+    let mut search = |index: &[Aborted]| {
+        index.iter().any(|aborted| {
+            found.extend((aborted.marker >= offset && aborted.first < fetched.next).then_some(*aborted));
+            aborted.marker + 1 >= fetched.next
+        })
+    };
+    while let Some(segment) = current.map(|id| view.segment(id)) {
+        let (mut index, mut next) = (segment.aborts, segment.next());
+        if setting.rules.tiering.aborts_within_epochs {
+            // The index has found the segment under the epoch of its first offset, so the search advances.
+            next = shared_end(log, &segment.records, from.max(segment.base) + 1);
+            index.retain(|aborted| aborted.marker < next);
+        }
+        if search(&index) {
+            return found;
+        }
+        (current, from) = (next_with_aborts(log, view, next), next);
+    }
+    search(&log.aborts);
+    found
+}
+
+/// `findNextSegmentWithTxnIndex`.
+fn next_with_aborts(log: &Log, view: &View<'_>, offset: Offset) -> Option<SegmentId> {
+    let first = log.epochs.at(offset)?;
+    let in_epoch = |(epoch, start): (Epoch, Offset)| {
+        let following = |id: &SegmentId| view.lookup(epoch, view.segment(*id).next());
+        std::iter::successors(view.lookup(epoch, start.max(offset)), following)
+            .find(|id| !view.segment(*id).aborts.is_empty())
+    };
+    log.epochs.entries().filter(|(epoch, _)| *epoch >= first).find_map(in_epoch)
+}

@@ -1,0 +1,180 @@
+//! Decides each property, and returns the culprit.
+//!
+//! Any ISR member can be the next leader. So the safety properties judge each of them as it would be once elected, with the whole
+//! metadata log read. That excuses no lasting error, and ignores a read that fails only until the broker has caught up.
+
+use super::cluster::{Broker, Cluster, Replica};
+use super::copy::find_log_start;
+use super::epochs::Offset;
+use super::fetch::Fetcher;
+use super::log::{Kind, Log, replay};
+use super::read::{Fetched, aborts, read};
+use super::remote::View;
+use super::setting::Setting;
+use super::steps::Step;
+
+/// A replica, and the offset at which it goes wrong.
+pub(super) type Culprit = Option<(Broker, Offset)>;
+
+/// The replica's log once it leads, and its copy task has moved its log start offset.
+pub(super) fn as_leader(cluster: &Cluster, broker: Broker, view: &View<'_>, setting: &Setting) -> Log {
+    let mut log = cluster.replica(broker).log;
+    if broker != cluster.leader {
+        log.epochs.assign(cluster.epoch + 1, log.end());
+    }
+    let has_run = broker == cluster.leader && cluster.copy_task.cursor.is_some();
+    if cluster.copies() && !has_run {
+        log.high_watermark = log.end();
+        log.advance_start(find_log_start(&log, view, setting));
+    }
+    log
+}
+
+/// Returns the first ISR member in whose log `find` finds an offset.
+fn in_isr(cluster: &Cluster, setting: &Setting, find: impl Fn(&Log, &View<'_>) -> Option<Offset>) -> Culprit {
+    let view = cluster.remote.latest(setting);
+    let mut members = cluster.numbered().filter(|(_, replica)| replica.in_isr);
+    members.find_map(|(broker, _)| Some((broker, find(&as_leader(cluster, broker, &view, setting), &view)?)))
+}
+
+/// Returns the first offset that `judge` finds in a response to a fetch of a committed offset.
+fn in_responses(
+    cluster: &Cluster,
+    setting: &Setting,
+    judge: impl Fn(&Log, &View<'_>, Offset, &Fetched<'_>) -> Option<Offset>,
+) -> Culprit {
+    in_isr(cluster, setting, |log, view| {
+        let mut offsets = log.start..log.end().min(cluster.history.committed.length());
+        offsets.find_map(|offset| judge(log, view, offset, &read(log, view, offset, setting)?))
+    })
+}
+
+/// A committed record that must still exist, and that a fetch does not return although the log claims it.
+pub(super) fn unreadable_record(cluster: &Cluster, setting: &Setting) -> Culprit {
+    let history = &cluster.history;
+    in_isr(cluster, setting, |log, view| {
+        let mut offsets = log.start.max(history.removable)..history.committed.length();
+        offsets.find(|offset| *offset >= log.end() || read(log, view, *offset, setting).is_none())
+    })
+}
+
+/// An offset from the log start on that gives `OFFSET_OUT_OF_RANGE`, although its record may be gone. A consumer that resets to the
+/// log start offset never passes it.
+pub(super) fn unreadable_start(cluster: &Cluster, setting: &Setting) -> Culprit {
+    in_isr(cluster, setting, |log, view| {
+        (log.start..cluster.history.removable.min(log.base()))
+            .find(|offset| read(log, view, *offset, setting).is_none())
+    })
+}
+
+/// A record in a response that is not the committed one. A local response ends at the high watermark, but a remote one does not.
+pub(super) fn wrong_record(cluster: &Cluster, setting: &Setting) -> Culprit {
+    let committed = &cluster.history.committed;
+    in_responses(cluster, setting, |_, _, offset, fetched| {
+        let next = if fetched.source.is_some() { fetched.next } else { fetched.next.min(committed.length()) };
+        (offset..next).find(|at| committed.get(usize::from(*at)) != Some(&fetched.records[usize::from(*at)]))
+    })
+}
+
+/// An aborted record in a response that does not list its transaction.
+pub(super) fn exposed_abort(cluster: &Cluster, setting: &Setting) -> Culprit {
+    let committed = &cluster.history.committed;
+    let last_marker = (0..).zip(&**committed).filter(|(_, record)| record.kind == Kind::Abort).last()?.0;
+    in_responses(cluster, setting, |log, view, offset, fetched| {
+        let listed = aborts(log, view, offset, fetched, setting);
+        let is_aborted = |at: &Offset| committed[usize::from(*at)].kind == Kind::Transactional;
+        // A consumer skips the producer's records from a listed first offset until it reads the next marker.
+        let is_skipped = |at: Offset| {
+            let has_marker = |first: Offset| {
+                (first.max(offset)..at).any(|one| fetched.records[usize::from(one)].kind == Kind::Abort)
+            };
+            listed.iter().any(|aborted| aborted.first <= at && !has_marker(aborted.first))
+        };
+        (offset..fetched.next.min(last_marker)).filter(is_aborted).find(|at| !is_skipped(*at))
+    })
+}
+
+/// A log start offset above the records that may be gone.
+pub(super) fn unjustified_start(cluster: &Cluster, setting: &Setting) -> Culprit {
+    in_isr(cluster, setting, |log, _| (log.start > cluster.history.removable).then_some(log.start))
+}
+
+/// A committed record that must still exist, and for which a replica's cache has no epoch or another one.
+pub(super) fn wrong_epoch(cluster: &Cluster) -> Culprit {
+    let history = &cluster.history;
+    cluster.numbered().filter(|(_, replica)| replica.in_isr).find_map(|(broker, replica)| {
+        let mut offsets = replica.log.start.max(history.removable)..history.committed.length();
+        let is_wrong =
+            |offset: &Offset| replica.log.epochs.at(*offset) != Some(history.committed[usize::from(*offset)].epoch);
+        Some((broker, offsets.find(is_wrong)?))
+    })
+}
+
+/// A transaction that a replica's records leave open and its producer state does not cover, or the other way round.
+pub(super) fn wrong_producer_state(cluster: &Cluster) -> Culprit {
+    // A follower whose fetch offset is not its log end has yet to finish a bootstrap.
+    let is_whole =
+        |broker, replica: &Replica| broker == cluster.leader || replica.fetcher == Fetcher::at_end_of(&replica.log);
+    cluster.numbered().filter(|(broker, replica)| is_whole(*broker, replica)).find_map(|(broker, replica)| {
+        let log = &replica.log;
+        // A replica need not know the records of the transaction that may be gone.
+        let required = replay(&log.records, log.start.max(cluster.history.removable), None);
+        let missing = required.filter(|first| log.open.is_none_or(|open| open > *first));
+        let phantom = log.open.filter(|_| replay(&log.records, 0, None).is_none());
+        Some((broker, missing.or(phantom)?))
+    })
+}
+
+fn is_at_rest(cluster: &Cluster, setting: &Setting) -> bool {
+    !cluster.routine().into_iter().any(|step| cluster.is_changed_by(setting, step))
+}
+
+/// The routine steps that change something, taken in turns, until the brokers rest or repeat a state.
+pub(super) fn settle(cluster: &Cluster, setting: &Setting, mut each: impl FnMut(Step)) -> Cluster {
+    let (mut cluster, mut seen) = (cluster.clone(), Vec::new());
+    while !seen.contains(&cluster) {
+        seen.push(cluster.clone());
+        for step in cluster.routine() {
+            // An earlier step of this round can have disabled it.
+            if cluster.routine().contains(&step) && cluster.is_changed_by(setting, step) {
+                cluster.take(setting, step);
+                each(step);
+            }
+        }
+    }
+    cluster
+}
+
+/// A follower that never catches up. Either the brokers rest, or they repeat a bootstrap forever.
+pub(super) fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Culprit {
+    let lagging = |cluster: &Cluster| {
+        let mut followers = cluster.followers();
+        let (broker, replica) = followers.find(|(_, one)| !one.in_isr || one.position < cluster.leader_log().end())?;
+        Some((broker, replica.fetcher.offset))
+    };
+    let culprit = lagging(cluster)?;
+    if cluster.followers().any(|(_, replica)| replica.fetcher.download().is_some()) {
+        return lagging(&settle(cluster, setting, |_| ()));
+    }
+    is_at_rest(cluster, setting).then_some(culprit)
+}
+
+/// At rest, a decided record in one of the leader's closed segments that the remote tier does not serve.
+pub(super) fn missing_upload(cluster: &Cluster, setting: &Setting) -> Culprit {
+    let (log, view) = (cluster.leader_log(), cluster.remote.latest(setting));
+    let stable = replay(&log.records, log.start, None).unwrap_or(log.end()).min(log.last_stable_offset());
+    let closed = log.segments.iter().map(|segment| segment.base).rfind(|base| *base <= stable)?;
+    let is_missing = |offset: &Offset| view.lookup(log.records[usize::from(*offset)].epoch, *offset).is_none();
+    let offset = (log.start.max(log.base()).max(cluster.history.removable)..closed).find(is_missing)?;
+    (cluster.copies() && is_at_rest(cluster, setting)).then_some((cluster.leader, offset))
+}
+
+/// At rest, and with every remote segment expired, a log start offset below the end of one that has only committed records.
+pub(super) fn overdue_segment(cluster: &Cluster, setting: &Setting) -> Culprit {
+    let (log, view, history) = (cluster.leader_log(), cluster.remote.latest(setting), &cluster.history);
+    let segment = view.segment(view.lookup(log.epochs.at(log.start)?, log.start)?);
+    // Kafka stops at the first segment that has not expired, and two segments can begin at one offset.
+    let is_overdue = history.committed.starts_with(&segment.records)
+        && view.all().all(|id| history.is_expired(&view.segment(id).records));
+    (log.is_tiered && is_overdue && is_at_rest(cluster, setting)).then_some((cluster.leader, log.start))
+}

@@ -1,0 +1,500 @@
+rows:
+- configuration: tiering/kafka-4.4/bootstrap
+  unique: 1134
+  generated: 2667
+  fails:
+    T1: 6
+    T2: 4
+    T6: 4
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked/bootstrap
+  unique: 478
+  generated: 1248
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/transaction
+  unique: 169
+  generated: 325
+  fails:
+    T4: 12
+    T7: 10
+  vacuous:
+  - T5
+  - T10
+- configuration: tiering/tier-checked/transaction
+  unique: 169
+  generated: 325
+  fails: {}
+  vacuous:
+  - T5
+  - T10
+- configuration: tiering/kafka-4.4/bootstrap-crash
+  unique: 14386
+  generated: 41050
+  fails:
+    T1: 6
+    T2: 4
+    T5: 4
+    T6: 4
+    T8: 8
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/bootstrap-crash
+  unique: 12802
+  generated: 34926
+  fails: {}
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/late-upload
+  unique: 3157
+  generated: 8162
+  fails:
+    T1: 15
+    T9: 15
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked/late-upload
+  unique: 3157
+  generated: 8162
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/off-and-on
+  unique: 39
+  generated: 59
+  fails:
+    T1: 4
+    T2: 3
+    T5: 2
+    T9: 3
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/off-and-on
+  unique: 36
+  generated: 49
+  fails: {}
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/failed-purge
+  unique: 3838
+  generated: 11229
+  fails:
+    T1: 3
+    T2: 3
+    T5: 2
+    T9: 3
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/failed-purge
+  unique: 16047
+  generated: 41828
+  fails: {}
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/copy-paused
+  unique: 7830
+  generated: 27549
+  fails:
+    T5: 4
+  vacuous:
+  - T4
+  - T7
+- configuration: tiering/tier-checked/copy-paused
+  unique: 5143
+  generated: 15807
+  fails: {}
+  vacuous:
+  - T4
+  - T7
+- configuration: tiering/kafka-4.4/expiry
+  unique: 32
+  generated: 69
+  fails:
+    T5: 4
+  vacuous:
+  - T4
+  - T7
+- configuration: tiering/tier-checked/expiry
+  unique: 24
+  generated: 45
+  fails: {}
+  vacuous:
+  - T4
+  - T7
+- configuration: tiering/kafka-4.4/size
+  unique: 2547
+  generated: 7153
+  fails:
+    T1: 11
+    T2: 2
+    T5: 8
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/size
+  unique: 1829
+  generated: 4898
+  fails: {}
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/last-tiered
+  unique: 725
+  generated: 1882
+  fails:
+    T5: 8
+    T8: 4
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/last-tiered
+  unique: 524
+  generated: 1259
+  fails: {}
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/unclean-cut
+  unique: 27802
+  generated: 71183
+  fails:
+    T1: 14
+    T2: 11
+    T3: 11
+    T5: 11
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/unclean-cut
+  unique: 23885
+  generated: 61506
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/unclean-truncation
+  unique: 7369
+  generated: 20253
+  fails:
+    T1: 9
+    T2: 6
+    T5: 7
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/unclean-truncation
+  unique: 4524
+  generated: 13167
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/unclean-deletion
+  unique: 486
+  generated: 928
+  fails:
+    T2: 7
+  vacuous:
+  - T1
+  - T3
+  - T4
+  - T5
+  - T7
+  - T9
+  - T10
+- configuration: tiering/tier-checked/unclean-deletion
+  unique: 478
+  generated: 920
+  fails: {}
+  vacuous:
+  - T1
+  - T3
+  - T4
+  - T5
+  - T7
+  - T9
+  - T10
+- configuration: tiering/kafka-4.4/unclean-return
+  unique: 1076
+  generated: 2634
+  fails:
+    T1: 5
+    T2: 6
+    T5: 5
+    T8: 8
+    T9: 10
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/unclean-return
+  unique: 874
+  generated: 1958
+  fails:
+    T1: 5
+    T2: 8
+    T5: 5
+    T8: 8
+    T9: 11
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4+overlaps-stay-indexed/covered
+  unique: 24480
+  generated: 67887
+  fails:
+    T1: 20
+    T9: 20
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked+cursor-passes-epoch/unclean-truncation
+  unique: 4097
+  generated: 11994
+  fails:
+    T9: 9
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked+restart-drops-remote-range/restart
+  unique: 11707
+  generated: 33488
+  fails:
+    T2: 2
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked+start-not-checkpointed/restart
+  unique: 10495
+  generated: 29907
+  fails:
+    T5: 3
+    T8: 9
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked+deletes-before-start-moves/expiry
+  unique: 24
+  generated: 39
+  fails:
+    T5: 4
+  vacuous:
+  - T4
+  - T7
+- configuration: tiering/tier-checked+local-start-left-behind/bootstrap
+  unique: 478
+  generated: 1248
+  fails:
+    T1: 4
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked+last-segment-sets-start/overlap
+  unique: 24012
+  generated: 68714
+  fails:
+    T5: 18
+  vacuous:
+  - T4
+  - T7
+- configuration: tiering/tier-checked+overlap-never-expires/overlap
+  unique: 23760
+  generated: 68212
+  fails:
+    T10: 19
+  vacuous:
+  - T4
+  - T7
+- configuration: tiering/kafka-4.4+segment-counted-per-epoch/size-of-epochs
+  unique: 618
+  generated: 1461
+  fails:
+    T2: 11
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4+failed-copy-counted/size-of-failures
+  unique: 205
+  generated: 446
+  fails:
+    T2: 8
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4+both-tiers-counted/size-of-tiers
+  unique: 132
+  generated: 337
+  fails:
+    T1: 6
+    T2: 3
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4+last-upload-counted-twice/size-of-tiers
+  unique: 604
+  generated: 1803
+  fails:
+    T1: 3
+    T2: 1
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked+bootstrap-skips-epochs/bootstrap
+  unique: 1001
+  generated: 2534
+  fails:
+    T1: 6
+    T2: 4
+    T6: 4
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked+bootstrap-skips-snapshot/transaction
+  unique: 169
+  generated: 325
+  fails:
+    T4: 12
+    T7: 10
+  vacuous:
+  - T5
+  - T10
+- configuration: tiering/tier-checked+read-ignores-epoch/unclean-truncation
+  unique: 4524
+  generated: 13167
+  fails:
+    T3: 7
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked/general
+  unique: 2
+  generated: 2
+  fails: {}
+  vacuous:
+  - T1
+  - T2
+  - T3
+  - T4
+  - T5
+  - T6
+  - T7
+  - T8
+  - T9
+  - T10
+- configuration: tiering/kafka-4.4/starter
+  unique: 17834
+  generated: 63171
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/covered
+  unique: 24480
+  generated: 67887
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked/restart
+  unique: 9414
+  generated: 27284
+  fails: {}
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/overlap
+  unique: 23924
+  generated: 68678
+  fails: {}
+  vacuous:
+  - T4
+  - T7
+- configuration: tiering/kafka-4.4/size-of-epochs
+  unique: 449
+  generated: 975
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/size-of-failures
+  unique: 53
+  generated: 84
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/size-of-tiers
+  unique: 68
+  generated: 157
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
