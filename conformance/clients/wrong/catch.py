@@ -16,8 +16,6 @@ HERE = Path(__file__).resolve().parent
 PROGRAM = HERE.parents[1] / "drivers/fencepost-conformance"
 PROTOCOLS = ["consumer", "cooperative", "eager"]
 QUICK = ["busy-kept/revoke", "busy-kept/elect", "buffered-kept/close", "batch-restart", "commit-overtakes-a-retry"]
-# These wait for the time limit, although their outcome is no stall.
-STALLING = ["PoolLosesARecord"]
 LOGS = ["log-*"]
 FILES = ["flaws.py", "gaps.py", "pools.py", "blind.py"]
 
@@ -43,12 +41,16 @@ def play(file: Path, name: str, protocol: str, scenarios: list[str], *options: s
     return outcomes
 
 
+def waits(name: str, outcome: str) -> bool:
+    """A stall takes the whole time limit, and so does a record that never arrives."""
+    return outcome == "stalled" or name == "PoolLosesARecord"
+
+
 def check_wrong(file: Path, name: str, case: tuple[str, str, str]) -> str | None:
     protocol, scenario, outcome = case
     # The timing decides which harm comes first, so a flaw gets three plays. A correct member gets only one.
     for _ in range(3):
-        # A stall takes the whole time limit.
-        found = play(file, name, protocol, [scenario], f"--step-timeout={12 if outcome == 'stalled' or name in STALLING else 30}")
+        found = play(file, name, protocol, [scenario], f"--step-timeout={12 if waits(name, outcome) else 30}")
         if any(text.startswith(outcome) for text in found.values()):
             return None
     return f"{name}: expected `{outcome}` in {scenario}, got {found or 'a pass'}"
@@ -107,7 +109,7 @@ def main() -> None:
         blind = [case[1] for file, case in cases.values() if file.stem == "blind" and case[0] == "truncation"]
         if blind:
             checks.append(pool.submit(check_correct, "_WithoutGroupScenarios", "truncation", blind, HERE / "blind.py"))
-        slow_first = sorted(cases.items(), key=lambda it: it[1][1][2] != "stalled" and it[0] not in STALLING)
+        slow_first = sorted(cases.items(), key=lambda item: not waits(item[0], item[1][1][2]))
         checks += [pool.submit(check_wrong, file, name, case) for name, (file, case) in slow_first]
     if problems := [problem for check in checks if (problem := check.result())]:
         sys.exit("\n".join(problems))

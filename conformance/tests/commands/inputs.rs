@@ -28,6 +28,17 @@ fn an_invalid_document_in_a_stream_fails_the_run() {
 }
 
 #[test]
+fn a_replica_list_that_no_controller_writes_is_rejected() {
+    let sandbox = Sandbox::new();
+    let id = "replication/reassignment/leader-forgets-removed-followers";
+    let trace = sandbox.run(&format!("fencepost-conformance show {id} --format yaml"), 0);
+    for (replicas, error) in [("[]", "at least one broker"), ("[A, A]", "none twice"), ("[B]", "A is the leader")] {
+        sandbox.write("a.yaml", &trace.replace("replicas:\n      - A", &format!("replicas: {replicas}")));
+        assert_contains(&sandbox.run("fencepost-conformance replay a.yaml", 2), error);
+    }
+}
+
+#[test]
 fn a_missing_final_newline_is_mentioned_only_on_failure() {
     let sandbox = Sandbox::new();
     sandbox.write("cut.yaml", TRACE.trim_end());

@@ -11,7 +11,8 @@ fn serve(arguments: &str, exit: i32) -> String {
 
 #[test]
 fn a_correct_member_passes_under_both_protocols() {
-    let scenarios = "group/handover group/leave group/fenced 'group/*removed' 'group/*join*' 'group/revoke/*' --jobs 8";
+    let scenarios =
+        "group/handover group/leave group/fenced 'group/*removed' 'group/*join-*' 'group/revoke/*' --jobs 8";
     let report = serve(&format!("{scenarios} -- {MEMBER} consumer"), 0);
     assert_contains(&report, "22 planned = 16 passed + 0 failed + 6 inconclusive");
     assert_contains(&report, "5  applies only to the classic protocol");

@@ -11,6 +11,7 @@ from os import environ
 
 FETCH, METADATA, OFFSET_COMMIT, OFFSET_FETCH, SASL_HANDSHAKE = 1, 3, 8, 9, 17
 OFFSET_OUT_OF_RANGE = 1
+CONTROL_BIT = 0x20
 
 
 def string(text: str) -> bytes:
@@ -56,10 +57,15 @@ def main(bug: str = "") -> None:
         if response.take("20xi") <= 0:
             continue
         while base_offset := response.read(8):
-            # Each batch has one short record without a key.
-            offset, value = int.from_bytes(base_offset, "big"), response.read(response.take("i"))[55:-1].decode()
-            print(f"read {offset} {value}\n" * {"repeat": 2, "silent": 0}.get(bug, 1) + "a log line", flush=True)
-            position = offset + 1
+            first, batch = int.from_bytes(base_offset, "big"), Response(response.read(response.take("i")))
+            is_control, end = batch.take("9xh") & CONTROL_BIT, first + batch.take("i") + 1
+            for _ in range(0 if is_control else batch.take("30xi")):
+                # The record is short, so each of its numbers takes one byte. It has no headers.
+                record = batch.read(batch.take("b") // 2)
+                offset, value = first + record[2] // 2, record[5 + record[3] // 2 : -1].decode()
+                times = {"repeat": 2, "silent": 0}.get(bug, 1) if offset >= position else 0
+                print(f"read {offset} {value}\n" * times + "a log line", flush=True)
+            position = end
         if bug == "alarm":
             print("error the log was truncated", flush=True)
         if bug == "crash":

@@ -59,6 +59,8 @@ struct Replica {
     high_watermark: Option<i64>,
     /// The trace's id for the topic, if it was recreated.
     topic_id: Option<u16>,
+    /// True if the trace's log lacks an offset, which `history` cannot hold.
+    has_gap: bool,
 }
 
 impl Replica {
@@ -75,6 +77,7 @@ impl Replica {
             }
             Operation::Follow(follow) => {
                 self.history.log.truncate(follow.truncate_to.try_into().unwrap_or_default());
+                self.has_gap |= follow.records.iter().zip(self.log_end()..).any(|(record, next)| record.offset != next);
                 let entries = follow.records.iter().cloned().map(|record| Entry {
                     epoch: record.epoch,
                     id: record.id,
@@ -111,6 +114,7 @@ impl Replica {
             (Role::Follower, Content::Fetch(_)) => "--bootstrap fetches only from leaders",
             // A follower rejects the other requests whatever its log.
             (Role::Follower, _) => return Ok(History { log: Vec::new(), needs_follower: true, ..self.history }),
+            (Role::Leader, _) if self.has_gap => "--bootstrap cannot remove records from a consumer trace's log",
             // A leader rejects another leader epoch whatever its high watermark.
             (Role::Leader, Content::Fetch(_) | Content::ListOffsets(_)) if is_held_back && !has_other_epoch => {
                 "--bootstrap cannot hold back the high watermark"

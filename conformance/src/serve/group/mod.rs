@@ -263,11 +263,15 @@ fn environment(server: &Server<Brokers>, scenario: &Scenario) -> Vec<(&'static s
     all
 }
 
-/// Plays the scenario `plan.repeat` times. A failure in any play outweighs a pass, and a pass outweighs "not reached".
+/// Plays the scenario `repeat` times. A failure in any play outweighs a pass, and a pass outweighs "not reached".
 /// Also returns true for a failure that a seek would explain, and the waste of all plays.
-fn judge(scenario: &Scenario, plan: Plan, play: impl Fn() -> Play) -> (Judgement, bool, Waste) {
+fn judge(
+    scenario: &Scenario,
+    Plan { repeat, may_seek, .. }: Plan,
+    play: impl Fn() -> Play,
+) -> (Judgement, bool, Waste) {
     let mut plays: Vec<Play> = Vec::new();
-    while plays.len() < plan.repeat && !plays.last().is_some_and(|last| matches!(last.end, End::Broken(_))) {
+    while plays.len() < repeat && !plays.last().is_some_and(|last| matches!(last.end, End::Broken(_))) {
         plays.push(play());
     }
     let (count, failed) = (plays.len(), plays.iter().filter(|play| matches!(play.end, End::Failed(_))).count());
@@ -281,7 +285,7 @@ fn judge(scenario: &Scenario, plan: Plan, play: impl Fn() -> Play) -> (Judgement
     let waste = plays.iter().fold(Waste::default(), |sum, play| sum + play.waste);
     let mut play = plays.into_iter().min_by_key(rank).expect("`--repeat` is at least 1");
     let events = std::mem::take(&mut play.all_events);
-    let may_be_a_seek = plan.may_seek && matches!(&play.end, End::Failed(violation) if violation.harm.may_be_a_seek());
+    let may_be_a_seek = may_seek && matches!(&play.end, End::Failed(violation) if violation.harm.may_be_a_seek());
     if may_be_a_seek {
         play.remarks.push("no play showed a seek; if the application seeks back, use --allow-repeats".to_owned());
     }

@@ -21,7 +21,7 @@ use super::log::Log;
 use super::rules::{Harm, Violation};
 use super::seeks::Seeks;
 use crate::scenarios::Partition;
-use crate::serve::batch::{Response, stuck_at};
+use crate::serve::batch::{Batch, Response, stuck_at};
 use crate::serve::clock::Moment;
 
 /// The records that the other member adds and commits in a handover. It adds as many that it leaves unread.
@@ -299,7 +299,7 @@ impl Ledger {
         let response = self.peek(request);
         let (Question::Fetch(fetch), Answer::Fetched(Ok(_))) = (request, &response.answer) else { return response };
         self.seeks.fetch(fetch.offset.0);
-        self.sent.extend(response.batches.iter().flat_map(|batch| batch.offsets()));
+        self.sent.extend(response.batches.iter().flat_map(Batch::offsets));
         self.remnant = response.has_only_a_remnant().then_some(fetch.offset.0);
         if fetch.offset.0 < self.floor {
             self.fetches_in_flight = self.fetches_in_flight.saturating_sub(1);
@@ -397,7 +397,9 @@ impl Ledger {
                 self.seeks.lower_commit(offset, violation(harm, format!("after it had committed {committed}")));
             }
             if offset > committed {
-                self.low_commits = if self.log.has_record(offset..processed) { self.low_commits + 1 } else { 0 };
+                // A commit that an answer has overtaken still follows a record that the application got.
+                let evidence = if last_epoch.is_some() { 1 } else { LOW_COMMITS };
+                self.low_commits = if self.log.has_record(offset..processed) { self.low_commits + evidence } else { 0 };
                 self.has_committed_since_answer = true;
             }
             (self.committed, self.own_commit) = (offset, self.own_commit.max(offset));

@@ -155,7 +155,8 @@ fn a_commit_may_lie_anywhere_between_two_records() {
     ledger.log.produce(&fencepost_fixtures::yaml::from_str(produce).unwrap());
     ledger.log.append(1);
     // Offset 4 is a record, 5 and 6 are removed, 7 is the marker, and 8 is a record.
-    [4, 7].into_iter().for_each(|offset| fetch(&mut ledger, offset));
+    fetch(&mut ledger, 4);
+    fetch(&mut ledger, 7);
     ledger.read(4, false).unwrap();
     ledger.answer(4, true);
     assert_eq!([5, 7].map(|offset| ledger.read(offset, false).unwrap_err().harm), [Harm::Invention, Harm::HiddenRead]);
