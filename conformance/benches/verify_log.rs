@@ -1,7 +1,8 @@
-//! Measures the throughput of `verify-log` on 1 KiB records in the page cache.
+//! Measures the throughput of `verify-log` on 1 KiB records in the page cache, and what `--compare` adds.
 //!
 //! Run it with `cargo bench -p fencepost-conformance --bench verify_log`.
 
+use std::process::Command;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
@@ -36,6 +37,14 @@ fn verify(criterion: &mut Criterion) {
     group.bench_function("records of 1 KiB, all below the checkpoint", |bencher| {
         bencher
             .iter(|| pass::verify(&directory, &AtomicBool::new(false), &mut |_| {}).expect("files that can be read"));
+    });
+    let replica = root.path().join("other/t-0");
+    std::fs::create_dir_all(&replica).expect("a directory");
+    std::fs::write(replica.join(format!("{:020}.log", 0)), &bytes).expect("a file");
+    let mut compare = Command::new(env!("CARGO_BIN_EXE_fencepost-conformance"));
+    compare.arg("verify-log").arg(&partition).arg("--compare").arg(&replica);
+    group.bench_function("the same, and a comparison with an equal replica", |bencher| {
+        bencher.iter(|| assert!(compare.output().expect("it starts").status.success()));
     });
     group.finish();
 }

@@ -4,21 +4,19 @@
 //! holds different records, where their leader epochs cannot be of one log, where one lacks the latest value or
 //! tombstone of a key, or where only one has a transaction open.
 
-use std::collections::VecDeque;
 use std::fmt;
 use std::ops::Range;
 use std::path::Path;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::AtomicBool;
 
 use fencepost_fixtures::program::printable;
-use fencepost_reference::storage::digest;
+use fencepost_reference::storage::comparison::{Merge, Records, Replica, Source};
 use serde::Serialize;
 
 use super::VerifyError;
 use super::checkpoints::Checkpoints;
 use super::epochs::Epochs;
 use super::inspection::counted;
-use super::keys::Keys;
 use super::listing::{Listing, SegmentFile};
 use super::live::ATTEMPTS;
 use super::log_dir::topic_id;
@@ -63,7 +61,7 @@ pub(crate) fn compare(
     for _ in 0..ATTEMPTS {
         let listings = [Listing::read(paths[0], checkpoints)?, Listing::read(paths[1], checkpoints)?];
         comparison = Comparison { replicas: paths.map(|path| path.display().to_string()), ..Comparison::default() };
-        let starts = listings.each_ref().map(|listing| Replica::new(listing).start);
+        let starts = listings.each_ref().map(|listing| Segments::new(listing).start());
         let start = starts[0].max(starts[1]);
         match check_topic_ids(paths).and_then(|()| comparison.first_divergence(&listings, start, stop)) {
             Ok(None) if comparison.equal == 0 && comparison.not_compared > 0 => {
@@ -124,92 +122,10 @@ impl Comparison {
             );
             return Ok(Some((first_offset, text)));
         }
-        let mut tombstones = [Keys::default(), Keys::default()];
-        if let Some(found) = self.merge(listings.each_ref().map(Replica::new), &mut tombstones, stop)? {
-            return Ok(Some(found));
-        }
-        for side in (0..2).filter(|side| tombstones[*side].count() > 0) {
-            if let Some(offset) = Replica::new(&listings[1 - side]).first_missed(&tombstones[side], stop)? {
-                let text = format!(
-                    "only {} has the tombstone, and the other replica still has the value",
-                    self.replicas[side]
-                );
-                return Ok(Some((offset, text)));
-            }
-        }
-        Ok(None)
-    }
-
-    /// Reads both logs in offset order, and returns the first divergence. For each replica, it collects in `tombstones` those
-    /// that the other lacks, and that are the last record of their key.
-    fn merge(
-        &mut self,
-        mut replicas: [Replica<'_>; 2],
-        tombstones: &mut [Keys; 2],
-        stop: &AtomicBool,
-    ) -> Result<Option<(i64, String)>, String> {
-        // For each replica, the keys of the records that the other lacks. A later record with the same key shows that
-        // compaction removed them.
-        let mut unexplained = [Keys::default(), Keys::default()];
-        let mut found: Option<(i64, String)> = None;
-        while found.is_none() || unexplained.iter().any(|keys| keys.count() > 0) {
-            if stop.load(Ordering::Relaxed) {
-                return Err("the run was interrupted".to_owned());
-            }
-            let heads = [replicas[0].peek()?, replicas[1].peek()?];
-            let sides = (0..2).filter_map(|side| Some((side, heads[side]?)));
-            let Some((side, entry)) = sides.min_by_key(|(_, entry)| entry.offset) else { break };
-            let follows_a_gap = replicas[side].advance(entry);
-            let twin = heads[1 - side].filter(|twin| twin.offset == entry.offset);
-            for key in [entry.key, twin.and_then(|twin| twin.key)].iter().flatten() {
-                for keys in unexplained.iter_mut().chain(&mut *tombstones) {
-                    keys.remove(*key);
-                }
-            }
-            let other = &mut replicas[1 - side];
-            let mut difference = None;
-            if let Some(twin) = twin {
-                other.advance(twin);
-                difference = entry.difference(&twin);
-                self.equal += u64::from(difference.is_none());
-            } else if entry.offset < other.start || (heads[1 - side].is_none() && entry.offset >= other.end) {
-                self.not_compared += 1;
-                // This replica has a compacted gap beyond the other's log end. It may have held tombstones, which would
-                // explain the records that only the other has.
-                if follows_a_gap && entry.offset > other.end && !std::mem::replace(&mut other.missed_a_gap, true) {
-                    unexplained[1 - side] = Keys::default();
-                }
-            } else {
-                self.not_compared += 1;
-                let epochs =
-                    [other.last.and_then(|last| last.epoch), entry.epoch, heads[1 - side].and_then(|next| next.epoch)];
-                if let Some(next) = heads[1 - side].filter(|next| entry.epoch.is_some() && entry.epoch < next.epoch)
-                    && self.before_epochs.last().is_none_or(|range| range.end != next.offset)
-                {
-                    self.before_epochs.push(entry.offset..next.offset);
-                }
-                let fits = |epoch| epochs.iter().flatten().is_sorted() && !other.epochs.has_ended(epoch, entry.offset);
-                match entry.key {
-                    _ if !entry.epoch.is_none_or(fits) => {
-                        difference =
-                            Some(format!("its leader epoch in {} does not fit the other log", self.replicas[side]));
-                    }
-                    Some(key) if entry.is_plain_value && found.is_none() => {
-                        unexplained[side].insert(key, entry.offset);
-                    }
-                    Some(key) if entry.is_plain_tombstone => _ = tombstones[side].insert(key, entry.offset),
-                    None if other.listing.first_dirty.is_none() => difference = Some(self.only_in(side)),
-                    _ => {}
-                }
-            }
-            found = found.or(difference.map(|text| (entry.offset, text)));
-        }
-        let first = (0..2).filter_map(|side| Some((unexplained[side].lowest_offset()?, side))).min();
-        Ok(first.map(|(offset, side)| (offset, self.only_in(side))).or(found))
-    }
-
-    fn only_in(&self, side: usize) -> String {
-        format!("only {} has the record, and no later record replaces it", self.replicas[side])
+        let mut merge = Merge::new(&self.replicas, stop);
+        let found = merge.first_divergence(&|side| Replica::new(Box::new(Segments::new(&listings[side]))));
+        (self.equal, self.not_compared, self.before_epochs) = (merge.equal, merge.not_compared, merge.before_epochs);
+        found
     }
 }
 
@@ -246,105 +162,55 @@ impl fmt::Display for Comparison {
     }
 }
 
-/// The fields of a record that are compared between replicas. The cleaner changes none of them.
-#[derive(Clone, Copy)]
-struct Entry {
-    offset: i64,
-    epoch: Option<i32>,
-    key: Option<u128>,
-    digest: u64,
-    /// False for a tombstone or part of a transaction, which the cleaner can remove without a successor.
-    is_plain_value: bool,
-    is_plain_tombstone: bool,
-}
-
-impl Entry {
-    fn difference(&self, twin: &Self) -> Option<String> {
-        match self.epoch.zip(twin.epoch) {
-            Some((one, other)) if one != other => Some(format!("the records have leader epochs {one} and {other}")),
-            _ => (self.digest != twin.digest).then(|| "the records differ".to_owned()),
-        }
-    }
-}
-
-struct Replica<'a> {
+/// Reads one replica's batches.
+struct Segments<'a> {
     listing: &'a Listing,
     epochs: Epochs,
-    start: i64,
-    /// The end of what has been read.
-    end: i64,
     segment: usize,
     reader: Option<SegmentReader>,
-    entries: VecDeque<Entry>,
-    last: Option<Entry>,
-    missed_a_gap: bool,
 }
 
-impl<'a> Replica<'a> {
+impl<'a> Segments<'a> {
     fn new(listing: &'a Listing) -> Self {
-        let epochs = Epochs::read(&listing.path).unwrap_or_default();
-        let start = listing.start().max(epochs.start().unwrap_or(0));
-        let entries = VecDeque::new();
-        Self { listing, epochs, start, end: 0, segment: 0, reader: None, entries, last: None, missed_a_gap: false }
+        Self { listing, epochs: Epochs::read(&listing.path).unwrap_or_default(), segment: 0, reader: None }
     }
 
-    fn peek(&mut self) -> Result<Option<Entry>, String> {
-        while let Some(segment) = self.listing.segments.get(self.segment).filter(|_| self.entries.is_empty()) {
-            self.read_batch(segment).map_err(|error| format!("{}: {error}", segment.log.display()))?;
-        }
-        Ok(self.entries.front().copied())
-    }
-
-    /// The offset of the first of these tombstones whose key has a value as its last record here. The cleaner removes the value first.
-    fn first_missed(mut self, tombstones: &Keys, stop: &AtomicBool) -> Result<Option<i64>, String> {
-        let mut missed = Keys::default();
-        while let Some(entry) = self.peek()? {
-            if stop.load(Ordering::Relaxed) {
-                return Err("the run was interrupted".to_owned());
-            }
-            self.advance(entry);
-            match entry.key.and_then(|key| Some((key, tombstones.get(key)?))) {
-                Some((key, offset)) if entry.is_plain_value && entry.offset < offset => _ = missed.insert(key, offset),
-                Some((key, _)) => missed.remove(key),
-                None => {}
-            }
-        }
-        Ok(missed.lowest_offset())
-    }
-
-    /// Moves past `entry`. Returns true if the offset before it is absent.
-    fn advance(&mut self, entry: Entry) -> bool {
-        self.entries.pop_front();
-        self.last.replace(entry).is_none_or(|last| last.offset.saturating_add(1) < entry.offset)
-    }
-
-    fn read_batch(&mut self, segment: &SegmentFile) -> Result<(), Box<dyn std::error::Error>> {
+    fn read_from(&mut self, segment: &SegmentFile, records: &mut Records) -> Result<(), Box<dyn std::error::Error>> {
         let Some(reader) = &mut self.reader else {
-            (self.reader, self.end) = (Some(SegmentReader::open(&segment.log)?), segment.base);
+            (self.reader, records.end) = (Some(SegmentReader::open(&segment.log)?), segment.base);
             return if segment.is_gone() { Err("a running broker replaced the segment".into()) } else { Ok(()) };
         };
         let is_active = self.segment + 1 == self.listing.segments.len();
-        let batch = match (reader.read()?.1, is_active) {
-            (Item::Batch(batch), _) => batch,
+        match (reader.read()?.1, is_active) {
+            (Item::Batch(batch), _) => {
+                batch.check_crc().map_err(|error| error.fault)?;
+                records.add(&batch, leader_epoch(&batch), DECOMPRESSED_LIMIT)?;
+            }
             (Item::End, _) | (Item::Zeros | Item::Incomplete(_), true) => {
                 (self.reader, self.segment) = (None, self.segment + 1);
-                return Ok(());
             }
             _ => return Err("the segment is damaged".into()),
-        };
-        batch.check_crc().map_err(|error| error.fault)?;
-        self.end = batch.next_offset().0;
-        for record in batch.unpacked(DECOMPRESSED_LIMIT)?.records()? {
-            let is_plain = !batch.is_transactional() && record.offset.0 >= self.start;
-            self.entries.push_back(Entry {
-                offset: record.offset.0,
-                epoch: leader_epoch(&batch),
-                key: record.key.map(digest::of_key),
-                digest: digest::of_record(&record, batch.producer_id().0),
-                is_plain_value: is_plain && record.value.is_some(),
-                is_plain_tombstone: is_plain && record.value.is_none(),
-            });
         }
         Ok(())
+    }
+}
+
+impl Source for Segments<'_> {
+    fn start(&self) -> i64 {
+        self.listing.start().max(self.epochs.start().unwrap_or(0))
+    }
+
+    fn is_compacted(&self) -> bool {
+        self.listing.first_dirty.is_some()
+    }
+
+    fn has_epoch_ended(&self, epoch: i32, offset: i64) -> bool {
+        self.epochs.has_ended(epoch, offset)
+    }
+
+    fn read(&mut self, records: &mut Records) -> Result<bool, String> {
+        let Some(segment) = self.listing.segments.get(self.segment) else { return Ok(false) };
+        self.read_from(segment, records).map_err(|error| format!("{}: {error}", segment.log.display()))?;
+        Ok(true)
     }
 }

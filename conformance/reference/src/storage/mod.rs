@@ -72,7 +72,7 @@ pub mod clean_times;
 pub mod cleaner;
 pub mod cleaner_manager;
 #[doc(hidden)]
-pub mod digest;
+pub mod comparison;
 pub mod fs;
 pub mod leader_epoch_checkpoint;
 pub mod log;
