@@ -30,6 +30,8 @@ COMPARED: list[str] = []
 HANG_SECONDS = 120
 # Every fifth question about a protocol has a mutant.
 MUTANT_PERIOD = 5
+# About one in this many of the budgets that accept `any` gets it.
+UNLIMITED_PERIOD = 8
 FINDINGS = Path(__file__).resolve().parents[2] / "model/core/findings"
 Json = dict[str, Any]
 
@@ -58,6 +60,8 @@ def value(schema: Json, rng: random.Random, *, small: bool) -> str:
     if schema["type"] == "array":
         length = rng.randint(schema.get("minItems", 0), min(3, schema.get("maxItems", 3)))
         return ",".join(value(schema["items"], rng, small=small) for _ in range(length)) or "none"
+    if schema.get("pattern") == "^any$" and rng.randrange(UNLIMITED_PERIOD) == 0:
+        return "any"
     low, high = schema["minimum"], schema["maximum"]
     wide = [low + 1, rng.randint(low, min(high, 8))] if small else [high, rng.randint(low, high)]
     return str(min(high, rng.choice([low, low + 1, low + 2, *wide])))
@@ -133,8 +137,14 @@ def compare_engines(model: str, question: str) -> bool:
         exercised = [name for name in verdicts[0]["exercised"] if name != skipped]
         return exercised, [(one["property"], one["path"]) for one in verdicts[1:] if one["property"] != skipped]
 
-    # The lean search does not check P6c.
-    engines = {"symbolic": "", "lean": "P6c"} if question.startswith("replication/") else {"symbolic": ""}
+    # Only the lean search runs with a budget of `any`, so `audit` compares it with the full search's first levels.
+    if question.startswith("controller/") and "=any" in question:
+        if run(model, "audit", question, f"--states={COMPARED_STATES // 4}", codes=(0, 1)).returncode:
+            raise WrongAnswerError("ENGINES DIFFER", f"audit {question}")
+        return True
+    # Replication's lean search does not check P6c.
+    lean = {"replication": {"lean": "P6c"}, "controller": {"lean": ""}}.get(question.split("/", 1)[0], {})
+    engines = {"symbolic": "", **lean}
     for engine, skipped in engines.items():
         other = check(model, question, f"--engine={engine}")
         # After a violation by a step that reads two actors, the symbolic search counts fewer states.

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Compare the checker with Spin, Stateright's checker and an earlier build.
 
-The contenders of each benchmark take turns, and the median of the rounds counts. Every run must report the same
-number of states. `spin` needs Spin and a C compiler, and `plot` needs gnuplot.
+The contenders of each benchmark take turns, and the median of the rounds counts. Every run but a lean one must report
+the same number of states. `spin` needs Spin and a C compiler, and `plot` needs gnuplot.
 """
 
 import argparse
@@ -41,6 +41,8 @@ THREE_ACTORS = [
     "replication/fixed/last-replica-standing:brokers=3",
 ]
 THREE_BROKERS = "general:brokers=3:min_isr=2:start.isr=A,B,C"
+READER = "general:brokers=3:start.ends=2,1,1:start.high=2:start.read=1:appends=2:metadata=4:elapses=4:follows=1:unclean=2"
+SEVEN_OFFSETS = "general:offsets=7:keys=2:producers=1:rolls=6:clock=5:map_least=1"
 # Large questions with a shallow bug.
 SHALLOW = [
     f"replication/kafka-4.4/{THREE_BROKERS}:writes=1,1,0:chosen=1:shutdowns=1:shrinks=1",
@@ -53,7 +55,24 @@ SHALLOW = [
     "fencing/kafka-4.2/two-members-two-targets:members=3:commits=3",
     "fencing/no-fencing/two-members-two-targets:members=3:commits=2:leaves=1",
     "fencing/fixed/two-members-two-targets:members=3:commits=1:give_ups=1",
+    "controller/fixed/general:writes=1:stops=2:fences=1:crashes=1:disk_failures=1:rule.recreated_replica_leaves_elr=false",
+    f"consumer/fixed/{READER}:commits=1:restarts=1:rule.confirmation=end-offset",
+    f"compaction/fixed/{SEVEN_OFFSETS}:rule.aborted=whole-segment",
+    "gaps/fixed/general:brokers=3:outside=1:keys=2:committed=true:writes=4:elections=3:shrinks=2:cleanings=2"
+    ":rule.keeps_epoch_starts=false",
 ]
+CONTROLLER = [
+    "controller/fixed/general:writes=1:stops=4",
+    "controller/fixed/general:writes=1:stops=1:crashes=1:reassignments=1",
+    "controller/fixed/general:brokers=3:writes=1:stops=1:fences=1:crashes=1:shrinks=1:elections=1",
+]
+# Walks find their violations at once, so most of the time goes into naming the causes.
+WITH_CAUSES = [
+    "controller/kafka-4.4/everything",
+    f"consumer/kip-320/{READER}:stale=1:fails=1:commits=1:restarts=1",
+    f"compaction/kafka-4.4/{SEVEN_OFFSETS}:truncations=1",
+]
+FIRST_SECONDS = 12
 SPIN_SETTINGS = ["", "-DNOCOMP", "-DBFS"]
 # The constants of the TLA+ module, with the size of Spin's hash table as a power of two.
 SPIN_SIZES = [(2, 2, 2, 21), (3, 3, 2, 23)]
@@ -67,7 +86,7 @@ class Cost(NamedTuple):
     megabytes: float
 
 
-def run(command: Command, folder: Path) -> Cost:
+def run(command: Command, folder: Path, exit_code: int = 0) -> Cost:
     start = time.monotonic()
     with (folder / "output").open("w+") as output:
         process = subprocess.Popen(command, cwd=folder, stdout=output, stderr=subprocess.STDOUT)
@@ -76,7 +95,7 @@ def run(command: Command, folder: Path) -> Cost:
         output.seek(0)
         text = output.read()
     wall = time.monotonic() - start
-    if process.returncode != 0 or re.search(r"errors: [1-9]", text):
+    if process.returncode != exit_code or re.search(r"errors: [1-9]", text):
         sys.exit(f"{' '.join(command)} failed:\n{text[-2000:]}")
     if stored := re.search(r"(\d+) states, stored", text):
         states = int(stored[1])
@@ -112,8 +131,9 @@ class Bench:
             return found | {"baseline": check(self.options.baseline, *arguments)}
         return found | {"Stateright": check(self.options.program, *arguments, "--engine=stateright")}
 
-    def compare(self, work: str, contenders: dict[str, Command]) -> list[Cost]:
-        rounds = [[run(command, self.folder) for command in contenders.values()] for _ in range(self.options.rounds)]
+    def compare(self, work: str, contenders: dict[str, Command], exit_code: int = 0) -> list[Cost]:
+        commands = contenders.values()
+        rounds = [[run(command, self.folder, exit_code) for command in commands] for _ in range(self.options.rounds)]
         costs = [Cost(*map(statistics.median, zip(*runs, strict=True))) for runs in zip(*rounds, strict=True)]
         for name, cost in zip(contenders, costs, strict=True):
             print(
@@ -122,7 +142,7 @@ class Bench:
                 flush=True,
             )
             # An earlier build may have a model that was corrected since.
-            if cost.states != costs[0].states and name != "baseline":
+            if cost.states != costs[0].states and name not in ("baseline", "lean"):
                 sys.exit(f"{name} found other states in {work}")
         return costs
 
@@ -140,20 +160,29 @@ class Bench:
         for name in THREE_ACTORS:
             self.compare(name, self.contenders(name, "--memory-limit=16000"))
 
+    def lean(self) -> None:
+        for name in CONTROLLER:
+            full = check(self.options.baseline or self.options.program, name)
+            self.compare(name, {"fencepost": full, "lean": check(self.options.program, name, "--engine=lean")})
+
+    def causes(self) -> None:
+        for name in WITH_CAUSES:
+            programs = {"fencepost": self.options.program, "baseline": self.options.baseline}
+            walks = {key: check(program, name, "--walks=500", "--seed=1") for key, program in programs.items() if program}
+            self.compare(name, walks, exit_code=1)
+
     def first(self) -> None:
-        """The time to the first violation. A single engine gets at most twice the time of the default search."""
+        """The time to the first violation. A run that needs more than FIRST_SECONDS shows as infinite."""
         for name in SHALLOW:
+            engines = ["auto"] if self.options.baseline else ["auto", "fencepost", "symbolic"]
+            contenders = {engine: check(self.options.program, name, f"--engine={engine}") for engine in engines}
+            if self.options.baseline:
+                contenders["baseline"] = check(self.options.baseline, name)
             rounds = []
             for _ in range(self.options.rounds):
-                times = [first_violation(check(self.options.program, name), self.folder, 60)]
-                for engine in ("fencepost", "symbolic"):
-                    command = check(self.options.program, name, f"--engine={engine}")
-                    times.append(first_violation(command, self.folder, min(60, 2 * times[0])))
-                rounds.append(times)
-            auto, explicit, symbolic = map(statistics.median, zip(*rounds, strict=True))
-            ratio = auto / min(explicit, symbolic)
-            seconds = f"auto {auto:.2f} s, explicit {explicit:.2f}, symbolic {symbolic:.2f}"
-            print(f"{name}: {seconds}, ratio {ratio:.2f}", flush=True)
+                rounds.append([first_violation(command, self.folder, FIRST_SECONDS) for command in contenders.values()])
+            times = zip(contenders, map(statistics.median, zip(*rounds, strict=True)), strict=True)
+            print(f"{name}: " + ", ".join(f"{contender} {seconds:.2f} s" for contender, seconds in times), flush=True)
 
     def threads(self) -> None:
         program = self.options.program
@@ -198,7 +227,7 @@ class Bench:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    benchmarks = ["default", "all", "mid", "large", "first", "threads", "spin", "plot"]
+    benchmarks = ["default", "all", "mid", "large", "lean", "causes", "first", "threads", "spin", "plot"]
     parser.add_argument("benchmarks", nargs="+", choices=benchmarks)
     parser.add_argument("--program", type=Path, default=ROOT / "target/release/fencepost-model")
     parser.add_argument("--baseline", type=Path, help="compare with this build instead of --engine stateright")

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::trigger::Steps;
 use super::{Repair, repaired, trigger_of};
-use crate::engine::keys::text;
+use crate::engine::keys::{ANY_NAME, text};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::runs::Shortest;
@@ -21,6 +21,8 @@ const EXPERIMENT_STATES: u64 = 150_000;
 const LOWERING_STATES: u64 = 15_000;
 /// The explicit search stops at the first violation, while the symbolic one must first find all states.
 const SYMBOLIC_BEYOND_STATES: u64 = 2_000_000;
+/// A budget of `any` is lowered to a number up to this one. No key allows more.
+const MOST_BUDGET: u8 = 6;
 
 #[derive(Clone)]
 pub(crate) struct Case {
@@ -107,14 +109,16 @@ impl<'a> Lab<'a> {
     pub(crate) fn searched(&self, question: Question, property: usize, limits: &Limits) -> Option<Case> {
         let custom =
             self.registry.customize(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
+        let space = custom.subject.state_space()?;
         let enough = |survey: &Survey| survey.violation(property).is_some();
         let request = Request {
             properties: 1 << property,
             enough: &enough,
             strategy: Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
+            lean: space.has_lean_paths(),
             ..Request::new(limits, &Silent)
         };
-        let Shortest { path, .. } = custom.subject.state_space()?.survey(&request).shortest(property);
+        let Shortest { path, .. } = space.survey(&request).shortest(property);
         let script = custom.subject.internal()?.script(path.as_ref()?);
         Some(Case { question, custom, property, path: path?, shortest: true, script })
     }
@@ -206,6 +210,9 @@ fn between(least: &Value, value: &Value) -> Vec<Value> {
                 }
                 values.push(lower.into());
             }
+        }
+        (Value::Number(_), Value::String(name)) if name == ANY_NAME => {
+            values.extend((1..=MOST_BUDGET).map(Value::from))
         }
         _ => values.extend(
             least

@@ -25,6 +25,7 @@ use std::time::Instant;
 use crate::engine::distributed::team::TeamError;
 use crate::engine::limits::{Limits, peak_bytes};
 use crate::engine::protocol::Tier;
+use crate::engine::runs::Shortest;
 use crate::matrix::{Matrix, MatrixError, Row};
 use crate::registry::{Registry, Subject, UnknownName, matches};
 
@@ -217,8 +218,12 @@ fn run_of(
     }
     // A distributed search also counts the depth that it is expanding and the next one, which are both incomplete.
     let open_levels = if decider == Decider::Workers { 2 } else { 0 };
-    let by_levels = counted.cut.is_some() && matches!(decider, Decider::Fencepost | Decider::Workers);
+    let by_levels =
+        counted.cut.is_some() && matches!(decider, Decider::Fencepost | Decider::Reduced | Decider::Workers);
+    let is_sampled = |found: &Shortest| found.path.is_some() && found.cut.is_some() && decider != Decider::Walks;
+    let sampled = results.shortest.iter().filter(|(_, found)| is_sampled(found));
     Run {
+        sampled: sampled.map(|(property, _)| item.subject.properties()[*property].id).collect(),
         subject: Arc::clone(&item.subject),
         protocol: item.protocol,
         decider,

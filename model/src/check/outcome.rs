@@ -27,6 +27,8 @@ pub(crate) struct Run {
     pub(crate) unviolated: Option<Unviolated>,
     /// For a breadth-first run that was cut short: every state within this many steps was checked.
     pub(crate) complete_depth: Option<u64>,
+    /// The ids of the properties that only a random walk had violated when a limit ended the search.
+    pub(crate) sampled: Vec<&'static str>,
     /// True for a user's own configuration, which also has `bounds`.
     pub(crate) own: bool,
     pub(crate) bounds: Vec<About>,
@@ -42,7 +44,15 @@ pub(crate) struct Run {
     pub(crate) causes: BTreeMap<&'static str, Cause>,
 }
 
+/// Follows the length of a counterexample that may not be the shortest.
+pub(crate) const PERHAPS_FEWER: &str = " (on a random walk; perhaps fewer)";
+
 impl Run {
+    /// What must follow the length of this property's counterexample.
+    pub(crate) fn length_caveat(&self, id: &str) -> &'static str {
+        if self.sampled.contains(&id) { PERHAPS_FEWER } else { "" }
+    }
+
     /// Its name, and its file if it has one.
     pub(crate) fn heading(&self) -> String {
         let file = self.file.as_ref().map(|file| format!(" ({})", printable(&file.display().to_string())));
@@ -136,6 +146,9 @@ impl Outcome {
             for index in run.verdicts.clone().skip(1) {
                 let (line, id) = (&mut json["verdicts"][index], self.report.verdicts[index].property.as_str());
                 line["name"] = json!(run.property_name(id));
+                if run.sampled.contains(&id) {
+                    line["shortest"] = json!(false);
+                }
                 match run.causes.get(id) {
                     Some(Cause::Finding(finding)) => line["finding"] = json!(finding.name),
                     Some(Cause::FixedInKafka(bug, _)) => line["kafka_bug"] = json!(bug.id),

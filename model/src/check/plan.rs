@@ -62,14 +62,14 @@ impl Results {
 /// Which search decides a configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub(crate) enum Engine {
-    /// Start with `fencepost`, and move to `symbolic` if the search grows large
+    /// Start with `fencepost`; if the search grows large, add random walks and move to `symbolic`
     #[default]
     Auto,
     /// One breadth-first pass with cached handlers
     Fencepost,
     /// Sets of states in a decision diagram, for protocols with several actors
     Symbolic,
-    /// Like `symbolic`, but without the metadata that followers never read; counts fewer states
+    /// Without the data that no later step reads, for replication and the controller; counts fewer states
     Lean,
     /// Stateright's checkers: slower, but the depth-first search needs less memory
     Stateright,
@@ -89,6 +89,9 @@ pub(crate) enum Decider {
         /// The properties that it could not check, one bit each.
         unchecked: u64,
     },
+    /// The lean search of the controller, which is explicit and checks every property.
+    #[strum(serialize = "lean")]
+    Reduced,
     Stateright,
     Walks,
     Workers,
@@ -97,7 +100,7 @@ pub(crate) enum Decider {
 impl Decider {
     /// Removes from a row of the matrix what only the explicit search can confirm.
     pub(super) fn adapt(self, row: &mut Row, subject: &dyn Subject, counted: &Counted) {
-        if matches!(self, Self::Symbolic { other_count: true } | Self::Lean { .. }) {
+        if matches!(self, Self::Symbolic { other_count: true } | Self::Lean { .. } | Self::Reduced) {
             (row.unique, row.generated) = (counted.progress.unique, counted.progress.generated);
         }
         if let Self::Lean { unchecked } = self {
@@ -130,6 +133,10 @@ impl Observer for Told<'_> {
     fn violation(&self, property: usize, path: &Indices) {
         self.paths.lock().unwrap_or_else(PoisonError::into_inner).insert(property, path.clone());
         self.watcher.violation(self.item, property, path);
+    }
+
+    fn sampled_violation(&self, property: usize, path: &Indices) {
+        self.watcher.sampled_violation(self.item, property, path);
     }
 }
 
@@ -182,11 +189,14 @@ fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told
     let request = Request {
         strategy,
         lean: engine == Engine::Lean,
+        // The default configurations take a moment each.
+        walks: engine == Engine::Auto && subject.tier() == Tier::Full,
         label_states: full.or(smoke).unwrap_or(0),
         spare_threads: Some(spare),
         ..Request::new(limits, told)
     };
-    let survey = subject.state_space().filter(|_| engine != Engine::Stateright).map(|space| space.survey(&request));
+    let space = subject.state_space().filter(|space| engine != Engine::Stateright || space.is_unlimited());
+    let survey = space.map(|space| space.survey(&request));
     let mut results = if let Some(survey) = &survey {
         collect(told.item, options, survey.counted(), &|property| survey.shortest(property))
     } else {
@@ -204,10 +214,11 @@ fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told
     };
     results.smoke_labels = smoke.map(labels);
     results.full_labels = full.map(labels);
-    let decider = match survey.map(|survey| survey.symbolic) {
-        Some(Some(Findings { lean: Some(unchecked), .. })) => Decider::Lean { unchecked },
-        Some(Some(findings)) => Decider::Symbolic { other_count: findings.unmarked },
-        Some(None) => Decider::Fencepost,
+    let decider = match survey.map(|survey| (survey.is_reduced, survey.symbolic)) {
+        Some((true, _)) => Decider::Reduced,
+        Some((_, Some(Findings { lean: Some(unchecked), .. }))) => Decider::Lean { unchecked },
+        Some((_, Some(findings))) => Decider::Symbolic { other_count: findings.unmarked },
+        Some((_, None)) => Decider::Fencepost,
         None if subject.walks().is_some() => Decider::Walks,
         None => Decider::Stateright,
     };

@@ -22,6 +22,11 @@ pub trait Watcher: Sync {
     fn violation(&self, item: &Item, property: usize, path: &Indices) {
         let _ = (item, property, path);
     }
+    /// Like [`Self::violation`], for a random walk beside the search. That call follows if the search gets far enough.
+    #[doc(hidden)]
+    fn sampled_violation(&self, item: &Item, property: usize, path: &Indices) {
+        let _ = (item, property, path);
+    }
     /// Called when all searches of a configuration have ended.
     fn finished(&self, item: &Item);
     /// Called once when all configurations have ended.

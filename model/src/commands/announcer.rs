@@ -7,6 +7,7 @@ use std::time::Instant;
 use serde_json::json;
 
 use super::reports::Reports;
+use crate::check::outcome::PERHAPS_FEWER;
 use crate::check::plan::Item;
 use crate::check::progress::{Bars, Periodic, Watcher};
 use crate::check::verdict::Answer;
@@ -54,28 +55,11 @@ impl Watcher for Announcer {
     }
 
     fn violation(&self, item: &Item, property: usize, path: &Indices) {
-        let (subject, steps) = (&item.subject, path.steps() as u64);
-        let property = subject.properties()[property];
-        let is_expected = item.row.as_ref().is_some_and(|row| row.fails.contains_key(property.id));
-        if self.blessing || is_expected && !self.single.load(Ordering::Relaxed) {
-            return;
-        }
-        let (title, configuration) = (subject.property_title(property.id), subject.name());
-        let sentence = format!("found: {title} fails in {steps} steps in {configuration}, path {path}");
-        let verdict = json!({
-            "configuration": configuration,
-            "property": property.id,
-            "name": subject.property_name(property.id),
-            "statement": property.statement,
-            "found": Answer::FailsIn(steps),
-            "path": path.to_string(),
-            "steps": subject.narrate(path).expect("the search found this path"),
-        });
-        self.reports.add_violation(sentence.clone(), verdict);
-        match &self.display {
-            Display::Terminal(bars) => bars.say(&sentence),
-            Display::Log(lines) => lines.say(&sentence),
-        }
+        self.announce(item, property, path, false);
+    }
+
+    fn sampled_violation(&self, item: &Item, property: usize, path: &Indices) {
+        self.announce(item, property, path, true);
     }
 
     fn finished(&self, item: &Item) {
@@ -84,5 +68,36 @@ impl Watcher for Announcer {
 
     fn end(&self) {
         self.watcher().end();
+    }
+}
+
+impl Announcer {
+    fn announce(&self, item: &Item, property: usize, path: &Indices, is_sampled: bool) {
+        let (subject, steps) = (&item.subject, path.steps() as u64);
+        let property = subject.properties()[property];
+        let is_expected = item.row.as_ref().is_some_and(|row| row.fails.contains_key(property.id));
+        if self.blessing || is_expected && !self.single.load(Ordering::Relaxed) {
+            return;
+        }
+        let (title, configuration) = (subject.property_title(property.id), subject.name());
+        let caveat = if is_sampled { PERHAPS_FEWER } else { "" };
+        let sentence = format!("found: {title} fails in {steps} steps{caveat} in {configuration}, path {path}");
+        let mut verdict = json!({
+            "configuration": configuration,
+            "property": property.id,
+            "name": subject.property_name(property.id),
+            "statement": property.statement,
+            "found": Answer::FailsIn(steps),
+            "path": path.to_string(),
+            "steps": subject.narrate(path).expect("the search found this path"),
+        });
+        if is_sampled {
+            verdict["shortest"] = json!(false);
+        }
+        self.reports.add_violation(sentence.clone(), verdict);
+        match &self.display {
+            Display::Terminal(bars) => bars.say(&sentence),
+            Display::Log(lines) => lines.say(&sentence),
+        }
     }
 }

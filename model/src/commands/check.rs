@@ -27,8 +27,8 @@ use crate::engine::program;
 use crate::engine::protocol::{Tier, Walks};
 use crate::engine::survey::StateSpace;
 use crate::matrix::Matrix;
-use crate::registry::Registry;
 use crate::registry::custom::MAX_WALK_STEPS;
+use crate::registry::{Registry, Subject, matches};
 use crate::render::check::{summary, table};
 
 /// Arguments of `check`.
@@ -172,12 +172,18 @@ impl Flags {
         };
         let arguments: Vec<_> = arguments.flat_map(expand).collect();
         for argument in &arguments {
-            let is_name = is_name(argument);
-            match registry.select(std::slice::from_ref(argument)) {
-                Ok(_) if !changed => globs.push(argument.clone()),
-                Ok(_) if registry.find(argument).is_err() => return Err(CliError::Usage(NEEDS_NAME)),
-                Err(unknown) if !is_name => return Err(CheckError::from(unknown).into()),
-                _ => names.push(argument.as_str()),
+            // `select` would look for similar names, which takes longer than many a check.
+            if is_name(argument) && !registry.subjects().any(|subject| matches(argument, subject.name())) {
+                names.push(argument.as_str());
+                continue;
+            }
+            registry.select(std::slice::from_ref(argument)).map_err(CheckError::from)?;
+            if !changed {
+                globs.push(argument.clone());
+            } else if registry.find(argument).is_ok() {
+                names.push(argument.as_str());
+            } else {
+                return Err(CliError::Usage(NEEDS_NAME));
             }
         }
         let walks = self.walks.map(|number| Walks { seed: self.seed, number, steps: self.depth });
@@ -254,19 +260,11 @@ fn check(
     if args.all && globs.is_empty() && !own.is_empty() {
         warn("--all has no effect on your own configurations; add '*' to run the registered ones too");
     }
-    let symbolic = matches!(flags.engine, Engine::Symbolic | Engine::Lean);
-    for subject in own.iter().map(|check| &check.custom.subject).filter(|_| symbolic) {
-        let space = subject.state_space();
-        if let Some(reason) = space.as_ref().map_or(Some("it takes random walks"), StateSpace::symbolic_obstacle) {
-            warn(&format!("the symbolic search does not apply to {}, because {reason}", subject.name()));
-        } else if flags.engine == Engine::Lean && !space.is_some_and(|space| space.can_be_lean()) {
-            warn(&format!(
-                "--engine lean needs replication with batch=255, no moves and no mutant that reads what it drops, so {} keeps all its states",
-                subject.name()
-            ));
-        }
+    let is_spread = args.workers.is_some() || args.hosts.is_some();
+    for check in own.iter().filter(|_| is_spread || flags.engine != Engine::Auto) {
+        check_engine(check.custom.subject.as_ref(), flags.engine, is_spread)?;
     }
-    if args.bless && symbolic {
+    if args.bless && matches!(flags.engine, Engine::Symbolic | Engine::Lean) {
         return Err(CliError::Usage("--bless pins the counts of the default search; remove --engine"));
     }
     if args.bless && directory.is_none() {
@@ -294,6 +292,33 @@ fn check(
     outcome.attribute(registry);
     outcome.assumptions = assumptions;
     Ok(Some(outcome))
+}
+
+/// Warns if another search than the chosen one will run.
+fn check_engine(subject: &dyn Subject, engine: Engine, is_spread: bool) -> Result<(), CliError> {
+    let (space, name) = (subject.state_space(), subject.name());
+    if space.as_ref().is_some_and(StateSpace::is_unlimited) {
+        if is_spread {
+            return Err(CliError::Usage(
+                "a budget of `any` needs the lean search; use --threads, not --workers or --hosts",
+            ));
+        }
+        if engine != Engine::Lean {
+            warn(&format!("only the lean search can finish with a budget of `any`, so {name} uses it"));
+        }
+        return Ok(());
+    }
+    if !matches!(engine, Engine::Symbolic | Engine::Lean) {
+        return Ok(());
+    }
+    if let Some(reason) = space.as_ref().map_or(Some("it takes random walks"), StateSpace::symbolic_obstacle) {
+        warn(&format!("the symbolic search does not apply to {name}, because {reason}"));
+    } else if engine == Engine::Lean && !space.is_some_and(|space| space.can_be_lean()) {
+        warn(&format!(
+            "--engine lean needs the controller, or replication with batch=255, no moves and no mutant that reads what it drops, so {name} keeps all its states"
+        ));
+    }
+    Ok(())
 }
 
 /// Builds the settings of a distributed check. Returns `None` without `--workers` or `--hosts`.

@@ -54,9 +54,10 @@ impl Reports {
         reports.fail(message.lines().next().unwrap_or_default(), CliError::Usage("").exit_code());
     }
 
-    /// Adds a violation to the reports of a run that is still searching.
+    /// Adds a violation to the reports of a run that is still searching. It replaces a random walk's.
     pub(super) fn add_violation(&self, sentence: String, verdict: Value) {
         let mut found = self.found();
+        found.retain(|(_, old)| ["configuration", "property"].iter().any(|key| old[key] != verdict[key]));
         found.push((sentence, verdict));
         // The final write reports a lasting error.
         let _ = self.write_unfinished(&found);

@@ -172,6 +172,7 @@ impl Search {
         let request = Request {
             enough,
             strategy: Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
+            walks: true,
             ..Request::new(&self.limits, &self.progress)
         };
         let survey = subject.state_space().map(|space| space.survey(&request));
@@ -225,7 +226,10 @@ impl Search {
         let property = subject.property_title(id);
         let (counted, survey) = self.count(subject, &|survey| survey.violation(index).is_some());
         let found = (counted.failed >> index & 1 == 1).then(|| self.shortest(subject, survey.as_ref(), index));
-        if let Some(Shortest { path: Some(path), .. }) = found {
+        if let Some(Shortest { path: Some(path), cut, .. }) = found {
+            if let Some(cut) = cut {
+                warn(&format!("the search was cut short ({cut}). A random walk found these steps; fewer may suffice"));
+            }
             return Ok(Some(path));
         }
         if let Some(cut) = found.and_then(|found| found.cut).or(counted.cut) {

@@ -67,6 +67,43 @@ fn the_memory_limit_holds_and_a_change_of_engine_keeps_the_violations() {
     }
 }
 
+/// The breadth-first search fills 4 GB before it reaches this violation.
+const DEEP: &str =
+    "compaction/fixed/general:offsets=7:keys=2:producers=1:rolls=6:clock=5:map_least=1:rule.aborted=whole-segment";
+
+#[test]
+fn a_limit_keeps_the_violation_of_a_walk_and_says_that_it_may_not_be_the_shortest() {
+    let (folder, limit) = (Folder::new(), "--state-limit 150000");
+    let text =
+        expect(&folder, &format!("check {DEEP} {limit} {REPORTS}"), 4, &["found: clean-keys-unique", "perhaps fewer"]);
+    let report = folder.report();
+    let verdict =
+        report["verdicts"].as_array().expect("verdicts").iter().find(|one| one["name"] == "clean-keys-unique");
+    assert_eq!(verdict.expect(&text)["shortest"], false);
+    assert!(["j", "m"].iter().all(|name| read(&folder, name).contains("A random walk found these steps")));
+    expect(&folder, &format!("show {DEEP} --violates clean-keys-unique {limit}"), 0, &["A random walk found"]);
+    assert!(
+        !expect(&folder, &format!("check {DEEP} {limit} --engine fencepost"), 4, &[]).contains("clean-keys-unique")
+    );
+}
+
+#[test]
+fn walks_change_nothing_in_the_result_of_a_finished_search() {
+    let check = "check controller/kafka-4.4/general:brokers=3:writes=1:stops=3:switches=1 --report r.json";
+    let result = |flags: &str| {
+        let folder = Folder::new();
+        let text = expect(&folder, &format!("{check} {flags}"), 1, &[]);
+        let report = folder.report();
+        let verdicts = report["verdicts"].as_array().expect("verdicts");
+        let paths: Vec<_> =
+            verdicts.iter().map(|one| ["found", "path", "shortest"].map(|key| one[key].clone())).collect();
+        (text.contains("perhaps fewer"), paths, verdicts[0]["unique"].clone(), verdicts[0]["occurred_faults"].clone())
+    };
+    let (without, with) = (result("--engine fencepost"), result("--threads 3"));
+    assert!(!without.0);
+    assert_eq!(with, (true, without.1, without.2, without.3));
+}
+
 #[test]
 fn show_stops_at_the_violation_that_it_was_asked_for() {
     expect(&Folder::new(), &format!("show {HUGE} --violates no-zombie-commit"), 0, &["11 steps"]);

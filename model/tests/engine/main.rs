@@ -15,6 +15,7 @@ mod export;
 mod faults;
 mod findings;
 mod hunt;
+mod lean;
 mod listing;
 mod names;
 mod path;

@@ -7,6 +7,11 @@ use serde_json::{Value, json};
 
 use super::events::Fault;
 
+/// A budget that never runs out, as a model stores it and as users write it.
+pub(crate) const ANY: u8 = u8::MAX;
+#[doc(hidden)]
+pub const ANY_NAME: &str = "any";
+
 /// Converts the value of a Kafka setting to a value of the corresponding bound, given the bound's current value.
 type Translate = fn(&str, &Value) -> String;
 /// Stores a value. Returns `None`, and changes nothing, if the value is not allowed.
@@ -96,6 +101,18 @@ impl<'a> Key<'a> {
         let (allowed, value) = (integers(&range), json!(*field));
         let store = move |text: &str| text.parse().ok().filter(|new| range.contains(new)).map(|new| *field = new);
         Self::new(name, help, allowed, value, Box::new(store))
+    }
+
+    /// A number of faults up to `most`, or `any`, which is stored as [`ANY`].
+    pub(crate) fn budget(name: &str, field: &'a mut u8, most: u8, help: &str) -> Self {
+        let (range, mut schema) = integers(&(0..=most));
+        (schema["type"], schema["pattern"]) = (json!(["integer", "string"]), json!("^any$"));
+        let value = if *field == ANY { json!(ANY_NAME) } else { json!(*field) };
+        let store = move |text: &str| {
+            let unlimited = text.eq_ignore_ascii_case(ANY_NAME).then_some(ANY);
+            unlimited.or(text.parse().ok().filter(|new| *new <= most)).map(|new| *field = new)
+        };
+        Self::new(name, help, (format!("{range}, or {ANY_NAME}"), schema), value, Box::new(store))
     }
 
     pub(crate) fn optional(name: &str, field: &'a mut Option<u8>, range: RangeInclusive<u8>, help: &str) -> Self {

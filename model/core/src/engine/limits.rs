@@ -134,6 +134,12 @@ pub trait Observer: Sync {
     fn violation(&self, property: usize, path: &Indices) {
         let _ = (property, path);
     }
+
+    /// Like [`Self::violation`], for a random walk beside the search. That call follows if the search gets far enough.
+    #[doc(hidden)]
+    fn sampled_violation(&self, property: usize, path: &Indices) {
+        let _ = (property, path);
+    }
 }
 
 /// An [`Observer`] that ignores all progress.

@@ -89,6 +89,13 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     ) {
         self.actors()[usize::from(id)].on_timeout(id, state, timer, out);
     }
+    /// A shortcut for a model with one actor and no events: appends the state after each of its timers, in their order.
+    /// Returns false if the model has no such shortcut.
+    #[doc(hidden)]
+    fn successors(&self, state: &Self::ActorState, next: &mut Vec<Self::ActorState>) -> bool {
+        let _ = (state, next);
+        false
+    }
     /// Converts the actions of a path in another model of the same protocol. They come as a `Vec`.
     #[doc(hidden)]
     fn adopted(actions: &dyn Any) -> Option<Vec<ActionOf<Self>>> {

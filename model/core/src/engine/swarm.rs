@@ -33,6 +33,13 @@ pub struct Sample {
     pub violations: BTreeMap<usize, Indices>,
 }
 
+/// How a walk chooses its next action.
+#[derive(Clone, Copy)]
+pub(crate) enum Choice {
+    Uniform,
+    Weighted,
+}
+
 /// The actions that share a weight.
 enum Kind<T> {
     Link([u8; 2]),
@@ -101,13 +108,13 @@ fn kind<P: Protocol>(action: &ActionOf<P>) -> Kind<P::Timer> {
 }
 
 /// Takes walks until they have `steps` steps in all, or a limit stops them. Each walk begins with all or part of `start`.
-/// `unmet` has the bits of [`Facts::applied`] to look for.
+/// `wanted` has the violations and the antecedents to look for.
 pub(crate) fn sample<P: Protocol>(
     world: &World<P>,
-    start: &Indices,
+    (start, choice): (&Indices, Choice),
     random: &mut Random,
     steps: usize,
-    unmet: u64,
+    wanted: Facts,
     limits: &Limits,
 ) -> Sample {
     let (mut sample, mut taken, starts) = (Sample::default(), 0, walk(world, start).expect("the path fits"));
@@ -118,7 +125,7 @@ pub(crate) fn sample<P: Protocol>(
         let (mut state, mut path) = (starts[kept].0.clone(), Indices(start.0[..=kept].to_vec()));
         weights.drawn.clear();
         loop {
-            let facts = Facts { failed: u64::MAX, applied: unmet & !sample.applied }.of(world, &state);
+            let facts = Facts { applied: wanted.applied & !sample.applied, ..wanted }.of(world, &state);
             sample.applied |= facts.applied;
             for property in ones(facts.failed) {
                 if sample.violations.get(&property).is_none_or(|known| path.steps() < known.steps()) {
@@ -127,7 +134,10 @@ pub(crate) fn sample<P: Protocol>(
             }
             actions.clear();
             world.actions(&state, &mut actions);
-            let index = weights.choose(actions.iter().map(kind::<P>), random);
+            let index = match choice {
+                Choice::Uniform => random.choose(actions.len()),
+                Choice::Weighted => weights.choose(actions.iter().map(kind::<P>), random),
+            };
             let Some(index) = index.filter(|_| path.steps() < kept + length) else { break };
             state = world.next_state(&state, actions[index]).expect("a listed action can be taken");
             path.0.push(index);

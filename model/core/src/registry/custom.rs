@@ -15,7 +15,7 @@ use super::shipped::Shipped;
 use super::tables::Tables;
 use super::typed::Typed;
 use super::{Entry, GENERAL, Registry, STARTER, Subject, UnknownName};
-use crate::engine::keys::{About, Key, text};
+use crate::engine::keys::{ANY_NAME, About, Key, text};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::engine::survey::StateSpace;
 use crate::protocols::replication::{Detailed, Replication};
@@ -370,9 +370,11 @@ pub(super) fn apply<'a>(
         let translated = release::among_values(&key.about, value).unwrap_or_else(|| key.about.translated(name, value));
         if (key.store)(&translated).is_none() {
             let About { name: own, help, allowed, .. } = &key.about;
-            return Err(QuestionError::Invalid(format!(
-                "{name}={value} is not allowed\n{own}: {help}; allowed: {allowed}"
-            )));
+            let mut text = format!("{name}={value} is not allowed\n{own}: {help}; allowed: {allowed}");
+            if value.eq_ignore_ascii_case(ANY_NAME) && !is_rule {
+                text += "\nOnly the faults and requests of the model `controller` can occur any number of times.";
+            }
+            return Err(QuestionError::Invalid(text));
         }
     }
     Ok(())

@@ -20,7 +20,7 @@ use crate::engine::script::Script;
 use crate::engine::simulate::{Random, random_path};
 use crate::engine::story::Story;
 use crate::engine::survey::Facts;
-use crate::engine::swarm::{self, Sample};
+use crate::engine::swarm::{self, Choice, Sample};
 use crate::engine::world::World;
 
 /// Lets the public trait [`Subject`] return the private trait [`Internal`].
@@ -36,7 +36,7 @@ pub trait Internal {
     fn shortened(&self, script: &Script, property: usize) -> Script;
     /// Repeats a script with the same step numbers.
     fn repeated(&self, script: &Script) -> Story;
-    /// See [`swarm::sample`].
+    /// Takes weighted walks; see [`swarm::sample`]. `unmet` has the bits of [`Facts::applied`] to look for.
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample;
     /// The faults and the work in all steps that were taken in this configuration. `None` if the model records none.
     fn observed(&self) -> Option<Observed>;
@@ -96,7 +96,8 @@ impl<P: Exported> Internal for Typed<P> {
     }
 
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample {
-        swarm::sample(&self.world(), start, random, steps, unmet, limits)
+        let wanted = Facts { failed: u64::MAX, applied: unmet };
+        swarm::sample(&self.world(), (start, Choice::Weighted), random, steps, wanted, limits)
     }
 
     fn observed(&self) -> Option<Observed> {

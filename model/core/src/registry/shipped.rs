@@ -55,7 +55,7 @@ pub(super) const SHIPPED: &[Shipped] = &[
     shipped!("tla-parity-async-isr", Tla<AsyncIsr>, StateSpace::single),
     shipped!("classic", Classic, StateSpace::cached),
     shipped!("gaps", Gaps, StateSpace::single),
-    shipped!("controller", Controller, StateSpace::unshared),
+    shipped!("controller", Controller, StateSpace::reducible),
     shipped!("tiering", Tiering, StateSpace::single),
 ];
 

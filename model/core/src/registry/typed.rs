@@ -90,7 +90,7 @@ impl<P: Exported> Subject for Typed<P> {
     }
 
     fn state_space(&self) -> Option<StateSpace> {
-        self.0.walks.is_none().then(|| self.1(&self.0.protocol))
+        self.0.walks.is_none().then(|| self.1(&self.0.protocol).with_walker(&self.0.protocol))
     }
 
     fn with_walks(&self, name: String, walks: Option<Walks>) -> Option<Arc<dyn Subject>> {

@@ -39,7 +39,9 @@ impl Explained {
                 continue;
             };
             let title = run.subject.property_title(&verdict.property);
-            let _ = writeln!(repeated, "  {title} {} steps, from the same cause as {first} above.", verdict.found);
+            let caveat = run.length_caveat(&verdict.property);
+            let _ =
+                writeln!(repeated, "  {title} {} steps{caveat}, from the same cause as {first} above.", verdict.found);
         }
         texts.extend((!repeated.is_empty()).then(|| format!("{}:\n{repeated}", run.heading())));
         texts
@@ -93,8 +95,13 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
 /// The commands that open and save a counterexample.
 pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
     let name = run.property_name(&verdict.property);
-    let arguments = format!("{} --violates {name}", verdict.configuration);
+    let mut arguments = format!("{} --violates {name}", verdict.configuration);
     let mut out = known_cause(run, verdict).unwrap_or_default();
+    if run.sampled.contains(&verdict.property.as_str()) {
+        out += "A random walk found these steps. The search was cut short before it had the shortest path.\n";
+        // Those commands take the same walks, and show their violation once a limit ends their own search.
+        let _ = write!(arguments, " --time-limit {:.0}", (2.0 * verdict.seconds).ceil());
+    }
     let _ = writeln!(out, "Explore it:   {program} explore {arguments}");
     let path = verdict.path.as_ref().and_then(|path| path.parse().ok());
     if path.is_some_and(|path| {
@@ -109,9 +116,10 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
 pub(super) fn headline(run: &Run, verdict: &Verdict) -> String {
     if !verdict.is_summary() && verdict.differences.is_empty() {
         return format!(
-            "{} {}; expected: {}",
+            "{} {}{}; expected: {}",
             run.subject.property_title(&verdict.property),
             verdict.found,
+            run.length_caveat(&verdict.property),
             verdict.expected
         );
     }
@@ -151,6 +159,7 @@ pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
         (_, None) if matches!(run.decider, Decider::Lean { .. }) => {
             format!("all {states} reduced states (lean symbolic search)")
         }
+        (_, None) if run.decider == Decider::Reduced => format!("all {states} reduced states (lean search)"),
         (_, None) => format!("all {states} states"),
     };
     let partly = run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
@@ -180,7 +189,7 @@ pub(super) fn scope(outcome: &Outcome, run: &Run) -> String {
             &paragraph("A step that reads two actors violates a property, so --engine fencepost counts more states.");
     }
     out += &scope::warnings(&run.warnings);
-    if violations.is_empty() && adds_no_states(run, summary) {
+    if violations.is_empty() && run.decider != Decider::Reduced && adds_no_states(run, summary) {
         out += &paragraph("The state count equals that of the unchanged bounds. Another bound may block your change.");
     }
     out

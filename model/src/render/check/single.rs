@@ -26,7 +26,8 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
         let line = match verdict.found {
             Answer::FailsIn(steps) if verdict.as_expected || verdict.expected == Answer::Holds => {
                 let expected = if verdict.as_expected { " (expected)" } else { "" };
-                format!("{} fails in {steps} steps{expected}", run.subject.property_title(&verdict.property))
+                let caveat = run.length_caveat(&verdict.property);
+                format!("{} fails in {steps} steps{caveat}{expected}", run.subject.property_title(&verdict.property))
             }
             _ => headline(run, verdict),
         };

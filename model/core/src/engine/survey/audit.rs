@@ -6,6 +6,8 @@ use stateright::Model;
 
 use super::rest::Graph;
 use super::space::{Expand, Facts, LabelSets, Space, Successors, fingerprint, narrow};
+use super::{Request, Searchable, Survey, ones};
+use crate::engine::limits::{Limits, Silent};
 use crate::engine::protocol::Protocol;
 
 /// Audits the first `states` states of `space`. If `rest` is true, each must also be able to reach a quiescent (idle)
@@ -73,4 +75,24 @@ pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usiz
         )),
         None => Ok(compared),
     }
+}
+
+/// Compares a lean search with the full one, up to the depth that `audited` has completed.
+pub(super) fn compare_lean(full: &dyn Searchable, lean: &dyn Searchable, audited: &Survey) -> Result<(), String> {
+    let limits = Limits::default();
+    let enough = |survey: &Survey| !audited.complete && survey.progress.depth >= audited.progress.depth;
+    let [full, lean] = [full, lean].map(|space| {
+        let mut survey = Survey::default();
+        space.search(&Request { enough: &enough, ..Request::new(&limits, &Silent) }, &mut survey);
+        survey
+    });
+    let differs = |what: String| Err(format!("the lean search {what}; it drops data that a step or a property reads"));
+    for property in ones(full.with_paths() | lean.with_paths()) {
+        let [full, lean] = [&full, &lean].map(|survey| survey.violation(property));
+        if full != lean {
+            let [full, lean] = [full, lean].map(|path| path.map_or("none".to_owned(), |path| path.to_string()));
+            return differs(format!("has the counterexample {lean} instead of {full} for property {}", property + 1));
+        }
+    }
+    if full.applied == lean.applied { Ok(()) } else { differs("exercises other properties".to_owned()) }
 }

@@ -11,6 +11,8 @@
 //! | `uncached` | whole states, for any protocol |
 //! | `single` | the state of the only actor |
 //! | `cached` | interned local states and cached handlers, for a protocol that implements [`Reads`] |
+//! | `reduced` | one state for all those with the same future, for a protocol that implements `Reducible` |
+//! | `scout` | random walks beside a large search |
 //! | `strategy` | hands a large search over to the symbolic engine |
 //! | `audit` | compares a representation with [`World`] |
 //! | `rest` | checks that every run can reach a quiescent state |
@@ -18,7 +20,9 @@
 mod audit;
 mod cached;
 mod pass;
+mod reduced;
 mod rest;
+mod scout;
 mod single;
 mod space;
 mod strategy;
@@ -42,14 +46,19 @@ pub use tree::ones;
 
 pub use super::symbolic::Hints;
 pub(crate) use super::symbolic::Lean;
+pub(crate) use reduced::{Reducible, hash_of_bytes};
 
 use super::limits::{Cut, Limits, Observer, Progress, Silent};
 use super::path::Indices;
-use super::protocol::Protocol;
+use super::protocol::{Exported, Protocol};
 use super::runs::{Cost, Counted, Shortest};
 use super::symbolic::{Findings, Symbolic};
 use super::world::World;
+use scout::{Scout, Walker};
 use space::{Space, StepAt};
+
+/// With a budget of `any`, the full search never ends. `audit` then compares this many states, unless the user sets a number.
+const UNLIMITED_AUDIT_STATES: usize = 100_000;
 
 /// The reachable states of a configuration, in the representation that the search uses.
 #[non_exhaustive]
@@ -57,6 +66,11 @@ pub struct StateSpace {
     explicit: Box<dyn Searchable>,
     /// The error says why the symbolic search does not apply.
     symbolic: Result<Symbolic, &'static str>,
+    /// The lean search of a [`Reducible`] protocol.
+    reduced: Option<Box<dyn Searchable>>,
+    /// True if a budget never runs out, so that every search uses `reduced`.
+    is_unlimited: bool,
+    walker: Option<Box<dyn Walker>>,
 }
 
 trait Searchable {
@@ -66,7 +80,7 @@ trait Searchable {
 
 impl<S: Space> Searchable for S {
     fn search(&self, request: &Request<'_>, survey: &mut Survey) {
-        pass::run(self.initial(), &|| Box::new(self.expander()), request, survey);
+        pass::run(self.initial(), S::HAS_BUDGETS, &|| Box::new(self.expander()), request, survey);
         survey.ignored = self.world().control.ignored.get().cloned();
     }
 
@@ -76,10 +90,14 @@ impl<S: Space> Searchable for S {
 }
 
 impl StateSpace {
+    fn new(explicit: Box<dyn Searchable>, symbolic: Result<Symbolic, &'static str>) -> Self {
+        Self { explicit, symbolic, reduced: None, is_unlimited: false, walker: None }
+    }
+
     /// Whole states, identified by 64-bit fingerprints. Every handler runs at every step.
     pub fn uncached<P: Protocol>(protocol: &P) -> Self {
         let explicit = Box::new(uncached::Uncached(World::new(protocol.clone())));
-        Self { explicit, symbolic: Err("its protocol does not implement `Reads`") }
+        Self::new(explicit, Err("its protocol does not implement `Reads`"))
     }
 
     /// Interned local states with exact keys. Handlers and properties are cached as far as [`Reads`] allows.
@@ -87,24 +105,29 @@ impl StateSpace {
     /// # Panics
     /// If the protocol has a lossy network or more than six actors.
     pub fn cached<P: Reads>(protocol: &P) -> Self {
+        Self::new(Box::new(cached::Tables::new(World::new(protocol.clone()))), Symbolic::new(protocol))
+    }
+
+    /// Like [`Self::uncached`], with the symbolic search and a lean explicit one. It suits actors whose states rarely repeat.
+    pub(crate) fn reducible<P: Reads + Reducible>(protocol: &P) -> Self {
+        let reduced = Some(Box::new(reduced::Lean(World::new(protocol.clone()))) as _);
         Self {
-            explicit: Box::new(cached::Tables::new(World::new(protocol.clone()))),
+            reduced,
+            is_unlimited: protocol.is_unlimited(),
             symbolic: Symbolic::new(protocol),
+            ..Self::uncached(protocol)
         }
     }
 
-    /// Like [`Self::uncached`], with the symbolic search. It suits actors whose states rarely repeat.
-    pub(crate) fn unshared<P: Reads>(protocol: &P) -> Self {
-        Self { symbolic: Symbolic::new(protocol), ..Self::uncached(protocol) }
+    /// Lets a [`Request`] ask for random walks beside the search.
+    pub(crate) fn with_walker<P: Exported>(self, protocol: &P) -> Self {
+        Self { walker: Some(Box::new(World::new(protocol.clone()))), ..self }
     }
 
     /// For a configuration with one actor, no messages and no step violations.
     pub(crate) fn single<P: Protocol<ActorState: Send>>(protocol: &P) -> Self {
         assert_eq!(protocol.actors().len(), 1, "the configuration has one actor");
-        Self {
-            explicit: Box::new(single::Single(World::new(protocol.clone()))),
-            symbolic: Err("it has only one actor"),
-        }
+        Self::new(Box::new(single::Single(World::new(protocol.clone()))), Err("it has only one actor"))
     }
 
     /// Compares the successors, labels and property results of the first `states` states with the uncached ones, and
@@ -120,6 +143,7 @@ impl StateSpace {
     }
 
     fn audit_both(&self, states: usize, rest: bool) -> Result<usize, String> {
+        let states = if self.is_unlimited && states == usize::MAX { UNLIMITED_AUDIT_STATES } else { states };
         let compared = self.explicit.audit(states, rest)?;
         let Ok(symbolic) = &self.symbolic else { return Ok(compared) };
         let (limits, within) = (Limits::default(), RefCell::new(Vec::new()));
@@ -133,10 +157,14 @@ impl StateSpace {
         let mut explicit = Survey::default();
         self.explicit.search(&Request { enough: &enough, ..Request::new(&limits, &Silent) }, &mut explicit);
         symbolic.audit(&within.borrow())?;
+        if let Some(reduced) = &self.reduced {
+            audit::compare_lean(self.explicit.as_ref(), reduced.as_ref(), &explicit)?;
+        }
         if let Some(unchecked) = symbolic.lean.filter(|_| explicit.complete) {
             let mut lean = Survey::default();
             self.run(
                 &Request { strategy: Strategy::Symbolic, lean: true, ..Request::new(&limits, &Silent) },
+                None,
                 &mut lean,
             );
             let [explicit, lean] = [explicit, lean].map(|survey| survey.counted());
@@ -154,10 +182,24 @@ impl StateSpace {
         self.symbolic.as_ref().err().copied()
     }
 
+    /// True if a budget is `any`, so that only the lean search can end.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_unlimited(&self) -> bool {
+        self.is_unlimited
+    }
+
+    /// True if a lean search finds the same counterexamples as the full one, for every property.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_lean_paths(&self) -> bool {
+        self.reduced.is_some()
+    }
+
     #[doc(hidden)]
     #[must_use]
     pub fn can_be_lean(&self) -> bool {
-        self.symbolic.as_ref().is_ok_and(|symbolic| symbolic.lean.is_some())
+        self.reduced.is_some() || self.symbolic.as_ref().is_ok_and(|symbolic| symbolic.lean.is_some())
     }
 
     #[doc(hidden)]
@@ -165,8 +207,16 @@ impl StateSpace {
     pub fn survey(self, request: &Request<'_>) -> Survey {
         let start = Instant::now();
         let mut survey = Survey::default();
-        if catch_unwind(AssertUnwindSafe(|| self.run(request, &mut survey))).is_err() {
+        let walker = self.walker.as_deref().filter(|_| request.walks);
+        let scout = walker.map(|walker| Scout::new(walker, request.properties, request.limits, request.observer));
+        let observer = scout.as_ref().map_or(request.observer, |scout| scout as _);
+        let run = || self.run(&Request { observer, ..*request }, scout.as_ref(), &mut survey);
+        if catch_unwind(AssertUnwindSafe(run)).is_err() {
             survey.cut = Some(Cut::Panicked);
+        }
+        // A search that has enough must not report more on a machine whose walks got further.
+        if let Some(scout) = scout.filter(|_| !(request.enough)(&survey)) {
+            survey.sampled = scout.finish();
         }
         survey.cost = Cost::since(start);
         request.observer.progress(survey.progress);
@@ -187,8 +237,10 @@ pub struct Request<'a> {
     /// The number of idle threads. The pass borrows them for one batch at a time.
     pub spare_threads: Option<&'a AtomicUsize>,
     pub strategy: Strategy,
-    /// True if the symbolic search may merge states that differ only in data that no later step reads.
+    /// True if the search may merge states that differ only in data that no later step reads.
     pub lean: bool,
+    /// True to take random walks beside a large search. Their violations count only if a limit ends it.
+    pub walks: bool,
     pub limits: &'a Limits,
     pub observer: &'a dyn Observer,
 }
@@ -203,6 +255,7 @@ impl<'a> Request<'a> {
             spare_threads: None,
             strategy: Strategy::Explicit,
             lean: false,
+            walks: false,
             limits,
             observer,
         }
@@ -222,6 +275,8 @@ pub struct Survey {
     /// The counterexamples that are not in `tree`, because an earlier or a symbolic search found them. Each comes with the
     /// number of states within its length.
     kept: BTreeMap<usize, (Indices, u64)>,
+    /// The violations that only the random walks have found. Shorter paths may exist.
+    sampled: BTreeMap<usize, Indices>,
     /// The properties that the symbolic search has proven to fail, even if it has not found their counterexamples.
     proven: u64,
     /// The properties whose counterexample the observer has received.
@@ -233,6 +288,8 @@ pub struct Survey {
     cost: Cost,
     /// True if the explicit search has visited every state.
     complete: bool,
+    /// True if the explicit search was lean.
+    pub is_reduced: bool,
     /// The results of the symbolic (decision diagram) search, if it took over from the state-by-state search.
     pub symbolic: Option<Findings>,
 }
@@ -266,7 +323,10 @@ impl Survey {
     pub fn counted(&self) -> Counted {
         Counted {
             progress: self.progress,
-            failed: self.proven | self.with_paths(),
+            failed: self
+                .sampled
+                .keys()
+                .fold(self.proven | self.with_paths(), |failed, property| failed | 1 << property),
             applied: self.applied,
             ignored: self.ignored.clone(),
             cut: self.cut,
@@ -294,11 +354,13 @@ impl Survey {
         }
     }
 
+    /// A path that comes with a cut is from a random walk, and may not be the shortest.
     #[must_use]
     pub fn shortest(&self, property: usize) -> Shortest {
         let explicit = self.violations.get(&property).map(|state| (self.tree.path(*state), u64::from(*state) + 1));
         let Some((path, unique)) = explicit.or_else(|| self.kept.get(&property).cloned()) else {
-            return Shortest { path: None, progress: self.progress, cut: self.cut, cost: self.cost };
+            let path = self.sampled.get(&property).cloned();
+            return Shortest { path, progress: self.progress, cut: self.cut, cost: self.cost };
         };
         // A violation that was found before a limit is still the shortest.
         let progress = Progress { unique, depth: path.0.len() as u64, ..self.progress };

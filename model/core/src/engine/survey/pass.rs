@@ -57,11 +57,12 @@ struct Task<N> {
 
 pub(super) fn run<'a, N: Clone + Send>(
     (key, initial): (Key, N),
+    has_budgets: bool,
     new_expander: &dyn Fn() -> Box<dyn Expand<N> + 'a>,
     request: &Request<'_>,
     survey: &mut Survey,
 ) {
-    let mut shards: Vec<Shard> = (0..SHARDS).map(|_| Shard::new()).collect();
+    let mut shards: Vec<Shard> = (0..SHARDS).map(|_| Shard::new(has_budgets)).collect();
     shards[Mixed::of(key).shard()].insert(Mixed::of(key));
     survey.progress = Progress { unique: 1, generated: 1, depth: 0 };
     let (mut level, mut deeper) = (Level::from([vec![initial]]), Level::new());

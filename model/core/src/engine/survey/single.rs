@@ -58,15 +58,26 @@ impl<P: Protocol> Expand<P::ActorState> for Expander<'_, P> {
         }
         open.of_each(world, states, &mut next.facts);
 
+        let start = next.nodes.len();
+        let has_successors = locals.iter().all(|local| {
+            let before = next.nodes.len();
+            protocol.successors(local, &mut next.nodes).then(|| next.counts.push(next.nodes.len() - before)).is_some()
+        });
         actions.clear();
-        for (parent, state) in states.iter().enumerate() {
-            let start = actions.len();
-            protocol.timers(&state.actors, 0, &mut |timer| actions.push((parent, Action::Timeout(0, timer))));
-            next.counts.push(actions.len() - start);
+        if !has_successors || labels.wanted {
+            for (parent, state) in states.iter().enumerate() {
+                let before = actions.len();
+                protocol.timers(&state.actors, 0, &mut |timer| actions.push((parent, Action::Timeout(0, timer))));
+                if !has_successors {
+                    next.counts.push(actions.len() - before);
+                }
+            }
         }
-        let (start, send) = (next.nodes.len(), |_| unreachable!("a single actor sends no messages"));
-        let step = |(parent, action): &(usize, _)| world.react(&locals[*parent], action, send).into_owned();
-        next.nodes.extend(actions.iter().map(step));
+        if !has_successors {
+            let send = |_| unreachable!("a single actor sends no messages");
+            let step = |(parent, action): &(usize, _)| world.react(&locals[*parent], action, send).into_owned();
+            next.nodes.extend(actions.iter().map(step));
+        }
         if labels.wanted {
             for ((parent, action), new) in actions.iter().zip(&next.nodes[start..]) {
                 protocol.set_actor_state(&mut after.actors, 0, new.clone());

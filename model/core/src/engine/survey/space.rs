@@ -24,6 +24,9 @@ pub(super) trait Space: Sync {
     /// A state as it waits in the queue.
     type Node: Clone + Send;
 
+    /// True if the upper half of a key has budgets; see [`super::visited::with_budgets`].
+    const HAS_BUDGETS: bool = false;
+
     fn world(&self) -> &World<Self::Protocol>;
     fn initial(&self) -> (Key, Self::Node);
     fn expander(&self) -> impl Expand<Self::Node>;

@@ -6,6 +6,7 @@
 
 use std::time::Instant;
 
+use super::scout::Scout;
 use super::{Request, StateSpace, Survey};
 use crate::engine::limits::{Cut, Limits, Progress};
 use crate::engine::symbolic::{Findings, Symbolic};
@@ -26,7 +27,11 @@ pub enum Strategy {
 }
 
 impl StateSpace {
-    pub(super) fn run(&self, request: &Request<'_>, survey: &mut Survey) {
+    pub(super) fn run(&self, request: &Request<'_>, scout: Option<&Scout<'_>>, survey: &mut Survey) {
+        if let Some(reduced) = self.reduced.as_ref().filter(|_| request.lean || self.is_unlimited) {
+            survey.is_reduced = true;
+            return reduced.search(request, survey);
+        }
         // A user who sets a state limit wants the first states in breadth-first order, so do not switch to the symbolic
         // search.
         let pays = |symbolic: &Symbolic| symbolic.pays && request.limits.states.is_none();
@@ -44,6 +49,8 @@ impl StateSpace {
             return;
         }
         survey.keep_violations();
+        // The symbolic search has no count until it ends, so the walks learn here that the question is large.
+        request.observer.progress(survey.progress);
         // If the user has chosen the symbolic search, it finds its own counterexamples.
         let known = if forced { 0 } else { survey.with_paths() };
         // A lean search is too large for the explicit one to repeat.
@@ -55,7 +62,12 @@ impl StateSpace {
             survey.announce(request.observer);
             (request.enough)(survey)
         };
-        let cut = symbolic.run((request.properties, known), &limits, request.observer, &mut findings, &mut found);
+        let mut search =
+            || symbolic.run((request.properties, known), &limits, request.observer, &mut findings, &mut found);
+        let cut = match scout.zip(request.spare_threads) {
+            Some((scout, spare)) => scout.beside(spare, search),
+            None => search(),
+        };
         let recount = findings.complete && findings.unmarked && findings.progress.unique <= RECOUNT_STATES;
         let satisfied = cut.is_none() && (request.enough)(survey);
         let falls_back = !last && !satisfied && cut.map_or(recount, |cut| matches!(cut, Cut::Time | Cut::Memory));

@@ -4,6 +4,7 @@
 //! together, which a general hash table does not offer.
 
 use foldhash::HashSet;
+use hashbrown::hash_table::{Entry, HashTable};
 
 use super::space::Key;
 
@@ -70,12 +71,31 @@ pub(super) struct Shard {
     used: usize,
     /// The state keys that a bucket cannot store: those of more than 64 bits, and those that could be mistaken for a
     /// bucket's key count.
-    others: HashSet<Mixed>,
+    others: Others,
+}
+
+enum Others {
+    Exact(HashSet<Mixed>),
+    /// The keys have budgets. Several can have the same lower half, if none has at least as much of each budget.
+    WithBudgets(HashTable<Mixed>),
+}
+
+/// The highest bit of each budget's four.
+const BUDGET_TOPS: u64 = 0x8888_8888_8888_8888;
+
+/// The key of a state with up to 15 budgets below 8, at four bits each. It is new unless a key with the same `hash` had
+/// at least as much of each.
+#[inline]
+pub(super) fn with_budgets(hash: u64, budgets: u64) -> Key {
+    assert_eq!(budgets & (BUDGET_TOPS | 0xf << 60), 0, "the budgets fit their bits");
+    u128::from(budgets | 1 << 60) << 64 | u128::from(hash)
 }
 
 impl Shard {
-    pub(super) fn new() -> Self {
-        Self { segments: segments(1), used: 0, others: HashSet::default() }
+    pub(super) fn new(has_budgets: bool) -> Self {
+        let others =
+            if has_budgets { Others::WithBudgets(HashTable::new()) } else { Others::Exact(HashSet::default()) };
+        Self { segments: segments(1), used: 0, others }
     }
 
     /// Reads the bucket that [`Self::insert`] will read, and its neighbour.
@@ -103,7 +123,18 @@ impl Shard {
 
     #[inline(never)]
     fn insert_other(&mut self, key: Mixed) -> bool {
-        self.others.insert(key)
+        let known = match &mut self.others {
+            Others::Exact(known) => return known.insert(key),
+            Others::WithBudgets(known) => known,
+        };
+        // The lowest bits chose the shard, so they are the same in all its keys.
+        let hash = |key: &Mixed| key.low.rotate_right(SHARDS.ilog2()) ^ key.low << 32;
+        // A subtraction clears the highest bit of a budget that is too small.
+        let covers =
+            |old: &Mixed| old.low == key.low && ((old.high | BUDGET_TOPS) - key.high) & BUDGET_TOPS == BUDGET_TOPS;
+        let Entry::Vacant(place) = known.entry(hash(&key), covers, hash) else { return false };
+        place.insert(key);
+        true
     }
 
     #[cold]
@@ -147,8 +178,16 @@ mod tests {
     #[test]
     fn each_key_is_new_exactly_once_whatever_its_width() {
         let keys = || (0..5000_u128).chain((1..5000).flat_map(|number| [number << 50, number << 70 | 1]));
-        let mut shard = Shard::new();
+        let mut shard = Shard::new(false);
         assert!(keys().all(|key| shard.insert(Mixed::of(key))));
         assert!(keys().all(|key| !shard.insert(Mixed::of(key))));
+    }
+
+    #[test]
+    fn a_key_with_budgets_is_new_unless_an_earlier_one_had_at_least_as_much_of_each() {
+        let mut shard = Shard::new(true);
+        let keys = [(1, 0x21), (1, 0x21), (1, 0x11), (1, 0x12), (1, 0x02), (1, 0x22), (2, 0x00), (2, 0x70), (2, 0x07)];
+        let new = keys.map(|(hash, budgets)| shard.insert(Mixed::of(with_budgets(hash, budgets))));
+        assert_eq!(new, [true, false, false, true, false, true, true, true, true]);
     }
 }

@@ -9,7 +9,7 @@ use super::faults::Faults;
 use super::labels::{Label, Labels};
 use super::message::{Error, Proposal, Step, Update, controller_step};
 use super::metadata::{Image, MOST_BROKERS, Partition, Set};
-use super::setting::{ClusterBudget, Mutant, Setting};
+use super::setting::{ClusterBudget, Mutant, Setting, spend};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Brokers {
@@ -229,19 +229,19 @@ impl Brokers {
                 self.raise_high_watermark(setting, id, labels);
             }
             Step::Shrink { leader, isr } => {
-                self.left.shrinks -= 1;
+                spend(&mut self.left.shrinks);
                 let lagging = self.leading(leader).1.isr - isr;
                 self.history.faults.note_outage(lagging);
                 self.propose(leader, isr, None);
             }
             Step::DeleteRecords { leader: id, offset } => {
-                self.left.deletions -= 1;
+                spend(&mut self.left.deletions);
                 let (log, leader) = self.leading(id);
                 (log.start, leader.deletion) = (log.start.max(offset), Some((offset, Set::one(id))));
                 self.answer_deletion(setting, id, labels);
             }
             Step::Crash { broker: id, lossy } => {
-                self.left.crashes -= 1;
+                spend(&mut self.left.crashes);
                 self.history.faults.note_outage(Set::one(id));
                 self.at(id).stop(Process::Crashed);
                 if lossy {
@@ -249,7 +249,7 @@ impl Brokers {
                 }
             }
             Step::FailDisk(id) => {
-                self.left.disk_failures -= 1;
+                spend(&mut self.left.disk_failures);
                 self.history.faults.note_outage(Set::one(id));
                 self.lose_records(id);
                 (self.at(id).failed, self.at(id).leader) = (true, None);

@@ -5,7 +5,7 @@ use std::fmt;
 use strum::VariantNames;
 
 use super::brokers::Brokers;
-use super::enabled::{broker_steps, controller_steps};
+use super::enabled::{broker_steps, controller_steps, has_high_numbers};
 use super::labels::{Label, Labels};
 use super::message::{Step, Update};
 use super::properties::{self, cluster};
@@ -52,10 +52,21 @@ impl Protocol for Controller {
     }
 
     fn timers(&self, (quorum, brokers): &Self::Actors, id: u8, each: &mut dyn FnMut(Step)) {
-        if id == QUORUM {
-            controller_steps(&self.setting, quorum, brokers, each);
+        let steps = |each: &mut dyn FnMut(Step)| {
+            if id == QUORUM {
+                controller_steps(&self.setting, quorum, brokers, each);
+            } else {
+                broker_steps(&self.setting, brokers, each);
+            }
+        };
+        if has_high_numbers(&brokers.latest) && self.setting.bounds.is_unlimited() {
+            steps(&mut |step| {
+                if step.is_due() {
+                    each(step);
+                }
+            });
         } else {
-            broker_steps(&self.setting, brokers, each);
+            steps(each);
         }
     }
 

@@ -193,25 +193,25 @@ impl Tunable for Controller {
             Key::set("late", &mut bounds.late.0, NAMES, "The brokers that can apply metadata and settings late")
                 .fault(Event::LateMetadata, "late metadata")
                 .needs(true, "a change that concerns one of these brokers"),
-            Key::number("stops", &mut controller.stops, 0..=6, "Controlled shutdowns; a broker can always restart")
+            Key::budget("stops", &mut controller.stops, 6, "Controlled shutdowns; a broker can always restart")
                 .fault(Event::Stop, "controlled shutdowns"),
-            Key::number("fences", &mut controller.fences, 0..=6, "Session timeouts of running brokers")
+            Key::budget("fences", &mut controller.fences, 6, "Session timeouts of running brokers")
                 .fault(Event::Fence, "fencing"),
-            Key::number("crashes", &mut cluster.crashes, 0..=6, "Broker crashes").fault(Event::Crash, "broker crashes"),
+            Key::budget("crashes", &mut cluster.crashes, 6, "Broker crashes").fault(Event::Crash, "broker crashes"),
             Key::flag("lossy", &mut bounds.lossy, "A crash can lose the broker's records")
                 .fault(Event::LossyCrash, "crashes that lose records")
                 .needs(crashes, "crashes"),
-            Key::number("disk_failures", &mut cluster.disk_failures, 0..=4, "Failures of one of a broker's two disks")
+            Key::budget("disk_failures", &mut cluster.disk_failures, 4, "Failures of one of a broker's two disks")
                 .fault(Event::DiskFailure, "disk failures"),
-            Key::number("shrinks", &mut cluster.shrinks, 0..=6, "Proposals to remove lagging followers from the ISR")
+            Key::budget("shrinks", &mut cluster.shrinks, 6, "Proposals to remove lagging followers from the ISR")
                 .fault(Event::Shrink, "ISR shrinks"),
-            Key::number("elections", &mut controller.elections, 0..=6, "Preferred elections that replace a leader")
+            Key::budget("elections", &mut controller.elections, 6, "Preferred elections that replace a leader")
                 .fault(Event::Election, "preferred elections")
                 .needs(true, "a preferred replica that is in the ISR but does not lead"),
-            Key::number(
+            Key::budget(
                 "reassignments",
                 &mut controller.reassignments,
-                0..=6,
+                6,
                 "Requests that start or change a reassignment",
             )
             .fault(Event::Reassign, "reassignments")
@@ -219,31 +219,26 @@ impl Tunable for Controller {
             Key::flag("resizes", &mut bounds.resizes, "A reassignment can change the number of replicas")
                 .fault(Event::Resize, "changes of the replication factor")
                 .needs(reassigns, "reassignments"),
-            Key::number("cancellations", &mut controller.cancellations, 0..=6, "Cancellations of a reassignment")
+            Key::budget("cancellations", &mut controller.cancellations, 6, "Cancellations of a reassignment")
                 .fault(Event::Cancel, "cancelled reassignments")
                 .needs(reassigns, "a reassignment in progress"),
-            Key::number(
+            Key::budget(
                 "settings",
                 &mut controller.settings,
-                0..=6,
+                6,
                 "Requests that set the minimum ISR higher, lower or the same",
             )
             .fault(Event::SetMinimum, "changes of the minimum ISR"),
-            Key::number("switches", &mut controller.switches, 0..=6, "Requests that switch ELR off or on")
+            Key::budget("switches", &mut controller.switches, 6, "Requests that switch ELR off or on")
                 .fault(Event::Switch, "switches of the feature ELR"),
-            Key::number("deletions", &mut cluster.deletions, 0..=4, "DeleteRecords requests")
+            Key::budget("deletions", &mut cluster.deletions, 4, "DeleteRecords requests")
                 .fault(Event::DeleteRecords, "DeleteRecords requests")
                 .needs(true, "an acknowledged record"),
             Key::flag("topic_deletion", &mut bounds.topic_deletion, "The operator can delete the topic")
                 .fault(Event::DeleteTopic, "topic deletion"),
-            Key::number(
-                "resends",
-                &mut controller.resends,
-                0..=MOST_COPIES,
-                "Requests that reach the controller twice",
-            )
-            .fault(Event::Resend, "resent requests")
-            .needs(true, "a request of a broker or of the operator"),
+            Key::budget("resends", &mut controller.resends, MOST_COPIES, "Requests that reach the controller twice")
+                .fault(Event::Resend, "resent requests")
+                .needs(true, "a request of a broker or of the operator"),
             Key::flag(
                 "acked_records_survive",
                 &mut bounds.acked_records_survive,

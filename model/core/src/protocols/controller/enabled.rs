@@ -9,10 +9,19 @@ use super::message::{Step, broker_step};
 use super::metadata::{Image, Set};
 use super::quorum::Quorum;
 use super::resend;
-use super::setting::{Mutant, Setting};
+use super::setting::{Mutant, Setting, spend};
 
 /// The largest `min.insync.replicas`.
 pub(super) const MOST_MINIMUM: u8 = 3;
+
+/// True if the next faults could overflow an epoch or a disk's number. Only a long walk under a budget of `any` gets that
+/// far, and then takes only the steps that are due. The lean search keeps the numbers low.
+pub(super) fn has_high_numbers(image: &Image) -> bool {
+    const HIGH_EPOCH: u8 = 100;
+    const LAST_DISK: u8 = 7;
+    image.partition.is_some_and(|partition| partition.partition_epoch >= HIGH_EPOCH)
+        || image.brokers.iter().any(|broker| broker.epoch >= HIGH_EPOCH || broker.disks.has(LAST_DISK))
+}
 
 /// The controller takes a broker's request from that broker's state, at any later time. It waits until its last update
 /// has arrived, which loses no behaviour, because a `late` broker applies that update whenever it likes.
@@ -133,7 +142,7 @@ impl Quorum {
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn spend(&mut self, step: Step) {
         let left = &mut self.left;
-        *match step {
+        spend(match step {
             Step::Stop { repairs: false, .. } => &mut left.stops,
             Step::Fence(_) => &mut left.fences,
             Step::ElectPreferred => &mut left.elections,
@@ -142,7 +151,7 @@ impl Quorum {
             Step::SetMinimum(_) | Step::SetDefaultMinimum => &mut left.settings,
             Step::SwitchElr => &mut left.switches,
             Step::Resent(request) => {
-                left.resends -= 1;
+                spend(&mut left.resends);
                 self.copies.add(request);
                 return self.spend(request.first_step());
             }
@@ -160,7 +169,7 @@ impl Quorum {
             | Step::Stop { repairs: true, .. }
             | Step::DeleteTopic => return,
             broker_step!() => unreachable!("{step:?} is a broker's step"),
-        } -= 1;
+        });
     }
 }
 

@@ -35,6 +35,13 @@ impl Faults {
         self.exceeds_promise && self.spared.is_empty()
     }
 
+    /// For the lean search. The losses and the minimum only decide whether the promise is exceeded, which is final.
+    pub(super) fn forget_losses_beyond_promise(&mut self) {
+        if self.exceeds_promise {
+            (self.lost, self.minimum) = (Set::EMPTY, 1);
+        }
+    }
+
     pub(super) fn note_settings(&mut self, image: &Image) {
         self.minimum = self.minimum.min(if image.elr { image.min_isr } else { 1 });
     }

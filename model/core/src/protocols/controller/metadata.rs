@@ -34,11 +34,16 @@ impl Set {
     }
 
     pub(super) fn len(self) -> u8 {
-        self.iter().map(|_| 1).sum()
+        self.0.count_ones().to_le_bytes()[0]
     }
 
     pub(super) fn iter(self) -> impl Iterator<Item = u8> {
-        (0..8).take_while(move |member| self.0 >> member != 0).filter(move |member| self.has(*member))
+        let mut rest = self.0;
+        std::iter::from_fn(move || {
+            let lowest = rest.trailing_zeros().to_le_bytes()[0];
+            rest &= rest.checked_sub(1)?;
+            Some(lowest)
+        })
     }
 
     pub(super) fn filter(self, keep: impl Fn(u8) -> bool) -> Self {
@@ -90,7 +95,7 @@ impl Replicas {
     }
 
     pub(super) fn set(self) -> Set {
-        Set(self.iter().map(|broker| 1 << broker).sum())
+        Set(self.0.iter().fold(0, |set, place| set | place.map_or(0, |broker| 1 << broker)))
     }
 
     pub(super) fn without(self, brokers: Set) -> Self {

@@ -25,6 +25,7 @@ mod events;
 mod export;
 mod faults;
 mod labels;
+mod lean;
 mod message;
 mod metadata;
 mod outcome;

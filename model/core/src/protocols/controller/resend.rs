@@ -122,8 +122,17 @@ impl Copies {
         self.0.into_iter().flatten()
     }
 
+    /// The caller must keep their order.
+    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Request> {
+        self.0.iter_mut().flatten()
+    }
+
+    fn has_room(self) -> bool {
+        self.0[0].is_none()
+    }
+
     pub(super) fn add(&mut self, request: Request) {
-        assert!(self.0[0].replace(request).is_none(), "the budget leaves room for each copy");
+        assert!(self.0[0].replace(request).is_none(), "a request is resent only if its copy has room");
         self.0.sort_unstable();
     }
 
@@ -152,7 +161,10 @@ pub(super) fn steps(quorum: &Quorum, brokers: &Brokers, first: &[Step]) -> Vec<S
     let mut steps = Vec::new();
     for request in first.iter().filter(|_| quorum.left.resends > 0).filter_map(|step| Request::of(*step, &quorum.image))
     {
-        steps.push(Step::Resent(request));
+        // Only a budget of `any` lasts longer than the room for copies.
+        if quorum.copies.has_room() {
+            steps.push(Step::Resent(request));
+        }
         // If the abandoned copy arrives first, only a leader acts differently, because it waits for the response.
         if matches!(request, Request::AlterPartition(_)) {
             steps.push(Step::Abandoned(request));

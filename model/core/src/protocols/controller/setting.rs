@@ -4,6 +4,7 @@ use fencepost_fixtures::variants::controller::ControllerRules;
 use serde::{Deserialize, Serialize};
 
 use super::metadata::Set;
+use crate::engine::keys::ANY;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Setting {
@@ -81,7 +82,21 @@ pub(crate) struct ClusterBudget {
     pub(super) disk_failures: u8,
 }
 
+/// True for a budget that never runs out. It falls once, because the properties ask if a request was made.
+pub(super) fn is_any(budget: u8) -> bool {
+    budget >= ANY - 1
+}
+
+/// Takes one event from a budget.
+pub(super) fn spend(budget: &mut u8) {
+    *budget -= u8::from(*budget != ANY - 1);
+}
+
 impl Bounds {
+    pub(super) fn is_unlimited(&self) -> bool {
+        super::lean::budgets(self.controller, self.cluster).contains(&ANY)
+    }
+
     /// Three replicas with one record on four brokers, and no work or fault.
     pub(super) fn idle() -> Self {
         Self {

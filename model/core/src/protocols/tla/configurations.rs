@@ -117,7 +117,10 @@ impl Module for Replication {
         State::initial(self.constants.replicas)
     }
     fn enabled(&self, state: &State, each: &mut dyn FnMut(Step)) {
-        self.disjuncts(state, each);
+        self.disjuncts(state, &mut |step, _| each(step));
+    }
+    fn successors(&self, state: &State, next: &mut Vec<State>) {
+        self.disjuncts(state, &mut |_, after| next.push(after));
     }
     fn next(&self, state: &State, step: Step) -> Option<State> {
         self.taken(state, step)

@@ -10,7 +10,7 @@
 
 use super::base::presumes_leadership;
 use super::module::Tla;
-use super::state::{Id, Ids, State};
+use super::state::{Id, Ids, ROOM, Record, Request, State};
 use super::variants::Replication;
 use crate::engine::protocol::Claim;
 use crate::engine::world::{World, WorldState};
@@ -82,14 +82,16 @@ fn exposed_is_on(at: At<'_>, isr: impl Fn(&State, Id) -> Ids) -> bool {
     let state = &at.1.actors;
     leaders(at).all(|leader| {
         let log = state.replica(leader);
-        isr(state, leader).iter().all(|member| {
-            let other = state.replica(member);
-            (0..log.high_watermark()).all(|offset| {
-                let record = log.record(offset);
-                record.is_some() && record == other.record(offset)
-            })
-        })
+        let lacks = |member| !log.shares_records(state.replica(member), log.high_watermark());
+        none(|id| isr(state, leader).contains(Id(id)) & lacks(Id(id)))
     })
+}
+
+/// True if `test` is false for every replica, offset or epoch that a state has room for. It always asks them all, because a loop
+/// whose length depends on the state is slower.
+#[inline]
+fn none(test: impl Fn(u8) -> bool) -> bool {
+    !(0..ROOM).fold(false, |found, index| found | test(index))
 }
 
 fn type_ok((world, state): At<'_>) -> bool {
@@ -98,26 +100,23 @@ fn type_ok((world, state): At<'_>) -> bool {
     let known = |ids: Ids| ids.union(constants.all()) == constants.all();
     let replica_ok = |id: Id| {
         let replica = state.replica(id);
-        let record_ok = |offset| {
-            replica
-                .record(offset)
-                .is_some_and(|record| record.id < constants.max_records && record.epoch <= constants.max_leader_epoch)
-        };
+        let is_wrong =
+            |record: Record| (record.id >= constants.max_records) | (record.epoch > constants.max_leader_epoch);
         replica.is_clean()
             && replica.end() <= constants.log_size
-            && (0..replica.end()).all(record_ok)
+            && none(|offset| replica.record(offset).is_some_and(is_wrong))
             && replica.high_watermark() <= constants.log_size
             && replica.epoch().is_none_or(|epoch| epoch <= constants.max_leader_epoch)
             && replica.leader().is_none_or(|leader| constants.all().contains(leader))
             && known(replica.isr())
     };
+    let request_ok =
+        |request: Request| known(request.isr) && request.leader.is_none_or(|leader| constants.all().contains(leader));
     state.next_epoch <= constants.max_leader_epoch + 1
         && state.next_record <= constants.max_records
         && constants.all().iter().all(replica_ok)
         && state.quorum_epoch().is_none_or(|epoch| epoch <= constants.max_leader_epoch)
         && state.quorum_leader().is_none_or(|leader| constants.all().contains(leader))
         && known(state.quorum_isr())
-        && state
-            .requests()
-            .all(|request| known(request.isr) && request.leader.is_none_or(|leader| constants.all().contains(leader)))
+        && none(|epoch| state.request(epoch).is_some_and(|request| !request_ok(request)))
 }

@@ -40,6 +40,11 @@ pub trait Module: Clone + Debug + Send + Sync + Sized + 'static {
     fn enabled(&self, state: &Self::State, each: &mut dyn FnMut(Self::Step));
     /// Returns the state after a step, or `None` if the step's guard is false.
     fn next(&self, state: &Self::State, step: Self::Step) -> Option<Self::State>;
+    /// Appends the state after each step of [`Self::enabled`]. A module can override this to evaluate each guard only once.
+    #[doc(hidden)]
+    fn successors(&self, state: &Self::State, next: &mut Vec<Self::State>) {
+        self.enabled(state, &mut |step| next.push(self.next(state, step).unwrap_or(*state)));
+    }
     /// Returns the index in [`Self::LABELS`] of a step's disjunct.
     fn label(state: &Self::State, step: Self::Step) -> u16;
     /// Formats a state as text.
@@ -141,6 +146,10 @@ impl<M: Module> Protocol for Tla<M> {
     }
     fn timers(&self, actors: &M::State, _: u8, each: &mut dyn FnMut(M::Step)) {
         self.module().enabled(actors, each);
+    }
+    fn successors(&self, state: &M::State, next: &mut Vec<M::State>) -> bool {
+        self.module().successors(state, next);
+        true
     }
     fn properties(&self) -> &'static [Claim<Self>] {
         M::CLAIMS

@@ -178,6 +178,11 @@ impl Replica {
         let word = set(word, Self::LEADER, stored(request.leader.map(|id| id.0)));
         Self(word).with_isr(request.isr)
     }
+    /// Returns true if both logs have the same first `length` records.
+    pub(super) const fn shares_records(self, other: Self, length: u8) -> bool {
+        let records = (1 << (4 * length as u32)) - 1;
+        (self.end() >= length) & (other.end() >= length) & ((self.0 ^ other.0) & records == 0)
+    }
     /// Returns true if the log fits its field and all bits beyond its end are zero.
     #[must_use]
     pub const fn is_clean(self) -> bool {

@@ -150,8 +150,8 @@ pub struct Replication {
 
 #[expect(clippy::inline_always, reason = "for a constant kind of step, only that step's guard remains")]
 impl Replication {
-    /// `Next`: calls `each` for every enabled disjunct and every value of its quantified variables.
-    pub(super) fn disjuncts(self, state: &State, each: &mut dyn FnMut(Step)) {
+    /// `Next`: calls `each` for every enabled disjunct and every value of its quantified variables, with the next state.
+    pub(super) fn disjuncts(self, state: &State, each: &mut impl FnMut(Step, State)) {
         let all = self.constants.all();
         for id in all.iter() {
             self.offer(state, Step::ControllerElectLeader(id), each);
@@ -180,9 +180,9 @@ impl Replication {
     }
 
     #[inline(always)]
-    fn offer(self, state: &State, step: Step, each: &mut dyn FnMut(Step)) {
-        if self.taken(state, step).is_some() {
-            each(step);
+    fn offer(self, state: &State, step: Step, each: &mut impl FnMut(Step, State)) {
+        if let Some(after) = self.taken(state, step) {
+            each(step, after);
         }
     }
 
