@@ -185,6 +185,15 @@ CAUSES = [
         source="messages-stream.js:#commit",
     ),
     Cause(
+        "buffer fetched again",
+        Kind.BUG,
+        ("platformatic *",),
+        ("*",),
+        (REPEAT,),
+        "After a rebalance, @platformatic/kafka delivers its buffer, and then fetches those records again.",
+        source="messages-stream.js:#refreshOffsets",
+    ),
+    Cause(
         "epoch from metadata",
         Kind.BUG,
         ("platformatic *",),
