@@ -10,7 +10,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::brokers::Brokers;
-use super::message::{Error, Proposal, Step, Update};
+use super::message::{Error, Proposal, Step, Update, broker_step};
 use super::metadata::{Image, MOST_BROKERS, Set};
 use super::quorum::Quorum;
 use super::resend::Request;
@@ -124,7 +124,6 @@ impl Hash for WithoutBudgets<'_> {
 #[deny(clippy::wildcard_enum_match_arm)]
 #[inline]
 fn as_received(cause: Step, error: Option<Error>) -> (Step, Option<Error>) {
-    use super::message::broker_step;
     match cause {
         Step::AlterPartition(_) | Step::Register { .. } => (cause, error),
         Step::AssignDisk { broker, .. } => (Step::AssignDisk { broker, disk: 0 }, None),
@@ -142,7 +141,8 @@ fn as_received(cause: Step, error: Option<Error>) -> (Step, Option<Error>) {
         | Step::DeleteTopic
         | Step::Abandoned(_)
         | Step::Recover(_) => (Step::ElectMissing, None),
-        Step::Resent(_) | broker_step!() => unreachable!("{cause:?} causes no update"),
+        Step::Resent(_) => unreachable!("an update has the request itself as its cause"),
+        broker_step!() => unreachable!("{cause:?} is a broker's step"),
     }
 }
 
@@ -188,7 +188,9 @@ impl Reduced {
             let Some(leader) = &mut broker.leader else { continue };
             visit(PARTITION, &mut leader.partition_epoch);
             for (other, alive) in leader.alive.iter_mut().enumerate() {
-                alive.iter_mut().for_each(|epoch| visit(other, epoch));
+                if let Some(epoch) = alive {
+                    visit(other, epoch);
+                }
             }
             leader.proposal.iter_mut().for_each(|proposal| of_proposal(proposal, &mut visit));
         }
@@ -226,11 +228,15 @@ impl Reduced {
         }
         fn per_broker(disks: &mut [Option<u8>], replace: Replace<'_>) {
             for (broker, disk) in disks.iter_mut().enumerate() {
-                disk.iter_mut().for_each(|disk| one(broker, disk, replace));
+                if let Some(disk) = disk {
+                    one(broker, disk, replace);
+                }
             }
         }
         for Image { partition, brokers, .. } in [&mut self.quorum.image, &mut self.brokers.latest] {
-            partition.iter_mut().for_each(|partition| per_broker(&mut partition.disks, replace));
+            if let Some(partition) = partition {
+                per_broker(&mut partition.disks, replace);
+            }
             for (broker, registration) in brokers.iter_mut().enumerate() {
                 registration.disks = replace(broker, registration.disks);
             }

@@ -94,6 +94,7 @@ fn none(test: impl Fn(u8) -> bool) -> bool {
     !(0..ROOM).fold(false, |found, index| found | test(index))
 }
 
+#[expect(clippy::needless_bitwise_bool, reason = "a branch on the state is slower")]
 fn type_ok((world, state): At<'_>) -> bool {
     let constants = world.protocol.module().constants;
     let state = &state.actors;

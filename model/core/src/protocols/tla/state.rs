@@ -179,6 +179,7 @@ impl Replica {
         Self(word).with_isr(request.isr)
     }
     /// Returns true if both logs have the same first `length` records.
+    #[expect(clippy::needless_bitwise_bool, reason = "a branch on the state is slower")]
     pub(super) const fn shares_records(self, other: Self, length: u8) -> bool {
         let records = (1 << (4 * length as u32)) - 1;
         (self.end() >= length) & (other.end() >= length) & ((self.0 ^ other.0) & records == 0)
