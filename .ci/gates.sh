@@ -274,6 +274,11 @@ gate_fault-pairs() {
   for protocol in replication controller; do python3 .ci/checks/fault_pairs.py "$protocol" --model "$FENCEPOST_MODEL"; done
 }
 
+gate_any-faults() {
+  use_programs
+  python3 .ci/checks/unlimited.py --model "$FENCEPOST_MODEL"
+}
+
 gate_agreement-fresh() {
   use_programs
   python3 .ci/checks/agreement.py --bin-dir "$bin" --count 1000

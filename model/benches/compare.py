@@ -41,7 +41,9 @@ THREE_ACTORS = [
     "replication/fixed/last-replica-standing:brokers=3",
 ]
 THREE_BROKERS = "general:brokers=3:min_isr=2:start.isr=A,B,C"
-READER = "general:brokers=3:start.ends=2,1,1:start.high=2:start.read=1:appends=2:metadata=4:elapses=4:follows=1:unclean=2"
+READER = (
+    "general:brokers=3:start.ends=2,1,1:start.high=2:start.read=1:appends=2:metadata=4:elapses=4:follows=1:unclean=2"
+)
 SEVEN_OFFSETS = "general:offsets=7:keys=2:producers=1:rolls=6:clock=5:map_least=1"
 # Large questions with a shallow bug.
 SHALLOW = [
@@ -55,7 +57,8 @@ SHALLOW = [
     "fencing/kafka-4.2/two-members-two-targets:members=3:commits=3",
     "fencing/no-fencing/two-members-two-targets:members=3:commits=2:leaves=1",
     "fencing/fixed/two-members-two-targets:members=3:commits=1:give_ups=1",
-    "controller/fixed/general:writes=1:stops=2:fences=1:crashes=1:disk_failures=1:rule.recreated_replica_leaves_elr=false",
+    "controller/fixed/general:writes=1:stops=2:fences=1:crashes=1:disk_failures=1"
+    ":rule.recreated_replica_leaves_elr=false",
     f"consumer/fixed/{READER}:commits=1:restarts=1:rule.confirmation=end-offset",
     f"compaction/fixed/{SEVEN_OFFSETS}:rule.aborted=whole-segment",
     "gaps/fixed/general:brokers=3:outside=1:keys=2:committed=true:writes=4:elections=3:shrinks=2:cleanings=2"
@@ -168,7 +171,7 @@ class Bench:
     def causes(self) -> None:
         for name in WITH_CAUSES:
             programs = {"fencepost": self.options.program, "baseline": self.options.baseline}
-            walks = {key: check(program, name, "--walks=500", "--seed=1") for key, program in programs.items() if program}
+            walks = {key: check(one, name, "--walks=500", "--seed=1") for key, one in programs.items() if one}
             self.compare(name, walks, exit_code=1)
 
     def first(self) -> None:

@@ -70,7 +70,11 @@ fn a_comparison_shows_what_an_upgrade_fixes() {
     let folder = Folder::new();
     let text = expect(&folder, "findings --release 3.7.1 --release latest --json r.json", 0, &["Fixed by the upgrade"]);
     let change = &folder.report()["change"];
-    assert_eq!(change["fixed"], serde_json::json!(["KIP-966", "KAFKA-18991", "KAFKA-17076", "KAFKA-20732", "KAFKA-19975"]), "{text}");
+    assert_eq!(
+        change["fixed"],
+        serde_json::json!(["KIP-966", "KAFKA-18991", "KAFKA-17076", "KAFKA-20732", "KAFKA-19975"]),
+        "{text}"
+    );
     assert!(change["gained"].as_array().expect("a list").contains(&"early-auto-commit".into()), "{text}");
     assert!(text.split_once("In both").expect("a list").1.contains("lost-ack"), "{text}");
 }
