@@ -271,7 +271,7 @@ gate_hunts() {
 
 gate_fault-pairs() {
   use_programs
-  for protocol in replication controller; do python3 .ci/checks/fault_pairs.py "$protocol" --model "$FENCEPOST_MODEL"; done
+  for protocol in replication controller tiering; do python3 .ci/checks/fault_pairs.py "$protocol" --model "$FENCEPOST_MODEL"; done
 }
 
 gate_any-faults() {

@@ -1,7 +1,8 @@
 """Exhausts a model with each pair of fault kinds, and compares the results with the recorded ones.
 
 In `replication`, each of three brokers may lead, append a record and be hit by a fault. One crash of any broker takes
-three runs. In `controller`, the fixed rules run on four brokers, from each start in CONTROLLER_STARTS.
+three runs. In `controller`, the fixed rules run on four brokers, from each start in CONTROLLER_STARTS. In
+`tiering`, they run on two brokers, from each start in TIERING_STARTS.
 """
 
 import argparse
@@ -40,6 +41,29 @@ CONTROLLER_EVENTS = {
     "disk failure": "disk_failures=1",
     "ISR shrink": "shrinks=1",
 }
+TIERING_STARTS = [
+    "uploaded=1:writes=1:rolls=1:elections=1",
+    "outside=1:uploaded=1:writes=1:rolls=1:elections=1",
+    "outside=1:transactional=1:rolls=1",
+]
+TIERING_EVENTS = {
+    "two elections": "elections=2",
+    "unclean election": "elections=1:unclean=true",
+    "new epoch": "epoch_bumps=1",
+    "ISR shrink": "shrinks=1",
+    "new replica": "new_replicas=1",
+    "restart": "restarts=1",
+    "crash": "crashes=1",
+    "store failure": "store_failures=1",
+    "late record": "elections=1:late_records=1",
+    "late metadata": "late_metadata=true",
+    "retention by time": "expirations=1",
+    "retention by size": "retention_size=1",
+    "DeleteRecords": "deletions=1",
+    "tiering off and on": "switches=2",
+    "copying off and on": "copy_switches=2",
+    "KIP-1023": "last_tiered=true",
+}
 
 
 def result(args: argparse.Namespace, names: list[str], *options: str) -> str:
@@ -57,6 +81,12 @@ def result(args: argparse.Namespace, names: list[str], *options: str) -> str:
     return f"{states} states; {', '.join(sorted(causes)) or 'no violation'}{unfinished}"
 
 
+def merged(*changes: str) -> str:
+    """If several of the changes set a key, the largest value wins."""
+    bounds = dict(change.split("=") for change in sorted(":".join(changes).split(":")))
+    return ":".join(map("=".join, bounds.items()))
+
+
 def replication(args: argparse.Namespace) -> Iterator[str]:
     for one, other in itertools.combinations(FAULTS.values(), 2):
         for first, second, variant in itertools.product(one, other, ["fixed", "kafka-4.4"]):
@@ -66,15 +96,23 @@ def replication(args: argparse.Namespace) -> Iterator[str]:
 
 def controller(args: argparse.Namespace) -> Iterator[str]:
     for (one, first), (other, second) in itertools.combinations(CONTROLLER_EVENTS.items(), 2):
-        # If both kinds set a key, the larger value wins.
-        bounds = dict(change.split("=") for change in sorted(f"writes=1:{first}:{second}".split(":")))
-        changes = ":".join(map("=".join, bounds.items()))
+        changes = merged("writes=1", first, second)
         names = [f"controller/fixed/general:{start}:{changes}" for start in CONTROLLER_STARTS]
         yield f"{one} and {other}: {result(args, names, '--engine=fencepost', '--state-limit=8000000')}"
 
 
+def tiering(args: argparse.Namespace) -> Iterator[str]:
+    for (one, first), (other, second) in itertools.combinations(TIERING_EVENTS.items(), 2):
+        names = [f"tiering/fixed/general:{merged(start, first, second)}" for start in TIERING_STARTS]
+        yield f"{one} and {other}: {result(args, names, '--engine=fencepost')}"
+
+
 def main() -> int:
-    models = {"replication": (replication, "fault-pairs.txt"), "controller": (controller, "controller-pairs.txt")}
+    models = {
+        "replication": (replication, "fault-pairs.txt"),
+        "controller": (controller, "controller-pairs.txt"),
+        "tiering": (tiering, "tiering-pairs.txt"),
+    }
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("protocol", nargs="?", choices=models, default="replication")
     parser.add_argument("--model", default="target/release/fencepost-model")

@@ -23,12 +23,19 @@ limits:
   fix: aborts_within_epochs=true
   finding: unclean-remote-read
 
-- cause: "leftover-moves-log-start: the first remaining remote segment begins above the local log."
+- cause: A segment that outlives switching tiering off makes the earlier offsets count as uploaded.
+  harm: lost or wrong records
+  trigger: [TieringResumes]
+  fix: rechecks_uploads=true
+  finding: tiering-enabled-again
+
+- cause: The first remaining remote segment begins above the local log, and the log start offset moves there.
   harm: lost or wrong records
   trigger: [Switch, UncleanElection]
   fix: keeps_local_records=true
+  finding: leftover-moves-log-start
 
-- cause: "crash-forgets-log-start: the log start offset falls back below the deleted records."
+- cause: After a crash, the log start offset falls back below the deleted records.
   harm: lost or wrong records
   trigger: [StartForgotten]
   fix: checkpoints_log_start=true
@@ -37,6 +44,10 @@ limits:
 - cause: An unclean election's winner needs remote segments that an earlier leader has deleted.
   harm: stall
   trigger: [WinnerLacksRemoteRecords]
+
+- cause: After an unclean election, a follower needs remote segments that an earlier leader has deleted.
+  harm: lost or wrong records
+  trigger: [FollowerLacksRemoteRecords]
 
 - cause: A deposed leader's last deletion removes a segment that the winner of an unclean election needs.
   harm: lost or wrong records

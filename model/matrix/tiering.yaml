@@ -498,3 +498,22 @@ rows:
   - T5
   - T7
   - T10
+labels_beyond_smoke:
+- truncates-into-remote-range
+- truncates-below-uploaded
+- bootstrap-crashes
+- skips-uploads
+- nothing-to-skip
+- upload-overlaps
+- segment-superseded
+- longer-segment-hidden
+- update-ignored
+- deletion-lands-late
+- expires-by-start
+- expires-by-size
+- foreign-segment-skipped
+- deletion-retried
+- local-retention-moves-start
+- start-forgotten
+- winner-lacks-remote-records
+- follower-lacks-remote-records

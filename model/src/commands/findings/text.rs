@@ -293,7 +293,8 @@ fn scope(assessment: &Assessment, is_brief: bool) -> String {
     let (release, missing, assumptions) = (assessment.release, assessment.not_modelled(), assessment.assumptions());
     let mut out = String::new();
     if !missing.is_empty() {
-        let _ = writeln!(out, "Not modelled for Kafka {release}: {}.", missing.join(", "));
+        let sentence = format!("Not modelled for Kafka {release}: {}.", missing.join(", "));
+        let _ = writeln!(out, "{}", crate::drawing::canvas::wrap(&sentence, COLUMNS).join("\n"));
     }
     if is_brief && !assumptions.is_empty() {
         let zookeeper = assumptions.iter().any(|(_, text)| text.contains("ZooKeeper"));

@@ -1,5 +1,6 @@
 package tiering;
 
+import harness.Network.Hold;
 import harness.Scenario;
 import harness.Topic;
 import harness.Wait;
@@ -107,6 +108,47 @@ public abstract class TieringScenario extends Scenario {
     /** Stops expecting the records that an unclean election has dropped. They count as wrong if they return. */
     protected final void excuseFrom(Topic topic, long offset) {
         acknowledged.get(topic.name()).tailMap(offset).clear();
+    }
+
+    /** Stops expecting the records that the operator or retention has deleted. */
+    protected final void excuseBelow(Topic topic, long offset) {
+        acknowledged.get(topic.name()).headMap(offset).clear();
+    }
+
+    /** Creates a topic with 15 records that is not tiered yet. Broker 1 leads and has closed 0-9, and broker 2 will close 0-19. */
+    protected final Topic withUnevenSegments(String name) throws Exception {
+        Topic topic = create(name, false, 1);
+        write(topic, 15);
+        topic.set("segment.bytes", 2 * SEGMENT_BYTES);
+        topic.reassign(1, 2);
+        topic.awaitIsr(1, 2);
+        return topic;
+    }
+
+    /** Fences broker 1 without stopping it, starts broker 2 and elects it uncleanly, and lets broker 1 rejoin. */
+    protected final void deposeRunningLeader(List<Topic> topics) throws Exception {
+        Hold heartbeats = cluster.holdHeartbeats(1);
+        cluster.awaitFencing(1);
+        cluster.start(2);
+        for (Topic topic : topics) {
+            topic.electUncleanly();
+        }
+        heartbeats.drop();
+    }
+
+    /** Fetches at the leader's log start offset, where auto.offset.reset=earliest would return after each refusal. */
+    protected final Reading readFirst(Topic topic) throws Exception {
+        int leader = topic.state().leader();
+        long start = topic.log(leader).orElseThrow().startOffset();
+        String text = "topic %s starts at %d on leader %d, which ".formatted(topic.name(), start, leader);
+        try (var consumer = cluster.consumer(Map.of("auto.offset.reset", "none"))) {
+            consumer.assign(List.of(topic.partition()));
+            consumer.seek(topic.partition(), start);
+            Wait.until("the first record of " + topic.name(), () -> !consumer.poll(Duration.ofMillis(200)).isEmpty());
+            return new Reading(0, 0, text + "serves that offset");
+        } catch (OffsetOutOfRangeException refusal) {
+            return new Reading(1, 0, text + "answers OFFSET_OUT_OF_RANGE there");
+        }
     }
 
     /** A replica's leader epoch checkpoint, each entry as "EPOCH OFFSET". */

@@ -250,11 +250,20 @@ impl Cluster {
             self.cancel_tasks(context);
         }
         self.replicas.iter_mut().for_each(|replica| replica.stop_fetcher(&self.remote, context));
+        if context.rules().rechecks_uploads {
+            // An index that lags can still have segments that the previous leader has deleted.
+            self.remote.read(leader, 0, context);
+        }
         let is_unclean = !self.replica(leader).in_isr;
         if is_unclean {
             let (log, view) = (&self.replicas[usize::from(leader)].log, self.remote.latest(context.setting));
-            let lacked = (log.start..log.base()).rfind(|offset| read(log, &view, *offset, context.setting).is_none());
+            let last_lacked = |log: &Log| {
+                (log.start..log.base()).rfind(|offset| read(log, &view, *offset, context.setting).is_none())
+            };
+            let (lacked, any_lacks) =
+                (last_lacked(log), self.replicas.iter().any(|one| last_lacked(&one.log).is_some()));
             context.mark_if(lacked.is_some(), Label::WinnerLacksRemoteRecords);
+            context.mark_if(lacked.is_none() && any_lacks, Label::FollowerLacksRemoteRecords);
             self.history.elect_uncleanly(log, lacked.map_or(log.start, |offset| offset + 1));
         }
         (self.leader, self.epoch, self.epoch_start) = (leader, self.epoch + 1, self.replica(leader).log.end());

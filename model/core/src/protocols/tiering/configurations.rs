@@ -5,7 +5,7 @@ use serde_json::json;
 use super::setting::{Bounds, Budget, Mutant, Rules, Setting};
 use super::{Tiering, keys};
 use crate::engine::keys::Key;
-use crate::engine::protocol::Tier::Full;
+use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::scenario::{EXPOSES, Scenarios};
 use crate::protocols::tunable::{Bugs, Tunable, Variant, mutants};
@@ -47,9 +47,13 @@ const STARTER: Bounds = Bounds {
     ..two(Budget { writes: 1, rolls: 2, elections: 2, store_failures: 1, ..NONE })
 };
 
+/// The default check and `audit` run only these bounds, which together have a few thousand states.
+const DEFAULT: &[&str] = &["bootstrap", "transaction", "off-and-on", "expiry", "unclean-deletion"];
+
 fn designs(list: &mut List) {
     let mut add = |name, bounds, reason| {
-        list.add(Full, name, bounds).about(reason).under(&[KAFKA, FIXED]);
+        let tier = if DEFAULT.contains(&name) { Smoke } else { Full };
+        list.add(tier, name, bounds).about(reason).under(&[KAFKA, FIXED]);
     };
     add("bootstrap", BOOTSTRAP, "a new replica's download fails, and the leader epoch changes");
     add("transaction", TRANSACTION, "a new replica starts inside a transaction");

@@ -180,11 +180,8 @@ impl Cluster {
 impl Replica {
     /// `ReplicaFetcherThread#processPartitionData`.
     fn receive(&mut self, record: Option<Record>, high_watermark: Offset, start: Offset, context: &mut Context<'_>) {
-        if self.fetcher.offset != self.log.end() {
-            context.mark(Label::FailsAtOffset);
-            self.fetcher.stage = Stage::Failed;
-            return;
-        }
+        // After a failed bootstrap they differ, but within one epoch the leader never regains the records at the old fetch offset.
+        assert_eq!(self.fetcher.offset, self.log.end(), "records follow the log's end");
         if let Some(record) = record {
             self.log.append(record);
             self.fetcher = Fetcher::at_end_of(&self.log);

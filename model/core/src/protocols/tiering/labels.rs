@@ -12,8 +12,6 @@ pub(crate) enum Label {
     FollowsLogStart,
     OutOfRange,
     RestartsAtLogStart,
-    /// The leader sends records for a fetch offset that is not the log's end.
-    FailsAtOffset,
     Truncates,
     /// The truncation offset is below the first local segment, but above the log start offset.
     TruncatesIntoRemoteRange,
@@ -65,6 +63,8 @@ pub(crate) enum Label {
     TieringResumes,
     /// An unclean election chooses a replica whose log starts below the records that the remote tier serves.
     WinnerLacksRemoteRecords,
+    /// The winner does not, but another replica's log does.
+    FollowerLacksRemoteRecords,
 }
 
 /// The labels of one step.

@@ -120,9 +120,9 @@ fn add_records(row: &mut Row, records: &[Record], base: Offset) {
 
 /// True if the broker was fenced, and has taken no step since that needs it to be back.
 fn is_fenced(walk: &Walk<Tiering>, id: Broker) -> bool {
-    let steps = walk[..walk.len() - 1].iter().filter_map(|(_, action)| action.as_ref().map(step_of));
+    let mut steps = walk[..walk.len() - 1].iter().filter_map(|(_, action)| action.as_ref().map(step_of));
     let is_local = |step: &Step| matches!(step, Step::Roll(_) | Step::DeleteLocal(_) | Step::Learn(_) | Step::Apply(_));
-    matches!(steps.filter(|step| step.broker() == Some(id) && !is_local(step)).next_back(), Some(Step::Shrink(_)))
+    matches!(steps.rfind(|step| step.broker() == Some(id) && !is_local(step)), Some(Step::Shrink(_)))
 }
 
 fn add_replica(scene: &mut Scene, walk: &Walk<Tiering>, cluster: &Cluster, id: Broker) {

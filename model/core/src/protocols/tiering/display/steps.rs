@@ -71,7 +71,9 @@ pub(super) fn tell(scene: &mut Scene, setting: &Setting, before: &Cluster, step:
     };
     let lane = broker(step.broker().unwrap_or(before.leader));
     (scene.action, scene.lane, scene.cause) = (Some(sentence(before, step, after)), Some(lane), cause);
-    effects(setting, before, step, after).into_iter().for_each(|text| scene.note(text));
+    for text in effects(setting, before, step, after) {
+        scene.note(text);
+    }
 }
 
 /// The step with the names of its brokers and segments.
@@ -175,10 +177,6 @@ fn effects(setting: &Setting, before: &Cluster, step: Step, after: &Cluster) -> 
     note(
         labels.has(Label::SnapshotHasTransaction) && log.open.is_none(),
         format!("the snapshot has an open transaction, but {who} drops it"),
-    );
-    note(
-        labels.has(Label::FailsAtOffset),
-        format!("the fetch offset is not {who}'s log end, so it marks the partition as failed"),
     );
     note(labels.has(Label::Joins), format!("{who} joins the ISR"));
     note(

@@ -1,0 +1,62 @@
+import harness.Network.Hold;
+import harness.Topic;
+import harness.Wait;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.server.log.remote.storage.RemoteStorageException;
+import tiering.Store;
+import tiering.TieringScenario;
+
+/**
+ * The leader changes while the store fails to delete an expired segment, and before the follower has fetched the new log start
+ * offset. In the control, the follower has fetched it. See docs/findings/tiered-offsets.md.
+ */
+public final class UnreplicatedLogStart extends TieringScenario {
+    @Override
+    protected void steps() throws Exception {
+        Topic bug = tiered("bug", 1, 2);
+        Topic control = tiered("control", 1, 2);
+        List<Topic> topics = List.of(bug, control);
+        for (Topic topic : topics) {
+            write(topic, 35);
+            expireLocally(topic, 30, 1, 2);
+        }
+        expireFirstSegment(control);
+        Wait.until("the follower's log start offset", () -> control.log(2).orElseThrow().startOffset() == 10);
+        Hold fetches = cluster.network.hold(
+                message -> message.node() == 1 && message.isRequest(ApiKeys.FETCH) && message.clientId().startsWith("broker-2-"));
+        fetches.awaitMessage();
+        expireFirstSegment(bug);
+        for (Topic topic : topics) {
+            topic.lead(2, 1);
+        }
+        fetches.drop();
+        for (Topic topic : topics) {
+            // This record closes a segment, whose upload shows that the new leader has looked for its log start offset.
+            write(topic, 1, 6 * RECORD_BYTES);
+            awaitUpload(topic, 2, 34);
+            Store.recover(topic.name());
+            Wait.until("the deletion", () -> !Store.segments(topic.name()).contains("0-9"));
+        }
+        Reading reading = readFirst(bug);
+        bug(!reading.isClean(), reading.text());
+        reading = readFirst(control);
+        control(reading.isClean(), reading.text());
+        bug.deleteRecords(10);
+        workaround(readFirst(bug));
+    }
+
+    /** Returns once the leader has moved its log start offset, and has failed to delete the segment. */
+    private void expireFirstSegment(Topic topic) throws Exception {
+        CompletableFuture<Void> failed = new CompletableFuture<>();
+        Store.inject(topic.name(), (broker, call) -> {
+            if (call == Store.Call.DELETE) {
+                failed.complete(null);
+                throw new RemoteStorageException("503 Service Unavailable");
+            }
+        });
+        topic.set("retention.bytes", 25 * RECORD_BYTES);
+        Wait.until("the failed deletion", failed::isDone);
+    }
+}
