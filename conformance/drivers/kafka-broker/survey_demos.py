@@ -145,7 +145,8 @@ class Demos:
         result = results[-1]
         for condition in finding.get("ruled_out_by", []):
             if condition in REFUSALS and condition not in result["ruled_out_by"]:
-                refused, _ = self.run(REFUSED_DEMOS.get(condition, finding["demo"]), release, 1, REFUSALS[condition])
+                demo = REFUSED_DEMOS.get(condition) or finding["demo"]
+                refused, _ = self.run(demo, release, 1, REFUSALS[condition])
                 if re.search("^bug: ", refused, re.MULTILINE):
                     result["ruled_out_by"][condition] = False
                 elif re.search(REFUSED, refused):
