@@ -1,7 +1,6 @@
 //! Computes one change of the partition (`docs/protocols/controller.md` 2; Kafka's `PartitionChangeBuilder`).
 
-use fencepost_fixtures::variants::controller::UncleanRecovery;
-
+use super::fixes;
 use super::labels::{Label, Labels};
 use super::message::Error;
 use super::metadata::{Image, LastLeader, Partition, Set};
@@ -10,9 +9,9 @@ use super::setting::{Mutant, Setting};
 /// Kafka builds every change of one request from the state before that request, which is `image`.
 #[derive(Clone, Copy)]
 pub(super) struct Change<'a> {
-    setting: &'a Setting,
+    pub(super) setting: &'a Setting,
     image: &'a Image,
-    old: &'a Partition,
+    pub(super) old: &'a Partition,
     /// The partition with the fields that the request sets.
     pub(super) new: Partition,
     pub(super) preferred: bool,
@@ -24,10 +23,35 @@ pub(super) struct Change<'a> {
     pub(super) longest_log: Option<u8>,
 }
 
+/// The winner of an election, and where it was found.
+#[derive(Clone, Copy)]
+pub(super) enum Election {
+    FromIsr(u8),
+    FromElr(u8),
+    /// The leader may lack committed records.
+    Unclean(u8),
+    NoLeader,
+}
+
+impl Election {
+    fn leader(self) -> Option<u8> {
+        match self {
+            Self::FromIsr(leader) | Self::FromElr(leader) | Self::Unclean(leader) => Some(leader),
+            Self::NoLeader => None,
+        }
+    }
+}
+
 impl<'a> Change<'a> {
     pub(super) fn of(setting: &'a Setting, image: &'a Image, old: &'a Partition) -> Self {
         let active = Set::first(setting.bounds.brokers).filter(|broker| !image.broker(broker).fenced);
         Self { setting, image, old, new: *old, preferred: false, active, unclean: Set::EMPTY, longest_log: None }
+    }
+
+    /// Lets a broker that this request unfences take part in the election.
+    pub(super) fn with(mut self, broker: u8) -> Self {
+        self.active = self.active | Set::one(broker);
+        self
     }
 
     /// Takes a broker out of the ISR and out of the election.
@@ -38,155 +62,247 @@ impl<'a> Change<'a> {
 
     /// Returns the partition after the change. Its epochs rise only if something has changed.
     pub(super) fn build(mut self, labels: &mut Labels) -> Result<Partition, Error> {
-        let (old, tracks_elr) = (self.old, self.tracks_elr());
+        assert!(self.new.leader == self.old.leader, "only an election changes the leader");
         // The reassignment comes first, because completing it can remove the leader and shrink the ISR.
-        self.new = self.completed(self.new, labels);
-        if self.setting.rules.added_leaves_elr {
-            self.new.elr = self.new.elr - (self.new.replicas.set() - old.replicas.set());
-        }
-        if tracks_elr {
-            self.populate_elr(labels);
-        }
-        let (leader, is_unclean) = self.elect(tracks_elr)?;
-        if leader != old.leader {
-            self.replace_leader(leader, is_unclean, labels);
-        }
-        if self.setting.rules.election_completes_reassignment {
-            self.complete_after_election(labels);
-        }
-        let mut new = self.new;
-        // The new epoch stops the fetches of a removed replica.
-        let has_new_epoch = leader != old.leader || !new.replicas.set().covers(old.replicas.set());
-        if tracks_elr {
-            new.last_leader = self.last_leader(&new, has_new_epoch);
+        self.complete_reassignment(labels);
+        // The ELR comes next, because the election falls back on it if the ISR is now empty.
+        self.populate_elr(labels);
+        self.try_election(labels)?;
+        self.raise_leader_epoch();
+        if self.tracks_elr() {
+            self.update_last_leader();
         } else {
-            // Without an ELR, the last member stays in the ISR, so that it can be elected when it returns.
-            (new.isr, new.elr) = (if new.isr.is_empty() { old.isr } else { new.isr }, Set::EMPTY);
+            self.keep_last_member();
         }
-        labels.add_if(!old.elr.is_empty() && new.elr.is_empty(), Label::ElrEmptied);
-        for (broker, disk) in (0..).zip(&mut new.disks) {
-            if !new.replicas.set().has(broker) {
-                *disk = None;
-            } else if !old.replicas.set().has(broker) {
-                *disk = self.image.broker(broker).default_disk();
-            }
+        self.assign_disks();
+        // The new partition epoch makes the controller reject every proposal that is based on the old state.
+        if self.new != *self.old {
+            self.new.partition_epoch += 1;
         }
-        new.leader_epoch += u8::from(has_new_epoch);
-        new.partition_epoch += u8::from(new != *old);
-        Ok(new)
+        Ok(self.new)
     }
 
-    /// In Kafka, only the feature decides this.
     fn tracks_elr(&self) -> bool {
-        let depends_on_elr = !self.old.elr.is_empty() || self.old.isr.is_empty();
-        self.image.elr || self.setting.rules.elr_drains && depends_on_elr
+        self.image.elr || fixes::elr_drains(self.setting, self.old)
     }
 
-    /// `PartitionChangeBuilder#tryElection`.
-    fn replace_leader(&mut self, leader: Option<u8>, is_unclean: bool, labels: &mut Labels) {
+    /// `PartitionChangeBuilder#completeReassignmentIfNeeded`.
+    pub(super) fn complete_reassignment(&mut self, labels: &mut Labels) {
+        if !self.can_complete_reassignment() {
+            return;
+        }
         let new = &mut self.new;
-        new.leader = leader;
-        let Some(leader) = leader else { return labels.add(Label::LeaderLost) };
-        assert!(self.active.has(leader), "a fenced broker is never elected");
-        if is_unclean {
-            // The new leader's log replaces the committed history, so no other replica is known to match it.
-            (new.isr, new.recovering) = (Set::one(leader), true);
-            (new.elr, new.last_known_elr) = (Set::EMPTY, Set::EMPTY);
-            labels.add(Label::LastLeaderElected);
-        } else if new.elr.has(leader) {
-            // The other eligible replicas are complete too, but they may not be running.
-            (new.isr, new.elr) = (Set::one(leader), new.elr - Set::one(leader));
-            labels.add(Label::ElectedFromElr);
-        } else {
-            assert!(new.isr.has(leader), "a clean election takes a member of the ISR or of the ELR");
-            labels.add(Label::ElectedFromIsr);
-        }
-    }
-
-    /// The fix `election_completes_reassignment`. An election from outside the ISR changes the ISR.
-    fn complete_after_election(&mut self, labels: &mut Labels) {
-        if self.new.leader.is_some_and(|leader| !self.new.removing.has(leader)) {
-            let completed = self.completed(self.new, labels);
-            let removed = self.new.replicas.set() - completed.replicas.set();
-            self.new = Partition { elr: completed.elr - removed, ..completed };
-        }
+        (new.replicas, new.isr) = (new.replicas.without(new.removing), new.isr - new.removing);
+        (new.adding, new.removing) = (Set::EMPTY, Set::EMPTY);
+        labels.add(Label::ReassignmentCompletes);
     }
 
     /// `PartitionReassignmentReplicas#maybeCompleteReassignment`.
-    fn completed(&self, partition: Partition, labels: &mut Labels) -> Partition {
-        let Partition { replicas, isr, adding, removing, .. } = partition;
-        let (replicas, isr) = (replicas.without(removing), isr - removing);
+    fn can_complete_reassignment(&self) -> bool {
+        let new = &self.new;
+        if !new.is_reassigning() {
+            return false;
+        }
+        let (replicas, isr) = (new.replicas.set() - new.removing, new.isr - new.removing);
+        if self.setting.mutant == Mutant::CompletionNeedsAll && !isr.covers(replicas) {
+            return false;
+        }
+        // Some replica that stays must have the committed records.
+        if isr.is_empty() {
+            return false;
+        }
+        // The added replicas must have caught up before the removed ones delete their logs.
+        if !isr.covers(new.adding - fixes::no_longer_added(self.setting, new)) {
+            return false;
+        }
         // A smaller replica list waits for all its members, so that completing it does not shrink the ISR needlessly.
-        let awaited = if adding.len() < removing.len() || self.setting.mutant == Mutant::CompletionNeedsAll {
-            replicas.set() | adding
-        } else {
-            adding
-        };
-        let awaited = if self.setting.rules.reassigns_from_original { awaited - removing } else { awaited };
-        if !partition.is_reassigning() || isr.is_empty() || !isr.covers(awaited) {
-            return partition;
+        if new.adding.len() < new.removing.len() && !isr.covers(replicas) {
+            return false;
         }
-        labels.add(Label::ReassignmentCompletes);
-        Partition { replicas, isr, adding: Set::EMPTY, removing: Set::EMPTY, ..partition }
+        true
     }
 
-    /// Below the minimum ISR the high watermark stops, so a replica that leaves the ISR then has every committed record.
+    /// `PartitionChangeBuilder#maybePopulateTargetElr`.
     fn populate_elr(&mut self, labels: &mut Labels) {
-        let (old, new) = (self.old, &mut self.new);
-        let is_below = new.isr.len() < self.image.min_isr.min(old.replicas.set().len());
-        let candidates = if is_below { (new.elr | old.isr) - new.isr } else { Set::EMPTY };
-        new.elr = candidates - self.unclean;
-        if self.setting.rules.unclean_recovery != UncleanRecovery::LastLeader {
-            new.last_known_elr =
-                if is_below { (old.last_known_elr | candidates) - new.isr - new.elr } else { Set::EMPTY };
+        fixes::added_leaves_elr(self);
+        if !self.tracks_elr() {
+            return;
         }
-        labels.add_if(new.elr != candidates, Label::UncleanLeavesElr);
-        labels.add_if(!new.replicas.set().covers(new.elr), Label::RemovedWhileEligible);
-        if self.setting.rules.removed_leaves_elr {
-            new.elr = new.elr & new.replicas.set();
-        }
-        labels.add_if(!old.elr.covers(new.elr), Label::ElrGrows);
-    }
-
-    /// Returns the leader, and true if it may lack committed records.
-    fn elect(&self, tracks_elr: bool) -> Result<(Option<u8>, bool), Error> {
-        let (old, new) = (self.old, &self.new);
-        let uses_elr = new.isr.is_empty() && self.setting.mutant != Mutant::ElrNotElected;
-        let members = if uses_elr { new.elr } else { new.isr };
-        let preferred = new.replicas.iter().next().filter(|_| self.preferred);
-        let clean = preferred.into_iter().chain(old.leader).chain(new.replicas.iter()).filter(|one| members.has(*one));
-        // With both sets empty, the last leader probably has the most records.
-        let last = old.last_leader.broker().filter(|_| tracks_elr && (new.isr | new.elr).is_empty());
-        let has_recovery = self.setting.rules.unclean_recovery != UncleanRecovery::LastLeader;
-        let last_resort = if has_recovery { self.longest_log } else { last };
-        for broker in clean.chain(last_resort).filter(|broker| self.active.has(*broker)) {
-            // `PartitionRegistration#directory` throws for a broker that was no replica before this change.
-            if !old.replicas.set().has(broker) {
-                return Err(Error::UnknownServerError);
-            }
-            if self.image.broker(broker).is_online(old.disk(broker)) {
-                return Ok((Some(broker), !members.has(broker)));
-            }
-        }
-        Ok((None, false))
-    }
-
-    /// `PartitionChangeBuilder#maybeUpdateLastKnownLeader`.
-    fn last_leader(&self, new: &Partition, has_new_epoch: bool) -> LastLeader {
-        let old = self.old;
-        let remembers = self.setting.rules.last_member_is_remembered && old.leader.is_none();
-        let last = match (new.leader, old.last_leader) {
-            (Some(_), _) if has_new_epoch => LastLeader::Unset,
-            (None, LastLeader::Unset) if remembers => LastLeader::Unset,
-            (None, LastLeader::Unset) if has_new_epoch => old.leader.map_or(LastLeader::Nobody, LastLeader::Broker),
-            (_, stored) => stored,
+        let candidates = if self.is_below_minimum() {
+            // The high watermark has stopped, so a replica that leaves the ISR now has every committed record.
+            (self.new.elr | self.old.isr) - self.new.isr
+        } else {
+            // The high watermark advances without the replicas outside the ISR.
+            Set::EMPTY
         };
-        old.isr.iter().next().filter(|_| remembers && new.isr.is_empty()).map_or(last, LastLeader::Broker)
+        // An unclean shutdown can lose records that the replica had.
+        self.new.elr = candidates - self.unclean;
+        fixes::update_last_known_elr(self, candidates);
+        fixes::removed_leaves_elr(self);
+        labels.note_elr(self, candidates);
+    }
+
+    /// The minimum is never above the number of replicas (`ReplicationControlManager#getTopicEffectiveMinIsr`).
+    pub(super) fn is_below_minimum(&self) -> bool {
+        self.new.isr.len() < self.image.min_isr.min(self.old.replicas.set().len())
+    }
+
+    /// `PartitionChangeBuilder#tryElection`.
+    fn try_election(&mut self, labels: &mut Labels) -> Result<(), Error> {
+        let election = self.elect()?;
+        if election.leader() != self.old.leader {
+            self.replace_leader(election);
+            labels.note_election(election);
+        }
+        fixes::election_completes_reassignment(self, labels);
+        Ok(())
+    }
+
+    /// `PartitionChangeBuilder#electLeader`. The first rule that finds a broker wins.
+    fn elect(&self) -> Result<Election, Error> {
+        // A preferred election returns the partition to its first replica, to balance the load.
+        if self.preferred
+            && let Some(first) = self.new.replicas.iter().next()
+            && let Some(election) = self.elect_cleanly(first)?
+        {
+            return Ok(election);
+        }
+        // Otherwise the leader stays if it can, because a new one interrupts the clients.
+        if let Some(leader) = self.old.leader
+            && let Some(election) = self.elect_cleanly(leader)?
+        {
+            return Ok(election);
+        }
+        // Every electable replica has the committed records, so the order of the replica list decides.
+        for replica in self.new.replicas.iter() {
+            if let Some(election) = self.elect_cleanly(replica)? {
+                return Ok(election);
+            }
+        }
+        // Kafka prefers a leader that may lack records to none at all.
+        if let Some(broker) = self.last_resort()
+            && self.is_available(broker)?
+        {
+            return Ok(Election::Unclean(broker));
+        }
+        Ok(Election::NoLeader)
+    }
+
+    /// `PartitionChangeBuilder#isValidNewLeader`. Returns `None` if the broker cannot win a clean election.
+    fn elect_cleanly(&self, broker: u8) -> Result<Option<Election>, Error> {
+        if !self.electable().has(broker) || !self.is_available(broker)? {
+            return Ok(None);
+        }
+        Ok(Some(if self.new.elr.has(broker) { Election::FromElr(broker) } else { Election::FromIsr(broker) }))
+    }
+
+    /// The ISR, or the ELR once the ISR is empty.
+    fn electable(&self) -> Set {
+        if self.setting.mutant == Mutant::ElrNotElected {
+            return self.new.isr;
+        }
+        if self.new.isr.is_empty() { self.new.elr } else { self.new.isr }
+    }
+
+    /// `PartitionChangeBuilder#canElectLastKnownLeader`.
+    fn last_resort(&self) -> Option<u8> {
+        if fixes::has_unclean_recovery(self.setting) {
+            return self.longest_log;
+        }
+        // The last known leader is a part of the feature ELR.
+        if !self.tracks_elr() {
+            return None;
+        }
+        // A member of either set has every committed record, so it is worth waiting for.
+        if !(self.new.isr | self.new.elr).is_empty() {
+            return None;
+        }
+        // The last leader probably has the most records.
+        self.old.last_leader.broker()
+    }
+
+    /// True if the broker can serve the partition, whatever records it has.
+    fn is_available(&self, broker: u8) -> Result<bool, Error> {
+        // A fenced broker may be down.
+        if !self.active.has(broker) {
+            return Ok(false);
+        }
+        // `PartitionRegistration#directory` throws for a broker that was no replica before this change.
+        if !self.old.replicas.set().has(broker) {
+            return Err(Error::UnknownServerError);
+        }
+        // A replica on a failed disk cannot be read.
+        Ok(self.image.broker(broker).is_online(self.old.disk(broker)))
+    }
+
+    fn replace_leader(&mut self, election: Election) {
+        let new = &mut self.new;
+        new.leader = election.leader();
+        assert!(new.leader.is_none_or(|leader| self.active.has(leader)), "a fenced broker is never elected");
+        match election {
+            Election::FromIsr(leader) => assert!(new.isr.has(leader), "the ISR needs no change for its own member"),
+            // The other eligible replicas are complete too, but they may not be running.
+            Election::FromElr(leader) => (new.isr, new.elr) = (Set::one(leader), new.elr - Set::one(leader)),
+            // The new leader's log replaces the committed history, so no other replica is known to match it.
+            Election::Unclean(leader) => {
+                (new.isr, new.recovering) = (Set::one(leader), true);
+                (new.elr, new.last_known_elr) = (Set::EMPTY, Set::EMPTY);
+            }
+            Election::NoLeader => {}
+        }
+    }
+
+    /// A new leader epoch fences the old leader, and stops the fetches of a removed replica.
+    fn raise_leader_epoch(&mut self) {
+        let (old, new) = (self.old, &mut self.new);
+        assert!(new.leader_epoch == old.leader_epoch, "one change raises the leader epoch at most once");
+        if new.leader != old.leader || !new.replicas.set().covers(old.replicas.set()) {
+            new.leader_epoch += 1;
+        }
+    }
+
+    /// `PartitionChangeBuilder#maybeUpdateLastKnownLeader`. It reacts to the record's leader, which every new epoch sets.
+    fn update_last_leader(&mut self) {
+        let (old, new) = (self.old, &mut self.new);
+        if new.leader_epoch != old.leader_epoch {
+            new.last_leader = match (new.leader, old.last_leader) {
+                // A partition with a leader needs no last resort.
+                (Some(_), _) => LastLeader::Unset,
+                (None, LastLeader::Unset) => old.leader.map_or(LastLeader::Nobody, LastLeader::Broker),
+                // No broker has led since this one was stored.
+                (None, stored) => stored,
+            };
+        }
+        fixes::last_member_is_remembered(self);
+    }
+
+    /// Without an ELR, the last member stays in the ISR, so that it can be elected when it returns.
+    fn keep_last_member(&mut self) {
+        if self.new.isr.is_empty() {
+            self.new.isr = self.old.isr;
+        }
+        self.new.elr = Set::EMPTY;
+    }
+
+    /// A removed replica has no directory, and an added one starts with its broker's default.
+    fn assign_disks(&mut self) {
+        let (before, after) = (self.old.replicas.set(), self.new.replicas.set());
+        for (broker, disk) in (0..).zip(&mut self.new.disks) {
+            if !after.has(broker) {
+                *disk = None;
+            } else if !before.has(broker) {
+                *disk = self.image.broker(broker).default_disk();
+            }
+        }
     }
 }
 
 /// Replays two records that were both built from `old`. A record holds only the fields that it changes.
 pub(super) fn merged(old: &Partition, first: &Partition, second: &Partition) -> Partition {
+    assert!(
+        second.partition_epoch > old.partition_epoch || second == old,
+        "a record that changes a field also raises the partition epoch"
+    );
     macro_rules! latest {
         ($($field:ident),*) => {
             Partition {

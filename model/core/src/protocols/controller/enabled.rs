@@ -9,7 +9,7 @@ use super::message::{Step, broker_step};
 use super::metadata::{Image, Set};
 use super::quorum::Quorum;
 use super::resend;
-use super::setting::{Mutant, Setting, spend};
+use super::setting::{Setting, spend};
 
 /// The largest `min.insync.replicas`.
 pub(super) const MOST_MINIMUM: u8 = 3;
@@ -31,7 +31,9 @@ pub(super) fn controller_steps(setting: &Setting, quorum: &Quorum, brokers: &Bro
     }
     let mut first = Vec::new();
     first_steps(setting, quorum, brokers, &mut |step| {
-        first.extend((quorum.left.resends > 0).then_some(step));
+        if quorum.left.resends > 0 {
+            first.push(step);
+        }
         each(step);
     });
     resend::steps(quorum, brokers, &first).into_iter().for_each(&mut *each);
@@ -54,7 +56,7 @@ fn recovery_winner(setting: &Setting, image: &Image, brokers: &Brokers) -> Optio
     let response = |id: u8| {
         let (broker, registration) = (brokers.broker(id), image.broker(id));
         let is_available = broker.is_healthy() && !registration.fenced && registration.is_online(partition.disk(id));
-        broker.log.filter(|_| is_available).map(|log| (log.last_epoch, log.records.len()))
+        if is_available { broker.log.map(|log| (log.last_epoch, log.records.len())) } else { None }
     };
     if awaited.iter().any(|id| response(id).is_none()) {
         return None;
@@ -77,7 +79,8 @@ fn first_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut
             each(Step::Heartbeat { broker: id, failed });
         }
     }
-    for (id, log) in running().filter_map(|(id, broker)| Some((id, broker.log.filter(|_| broker.reports_disk)?))) {
+    for (id, broker) in running().filter(|(_, broker)| broker.reports_disk) {
+        let log = broker.log.expect("a broker reports the directory of a log that it has");
         each(Step::AssignDisk { broker: id, disk: log.disk });
     }
     let down = || all().filter(|(_, broker)| broker.process != Process::Running);
@@ -92,12 +95,7 @@ fn first_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut
         each(Step::ElectMissing);
     }
     for (id, broker) in down() {
-        let working = broker.working_disks();
-        // A new disk has no clean shutdown marker. Without the failed disk, every remaining one has its marker.
-        let replaced = broker.disks.iter().last().filter(|_| broker.failed).map(|last| working | Set::one(last + 1));
-        let mut choices = [Some((broker.process == Process::Stopped, working)), replaced.map(|disks| (false, disks))];
-        choices.sort_unstable();
-        choices.into_iter().flatten().for_each(|(clean, disks)| each(Step::Register { broker: id, clean, disks }));
+        registrations(id, broker, each);
     }
     let left = quorum.left;
     for (id, broker) in running().filter(|(_, broker)| broker.failed || left.stops > 0) {
@@ -108,6 +106,21 @@ fn first_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut
         each(Step::ElectPreferred);
     }
     admin_steps(setting, quorum, each);
+}
+
+/// The ways in which a broker that is down can restart.
+fn registrations(id: u8, broker: &Broker, each: &mut dyn FnMut(Step)) {
+    let working = broker.working_disks();
+    // Without the failed disk, every remaining one has its clean shutdown marker.
+    let restart = Step::Register { broker: id, clean: broker.process == Process::Stopped, disks: working };
+    if !broker.failed {
+        return each(restart);
+    }
+    // A new disk has no marker.
+    let last = broker.disks.iter().last().expect("a broker has a disk");
+    let replacement = Step::Register { broker: id, clean: false, disks: working | Set::one(last + 1) };
+    each(restart.min(replacement));
+    each(restart.max(replacement));
 }
 
 fn admin_steps(setting: &Setting, quorum: &Quorum, each: &mut dyn FnMut(Step)) {
@@ -185,18 +198,11 @@ pub(super) fn broker_steps(setting: &Setting, brokers: &Brokers, each: &mut dyn 
     let applies = running().filter(|(id, _)| bounds.late.has(*id)).map(|(id, _)| Step::Apply(id));
     let fetches = running().filter(|(id, _)| brokers.leader_of(*id).is_some()).map(|(id, _)| Step::Fetch(id));
     applies.chain(fetches).filter(has_effect).for_each(&mut *each);
-    // A response that has not arrived matters only if it would raise the follower's log start offset.
-    for (id, log) in
-        all().filter(|_| !setting.rules.joining_needs_log_start).filter_map(|(id, one)| Some((id, one.log?)))
-    {
-        let theirs = brokers.can_join(id).and_then(|(leader, _)| brokers.broker(leader).log);
-        if theirs.is_some_and(|theirs| theirs.records == log.records && theirs.start > log.start) {
-            each(Step::FetchWaits(id));
-        }
-    }
+    delayed_fetches(setting, brokers, each);
     let leaders = || all().filter_map(|(id, broker)| Some((id, broker, broker.leader?)));
-    let accepts = |broker: &Broker| !broker.is_below_minimum() || setting.mutant == Mutant::WatermarkBelowMinimum;
-    leaders().filter(|(_, broker, _)| left.writes > 0 && accepts(broker)).for_each(|(id, ..)| each(Step::Write(id)));
+    for (id, ..) in leaders().filter(|(_, broker, _)| left.writes > 0 && broker.can_commit(setting)) {
+        each(Step::Write(id));
+    }
     for (id, _, leader) in leaders().filter(|(.., leader)| left.shrinks > 0 && leader.proposal.is_none()) {
         let smaller = leader.isr.subsets().filter(|isr| isr.has(id) && *isr != leader.isr);
         smaller.for_each(|isr| each(Step::Shrink { leader: id, isr }));
@@ -205,12 +211,31 @@ pub(super) fn broker_steps(setting: &Setting, brokers: &Brokers, each: &mut dyn 
         let offsets = 1..=broker.log.map_or(0, |log| log.high_watermark);
         offsets.for_each(|offset| each(Step::DeleteRecords { leader: id, offset }));
     }
-    for (id, broker) in running().filter(|_| left.crashes > 0) {
-        each(Step::Crash { broker: id, lossy: false });
-        if bounds.lossy && !broker.records().is_empty() {
-            each(Step::Crash { broker: id, lossy: true });
+    if left.crashes > 0 {
+        for (id, broker) in running() {
+            each(Step::Crash { broker: id, lossy: false });
+            if bounds.lossy && !broker.records().is_empty() {
+                each(Step::Crash { broker: id, lossy: true });
+            }
         }
     }
     let can_fail = |broker: &Broker| broker.log.is_some() && !broker.failed && broker.disks.len() > 1;
     all().filter(|(_, broker)| left.disk_failures > 0 && can_fail(broker)).for_each(|(id, _)| each(Step::FailDisk(id)));
+}
+
+/// The fetches that make a follower join the ISR before it has received their response.
+fn delayed_fetches(setting: &Setting, brokers: &Brokers, each: &mut dyn FnMut(Step)) {
+    if setting.rules.joining_needs_log_start {
+        return;
+    }
+    for id in 0..setting.bounds.brokers {
+        let Some((leader, _)) = brokers.can_join(id) else { continue };
+        let (Some(own), Some(theirs)) = (brokers.broker(id).log, brokers.broker(leader).log) else {
+            unreachable!("a follower and its leader have logs")
+        };
+        // A response that has not arrived matters only if it would raise the follower's log start offset.
+        if theirs.records == own.records && theirs.start > own.start {
+            each(Step::FetchWaits(id));
+        }
+    }
 }

@@ -1,4 +1,11 @@
-//! Coverage labels: one for each branch of the decisions.
+//! Coverage labels: one for each branch of the decisions. They only observe the rules, which never read them.
+
+use super::admin::minimum_clears_elr;
+use super::brokers::Leader;
+use super::change::{Change, Election};
+use super::message::{Error, Step};
+use super::metadata::{Image, Partition, Set};
+use super::setting::Setting;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
 #[strum(serialize_all = "kebab-case")]
@@ -66,5 +73,100 @@ impl Labels {
 
     pub(super) fn add_if(&mut self, applies: bool, label: Label) {
         self.0 |= u64::from(applies) << label as u8;
+    }
+
+    /// Labels a step of the controller. `after` is the metadata before an exception discards the step's records.
+    pub(super) fn note_request(
+        &mut self,
+        setting: &Setting,
+        step: Step,
+        (before, after): (&Image, &Image),
+        error: Option<Error>,
+    ) {
+        self.add_if(before.partition.is_some_and(|old| old.leader.is_none()), Label::WithoutLeader);
+        self.add_if(!before.elr, Label::WithoutElr);
+        self.add_if(error == Some(Error::UnknownServerError), Label::Exception);
+        match (step, &before.partition) {
+            (Step::Abandoned(request), _) => {
+                if let Some(step) = request.late_step(before) {
+                    self.note_request(setting, step, (before, after), error);
+                }
+            }
+            (Step::Heartbeat { broker, failed }, _) => {
+                self.add_if(before.broker(broker).fenced && !after.broker(broker).fenced, Label::Unfenced);
+                self.add_if(failed.is_some(), Label::DiskReported);
+            }
+            (Step::Register { broker, clean, .. }, old) => {
+                self.add(if clean { Label::RegisteredClean } else { Label::RegisteredUnclean });
+                self.add_if(!before.broker(broker).fenced, Label::RegisteredBeforeFencing);
+                self.add_if(old.is_some_and(|old| old.lacks_disk(broker)), Label::WithUnknownDisk);
+            }
+            (Step::Expire(_) | Step::Fence(_) | Step::Stop { .. }, _) => self.add(Label::Fenced),
+            (Step::AlterPartition(proposal), Some(_)) => match error {
+                Some(Error::FencedLeaderEpoch) => self.add(Label::OldLeaderEpoch),
+                Some(Error::InvalidUpdateVersion) => self.add(Label::OldPartitionEpoch),
+                Some(Error::IneligibleReplica) => self.add(Label::IneligibleReplica),
+                _ => {
+                    self.add(Label::IsrChanged);
+                    self.add_if(
+                        proposal.isr.iter().any(|id| before.is_on_offline_disk(id)),
+                        Label::OfflineReplicaJoins,
+                    );
+                }
+            },
+            (Step::AssignDisk { broker, disk }, Some(_)) if error != Some(Error::NotLeaderOrFollower) => {
+                let is_online = before.broker(broker).disks.has(disk);
+                self.add(if is_online { Label::DiskAssigned } else { Label::OfflineDiskAssigned });
+                self.add_if(before.is_on_offline_disk(broker), Label::LostDiskReplaced);
+            }
+            (Step::Reassign(_), Some(old)) => {
+                self.add(if old.is_reassigning() { Label::ReassignmentChanged } else { Label::ReassignmentStarts });
+            }
+            (Step::Cancel, Some(_)) => {
+                let is_refused = error == Some(Error::InvalidReplicaAssignment);
+                self.add(if is_refused { Label::CancelRefused } else { Label::Cancelled });
+            }
+            (Step::SetMinimum(_) | Step::SetDefaultMinimum, Some(old)) => {
+                self.add(Label::MinimumChanged);
+                self.add_if(minimum_clears_elr(setting, before, old), Label::MinimumClearsElr);
+            }
+            (Step::DeleteTopic, Some(_)) => self.add(Label::TopicDeleted),
+            _ => {}
+        }
+    }
+
+    /// Labels a change's new ELR, which it chose from `candidates`.
+    pub(super) fn note_elr(&mut self, change: &Change<'_>, candidates: Set) {
+        let clean = candidates - change.unclean;
+        self.add_if(clean != candidates, Label::UncleanLeavesElr);
+        self.add_if(!change.new.replicas.set().covers(clean), Label::RemovedWhileEligible);
+        self.add_if(!change.old.elr.covers(change.new.elr), Label::ElrGrows);
+    }
+
+    /// Labels an election that changes the leader.
+    pub(super) fn note_election(&mut self, election: Election) {
+        self.add(match election {
+            Election::FromIsr(_) => Label::ElectedFromIsr,
+            Election::FromElr(_) => Label::ElectedFromElr,
+            Election::Unclean(_) => Label::LastLeaderElected,
+            Election::NoLeader => Label::LeaderLost,
+        });
+    }
+
+    pub(super) fn note_record(&mut self, old: &Partition, new: &Partition) {
+        self.add_if(!old.elr.is_empty() && new.elr.is_empty(), Label::ElrEmptied);
+    }
+
+    /// Labels the acknowledgement of `records` by a leader that uses the minimum ISR `min_isr`.
+    pub(super) fn note_acknowledgement(&mut self, records: Set, min_isr: u8, latest: &Image) {
+        self.add_if(!records.is_empty(), Label::Acknowledged);
+        self.add_if(!records.is_empty() && min_isr < latest.min_isr, Label::UnderOldMinimum);
+    }
+
+    /// Labels a `DeleteRecords` response. Only the replicas in `fetched` have the new log start offset.
+    pub(super) fn note_deletion(&mut self, leader: &Leader, fetched: Set) {
+        self.add(Label::DeletionAnswered);
+        self.add_if(!fetched.covers(leader.replicas), Label::FencedReplicaSkipped);
+        self.add_if(!fetched.covers(leader.proposed()), Label::ProposedReplicaSkipped);
     }
 }

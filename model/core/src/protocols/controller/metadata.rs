@@ -171,7 +171,7 @@ impl Registration {
 
     /// The directory of a new replica. A broker that has several must report which one it chose.
     pub(super) fn default_disk(self) -> Option<u8> {
-        self.disks.iter().next().filter(|_| self.disks.len() == 1)
+        if self.disks.len() == 1 { self.disks.iter().next() } else { None }
     }
 }
 
@@ -191,5 +191,10 @@ pub(crate) struct Image {
 impl Image {
     pub(super) fn broker(&self, broker: u8) -> Registration {
         self.brokers[usize::from(broker)]
+    }
+
+    /// True if the broker's replica is assigned to a directory that has failed, or that the broker no longer has.
+    pub(super) fn is_on_offline_disk(&self, broker: u8) -> bool {
+        self.partition.as_ref().is_some_and(|partition| !self.broker(broker).is_online(partition.disk(broker)))
     }
 }

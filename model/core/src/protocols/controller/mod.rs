@@ -10,10 +10,13 @@
 //! The rules follow Kafka's source, bugs included. A follower copies the leader's log in one step, because the model of
 //! replication covers leader epochs and truncation.
 //!
-//! Read [`metadata`], [`message`], [`change`], [`quorum`] and [`brokers`] first, then [`properties`].
+//! Read [`metadata`], [`message`] and [`change`] first. The controller is [`quorum`], [`requests`] and [`admin`], and the
+//! brokers are [`brokers`] and [`leading`]. Then read [`properties`]. To see only Kafka's rules, skip the calls to [`fixes`]
+//! and [`labels`], and the guards that name a rule or a mutant.
 
 #![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
 
+mod admin;
 mod brokers;
 mod change;
 mod checker;
@@ -24,13 +27,16 @@ mod enabled;
 mod events;
 mod export;
 mod faults;
+mod fixes;
 mod labels;
+mod leading;
 mod lean;
 mod message;
 mod metadata;
 mod outcome;
 mod properties;
 mod quorum;
+mod requests;
 mod resend;
 mod setting;
 

@@ -156,11 +156,11 @@ impl Quorum {
     }
 }
 
-/// The steps with copies, in ascending order. `first` has the controller's other steps.
+/// The steps with copies, in ascending order. `first` has the controller's other steps, while the budget allows a new copy.
 pub(super) fn steps(quorum: &Quorum, brokers: &Brokers, first: &[Step]) -> Vec<Step> {
     let mut steps = Vec::new();
-    for request in first.iter().filter(|_| quorum.left.resends > 0).filter_map(|step| Request::of(*step, &quorum.image))
-    {
+    assert!(first.is_empty() || quorum.left.resends > 0, "a new copy needs a budget");
+    for request in first.iter().filter_map(|step| Request::of(*step, &quorum.image)) {
         // Only a budget of `any` lasts longer than the room for copies.
         if quorum.copies.has_room() {
             steps.push(Step::Resent(request));

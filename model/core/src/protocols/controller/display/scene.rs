@@ -54,7 +54,9 @@ pub(in crate::protocols::controller) fn scene(model: &Controller, walk: &Walk<Co
 fn controller(row: &mut Row, bounds: &Bounds, quorum: &Quorum) {
     let (image, all) = (&quorum.image, Set::first(bounds.brokers));
     row.facts = controller_facts(image);
-    if let Some(partition) = image.partition.filter(|_| bounds.disks().len() > 1) {
+    if bounds.disks().len() > 1
+        && let Some(partition) = image.partition
+    {
         let directory = |id: u8| match partition.disk(id) {
             Some(disk) if image.broker(id).is_online(Some(disk)) => format!("{} on disk {disk}", name(id)),
             Some(disk) => format!("{} on disk {disk} (offline)", name(id)),
@@ -74,7 +76,10 @@ fn controller(row: &mut Row, bounds: &Bounds, quorum: &Quorum) {
 }
 
 fn beliefs(row: &mut Row, id: u8, broker: &Broker, image: &Image) {
-    let Some(partition) = image.partition.filter(|_| broker.is_healthy() && broker.log.is_some()) else { return };
+    let Some(partition) = image.partition else { return };
+    if !broker.is_healthy() || broker.log.is_none() {
+        return;
+    }
     row.believes("leader epoch", broker.leader_epoch, partition.leader_epoch);
     if let Some(leader) = broker.leader {
         row.believes("leader", name(id), name_or_none(partition.leader));

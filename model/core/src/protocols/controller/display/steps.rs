@@ -333,7 +333,8 @@ fn effects(scene: &mut Scene, model: &Controller, labels: Labels, old: &Brokers,
         }
         scene.note_if(!was.records().is_empty() && is.log.is_none(), format!("{who} deletes its log"));
         let Some(leader) = is.leader else { continue };
-        if let Some(proposal) = leader.proposal.filter(|_| was.leader.is_some_and(|one| one.proposal.is_none()))
+        if was.leader.is_some_and(|one| one.proposal.is_none())
+            && let Some(proposal) = leader.proposal
             && let Some((joiner, _)) = proposal.joiner
         {
             let start = |id| new.broker(id).log.map_or(0, |log| log.start);

@@ -112,8 +112,8 @@ fn control(request: Step, after: &Image) -> Control {
         Step::Expire(broker) | Step::Fence(broker) => Control::Fence(name(broker)),
         Step::ElectMissing | Step::ElectPreferred => Control::ElectPreferred(NoFields {}),
         Step::Register { broker, clean, disks } => {
-            let directories = disks.iter().filter(|_| disks != Set::one(0)).collect();
-            Control::Register(Restart { broker: name(broker), unclean: !clean, directories })
+            let listed = if disks == Set::one(0) { Set::EMPTY } else { disks };
+            Control::Register(Restart { broker: name(broker), unclean: !clean, directories: listed.iter().collect() })
         }
         Step::Stop { broker, .. } => Control::Stop(name(broker)),
         Step::Reassign(target) => Control::Reassign(names(target)),
