@@ -133,7 +133,11 @@ impl Protocol for Gaps {
     }
 
     fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
-        let in_step = display::unrequested_deletion(walk).filter(|_| property == "G1");
-        in_step.or_else(|| display::harm(self.setting(), &walk.last()?.0.actors, property))
+        if property == "G1"
+            && let Some(harm) = display::unrequested_deletion(walk)
+        {
+            return Some(harm);
+        }
+        display::harm(self.setting(), &walk.last()?.0.actors, property)
     }
 }

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
+use super::fixes;
 use super::labels::Labels;
 use super::log::{Batch, Epoch, Key, Kind, Log, Offset, TRANSACTIONAL};
 use super::setting::{Bounds, Budget, Setting};
@@ -135,8 +136,11 @@ impl Cluster {
 
     /// The steps that lead from [`Self::empty`] to the initial state. Three fetches spread a record and its high watermark.
     pub(super) fn prelude(bounds: &Bounds) -> Vec<Step> {
+        if !bounds.committed {
+            return Vec::new();
+        }
         let fetches = (0..3).flat_map(|_| 1..bounds.brokers - bounds.outside).map(Step::Fetch);
-        std::iter::once(Step::Write(0)).chain(fetches).filter(|_| bounds.committed).collect()
+        std::iter::once(Step::Write(0)).chain(fetches).collect()
     }
 
     pub(super) fn new(setting: &Setting) -> Self {
@@ -308,9 +312,14 @@ impl Cluster {
         self.history.had_unclean_election |= is_unclean;
         self.history.deleting = 0;
         for (broker, replica) in (0..).zip(&mut self.replicas) {
+            // A new epoch restarts every fetcher, and the leader knows no follower's offset yet.
             (replica.position, replica.failed, replica.checked) = (0, false, false);
-            replica.in_isr = broker == leader || replica.in_isr && !is_unclean;
+            // After an unclean election, no other replica is known to match the leader's log.
+            if is_unclean {
+                replica.in_isr = broker == leader;
+            }
             if broker == leader {
+                // The leader caches its epoch before it writes, so that it can tell where the previous one ends.
                 replica.log.assign_epoch(self.epoch, self.epoch_start);
             } else {
                 replica.follow(setting, labels);
@@ -321,36 +330,45 @@ impl Cluster {
 
     fn restart(&mut self, setting: &Setting, broker: Broker, is_clean: bool, labels: &mut Labels) {
         let is_leader = broker == self.leader;
+        assert!(!is_leader || self.isr_size() == 1, "another member of the ISR would replace the leader");
         let replica = self.replica_mut(broker);
+        // A clean shutdown writes the checkpoint files. A crash leaves the earlier ones.
         if is_clean {
             replica.checkpoint = replica.log.checkpoint();
-        } else if setting.rules.checkpoints_log_start {
-            replica.checkpoint.0 = replica.log.checkpoint().0;
         }
+        fixes::checkpoints_log_start(setting.rules, &replica.log, &mut replica.checkpoint.0);
         replica.log.load(replica.checkpoint, is_clean, labels);
+        // The last member of the ISR is elected again, in a new epoch.
         if is_leader {
             return self.elect(setting, broker, labels);
         }
         (replica.failed, replica.checked) = (false, false);
         replica.follow(setting, labels);
+        // The controller fenced the follower while it was down.
         self.leave_isr(setting, broker, labels);
     }
 
     fn leave_isr(&mut self, setting: &Setting, follower: Broker, labels: &mut Labels) {
+        assert!(follower != self.leader, "the leader stays in the ISR");
         let replica = self.replica_mut(follower);
         (replica.in_isr, replica.position) = (false, 0);
+        // The follower may have been the last one that the high watermark waited for.
         self.raise_high_watermark(setting, labels);
     }
 
     /// `Partition#maybeIncrementLeaderHW`.
     pub(super) fn raise_high_watermark(&mut self, setting: &Setting, labels: &mut Labels) {
+        assert!(self.replica(self.leader).in_isr, "the leader counts towards the minimum ISR");
+        // Too few replicas would have the newly committed records.
         if self.isr_size() < usize::from(setting.bounds.min_isr) {
             return;
         }
+        // A record is committed once every member of the ISR has it.
         let in_sync = self.followers().filter(|(_, replica)| replica.in_isr);
         let replicated = in_sync.fold(self.leader_log().end, |lowest, (_, one)| lowest.min(one.position));
         let log = &mut self.replica_mut(self.leader).log;
         log.locate_high_watermark(setting.rules, labels);
+        // A follower that has not fetched in this epoch counts at 0, which must not lower the high watermark.
         log.high_watermark = log.high_watermark.max(replicated);
     }
 

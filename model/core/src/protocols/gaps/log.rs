@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 use smallvec::{SmallVec, smallvec};
 
+use super::fixes;
 use super::labels::{Label, Labels};
 use super::setting::{Mutant, Rules, Setting};
 
@@ -111,11 +112,20 @@ impl Log {
         self.epochs.last().map(|(epoch, _)| *epoch)
     }
 
+    /// `LeaderEpochFileCache#assign`.
     pub(super) fn assign_epoch(&mut self, epoch: Epoch, offset: Offset) {
-        if self.epochs.last().is_none_or(|(latest, start)| *latest != epoch || offset < *start) {
-            self.epochs.retain(|(other, start)| *other < epoch && *start < offset);
-            self.epochs.push((epoch, offset));
+        // Only an epoch's first offset is cached.
+        if self.epochs.last().is_some_and(|(latest, start)| *latest == epoch && *start <= offset) {
+            return;
         }
+        // Both the epochs and their offsets must rise, so an epoch without records gives way.
+        self.epochs.retain(|(other, start)| *other < epoch && *start < offset);
+        self.epochs.push((epoch, offset));
+    }
+
+    /// True if a cached epoch begins in this batch. No epoch can end too late at offset 0, so that does not count.
+    pub(super) fn starts_epoch(&self, batch: Batch) -> bool {
+        self.epochs.iter().any(|(_, start)| *start > 0 && (batch.base..batch.next).contains(start))
     }
 
     /// The largest cached epoch up to `epoch`, and the offset at which it ends (`LeaderEpochFileCache#endOffsetFor`).
@@ -130,17 +140,22 @@ impl Log {
     }
 
     pub(super) fn append(&mut self, batch: Batch, rules: Rules) {
-        // A new replica cannot know where in a leading gap the epoch began. If it is too early, a follower only loses
-        // superseded records.
-        let is_first = rules.keeps_epoch_starts && self.epochs.is_empty() && self.start == self.end;
-        self.assign_epoch(batch.epoch, if is_first { self.end } else { batch.base });
+        assert!(batch.base >= self.end, "batches do not overlap");
+        // After a gap, the batch's base is above the offset at which its epoch really began.
+        let epoch_start = fixes::first_epoch_start(rules, self).unwrap_or(batch.base);
+        self.assign_epoch(batch.epoch, epoch_start);
         self.batches.push(batch);
         (self.end, self.open) = (batch.next, batch.leaves_open(self.open));
         self.roll();
     }
 
+    fn active_segment(&self) -> Segment {
+        *self.segments.last().expect("a log has a segment")
+    }
+
+    /// Starts a new segment, unless the active one is empty.
     fn roll(&mut self) {
-        if self.batches.last().is_some_and(|batch| batch.base >= self.segments[self.segments.len() - 1].base) {
+        if self.batches.last().is_some_and(|batch| batch.base >= self.active_segment().base) {
             self.segments.push(Segment { base: self.end, open: self.open });
         }
     }
@@ -151,8 +166,8 @@ impl Log {
 
     /// A leader looks up the file position of its high watermark before it uses it (`fetchHighWatermarkMetadata`).
     pub(super) fn locate_high_watermark(&mut self, rules: Rules, labels: &mut Labels) {
-        let located = self.locate(self.high_watermark);
-        self.high_watermark = if rules.clamps_watermark { located.max(self.start) } else { located };
+        self.high_watermark = self.locate(self.high_watermark);
+        fixes::clamps_watermark(rules, self);
         labels.add_if(self.high_watermark < self.start, Label::WatermarkBelowStart);
     }
 
@@ -182,22 +197,18 @@ impl Log {
         for segment in self.segments.iter_mut().filter(|segment| segment.base <= self.start) {
             segment.open = None;
         }
-        let active = self.segments[self.segments.len() - 1];
+        let active = self.active_segment();
         self.open = self.replay(Segment { base: active.base.max(self.start), ..active }, self.end);
     }
 
     /// `UnifiedLog#truncateTo`. A batch around `offset` is removed whole, but the log still ends at `offset`.
     pub(super) fn truncate(&mut self, offset: Offset, setting: &Setting, labels: &mut Labels) {
         if offset >= self.end {
-            if setting.mutant != Mutant::EmptyEpochKept {
-                self.epochs.retain(|(_, start)| *start < self.end);
-            }
-            return;
+            return self.drop_empty_epoch(setting.mutant);
         }
-        labels.add(Label::Truncates);
-        labels.add_if(self.locate(offset) < offset, Label::TruncatesInsideBatch);
-        labels.add_if(offset < self.start, Label::TruncatesBelowLogStart);
+        labels.note_truncation(self, offset);
         self.segments.retain(|segment| segment.base <= offset);
+        // Below the first segment nothing can stay, so the log starts over.
         if self.segments.is_empty() {
             *self = Self::at(offset);
             return;
@@ -210,15 +221,24 @@ impl Log {
         self.roll();
     }
 
+    /// A former leader can have an epoch without records, which the new leader does not know (KAFKA-10706).
+    fn drop_empty_epoch(&mut self, mutant: Mutant) {
+        if mutant == Mutant::EmptyEpochKept {
+            return;
+        }
+        self.epochs.retain(|(_, start)| *start < self.end);
+    }
+
     /// `UnifiedLog#maybeIncrementLogStartOffset`. An open transaction stays open, even if its records are deleted.
     pub(super) fn advance_start(&mut self, offset: Offset, labels: &mut Labels) {
+        assert!(offset <= self.high_watermark, "only committed records are deleted");
+        // The log start offset falls only in a truncation.
         if offset <= self.start {
             return;
         }
         self.start = offset;
-        labels.add_if(self.locate(offset) < offset, Label::StartInsideBatch);
-        labels.add_if(self.locate(offset) > offset, Label::StartInsideGap);
-        labels.add_if(self.truncate_epochs_from_start(), Label::EpochsDropped);
+        let has_dropped_epochs = self.truncate_epochs_from_start();
+        labels.note_new_start(self, has_dropped_epochs);
     }
 
     /// Moves the epoch of the log start offset up to it. Returns true if earlier epochs were dropped.
@@ -231,42 +251,67 @@ impl Log {
 
     /// Retention deletes the segments below `offset`, which is a segment's base.
     pub(super) fn delete_segments(&mut self, offset: Offset, labels: &mut Labels) {
+        assert!(self.has_segment_at(offset), "retention deletes whole segments");
         self.advance_start(offset, labels);
         self.segments.retain(|segment| segment.base >= offset);
         self.batches.retain(|batch| batch.base >= offset);
     }
 
+    fn has_segment_at(&self, offset: Offset) -> bool {
+        self.segments.iter().any(|segment| segment.base == offset)
+    }
+
     /// One cleaning round that merges the segments below `bound`. Markers never expire, and there are no tombstones.
     pub(super) fn clean(&mut self, bound: Offset, rules: Rules, labels: &mut Labels) {
+        assert!(self.has_segment_at(bound), "the cleaner rewrites whole segments");
         let old = self.clone();
-        let is_superseded = |record: Record| {
-            old.records().any(|other| other.key == record.key && record.offset < other.offset && other.offset < bound)
-        };
         self.batches.retain(|batch| {
-            if batch.next > bound || batch.kind == Kind::Abort {
+            if batch.next > bound {
                 return true;
             }
-            if batch.kind == Kind::Transactional {
-                // The header stays, because it has the producer's last sequence number.
-                let is_aborted = old.batches.iter().any(|other| other.kind == Kind::Abort && other.base > batch.base);
-                labels.add_if(is_aborted && batch.keys[0].take().is_some(), Label::AbortedRecordRemoved);
-                return true;
-            }
-            for record in batch.records().filter(|record| is_superseded(*record)) {
-                batch.keys[usize::from(record.offset - batch.base)] = None;
-                labels.add(Label::BatchThinned);
-            }
-            let is_empty = batch.keys == [None; 2];
-            // No epoch can end too late at offset 0.
-            let starts_epoch =
-                old.epochs.iter().any(|(_, start)| *start > 0 && (batch.base..batch.next).contains(start));
-            labels.add_if(is_empty && starts_epoch, Label::EpochStartCleaned);
-            // The last committed batch keeps its header, so that a follower can reach the high watermark.
-            let stays = !is_empty || batch.next == old.high_watermark || starts_epoch && rules.keeps_epoch_starts;
-            labels.add_if(!stays, Label::BatchRemoved);
+            let cleaned = old.without_obsolete_records(*batch, bound);
+            let stays = old.keeps_batch(cleaned) || fixes::keeps_epoch_start(rules, &old, cleaned);
+            labels.note_cleaning(&old, (*batch, cleaned), stays);
+            *batch = cleaned;
             stays
         });
         self.segments.retain(|segment| segment.base == old.segments[0].base || segment.base >= bound);
+    }
+
+    /// `Cleaner#shouldRetainRecord`, with an offset map of the records below `bound`.
+    fn without_obsolete_records(&self, mut batch: Batch, bound: Offset) -> Batch {
+        match batch.kind {
+            // A later record with the same key supersedes a record.
+            Kind::Plain => {
+                for record in batch.records() {
+                    let is_later = |other: Record| (record.offset + 1..bound).contains(&other.offset);
+                    if self.records().any(|other| other.key == record.key && is_later(other)) {
+                        batch.keys[usize::from(record.offset - batch.base)] = None;
+                    }
+                }
+            }
+            // No consumer needs an aborted record.
+            Kind::Transactional => {
+                if self.batches.iter().any(|other| other.kind == Kind::Abort && other.base > batch.base) {
+                    batch.keys = [None; 2];
+                }
+            }
+            Kind::Abort => {}
+        }
+        batch
+    }
+
+    /// True if the cleaner writes this batch again, with the records that it has left (`Cleaner#cleanInto`).
+    fn keeps_batch(&self, batch: Batch) -> bool {
+        if batch.keys != [None; 2] {
+            return true;
+        }
+        // A marker never expires here, and the transaction's header has the producer's last sequence number.
+        if batch.kind != Kind::Plain {
+            return true;
+        }
+        // The last committed batch keeps its header, so that a follower can reach the high watermark.
+        batch.next == self.high_watermark
     }
 
     /// The log start offset and the high watermark in the checkpoint files. Kafka omits a log start offset that the first
@@ -277,26 +322,38 @@ impl Log {
 
     /// Loads the log from its files and checkpoints (`LogLoader#load`). After a crash, the producer state is replayed.
     pub(super) fn load(&mut self, (start, high_watermark): (Offset, Offset), was_clean: bool, labels: &mut Labels) {
-        self.end = self.segments[self.segments.len() - 1].base;
+        self.end = self.active_segment().base;
+        // After a truncation, the whole log can be below the checkpointed log start offset.
         if self.end < start {
             *self = Self::at(start);
             return;
         }
+        // The checkpoint can be older than the last deletion, but deleted segments do not return.
         let start = start.max(self.segments[0].base);
         labels.add_if(start < self.start, Label::StartForgotten);
         self.start = start;
-        for batch in self.batches.clone().into_iter().filter(|_| !was_clean) {
-            // `LogSegment#recover` adds only the epochs after the cache's last one.
+        if !was_clean {
+            self.recover();
+        }
+        // The epoch cache and the high watermark have their own files, which may not match the segments.
+        self.epochs.retain(|(_, start)| *start < self.end);
+        self.truncate_epochs_from_start();
+        self.set_high_watermark(high_watermark);
+        self.rebuild_producers();
+    }
+
+    /// `LogSegment#recover` reads every batch again.
+    fn recover(&mut self) {
+        for batch in self.batches.clone() {
+            // It adds only the epochs after the cache's last one.
             if self.latest_epoch() < Some(batch.epoch) {
                 self.assign_epoch(batch.epoch, batch.base);
             }
         }
-        self.epochs.retain(|(_, start)| *start < self.end);
-        self.truncate_epochs_from_start();
-        self.set_high_watermark(high_watermark);
-        for index in (0..self.segments.len()).filter(|_| !was_clean) {
-            self.segments[index].open = self.replay(Segment { base: start, open: None }, self.segments[index].base);
+        // The new producer snapshots know nothing of the records below the log start offset.
+        let first = Segment { base: self.start, open: None };
+        for index in 0..self.segments.len() {
+            self.segments[index].open = self.replay(first, self.segments[index].base);
         }
-        self.rebuild_producers();
     }
 }

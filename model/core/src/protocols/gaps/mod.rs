@@ -9,7 +9,8 @@
 //! The model of replication covers late metadata and messages in flight. Here every broker learns of an election at once, and
 //! one actor holds all replicas.
 //!
-//! Read [`log`], [`fetch`] and [`cluster`] first, then [`violations`].
+//! Read [`log`], [`fetch`] and [`cluster`] first, then [`violations`]. To see only Kafka's rules, skip the calls to [`fixes`]
+//! and [`labels`], and the guards that name a mutant.
 
 mod checker;
 mod cluster;
@@ -18,6 +19,7 @@ mod display;
 mod events;
 mod export;
 mod fetch;
+mod fixes;
 mod labels;
 mod log;
 mod properties;

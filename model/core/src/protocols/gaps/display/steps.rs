@@ -105,7 +105,9 @@ fn response(scene: &mut Scene, setting: &Setting, before: &Cluster, follower: Br
     let mut of_last_epoch = log.records().filter(|own| Some(own.epoch) == log.latest_epoch());
     let divergent = of_last_epoch.find(|own| own.offset < before.history.end() && !committed.contains(own));
     let ends = log.latest_epoch().and_then(|last| Some((last, before.leader_log().end_of_epoch(last)?.1)));
-    if let Some((own, (last, end))) = divergent.zip(ends).filter(|_| !before.history.had_unclean_election) {
+    if !before.history.had_unclean_election
+        && let Some((own, (last, end))) = divergent.zip(ends)
+    {
         let source = if labels.has(Label::EpochUnknown) {
             format!("no longer has epoch {last}, and takes {end} for its end")
         } else {

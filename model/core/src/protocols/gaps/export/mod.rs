@@ -35,7 +35,7 @@ impl Exported for Gaps {
         let mut path: Vec<_> = walk.iter().filter_map(|(_, action)| action.as_ref().map(step_of)).collect();
         // A fetch that changes nothing is no step of the model, but it is what shows that a follower is stuck.
         path.extend(stuck_follower(&walk.last()?.0.actors, world.protocol.setting()).map(Step::Fetch));
-        let fixed = world.protocol.fixed().filter(|_| matches!(header.origin, Origin::Twin { .. }));
+        let fixed = if matches!(header.origin, Origin::Twin { .. }) { world.protocol.fixed() } else { None };
         let model = fixed.as_ref().map_or(&world.protocol, |(_, model)| model);
         let setting = model.setting();
         let path = steps::enabled(setting, &path);

@@ -191,7 +191,10 @@ impl Writer<'_> {
 
     /// A state does not show transactions. Below the log end, the last stable offset also depends on earlier high watermarks.
     fn ask_last_stable_offsets(&mut self) {
-        for broker in (0..self.setting.bounds.brokers).filter(|_| self.setting.bounds.transaction) {
+        if !self.setting.bounds.transaction {
+            return;
+        }
+        for broker in 0..self.setting.bounds.brokers {
             let log = &self.cluster.replica(broker).log;
             if log.high_watermark == log.end {
                 let answer = Answer { offset: Some(log.last_stable_offset().into()), ..Answer::default() };
