@@ -2,6 +2,8 @@ package fencepost.kafka.histories;
 
 import fencepost.kafka.ClusterMetadata;
 import fencepost.kafka.Requests;
+import fencepost.kafka.histories.Step.Chance;
+import fencepost.kafka.histories.Step.Pick;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,10 +19,16 @@ import org.apache.kafka.common.requests.TransactionResult;
 /** Runs one history, then ends all faults and checks the final state. */
 final class Simulation {
     private static final List<List<String>> SUBSCRIPTIONS = List.of(List.of("t"), List.of("t", "u"), List.of("u"), List.of("t", "v"));
+    private static final List<String> ADMINISTERED_TOPICS = List.of("t", "u");
+    private static final List<String> GROWING_TOPICS = List.of("t", "v");
+    private static final List<ConsumerStyle> CONSUMER_STYLES =
+        List.of(ConsumerStyle.DEFAULT, ConsumerStyle.RANGE_ASSIGNOR, ConsumerStyle.DEFAULT, ConsumerStyle.PATTERN);
     private static final int TIMEOUT_ROUNDS = Setup.REBALANCE_TIMEOUT_MS / Setup.ROUND_MS + 1;
     private static final int MAX_SETTLING_ROUNDS = 60;
     private static final int MAX_PARTITIONS = 5;
     private static final int QUARTERS = 4;
+
+    private enum ConsumerStyle { DEFAULT, RANGE_ASSIGNOR, PATTERN }
 
     final Journal journal;
     private final Setup setup;
@@ -77,35 +85,32 @@ final class Simulation {
             case START_CLASSIC, START_CONSUMER, START_STREAMS -> start(seat, step);
             case POLL -> poll(seat, true, Network.Fate.ARRIVES);
             case HEARTBEAT -> poll(seat, false, Network.Fate.ARRIVES);
-            case DELAY -> poll(seat, !step.has(2), step.choice() % 4 == 3 ? Network.Fate.DELAYED : Network.Fate.DELAYED_PAST_TIMEOUT);
+            case DELAY -> poll(seat, !step.has(Chance.APPLICATION_IS_BUSY),
+                step.has(Chance.WAITS_FOR_RESPONSE) ? Network.Fate.DELAYED : Network.Fate.DELAYED_PAST_TIMEOUT);
             case LOSE_RESPONSE -> poll(seat, true, Network.Fate.RESPONSE_LOST);
             case DELIVER -> {
                 if (!seat.network.isEmpty()) {
-                    network.deliver(seat, seat.network.get(step.choice() % seat.network.size()));
+                    network.deliver(seat, step.pick(Pick.DELAYED_REQUEST, seat.network));
                 }
             }
-            case RUN -> rounds(1 + step.choice() % 4, null, false);
-            case PAUSE -> pause(seat, step.has(0));
-            case SUBSCRIBE -> subscribe(seat, SUBSCRIPTIONS.get(step.choice() % SUBSCRIPTIONS.size()));
+            case RUN -> rounds(step.pick(Pick.ROUNDS, List.of(1, 2, 3, 4)), null, false);
+            case PAUSE -> pause(seat, step.has(Chance.KEEPS_SENDING_HEARTBEATS));
+            case SUBSCRIBE -> subscribe(seat, step.pick(Pick.NEW_SUBSCRIPTION, SUBSCRIPTIONS));
             case UNSUBSCRIBE -> leave(seat, sometimesLate(step), false);
             case CLOSE -> leave(seat, sometimesLate(step), true);
             case CLOSE_ALL -> seats.forEach(each -> leave(each, Network.Fate.ARRIVES, true));
             case CRASH -> crash(seat);
             case COMMIT, TRANSACTIONAL_COMMIT -> commit(seat, step);
-            case END_TRANSACTION -> endTransaction(step.seat(), step.has(0) ? TransactionResult.ABORT : TransactionResult.COMMIT);
-            case ADMIN_COMMIT -> network.send("admin", offsets.commit(null, new TopicPartition(step.has(0) ? "u" : "t", 0), () -> null, null));
-            case DELETE_OFFSETS -> network.send("admin", offsets.deleteOffset(new TopicPartition(step.has(0) ? "u" : "t", 0)));
+            case END_TRANSACTION -> endTransaction(step.seat(), step.has(Chance.ABORTS) ? TransactionResult.ABORT : TransactionResult.COMMIT);
+            case ADMIN_COMMIT -> network.send("admin", offsets.commit(null, administeredPartition(step), () -> null, null));
+            case DELETE_OFFSETS -> network.send("admin", offsets.deleteOffset(administeredPartition(step)));
             case DELETE_GROUP -> network.send("admin", offsets.deleteGroup());
             case REMOVE_MEMBER -> removeMember(seat);
             case RETENTION_PASSES -> passRetention();
-            case ADD_PARTITION -> addPartition(step.has(0) ? "v" : "t");
+            case ADD_PARTITION -> addPartition(step.pick(Pick.TOPIC, GROWING_TOPICS));
             case DELETE_OR_CREATE_TOPIC -> deleteOrCreate("u");
-            case FAIL_OVER -> failOver(!step.has(0), step.choice() / 2 % 4 == 3);
-            case COMPACT -> {
-                int quarters = QUARTERS - step.choice() / 2 % QUARTERS;
-                journal.note(() -> "the cleaner compacts " + quarters + "/4 of the log" + (step.has(0) ? ", and removes tombstones" : ""));
-                broker.log.compact(broker.log.endOffset() * quarters / QUARTERS, step.has(0));
-            }
+            case FAIL_OVER -> failOver(!step.has(Chance.KEEPS_UNREPLICATED_RECORDS), step.has(Chance.LOADS_SLOWLY));
+            case COMPACT -> compact(step.pick(Pick.COMPACTED_QUARTERS, List.of(4, 3, 2, 1)), step.has(Chance.REMOVES_TOMBSTONES));
             case STOP_REPLICATION -> broker.stopReplication();
             case REJECT_WRITE -> broker.rejectNextWrite();
             case RECOVER -> broker.recover();
@@ -116,24 +121,38 @@ final class Simulation {
     }
 
     private static Network.Fate sometimesLate(Step step) {
-        return step.choice() % 8 == 7 ? Network.Fate.DELAYED_PAST_TIMEOUT : Network.Fate.ARRIVES;
+        return step.has(Chance.LEAVE_IS_DELAYED) ? Network.Fate.DELAYED_PAST_TIMEOUT : Network.Fate.ARRIVES;
+    }
+
+    private static TopicPartition administeredPartition(Step step) {
+        return new TopicPartition(step.pick(Pick.TOPIC, ADMINISTERED_TOPICS), 0);
+    }
+
+    private void compact(int quarters, boolean removesTombstones) {
+        journal.note(() -> "the cleaner compacts " + quarters + "/4 of the log" + (removesTombstones ? ", and removes tombstones" : ""));
+        broker.log.compact(broker.log.endOffset() * quarters / QUARTERS, removesTombstones);
     }
 
     /** Replaces the seat's process. */
     private void start(Seat seat, Step step) {
-        if (step.has(5)) {
+        if (step.has(Chance.PREDECESSOR_CRASHES)) {
             crash(seat);
         } else {
             leave(seat, Network.Fate.ARRIVES, true);
         }
         String name = seat.name + ++seat.starts;
-        String instanceId = step.has(0) ? seat.name : null;
-        List<String> topics = SUBSCRIPTIONS.get(step.choice() / 2 % SUBSCRIPTIONS.size());
+        boolean isStatic = step.has(step.kind() == Step.Kind.START_STREAMS ? Chance.STATIC_STREAMS_MEMBER : Chance.STATIC_MEMBER);
+        String instanceId = isStatic ? seat.name : null;
+        List<String> topics = step.pick(Pick.FIRST_SUBSCRIPTION, SUBSCRIPTIONS);
         Client client = switch (step.kind()) {
-            case START_CLASSIC -> new ClassicClient(name, instanceId, topics, cluster, setup.has(Setup.Option.COOPERATIVE), step.has(3));
-            case START_CONSUMER ->
-                new ConsumerClient(name, instanceId, topics, cluster, step.has(3) && step.has(4), step.has(3) && !step.has(4) ? "range" : null);
-            default -> new StreamsClient(name, step.has(1) ? instanceId : null, cluster, setup.has(Setup.Option.STANDBY_TASKS));
+            case START_CLASSIC ->
+                new ClassicClient(name, instanceId, topics, cluster, setup.has(Setup.Option.COOPERATIVE), step.has(Chance.PREFERS_ROUND_ROBIN));
+            case START_CONSUMER -> {
+                ConsumerStyle style = step.pick(Pick.CONSUMER_STYLE, CONSUMER_STYLES);
+                String assignor = style == ConsumerStyle.RANGE_ASSIGNOR ? "range" : null;
+                yield new ConsumerClient(name, instanceId, topics, cluster, style == ConsumerStyle.PATTERN, assignor);
+            }
+            default -> new StreamsClient(name, instanceId, cluster, setup.has(Setup.Option.STANDBY_TASKS));
         };
         journal.note(() -> name + " starts as a " + (client.instanceId == null ? "" : "static ") + client.protocol() + " member");
         seat.client = client;
@@ -229,10 +248,10 @@ final class Simulation {
         if (seat.isSubscribed() && seat.client.epoch > 0 && !seat.ownedSince.isEmpty()) {
             List<TopicPartition> owned = seat.owned();
             Long producerId = step.kind() == Step.Kind.COMMIT ? null : Long.valueOf(step.seat());
-            // The choice selects one partition, or all.
-            for (TopicPartition partition : step.has(3) ? owned : List.of(owned.get(step.choice() / 16 % owned.size()))) {
-                network.send(seat, offsets.commit(seat.client, partition, members.successor(seat, partition), producerId),
-                    step.choice() % 8 > 4 ? Network.Fate.DELAYED : Network.Fate.ARRIVES);
+            List<TopicPartition> committed = step.has(Chance.COMMITS_ALL_PARTITIONS) ? owned : List.of(step.pick(Pick.COMMITTED_PARTITION, owned));
+            Network.Fate fate = step.has(Chance.COMMIT_IS_DELAYED) ? Network.Fate.DELAYED : Network.Fate.ARRIVES;
+            for (TopicPartition partition : committed) {
+                network.send(seat, offsets.commit(seat.client, partition, members.successor(seat, partition), producerId), fate);
             }
         }
     }

@@ -1,10 +1,12 @@
 package fencepost.kafka.histories;
 
+import java.util.List;
+
 /**
  * One step of a history. A step that does not apply does nothing, so every subsequence of a history is a history.
  *
  * @param seat the client's place. A process that restarts there has a new member id, and the same instance id.
- * @param choice selects among the step's variants. 0 is the simplest.
+ * @param choice a random number that decides the step's {@link Chance}s and {@link Pick}s. 0 is the simplest.
  */
 record Step(Kind kind, int seat, int choice) {
     static final int SEATS = 3;
@@ -44,8 +46,68 @@ record Step(Kind kind, int seat, int choice) {
         }
     }
 
-    /** True if this bit of the choice is set. */
-    boolean has(int bit) {
-        return (choice >> bit & 1) == 1;
+    /**
+     * A variation that a step has in {@code cases} out of {@code outOf} cases. It reads the choice from {@code firstBit} on,
+     * so changing a row changes the history of every seed.
+     */
+    enum Chance {
+        // A client starts.
+        STATIC_MEMBER(1, 2, 0),
+        STATIC_STREAMS_MEMBER(1, 4, 0),
+        PREFERS_ROUND_ROBIN(1, 2, 3),
+        PREDECESSOR_CRASHES(1, 2, 5),
+        // DELAY.
+        WAITS_FOR_RESPONSE(1, 4, 0),
+        APPLICATION_IS_BUSY(1, 2, 2),
+        // PAUSE.
+        KEEPS_SENDING_HEARTBEATS(1, 2, 0),
+        // UNSUBSCRIBE and CLOSE.
+        LEAVE_IS_DELAYED(1, 8, 0),
+        // A client's commit, and the end of its transaction.
+        COMMIT_IS_DELAYED(3, 8, 0),
+        COMMITS_ALL_PARTITIONS(1, 2, 3),
+        ABORTS(1, 2, 0),
+        // FAIL_OVER.
+        KEEPS_UNREPLICATED_RECORDS(1, 2, 0),
+        LOADS_SLOWLY(1, 4, 1),
+        // COMPACT.
+        REMOVES_TOMBSTONES(1, 2, 0);
+
+        private final int cases;
+        private final int outOf;
+        private final int firstBit;
+
+        Chance(int cases, int outOf, int firstBit) {
+            this.cases = cases;
+            this.outOf = outOf;
+            this.firstBit = firstBit;
+        }
+    }
+
+    /** A selection from a list whose first item is the simplest. Like a {@link Chance}, it reads the choice from {@code firstBit} on. */
+    enum Pick {
+        FIRST_SUBSCRIPTION(1),
+        CONSUMER_STYLE(3),
+        NEW_SUBSCRIPTION(0),
+        DELAYED_REQUEST(0),
+        ROUNDS(0),
+        COMMITTED_PARTITION(4),
+        TOPIC(0),
+        COMPACTED_QUARTERS(1);
+
+        private final int firstBit;
+
+        Pick(int firstBit) {
+            this.firstBit = firstBit;
+        }
+    }
+
+    /** The highest values count, so that a choice of 0 has no variation. */
+    boolean has(Chance chance) {
+        return (choice >> chance.firstBit) % chance.outOf >= chance.outOf - chance.cases;
+    }
+
+    <T> T pick(Pick pick, List<T> items) {
+        return items.get((choice >> pick.firstBit) % items.size());
     }
 }

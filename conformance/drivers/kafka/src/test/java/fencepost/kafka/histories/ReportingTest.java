@@ -26,8 +26,8 @@ final class ReportingTest {
         steps.add(steps.size() / 2, new Step(Step.Kind.CRASH, 1, 7));
         History shrunk = new History(1, Set.of(Setup.Option.values()), steps).shrink(history ->
             history.options().contains(Setup.Option.COOPERATIVE)
-                && history.steps().stream().anyMatch(step -> step.kind() == Step.Kind.CRASH && step.has(1)));
-        assertEquals(new History(1, Set.of(Setup.Option.COOPERATIVE), List.of(new Step(Step.Kind.CRASH, 1, 2))), shrunk);
+                && history.steps().stream().anyMatch(step -> step.kind() == Step.Kind.CRASH && step.has(Step.Chance.APPLICATION_IS_BUSY)));
+        assertEquals(new History(1, Set.of(Setup.Option.COOPERATIVE), List.of(new Step(Step.Kind.CRASH, 1, 4))), shrunk);
     }
 
     @Test
