@@ -154,7 +154,9 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
         (variant, if is_own { Verdict::Passed } else { replay(document, settings) })
     });
     let verdicts: Vec<_> = verdicts.collect();
-    if let Some(file) = written_file(document).filter(|_| std::env::var_os("FENCEPOST_BLESS").is_some()) {
+    if std::env::var_os("FENCEPOST_BLESS").is_some()
+        && let Some(file) = written_file(document)
+    {
         let passed = verdicts.iter().filter(|(_, verdict)| *verdict == Verdict::Passed);
         return bless(file, &header.holds_for, &passed.map(|(variant, _)| variant.name).collect::<Vec<_>>());
     }

@@ -76,7 +76,10 @@ impl Hook {
 
     /// The error of a run in which the command was called and never worked.
     pub(super) fn failure(&self) -> Option<String> {
-        let problem = self.first_problem.get().filter(|_| !self.has_worked.load(Ordering::Relaxed))?;
+        if self.has_worked.load(Ordering::Relaxed) {
+            return None;
+        }
+        let problem = self.first_problem.get()?;
         Some(format!("the {} command never succeeded. It {problem}", self.flag))
     }
 }

@@ -123,11 +123,11 @@ impl Cluster {
     pub(crate) fn judge(&self, document: &Document, release: Option<Release>) -> Annotated {
         // Ignore `release` for consumer traces. Their variants differ only in the client, and this command tests the
         // broker.
-        let mut judged = match release.filter(|_| document.header().protocol != Protocol::Consumer) {
-            Some(release) => {
+        let mut judged = match release {
+            Some(release) if document.header().protocol != Protocol::Consumer => {
                 release.judge(document, &self.hello, Settings::default(), &mut |trace, _| self.replay(trace))
             }
-            None => self.replay(document),
+            _ => self.replay(document),
         };
         if let Verdict::Failed(failure) = &judged.replay.verdict
             && release.and_then(|release| release.variant(Protocol::Fencing)) == Some(KEEPS_UNSUBSCRIBED)
@@ -237,9 +237,12 @@ impl Cluster {
     /// What makes the run fail although no trace shows it: invalid responses, and commands that never worked.
     pub(crate) fn errors(&self) -> Vec<String> {
         let client = &self.namespace.client;
-        let hooks = self.histories.move_leader.iter().chain(&self.cleaner.command);
-        let hooks = hooks.filter_map(hook::Hook::failure).filter(|_| client.check_cancelled().is_ok());
-        client.describe_invalid_versions().into_iter().chain(hooks).collect()
+        let mut errors = client.describe_invalid_versions();
+        if client.check_cancelled().is_ok() {
+            let hooks = self.histories.move_leader.iter().chain(&self.cleaner.command);
+            errors.extend(hooks.filter_map(hook::Hook::failure));
+        }
+        errors
     }
 
     /// Removes the shared topics and settings. Returns a warning if anything of this run is left.
@@ -251,7 +254,7 @@ impl Cluster {
 
 /// The position that the consumer commits in this step. It is the content of a request, and the expected response.
 fn committed(step: &Step<Consumer>) -> Option<Position> {
-    step.answer.as_ref()?.committed.filter(|_| step.sends.is_empty())
+    if step.sends.is_empty() { step.answer.as_ref()?.committed } else { None }
 }
 
 /// True if a broker receives a request in this step.

@@ -78,7 +78,8 @@ pub(super) fn replay<V: Playable, S: Session<V>>(
             // The next attempt uses an older version of the request.
             continue;
         }
-        let pause = pauses.next().filter(|_| target.is_transient && annotated.replay.verdict != Verdict::Passed);
+        let retries = target.is_transient && annotated.replay.verdict != Verdict::Passed;
+        let pause = if retries { pauses.next() } else { None };
         let Some(pause) = pause else { return target.conclude(annotated, trace.header.decisive) };
         drop(target);
         if let Err(Error::Fault(interrupted)) = namespace.client.wait(pause) {
@@ -129,7 +130,9 @@ impl<V: Playable, S: Session<V>> BrokerTarget<'_, V, S> {
             }
             Verdict::Failed(_) => {
                 annotation.explanation.extend(self.session.as_ref().and_then(S::note));
-                if let Some(request) = request.filter(|_| !self.errors.is_empty()) {
+                if !self.errors.is_empty()
+                    && let Some(request) = request
+                {
                     let message = self.namespace.anonymize(&request.message_suffix());
                     annotation.explanation.push(format!("the error is from {request}{message}"));
                 }

@@ -174,8 +174,11 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     }
     let filtered = !arguments.traces.is_empty() || arguments.at.is_some() || !arguments.protocol.is_empty();
     // A broker claims nothing: only its responses show what it has.
-    let claimed = assessment.run.hello.protocols.iter().filter(|_| !filtered && !arguments.broker.is_set());
-    let claimed = claimed.copied().filter(|protocol| arguments.applies_to(*protocol)).collect();
+    let claimed = if filtered || arguments.broker.is_set() {
+        BTreeSet::new()
+    } else {
+        assessment.run.hello.protocols.iter().copied().filter(|protocol| arguments.applies_to(*protocol)).collect()
+    };
     let subjects = Subjects { named: arguments.protocol.iter().copied().collect(), claimed, ..input.subjects };
     Ok(Outcome { assessment, annotations, subjects, target_noun, filtered, errors: input.errors, notes })
 }
@@ -217,7 +220,8 @@ fn run_target(
                 return cluster.judge(document, arguments.release());
             }
             // A release has another variant in each protocol.
-            let of_release = |name| variants::resolve(document.header().protocol, name).filter(|_| !is_variant(name));
+            let of_release =
+                |name| if is_variant(name) { None } else { variants::resolve(document.header().protocol, name) };
             let variant = settings.variant.map(|name| of_release(name).map_or(name, |variant| variant.name));
             let settings = Settings { variant, ..settings };
             let mut play = |document: &Document, settings: Settings<'_>| {

@@ -132,9 +132,12 @@ fn claim_outputs<'a>(
     inputs: impl Iterator<Item = &'a Path>,
 ) -> (Vec<(&'a Path, Format)>, Vec<String>) {
     let list = arguments.expect.as_deref();
-    let mut outputs = Outputs::reading(inputs.chain(list.filter(|_| !arguments.update_expect)));
+    let read_only = if arguments.update_expect { None } else { list };
+    let mut outputs = Outputs::reading(inputs.chain(read_only));
     let (mut files, mut errors) = (Vec::new(), Vec::new());
-    if let Some(list) = list.filter(|_| arguments.update_expect) {
+    if arguments.update_expect
+        && let Some(list) = list
+    {
         errors.extend(outputs.claim_update(list).map_err(|error| cannot_write(list, &error)).err());
     }
     let reports =

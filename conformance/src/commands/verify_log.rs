@@ -143,8 +143,9 @@ impl Run<'_> {
         let directories = &log_dir.directories;
         let other_log_dir = self.arguments.compare.as_deref();
         let twin = |path: &PathBuf| Some(other_log_dir?.join(path.file_name()?)).filter(|twin| twin.exists());
-        if let Some(other) =
-            other_log_dir.filter(|_| !directories.is_empty() && directories.iter().all(|path| twin(path).is_none()))
+        if !directories.is_empty()
+            && directories.iter().all(|path| twin(path).is_none())
+            && let Some(other) = other_log_dir
         {
             return self
                 .error(other, &format!("{} is not a log.dirs folder with any of these partitions", other.display()));
@@ -223,7 +224,8 @@ impl Run<'_> {
             Ok(inspection) => inspection,
             Err(error) => return self.error(path, &with_advice(&error)),
         };
-        self.print(&inspection.brief().filter(|_| brief).unwrap_or_else(|| format!("{inspection}\n")));
+        let line = if brief { inspection.brief() } else { None };
+        self.print(&line.unwrap_or_else(|| format!("{inspection}\n")));
         self.checked_anything = true;
         self.enter(inspection.exit());
         inspection.errors.iter().for_each(|error| enter_error(&mut self.ledger, printable(&with_advice(error))));

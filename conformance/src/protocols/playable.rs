@@ -248,7 +248,10 @@ pub(super) fn differ<T: PartialEq + ?Sized>(
     got: Option<&T>,
     phrase: fn(&T) -> String,
 ) -> Option<Difference> {
-    let expected = expected.filter(|_| expected != got)?;
+    if expected == got {
+        return None;
+    }
+    let expected = expected?;
     let got = got.map_or_else(|| "nothing".to_owned(), phrase);
     Some(Difference { part: part.to_owned(), expected: phrase(expected), got })
 }

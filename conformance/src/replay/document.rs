@@ -51,8 +51,8 @@ pub(crate) fn replay_annotated(
     {
         return Replay::inconclusive(format!("the target can't be set to {variant}")).into();
     }
-    let own_slip = header.mutant.as_deref().filter(|_| settings.variant.is_none());
-    let slip = settings.slip.or(own_slip).filter(|_| settable);
+    let own_slip = if settings.variant.is_none() { header.mutant.as_deref() } else { None };
+    let slip = if settable { settings.slip.or(own_slip) } else { None };
     let settings = Settings { variant, slip, only: settings.only };
     with_trace!(document, |trace, target, _| match target(implementation) {
         Some(mut target) => replay_without(None, trace, hello, &mut *target, settings),

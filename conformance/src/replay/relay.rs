@@ -74,7 +74,7 @@ impl<V: Playable> Relay<V> {
         for (name, message) in &step.sends {
             let place_of = labels.iter().position(|(_, got)| *got == message);
             let label = place_of.map(|found| labels.remove(found).0.clone());
-            let reply_to = request.clone().filter(|_| V::is_reply(message));
+            let reply_to = if V::is_reply(message) { request.clone() } else { None };
             let sent = Sent { from: place.clone(), content: message.clone(), label, reply_to };
             self.sent.insert((name.clone(), V::receiver(message).clone()), sent);
         }

@@ -81,7 +81,7 @@ impl<'a> Summary<'a> {
             let reasons = self.inconclusive_among(|result| result.protocol == protocol);
             let of_protocol = self.assessment.planned().filter(|result| result.protocol == protocol);
             let faults = group_broken(of_protocol, self.annotations);
-            let worst = faults.iter().max_by_key(|results| results.len()).filter(|_| broken > decided);
+            let worst = if broken > decided { faults.iter().max_by_key(|results| results.len()) } else { None };
             if let Some(results) = worst
                 && let Some(Verdict::Broken(breakdown)) = &results[0].verdict
                 && reasons.first().is_none_or(|(_, ids)| ids.len() <= broken)
@@ -93,7 +93,7 @@ impl<'a> Summary<'a> {
             }
             sentence
         };
-        self.protocols().filter(|_| self.is_of_broker()).map(describe).collect()
+        if self.is_of_broker() { self.protocols().map(describe).collect() } else { Vec::new() }
     }
 
     /// The exit code, and its reasons other than the verdicts of single traces.

@@ -149,7 +149,9 @@ impl<'a> Contents<'a> {
         let mut aborts = std::mem::take(&mut self.aborts);
         let valid_starts = std::mem::take(&mut self.valid_starts);
         let mut unmarked = self.transactions.end_of_segment(before.into_iter().flatten().map(marker_of)).into_iter();
-        let after = indexes::aborted(&path).ok().filter(|_| !segment.is_gone());
+        let after = indexes::aborted(&path).ok();
+        // A running broker can replace the segment at any time, so this check follows the read.
+        let after = if segment.is_gone() { None } else { after };
         let (Some(before), Some(after)) = (before, after) else {
             for rule in [Rule::S9, Rule::S11] {
                 problems.skip(rule, "a segment or its transaction index is damaged or was replaced");

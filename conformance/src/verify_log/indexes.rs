@@ -67,7 +67,9 @@ impl Index {
     /// Takes the next batch, which starts at `position` with the offset `first`.
     pub(super) fn take(&mut self, batch: &LogBatch<'_>, position: u64, first: i64) {
         self.max_timestamp = self.max_timestamp.max(batch.max_timestamp().0);
-        while let Some(&(offset, target)) = self.entries.get(self.matched).filter(|_| !self.mismatch) {
+        while !self.mismatch
+            && let Some(&(offset, target)) = self.entries.get(self.matched)
+        {
             let previous = self.entries[..self.matched].last().map(|(offset, _)| *offset);
             let agrees = match target {
                 // Older brokers index several batches at once, under the last offset of the last one.

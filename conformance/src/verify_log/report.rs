@@ -59,8 +59,10 @@ impl Report {
         for Finding { rule, file, position, offset, text } in &self.findings {
             problems.add(Problem::new(*rule, file, *position, *offset, text.clone()));
         }
-        for rule in [Rule::S13, Rule::N2].into_iter().filter(|_| self.first_dirty.is_none()) {
-            problems.skip(rule, "no cleaner checkpoint");
+        if self.first_dirty.is_none() {
+            for rule in [Rule::S13, Rule::N2] {
+                problems.skip(rule, "no cleaner checkpoint");
+            }
         }
         let mut out = String::new();
         // Writing to a string does not fail.

@@ -146,9 +146,13 @@ impl Scan<'_> {
             self.errors.push(VerifyError::Io { path: segment.log.clone(), source });
             self.lose_track("a segment cannot be read");
         }
-        let indexes = self.indexes.drain(..).filter(|_| self.segment_is_intact);
-        self.problems.extend(indexes.filter_map(|index| index.finish(self.log_end)));
-        self.contents.end_segment(segment, aborted.as_deref().filter(|_| self.segment_is_intact), &mut self.problems);
+        if self.segment_is_intact {
+            self.problems.extend(self.indexes.drain(..).filter_map(|index| index.finish(self.log_end)));
+            self.contents.end_segment(segment, aborted.as_deref(), &mut self.problems);
+        } else {
+            self.indexes.clear();
+            self.contents.end_segment(segment, None, &mut self.problems);
+        }
     }
 
     fn batches(
@@ -217,7 +221,9 @@ impl Scan<'_> {
         };
         self.counts.records += records.len() as u64;
         // In formats 0 and 1, the header has only the last offset.
-        if let Some(record) = records.first().filter(|_| batch.is_legacy()) {
+        if batch.is_legacy()
+            && let Some(record) = records.first()
+        {
             first = record.offset.0;
         }
         if let Some(record) = records.iter().find(|record| record.offset.0 > last) {

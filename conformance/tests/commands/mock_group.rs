@@ -27,8 +27,10 @@ impl Group {
 
     pub(crate) fn sync(&mut self, request: m::SyncGroupRequest) -> m::SyncGroupResponse {
         let error_code = self.check(&request.member_id, request.generation_id);
-        for share in request.assignments.into_iter().filter(|_| error_code == 0) {
-            self.members.insert(share.member_id.to_string(), share.assignment);
+        if error_code == 0 {
+            for share in request.assignments {
+                self.members.insert(share.member_id.to_string(), share.assignment);
+            }
         }
         let assignment = self.members.get(request.member_id.as_str()).cloned().unwrap_or_default();
         m::SyncGroupResponse::default().with_error_code(error_code).with_assignment(assignment)

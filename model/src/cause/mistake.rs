@@ -88,7 +88,8 @@ impl Mistake {
                 ("Kafka errs", step, format!("{} ({}).", bug.title.trim_end_matches('.'), bug.label()))
             }
             Cause::Limit(limit) => {
-                let events = case.as_ref().filter(|_| fork.is_none()).map(Case::events).unwrap_or_default();
+                let events = if fork.is_none() { case.as_ref().map(Case::events) } else { None };
+                let events = events.unwrap_or_default();
                 let triggered =
                     (1..events.len().min(story.frames.len())).find(|step| limit.trigger().is_on(&events[..=*step]));
                 let lead = if limit.finding().is_some() { "A known finding shows" } else { "A known limit shows" };

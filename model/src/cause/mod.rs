@@ -92,7 +92,7 @@ impl Cause {
 
     /// The known limit that a violation with a new cause resembles. The repair may only move that limit to larger bounds.
     pub(crate) fn similar_limit(&self, case: &Case) -> Option<&'static Limit> {
-        Self::without_repair(case).limit().filter(|_| matches!(self, Self::Design(_)))
+        if matches!(self, Self::Design(_)) { Self::without_repair(case).limit() } else { None }
     }
 
     /// The cause of a violation that `repair` removes. Of the causes with that fix whose triggers are on the path, the most

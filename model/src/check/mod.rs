@@ -212,7 +212,10 @@ fn run_of(
         rest.skip(item.subject.as_ref(), unchecked & !counted.failed);
         report.verdicts[first].statement = rest.caveat();
     }
-    let mut warnings: Vec<_> = unviolated.iter().filter(|_| named).flat_map(|rest| rest.warnings(&|_| true)).collect();
+    let mut warnings = Vec::new();
+    if named && let Some(rest) = &unviolated {
+        warnings.extend(rest.warnings(&|_| true));
+    }
     if let Some(own) = own {
         warnings.extend(own.judge(results, unviolated.as_ref(), &mut report.verdicts[verdicts.clone()]));
     }
@@ -229,7 +232,7 @@ fn run_of(
         decider,
         verdicts,
         unviolated,
-        complete_depth: counted.progress.depth.checked_sub(1 + open_levels).filter(|_| by_levels),
+        complete_depth: if by_levels { counted.progress.depth.checked_sub(1 + open_levels) } else { None },
         own: own.is_some(),
         bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
         file: own.and_then(|own| own.file.clone()),

@@ -85,7 +85,10 @@ impl OwnCheck {
     pub(super) fn missing_evidence(&self, results: &Results) -> Option<String> {
         let (subject, counted) = (self.custom.subject.as_ref(), results.counted.as_ref()?);
         let states_coverage = self.expected.verdicts.values().any(|one| *one == ExpectedVerdict::NotExercised);
-        let idleness = idleness(subject, counted).filter(|_| counted.failed == 0 && !states_coverage)?;
+        if counted.failed != 0 || states_coverage {
+            return None;
+        }
+        let idleness = idleness(subject, counted)?;
         let change = if subject.walks().is_some() { "Take more or longer walks, or set" } else { "Set" };
         Some(format!("{idleness}. {change} bounds that allow work or a fault; --print-config lists the keys."))
     }

@@ -238,7 +238,10 @@ pub(super) fn collect(
         if expected || counted.failed >> index & 1 == 1 {
             let found = shortest(index);
             // While the matrix is rewritten, no violation is unexpected.
-            if let Some(path) = found.path.as_ref().filter(|_| !expected && !options.bless) {
+            if !expected
+                && !options.bless
+                && let Some(path) = found.path.as_ref()
+            {
                 results.narrated.insert(index, item.subject.narrate(path).expect("the search found this path"));
             }
             results.shortest.insert(index, found);

@@ -17,7 +17,10 @@ pub(crate) fn idleness(subject: &dyn Subject, counted: &Counted) -> Option<Strin
     let Some(seen) = subject.observed() else {
         return (counted.progress.unique <= 1).then(|| "No step was possible".to_owned());
     };
-    let missing = seen.missing_work().filter(|_| !seen.faults.iter().any(|fault| seen.has(fault)))?;
+    if seen.faults.iter().any(|fault| seen.has(fault)) {
+        return None;
+    }
+    let missing = seen.missing_work()?;
     Some(format!("{missing}, and no fault occurred"))
 }
 

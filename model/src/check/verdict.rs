@@ -349,7 +349,7 @@ fn labels_met(item: &Item, results: &Results, full: bool) -> Vec<(&'static str, 
 
 fn antecedents_met(item: &Item, results: &Results, full: bool) -> Vec<(&'static str, bool)> {
     let counts = full || item.subject.tier() == crate::engine::protocol::Tier::Smoke;
-    let applied = results.counted.as_ref().filter(|_| counts).map_or(0, |counted| counted.applied);
+    let applied = if counts { results.counted.as_ref().map_or(0, |counted| counted.applied) } else { 0 };
     let properties = item.subject.properties();
     properties.iter().enumerate().map(|(index, property)| (property.id, applied & (1 << index) != 0)).collect()
 }

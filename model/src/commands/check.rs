@@ -221,7 +221,7 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     let questions = flags.overrides.files.iter().flat_map(|path| config_file::files_in(path).unwrap_or_default());
     let mut outputs = Outputs::reading(questions.chain(args.hosts.clone()).chain(matrices));
     let runs = !args.list && !flags.print_config;
-    let paths = [&args.report, &flags.junit, &flags.markdown].map(|path| path.as_deref().filter(|_| runs));
+    let paths = [&args.report, &flags.junit, &flags.markdown].map(|path| if runs { path.as_deref() } else { None });
     let reports = Reports::claim(paths, &mut outputs)?;
     let outcome = check(args, flags, registry, directory.as_deref(), &reports);
     let Some(outcome) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))? else {

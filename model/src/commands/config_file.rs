@@ -194,7 +194,9 @@ pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
     for (property, verdict) in &expected.verdicts {
         let _ = writeln!(out, "  {}: {verdict}", subject.property_name(subject.properties()[*property].id));
     }
-    if let Some(starter) = starter.filter(|_| expected.verdicts.is_empty()) {
+    if expected.verdicts.is_empty()
+        && let Some(starter) = starter
+    {
         let _ = writeln!(out, "  {}: {}", starter.property, ExpectedVerdict::Holds);
     }
     out

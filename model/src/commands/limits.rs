@@ -66,7 +66,9 @@ impl Watchdog {
             while stopped.recv_timeout(WATCH_INTERVAL) == Err(RecvTimeoutError::Timeout) {
                 let cut = limits.reached(0);
                 overdue = if cut.is_some() { overdue + 1 } else { 0 };
-                if let Some(cut) = cut.filter(|_| overdue > GRACE_INTERVALS) {
+                if overdue > GRACE_INTERVALS
+                    && let Some(cut) = cut
+                {
                     let message = format!("cut short ({cut}), and the search did not stop; a step may be stuck");
                     before_exit(&message);
                     super::warn(&message);

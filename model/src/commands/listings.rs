@@ -113,7 +113,9 @@ fn list(
         }
         sections.push(out);
     }
-    if let Some(name) = arguments.protocol.as_ref().filter(|_| sections.is_empty()) {
+    if sections.is_empty()
+        && let Some(name) = arguments.protocol.as_ref()
+    {
         return Err(
             UnknownName::new("protocol", name, registry.protocols.iter().map(|entry| entry.name.to_owned())).into()
         );

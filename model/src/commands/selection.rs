@@ -88,7 +88,10 @@ impl Selection {
 /// The bug with this name, unless the name already means a configuration, a modelled finding, a file or a trace.
 pub(super) fn known(name: &str, registry: &Registry) -> Option<Known> {
     let has_findings = FINDINGS.iter().any(|finding| registry.finding(finding.name).is_some());
-    Known::named(name).filter(|_| has_findings && registry.finding(name).is_none() && !Path::new(name).is_file())
+    if !has_findings || registry.finding(name).is_some() || Path::new(name).is_file() {
+        return None;
+    }
+    Known::named(name)
 }
 
 /// The name and the property that select the bug's counterexample, if a model has one.

@@ -120,7 +120,9 @@ impl Arguments {
             |finding: &&Finding| path.as_ref().is_some_and(|path| is_stored(finding, subject.as_ref(), path));
         let finding = registry.finding(name).filter(is_unchanged);
         // A finding's trace stays its shortest path.
-        if let Some((configuration, story)) = finding.filter(|_| self.format != Output::Yaml).map(Finding::story) {
+        if self.format != Output::Yaml
+            && let Some((configuration, story)) = finding.map(Finding::story)
+        {
             (subject, path) = (registry.resolve(configuration)?, Some(story.parse().map_err(RenderError::Path)?));
         }
         let (subject, detail) = (subject.as_ref(), if self.verbose { Detail::Full } else { Detail::Changes });

@@ -108,7 +108,8 @@ impl View {
     /// A property as Stateright's page expects it. `found` is the path of its counterexample, or null.
     fn entry(&self, id: &str, found: &Value, rest: Option<&Unviolated>, place: &str) -> Value {
         let title = self.subject.property_title(id);
-        let words = match rest.filter(|_| found.is_null()).map(|rest| rest.standing(id)) {
+        let standing = if found.is_null() { rest.map(|rest| rest.standing(id)) } else { None };
+        let words = match standing {
             None | Some(Standing::Holds) => return json!(["Always", title, found]),
             Some(standing @ Standing::NotExercised) => format!("{standing}{place}"),
             Some(standing) => standing.to_string(),
@@ -128,7 +129,7 @@ impl View {
         );
         let mut properties = self.subject.properties();
         properties.sort_by_key(|property| !violated.contains(property));
-        let internal = self.subject.internal().filter(|_| story.is_some());
+        let internal = if story.is_some() { self.subject.internal() } else { None };
         let facts = internal.map(|internal| Facts { failed: 0, ..internal.facts_after(&internal.script(path)) });
         let rest = facts.map(|facts| Unviolated::new(self.subject.as_ref(), facts, false));
         state["properties"] = properties

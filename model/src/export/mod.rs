@@ -113,7 +113,7 @@ impl Contained {
     /// the program.
     fn read(options: &Options, protocol: &str) -> Result<Self, ExportError> {
         let path = Self::file(options, protocol);
-        let embedded = crate::embedded::Files::of(protocol).filter(|_| options.goals == options.directory);
+        let embedded = if options.goals == options.directory { crate::embedded::Files::of(protocol) } else { None };
         let Some(bytes) = directory::read(&path)?.or(embedded.map(|files| files.goals.into())) else {
             return Ok(Self::default());
         };

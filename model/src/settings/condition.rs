@@ -93,7 +93,8 @@ impl Settings {
         let met =
             if each.contains(&Some(false)) { Some(false) } else { each.iter().all(Option::is_some).then_some(true) };
         let own = || all.iter().flat_map(|one| &one.values);
-        let of_limits = limits.iter().filter(|_| other.is_some()).flat_map(|one| &one.values);
+        let other_limits = if other.is_some() { limits.as_slice() } else { &[] };
+        let of_limits = other_limits.iter().flat_map(|one| &one.values);
         let is_partly_unknown = all.iter().any(|one| !one.is_complete);
         // Nobody leaves the replication factor to Kafka's default.
         let is_usual = default_meets && setting.name != "replication.factor";
@@ -104,7 +105,7 @@ impl Settings {
             claim: condition,
             checked_on: Vec::new(),
             effect,
-            met: met.filter(|_| effect != Effect::None),
+            met: if effect == Effect::None { None } else { met },
             values: described(setting, own().chain(of_limits)),
             meeting: described(setting, own().filter(|value| meets(&known(value), default))),
             is_partly_unknown,

@@ -9,7 +9,7 @@ const IMAGES: [&str; 5] = ["kafka", "kafka-native", "cp-kafka", "cp-server", "co
 /// Empty if the document is of no known kind.
 pub(super) fn sections(document: &Node) -> Vec<Section> {
     let kind = document.text_at(&["kind"]).unwrap_or_default();
-    let items = document.get(&["items"]).filter(|_| kind.ends_with("List"));
+    let items = if kind.ends_with("List") { document.get(&["items"]) } else { None };
     items.map_or_else(|| of_object(document), |list| list.items().iter().flat_map(|item| of_object(item)).collect())
 }
 

@@ -187,8 +187,9 @@ impl Settings {
         let of_cluster = self.get(Role::Cluster, "", setting);
         let of_node = |node: &Entity, has_default: bool| {
             let own_dynamic = || self.get(Role::Dynamic, node.id.as_deref()?, setting);
-            let dynamic = own_dynamic().or_else(|| of_cluster.clone()).filter(|_| !node.is_running);
-            let default = || Value::default_of(setting, setting.broker_name(), release).filter(|_| has_default);
+            let dynamic = if node.is_running { None } else { own_dynamic().or_else(|| of_cluster.clone()) };
+            let default =
+                || if has_default { Value::default_of(setting, setting.broker_name(), release) } else { None };
             dynamic.or_else(|| node.get(setting)).or_else(default)
         };
         let roles: &[Role] = match setting.reader(release) {

@@ -67,7 +67,8 @@ impl Settings {
     fn add(&mut self, holder: &Holder<'_>, key: &str, pair: &Pair) -> Result<(), String> {
         let Holder { file, role, name, place: section, .. } = *holder;
         let place = format!("{file}:{}", pair.line);
-        let Some(setting) = Setting::named(key).filter(|_| role != Role::Other) else {
+        let setting = if role == Role::Other { None } else { Setting::named(key) };
+        let Some(setting) = setting else {
             self.ignored += 1;
             return Ok(());
         };
@@ -98,7 +99,8 @@ impl Settings {
             Origin::Unresolved => None,
             _ => Some(setting.parse(&pair.value).map_err(|allowed| unreadable(&place, setting, key, pair, &allowed))?),
         };
-        let (source, file) = (holder.topic.clone().filter(|_| role == Role::Topic).unwrap_or(place), self.files.len());
+        let source = if role == Role::Topic { holder.topic.clone().unwrap_or(place) } else { place };
+        let file = self.files.len();
         let values = self.entity(role, name).values.entry(setting.name).or_default();
         // Within a file, the last line counts.
         values.retain(|value| value.file != file);

@@ -161,7 +161,7 @@ impl Setting {
     pub(crate) fn default(&self, release: KafkaRelease) -> Option<&'static str> {
         let applies = |since: &str| KafkaRelease::named(since).expect("a known release") <= release;
         let default = self.defaults.iter().rfind(|(since, _)| applies(since)).map(|(_, value)| *value);
-        default.filter(|_| !self.until.is_some_and(applies))
+        if self.until.is_some_and(applies) { None } else { default }
     }
 
     pub(super) fn reader(&self, release: KafkaRelease) -> Reader {

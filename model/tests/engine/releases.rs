@@ -60,7 +60,10 @@ fn each_listed_bug_has_a_counterexample_with_the_other_bugs_of_its_release() {
         ];
         let releases = candidates.map(|name| KafkaRelease::named(name).expect("a release"));
         let release = releases.into_iter().rfind(|release| bug.affects(*release)).expect("an affected release");
-        let mutant = bug.mutant.as_ref().filter(|_| bug.alone).map(|mutant| format!("+{mutant}")).unwrap_or_default();
+        let mutant = match &bug.mutant {
+            Some(mutant) if bug.alone => format!("+{mutant}"),
+            _ => String::new(),
+        };
         let show =
             format!("show {}/{release}{mutant}/{bounds} --violates {property} --state-limit 2000000", bug.protocol);
         expect(&folder, &show, 0, &["fails in"]);

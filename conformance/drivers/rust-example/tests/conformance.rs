@@ -42,7 +42,8 @@ impl Target<Fencing> for Toy {
         else {
             return Ok(Decision::Skipped("the toy checks only non-transactional commits of the latest version".to_owned()));
         };
-        let Some(given) = question.given.members.get(name).filter(|_| epoch.0 >= 0) else {
+        let member = if epoch.0 >= 0 { question.given.members.get(name) } else { None };
+        let Some(given) = member else {
             return Ok(Decision::Skipped("the toy checks only commits from group members".to_owned()));
         };
         let owned = given.assigned.iter().chain(&given.pending_revocation);

@@ -54,9 +54,10 @@ pub enum OnFetchReply {
 #[must_use]
 pub fn on_fetch_reply(rules: Rules, fetching: Fetching<'_>, error: Option<ReadError>) -> OnFetchReply {
     // A reset or validation has started since the request, so the response is obsolete.
-    let Some(position) = fetching.position.filter(|_| fetching.state == FetchState::Fetching) else {
+    if fetching.state != FetchState::Fetching {
         return OnFetchReply::Ignore;
-    };
+    }
+    let Some(position) = fetching.position else { return OnFetchReply::Ignore };
     // Leader epochs restart in a recreated topic, so an equal epoch identifies the leader only within one topic id.
     let other_topic = fetching.sent.topic.is_some() && fetching.sent.topic != position.topic;
     // The Java client compares only offsets, so it accepts late records from a former leader. The fixed variant also

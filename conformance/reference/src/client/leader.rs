@@ -218,7 +218,7 @@ impl Broker {
             has_log: true,
         };
         // Mutant: `ClientNotFenced` ignores the request's leader epoch.
-        let requested = requested.filter(|_| !self.slips(Slip::ClientNotFenced));
+        let requested = if self.slips(Slip::ClientNotFenced) { None } else { requested };
         Ok(check_leader_epoch(local, requested, leader_required)?)
     }
 

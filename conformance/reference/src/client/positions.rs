@@ -20,13 +20,14 @@ impl Client {
     /// epoch and so could never catch up with it.
     pub(super) fn raise_last_seen(&mut self, epoch: Option<LeaderEpoch>) {
         let comparable = !self.setup.old_brokers || self.slips(Slip::UnreliableEpochUsed);
-        self.metadata.raise_last_seen(self.setup.rules, epoch.filter(|_| comparable));
+        self.metadata.raise_last_seen(self.setup.rules, if comparable { epoch } else { None });
     }
 
     /// Handles the application's `seek`. Its epoch counts as seen, so the client will not contact a leader of an older
     /// epoch.
     pub(super) fn seek(&mut self, place: Place, nearest: bool) {
-        let epoch = place.epoch.filter(|_| self.has_epochs()).or(self.epoch_of_sought(place.offset));
+        let given = if self.has_epochs() { place.epoch } else { None };
+        let epoch = given.or(self.epoch_of_sought(place.offset));
         self.raise_last_seen(epoch);
         let leader = self.metadata.current_leader();
         // Mutant: `SeekNotValidated` fetches without validating.
@@ -92,7 +93,7 @@ impl Client {
 
     /// Sets the position to the group's committed offset.
     pub(super) fn resume_from_commit(&mut self, place: Place) {
-        let epoch = place.epoch.filter(|_| self.has_epochs());
+        let epoch = if self.has_epochs() { place.epoch } else { None };
         self.raise_last_seen(epoch);
         // Mutant: `CommittedNotValidated` fetches without validating.
         let validates = !self.slips(Slip::CommittedNotValidated);
@@ -168,7 +169,9 @@ impl Client {
         }
         if position.leader != leader {
             position.leader = leader;
-            partition.preferred = partition.preferred.filter(|_| keeps_preferred);
+            if !keeps_preferred {
+                partition.preferred = None;
+            }
         }
         partition.state = next;
         partition.walk = None;

@@ -245,7 +245,7 @@ impl Client {
             walk: None,
             preferred: None,
             nearest: false,
-            history: History::from_entries(history.into_iter().filter(|_| kept)),
+            history: if kept { History::from_entries(history) } else { History::default() },
         });
     }
 
@@ -261,11 +261,14 @@ impl Client {
     fn update_metadata(&mut self, leader: Option<BrokerId>, epoch: Option<LeaderEpoch>, topic: TopicId) {
         // Mutant: `UnreliableEpochUsed` trusts the epochs of old brokers (KAFKA-9840).
         let relied_on = !self.setup.old_brokers || self.slips(Slip::UnreliableEpochUsed);
-        let epoch = epoch.filter(|_| relied_on && self.has_epochs());
+        let epoch = if relied_on && self.has_epochs() { epoch } else { None };
         let before = self.metadata.topic();
         self.metadata.update(self.setup.rules, Heard { leader, epoch, topic });
         let changed = before.is_some() && before != self.metadata.topic();
-        if let Some(partition) = self.partition.as_mut().filter(|_| changed && self.setup.rules.position_has_topic()) {
+        if changed
+            && self.setup.rules.position_has_topic()
+            && let Some(partition) = self.partition.as_mut()
+        {
             // Epochs restart in a recreated topic, so the remembered ones say nothing about it.
             partition.history = History::default();
             if let Some(position) = &mut partition.position {
@@ -292,13 +295,13 @@ impl Client {
     #[must_use]
     pub fn position(&self) -> Option<Position> {
         let partition = self.partition.as_ref()?;
-        partition.position.filter(|_| partition.state.has_position())
+        if partition.state.has_position() { partition.position } else { None }
     }
 
     /// Returns the offset that the application would get from `position()`. It is `None` until the client is fetching.
     #[must_use]
     pub fn confirmed_offset(&self) -> Option<Offset> {
-        self.position().filter(|_| self.fetch_state() == FetchState::Fetching).map(|position| position.offset)
+        if self.fetch_state() == FetchState::Fetching { self.position().map(|position| position.offset) } else { None }
     }
 
     /// Returns the offset and epoch that the client would commit now.
@@ -306,14 +309,14 @@ impl Client {
     pub fn committed(&self) -> Option<Place> {
         let position = self.position()?;
         // Mutant: `CommitsWithoutEpoch` omits the epoch (KAFKA-19902).
-        let epoch = position.offset_epoch.filter(|_| !self.slips(Slip::CommitsWithoutEpoch));
+        let epoch = if self.slips(Slip::CommitsWithoutEpoch) { None } else { position.offset_epoch };
         Some(Place { offset: position.offset, epoch })
     }
 
     /// Returns the epochs of the consumed records, if the variant keeps them.
     #[must_use]
     pub fn history(&self) -> Option<&History> {
-        self.partition.as_ref().map(|partition| &partition.history).filter(|_| self.setup.rules.remembers())
+        if self.setup.rules.remembers() { self.partition.as_ref().map(|partition| &partition.history) } else { None }
     }
 
     /// Fails all requests in flight, without polling.

@@ -65,7 +65,10 @@ impl Client {
         };
         let Some(partition) = self.partition.as_ref().filter(|partition| fetches(partition.state)) else { return };
         let Some(position) = partition.position else { return };
-        let Some(leader) = position.leader.leader.filter(|_| position.offset >= Offset(0)) else { return };
+        let Some(leader) = position.leader.leader else { return };
+        if position.offset < Offset(0) {
+            return;
+        }
         let to = partition.preferred.unwrap_or(leader);
         let is_fetch = |(broker, asked): &(BrokerId, Asked)| *broker == to && matches!(asked, Asked::Records(..));
         if self.outstanding.values().any(is_fetch) {
@@ -75,8 +78,8 @@ impl Client {
         let question = Fetch {
             offset: position.offset,
             current_leader_epoch: position.leader.epoch,
-            last_epoch: position.offset_epoch.filter(|_| rules.leader_detects() && !self.setup.old_brokers),
-            topic: self.metadata.topic().filter(|_| rules.has_topic_id()),
+            last_epoch: if rules.leader_detects() && !self.setup.old_brokers { position.offset_epoch } else { None },
+            topic: if rules.has_topic_id() { self.metadata.topic() } else { None },
         };
         let sent = Position { topic: question.topic, ..position };
         self.ask(to, Asked::Records(sent), Question::Fetch(question));
@@ -190,12 +193,12 @@ impl Client {
         let position = partition.position.as_mut()?;
         let consumed = consume(rules, position.offset, fetched, read_committed);
         for (epoch, offset) in &consumed.passed {
-            let epoch = epoch.filter(|_| has_epochs);
+            let epoch = if has_epochs { epoch } else { None };
             if let Some(epoch) = epoch {
                 partition.history.read(epoch, *offset);
             }
             position.offset = offset.next();
-            position.offset_epoch = epoch.filter(|_| keeps_epoch);
+            position.offset_epoch = if keeps_epoch { epoch } else { None };
         }
         (!consumed.handed_out.is_empty()).then_some(Returned::Records(consumed.handed_out))
     }
@@ -284,9 +287,9 @@ impl Client {
             Ok(_) if !awaited && !self.slips(Slip::LateOffsetUsed) => {}
             Ok(found) => {
                 let leader = self.metadata.current_leader();
-                let epoch = found.epoch.filter(|_| self.has_epochs());
+                let epoch = if self.has_epochs() { found.epoch } else { None };
                 self.raise_last_seen(epoch);
-                let taken = epoch.filter(|_| self.setup.rules.reset_epoch == ResetEpoch::Taken);
+                let taken = if self.setup.rules.reset_epoch == ResetEpoch::Taken { epoch } else { None };
                 self.go_to(found.offset, taken, leader, false);
             }
         }
@@ -305,7 +308,7 @@ impl Client {
             _ if !end.is_defined() => (Offset(0), None),
             Some(history) => {
                 let part = divergence(history, place.offset, end);
-                let before = history.epoch_before(part.offset).filter(|_| !part.finished);
+                let before = if part.finished { None } else { history.epoch_before(part.offset) };
                 (part.offset, before)
             }
             None => (end.end_offset.min(place.offset), None),

@@ -34,10 +34,11 @@ pub fn on_leader(
     now: LeaderAndEpoch,
 ) -> OnLeader {
     // Without a position there is nothing to validate.
+    let Some(position) = position else { return OnLeader::Ignore };
     // Mutant: `ResetKeepsPosition` treats a pending reset as a position (KAFKA-10123).
-    let Some(position) = position.filter(|_| state.has_position() || rules.slips(Slip::ResetKeepsPosition)) else {
+    if !state.has_position() && !rules.slips(Slip::ResetKeepsPosition) {
         return OnLeader::Ignore;
-    };
+    }
     // The same broker in a new epoch counts as a new leader, because another may have led in between.
     // Mutant: `SameLeaderNotValidated` compares only the broker.
     let same =

@@ -34,7 +34,7 @@ impl ConsumerGroup {
         assert!(self.assignment_epoch() <= self.group_epoch(), "the target assignment is newer than the group");
         let mut owners = BTreeMap::new();
         for (id, member) in &self.members {
-            let Some(current) = member.current.as_ref().filter(|_| member.metadata.is_some()) else {
+            let (Some(current), Some(_)) = (&member.current, &member.metadata) else {
                 panic!("a record of member {id} is missing");
             };
             assert!(current.member_epoch <= self.assignment_epoch(), "{id} is ahead of the target assignment");

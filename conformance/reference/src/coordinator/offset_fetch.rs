@@ -79,7 +79,7 @@ fn fetch_one(
         return FetchedOffset { error: ErrorCode::UnstableOffsetCommit, ..none };
     }
     // A recreated topic must not inherit the old one's offset. A fetch of all offsets names no topic id to compare with.
-    let requested = topics.id(partition.topic.as_str()).filter(|_| request.partitions.is_some());
+    let requested = if request.partitions.is_some() { topics.id(partition.topic.as_str()) } else { None };
     let same_topic = |stored: Uuid| stored == Uuid::ZERO || requested.is_none_or(|id| id == stored);
     match state.offsets.committed_at(&request.group_id, partition).filter(|stored| same_topic(stored.value.topic_id)) {
         Some(stored) => FetchedOffset {

@@ -192,7 +192,9 @@ impl Controller {
         self.register_change(broker, |known| known.fenced &= !unfences);
         self.books.lapsed.remove(&broker);
         // Kafka reads an empty list of directories as no change.
-        if let Some(directory) = failed.filter(|_| online.len() > 1) {
+        if online.len() > 1
+            && let Some(directory) = failed
+        {
             self.books.online.entry(broker).or_default().remove(&directory);
         }
         Ok(())
@@ -244,7 +246,7 @@ impl Controller {
         let original = without(&replicas, &adding);
         if isr.is_empty() {
             // No original replica is known to be in sync, so reverting amounts to an unclean election.
-            let first = original.first().filter(|_| self.setup.unclean_election);
+            let first = if self.setup.unclean_election { original.first() } else { None };
             isr.push(*first.ok_or(ErrorCode::InvalidReplicaAssignment)?);
         }
         // Mutant: `CancelKeepsAdded` only ends the reassignment.
@@ -259,17 +261,19 @@ impl Controller {
         // Mutant: `MinimumKeepsElr` writes no `ClearElrRecord` (KAFKA-16540).
         let is_written = (self.setup.elr || fixes.elr_drains) && self.setup.slip != Some(Slip::MinimumKeepsElr);
         if is_written && (!elr.is_empty() || self.last_known().is_some()) {
-            let kept = self
-                .state
-                .last_known
-                .or(elr.first().copied())
-                .filter(|_| fixes.clearing_keeps_last_leader && self.state.isr.is_empty());
-            let complete = self.complete_replica().filter(|_| fixes.clearing_keeps_one_eligible);
+            let kept = if fixes.clearing_keeps_last_leader && self.state.isr.is_empty() {
+                self.state.last_known.or(elr.first().copied())
+            } else {
+                None
+            };
+            let complete = if fixes.clearing_keeps_one_eligible { self.complete_replica() } else { None };
             self.replay(ChangeRecord::clearing(&elr, kept));
             if !fixes.clearing_updates_index {
                 self.books.outdated_elr_entries.extend(without(&elr, &self.state.elr));
             }
-            if let Some(broker) = complete.filter(|_| self.state.elr.is_empty()) {
+            if self.state.elr.is_empty()
+                && let Some(broker) = complete
+            {
                 self.replay(ChangeRecord::eligible(broker));
             }
         } else if fixes.minimum_raises_epoch && self.state.leader.is_some() {

@@ -214,8 +214,10 @@ impl Controller {
             vec![Change { leaving: Some(broker), lost_disk: Some(broker), ..Change::default() }; outdated + current]
         } else if unclean && fixes.clearing_keeps_one_eligible && self.has_only_candidate(broker) {
             vec![Change { leaving: Some(broker), ..Change::default() }]
+        } else if is_checked {
+            Vec::from_iter(self.removal(broker))
         } else {
-            Vec::from_iter(self.removal(broker).filter(|_| is_checked))
+            Vec::new()
         };
         let mut records = self.commit(&changes)?;
         let record = BrokerRecord { broker, broker_epoch, fenced: true, shutting_down: false };

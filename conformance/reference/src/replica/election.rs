@@ -83,13 +83,14 @@ pub fn elect(
     let first_valid = target.replicas.iter().copied().find(&valid);
     // Keeping a valid leader avoids a needless leader change.
     // Mutant: `ValidLeaderReplaced` ignores the current leader.
-    let current = target.leader.filter(&valid).filter(|_| slip != Some(Slip::ValidLeaderReplaced));
+    let current = if slip == Some(Slip::ValidLeaderReplaced) { None } else { target.leader.filter(&valid) };
     // With both sets empty, the last leader probably has the most records, although it may have lost some.
     // Mutant: `FencedLastKnownElected` elects it even while it is fenced (KAFKA-19522).
-    let last_known = target
-        .last_known
-        .filter(|_| elr_enabled && target.isr.is_empty() && target.elr.is_empty())
-        .filter(|last| acceptable(*last) || slip == Some(Slip::FencedLastKnownElected));
+    let last_known = if elr_enabled && target.isr.is_empty() && target.elr.is_empty() {
+        target.last_known.filter(|last| acceptable(*last) || slip == Some(Slip::FencedLastKnownElected))
+    } else {
+        None
+    };
     let wanted = match kind {
         ElectionKind::Preferred => target.replicas.first().copied().filter(&valid),
         ElectionKind::Of(broker) => Some(broker).filter(&valid),
@@ -100,7 +101,7 @@ pub fn elect(
     // Any other replica may lack committed records, so it can win only an unclean election.
     let uncleanly = || {
         let anybody = target.replicas.iter().copied().find(|broker| acceptable(*broker));
-        last_known.or_else(|| anybody.filter(|_| kind == ElectionKind::Unclean))
+        if kind == ElectionKind::Unclean { last_known.or(anybody) } else { last_known }
     };
     match (cleanly, target.isr.is_empty()) {
         (Some(leader), false) => Elected { leader: Some(leader), from: ElectedFrom::Isr },

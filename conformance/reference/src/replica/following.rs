@@ -73,7 +73,7 @@ impl Process {
         let current_leader_epoch = (rules.fencing == Fencing::CurrentEpoch).then_some(entry.leader_epoch);
         let request = FetchRequest {
             offset: entry.offset,
-            last_fetched_epoch: entry.last_fetched_epoch.filter(|_| rules.fetch_has_last_epoch()),
+            last_fetched_epoch: if rules.fetch_has_last_epoch() { entry.last_fetched_epoch } else { None },
             current_leader_epoch,
             broker_epoch: self.broker_epoch,
             log_start: self.log.log_start(),

@@ -95,13 +95,19 @@ impl Future {
     }
 
     pub(super) fn flush_epochs(&mut self) -> Result<(), LogError> {
-        self.replica.as_mut().filter(|_| !self.offline).map_or(Ok(()), |replica| replica.log.flush_epochs())
+        if self.offline {
+            return Ok(());
+        }
+        self.replica.as_mut().map_or(Ok(()), |replica| replica.log.flush_epochs())
     }
 
     /// Renews the future replica's fetch state for a new leader epoch, because fetches with the old epoch would be
     /// fenced (KAFKA-9654).
     pub(super) fn follow_epoch(&mut self, epoch: LeaderEpoch, rule: FutureReplica) {
-        let Some(replica) = self.replica.as_mut().filter(|_| !self.offline) else { return };
+        if self.offline {
+            return;
+        }
+        let Some(replica) = &mut self.replica else { return };
         replica.entry = match rule {
             FutureReplica::MarkOnly => Entry { leader_epoch: epoch, failed: false, ..replica.entry },
             _ => Entry::new(&replica.log, epoch, rule),
@@ -255,8 +261,9 @@ impl Process {
         // Copying batches does not carry over an epoch that has no records yet, so Kafka loses it (KAFKA-15608).
         // Mutant: `SwapLosesEmptyEpoch` does so in every variant.
         let empty = self.log.epochs().entries().last().filter(|last| last.start_offset == log.end_offset()).copied();
-        if let Some(empty) =
-            empty.filter(|_| self.future.rules.keeps_empty_epoch && !self.slips(Slip::SwapLosesEmptyEpoch))
+        if self.future.rules.keeps_empty_epoch
+            && !self.slips(Slip::SwapLosesEmptyEpoch)
+            && let Some(empty) = empty
         {
             log.assign_epoch(empty.epoch)?;
         }

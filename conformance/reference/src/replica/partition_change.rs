@@ -118,7 +118,11 @@ impl Controller {
         let drops_replica = !without(&before.replicas, &assignment.replicas).is_empty();
         let leader = Some(target.leader).filter(|leader| *leader != before.leader || drops_replica);
         let record = ChangeRecord {
-            last_known: changed(self.next_last_known(leader, &target.isr), &self.last_known()).filter(|_| has_elr),
+            last_known: if has_elr {
+                changed(self.next_last_known(leader, &target.isr), &self.last_known())
+            } else {
+                None
+            },
             leader,
             isr: changed(target.isr, &before.isr),
             elr: changed(target.elr, &before.elr),
@@ -218,8 +222,10 @@ impl Controller {
 
     /// Builds each change from the current state, and then replays the records. An error leaves the state as it was.
     pub(super) fn commit(&mut self, changes: &[Change]) -> Result<Vec<MetadataRecord>, ErrorCode> {
-        let records =
-            changes.iter().filter(|_| !self.books.is_deleted).filter_map(|change| self.build(change).transpose());
+        if self.books.is_deleted {
+            return Ok(Vec::new());
+        }
+        let records = changes.iter().filter_map(|change| self.build(change).transpose());
         Ok(records.collect::<Result<Vec<_>, _>>()?.into_iter().map(|record| self.replay(record)).collect())
     }
 

@@ -98,7 +98,7 @@ impl Process {
         let is_known = !later_epoch && partition_epoch == self.partition_epoch;
         let keeps_proposal = is_known && self.setup.rules.pending_proposal == PendingProposal::Kept;
         let (epoch_start, known, proposal) = match before {
-            Some(leading) => (leading.epoch_start, leading.remotes, Some(leading.isr).filter(|_| keeps_proposal)),
+            Some(leading) => (leading.epoch_start, leading.remotes, keeps_proposal.then_some(leading.isr)),
             None => (self.log.end_offset(), BTreeMap::new(), None),
         };
         let epoch_start = if later_epoch { self.log.end_offset() } else { epoch_start };

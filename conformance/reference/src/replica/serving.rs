@@ -36,7 +36,8 @@ impl Process {
         // epochs.
         let compares = self.setup.rules.fencing == Fencing::CurrentEpoch && !self.slips(Slip::RequestsNotFenced);
         let is_later = requested.is_some_and(|requested| requested > self.leader_epoch);
-        let requested = requested.filter(|_| compares && !(is_later && self.slips(Slip::ZombieLeaderServes)));
+        let is_ignored = !compares || is_later && self.slips(Slip::ZombieLeaderServes);
+        let requested = if is_ignored { None } else { requested };
         let local =
             LocalReplica { leader_epoch: self.leader_epoch, is_leader: self.leading().is_some(), has_log: true };
         check_leader_epoch(local, requested, leader_required)
@@ -92,7 +93,8 @@ impl Process {
         let (high_watermark, log_start, log_end) =
             (self.log.high_watermark(), self.log.log_start(), self.log.end_offset());
         let reply = |found| Ok(Ok(FetchReply { found, high_watermark, log_start }));
-        if let Some(last_fetched_epoch) = request.last_fetched_epoch.filter(|_| self.setup.rules.fetch_has_last_epoch())
+        if self.setup.rules.fetch_has_last_epoch()
+            && let Some(last_fetched_epoch) = request.last_fetched_epoch
         {
             let end = self.end_of_epoch(last_fetched_epoch);
             let position = FetchPosition { offset: request.offset, last_fetched_epoch };
@@ -237,7 +239,7 @@ impl Process {
         // Mutant: `MinIsrNotChecked` appends although the ISR is too small.
         let min_isr = if self.slips(Slip::MinIsrNotChecked) { 0 } else { self.min_isr() };
         if let Err(error) = check_produce(committed.is_some(), acks, committed.unwrap_or(0), min_isr) {
-            self.effects.answer = Some(Answer::Refused(error)).filter(|_| acks != Acks::None);
+            self.effects.answer = if acks == Acks::None { None } else { Some(Answer::Refused(error)) };
             return Ok(());
         }
         // The header of a compressed batch in an old format has only its last offset.
@@ -271,7 +273,10 @@ impl Process {
         let batch = BatchBuilder::new(header).records(records).build().map_err(AppendError::from)?;
         // Mutant: `AppendKeepsLastEpoch` continues the epoch of the previous leader.
         let inherited = self.log.epochs().cache().epoch_for_offset(Offset(end - 1));
-        let epoch = inherited.filter(|_| self.slips(Slip::AppendKeepsLastEpoch)).unwrap_or(self.leader_epoch);
+        let epoch = match inherited {
+            Some(epoch) if self.slips(Slip::AppendKeepsLastEpoch) => epoch,
+            _ => self.leader_epoch,
+        };
         self.log.append_as_leader(&batch, AppendOrigin::Client, epoch, Self::clock())
     }
 

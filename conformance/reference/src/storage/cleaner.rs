@@ -173,7 +173,9 @@ pub fn done(
     {
         return Err(error.clone());
     }
-    if let Some(removal) = log.added.checkpoint_design(log.rules()).filter(|_| outcome.is_ok()) {
+    if outcome.is_ok()
+        && let Some(removal) = log.added.checkpoint_design(log.rules())
+    {
         let mut times = CleanTimes::read(&**log.fs(), log.directory())?;
         times.add(end, now, removal);
         times.write(&**log.fs(), log.directory())?;

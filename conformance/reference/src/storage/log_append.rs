@@ -62,7 +62,9 @@ impl Log {
                 return Err(AppendError::InvalidRecord("a producer of this log sends format 2").into());
             };
             let records = self.check_batch(&batch, origin)?;
-            if let Some(duplicate) = self.find_duplicate(&batch).filter(|_| origin == AppendOrigin::Client) {
+            if origin == AppendOrigin::Client
+                && let Some(duplicate) = self.find_duplicate(&batch)
+            {
                 return Ok(duplicate);
             }
             let mut bytes_of_batch = self.assign(&batch, records, origin, next, epoch, now)?;
@@ -141,7 +143,7 @@ impl Log {
         epoch: LeaderEpoch,
         now: Millis,
     ) -> Result<Vec<u8>, AppendError> {
-        let wanted = self.config.compression.filter(|_| origin == AppendOrigin::Client && !batch.is_control());
+        let wanted = if origin == AppendOrigin::Client && !batch.is_control() { self.config.compression } else { None };
         let clears = self.rules.cleaner.client_horizon == ClientHorizon::Cleared && origin == AppendOrigin::Client;
         let mut bytes = match wanted {
             Some(codec) if codec != batch.compression()? => rebuilt(batch, codec, records)?,

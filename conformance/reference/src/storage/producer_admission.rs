@@ -125,7 +125,9 @@ impl Log {
             return Ok(());
         }
         let pending = self.producers.verifications.pending.get(&producer);
-        if let Some(guard) = guard.filter(|_| batch.is_transactional() && !entry.is_in_transaction(epoch))
+        if batch.is_transactional()
+            && !entry.is_in_transaction(epoch)
+            && let Some(guard) = guard
             && pending.is_none_or(|pending| pending.guard != guard)
             && !slips(Mutation::LateWriteAccepted)
         {

@@ -97,7 +97,7 @@ impl ProducerEntry {
     #[must_use]
     pub fn find_duplicate(&self, epoch: ProducerEpoch, first: Sequence, last: Sequence) -> Option<BatchMetadata> {
         let same = |batch: &&BatchMetadata| batch.first_sequence() == first && batch.last_sequence == last;
-        self.batches.iter().find(same).copied().filter(|_| epoch == self.epoch)
+        if epoch == self.epoch { self.batches.iter().find(same).copied() } else { None }
     }
 
     /// True if the producer has an open transaction in this epoch.

@@ -75,8 +75,11 @@ impl Log {
     /// Removes the snapshots with an open transaction whose marker is in the `old` segments but not in `cleaned`. A replay from
     /// such a snapshot would never complete the transaction. Kafka keeps them.
     pub(super) fn remove_outdated_snapshots(&self, old: &[Offset], cleaned: &Segment) -> Result<(), LogError> {
+        if !self.added.deletes_outdated_snapshots {
+            return Ok(());
+        }
         let old: Vec<&Segment> = old.iter().filter_map(|base| self.segments.get(base)).collect();
-        let Some(last) = old.last().filter(|_| self.added.deletes_outdated_snapshots) else { return Ok(()) };
+        let Some(last) = old.last() else { return Ok(()) };
         let open = self.producers.open_in_snapshots(&*self.fs, last.next_offset(&*self.fs)?)?;
         // Reading the segments again is needed only if a transaction spans a snapshot.
         if open.is_empty() {

@@ -355,7 +355,7 @@ pub fn judge_output(
         return if keep_header(batch, pass) { Output::Header } else { Output::Nothing };
     }
     // Mutant: `HorizonLostInRebuild` drops the existing horizon, which restarts the retention period.
-    let old = pass.horizon(batch).filter(|_| !pass.slips(Mutation::HorizonLostInRebuild));
+    let old = if pass.slips(Mutation::HorizonLostInRebuild) { None } else { pass.horizon(batch) };
     let same_format = match (batch, pass.rules.legacy) {
         (LogBatch::V2(_), _) => true,
         (LogBatch::Legacy(_), LegacyBatches::Convert) => false,

@@ -299,7 +299,10 @@ impl World {
 
     /// Checks `no-false-truncation`: a consumed record must really be gone, which cannot happen with clean elections.
     fn check_calm(&self, log: Option<&[Record]>) -> Result<(), String> {
-        let Some(log) = log.filter(|_| !self.read.is_empty()) else { return Ok(()) };
+        let Some(log) = log else { return Ok(()) };
+        if self.read.is_empty() {
+            return Ok(());
+        }
         if self.elections == Elections::Clean || self.read.iter().all(|read| log.contains(read)) {
             return Err(format!("P5-calm: all that was read is there: {:?} in {log:?}", self.read));
         }

@@ -205,7 +205,9 @@ impl World {
             }
         }
         let below = effects.truncated_below_high_watermark.first();
-        if let Some(below) = below.filter(|_| self.assumption == Assumption::Clean) {
+        if self.assumption == Assumption::Clean
+            && let Some(below) = below
+        {
             return Err(format!("P4e: {id} cuts at {} below {}", below.to, below.high_watermark));
         }
         Ok(Some(effects))
@@ -322,7 +324,7 @@ impl World {
 
     fn produce(&mut self, n: u8, all: bool) -> Verdict {
         // Three out of four requests go to the controller's current leader.
-        let leader = self.controller.state().leader.filter(|_| !n.is_multiple_of(4));
+        let leader = if n.is_multiple_of(4) { None } else { self.controller.state().leader };
         let id = leader.unwrap_or_else(|| self.pick(n));
         let value = format!("v{}", self.next_value).into_bytes();
         self.produced.insert(self.next_value, value.clone());
@@ -330,7 +332,7 @@ impl World {
         self.next_value += 1;
         let acks = if all { Acks::All } else { Acks::Leader };
         let effects = self.input(id, Input::Produce { id: produce, records: vec![value], acks })?;
-        if let Some(Answer::Produced(offset)) = effects.and_then(|effects| effects.answer).filter(|_| all) {
+        if all && let Some(Answer::Produced(offset)) = effects.and_then(|effects| effects.answer) {
             self.acknowledge(id, produce, offset.0);
         }
         Ok(())

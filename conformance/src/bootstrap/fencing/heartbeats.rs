@@ -83,7 +83,7 @@ impl Group<'_> {
             // The response to a full heartbeat always has the assignment. If we added the fields that made it full,
             // hide an unchanged assignment, which the trace does not expect.
             let is_extra = is_full(&request) && !was_full && previous == member.assignment;
-            assigned = member.assignment.clone().filter(|_| !is_extra);
+            assigned = if is_extra { None } else { member.assignment.clone() };
         }
         match rebalance {
             Some(rebalance) if profile.can_describe => {

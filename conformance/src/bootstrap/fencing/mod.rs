@@ -254,7 +254,9 @@ impl Session<Fencing> for Group<'_> {
             } else {
                 self.apply(operation, input).map(Reply::new)
             };
-            if let Some(members) = self.classic.as_mut().filter(|_| !matches!(result, Err(Error::Fault(_)))) {
+            if !matches!(result, Err(Error::Fault(_)))
+                && let Some(members) = self.classic.as_mut()
+            {
                 members.check_timers()?;
                 if is_commit {
                     members.require_waiting(true)?;

@@ -214,7 +214,7 @@ impl Group {
             revoking: Partitions::new(),
         });
         member.name = name.clone();
-        let kept = member.topics.as_ref().filter(|_| heartbeat.epoch != Epoch(0));
+        let kept = if heartbeat.epoch == Epoch(0) { None } else { member.topics.as_ref() };
         let topics = heartbeat.topics.as_ref().or(kept).unwrap_or(&self.topics).clone();
         let resubscribed = member.topics.replace(topics) != member.topics;
         let script_changed = std::mem::take(&mut self.script_changed);
@@ -222,9 +222,12 @@ impl Group {
 
         let computes_target = std::mem::replace(&mut self.target_epoch, self.epoch) < self.epoch;
         let mut target = BTreeMap::new();
-        for member in self.members.values_mut().filter(|_| computes_target) {
-            member.target = self.script.get(&member.name).map(|script| member.subscribed(script)).unwrap_or_default();
-            target.extend(member.target.iter().map(|partition| (partition.clone(), member.name.clone())));
+        if computes_target {
+            for member in self.members.values_mut() {
+                member.target =
+                    self.script.get(&member.name).map(|script| member.subscribed(script)).unwrap_or_default();
+                target.extend(member.target.iter().map(|partition| (partition.clone(), member.name.clone())));
+            }
         }
         let keeps_unsubscribed = self.members.values().any(|member| {
             let kept = self.script.get(&member.name).map(|script| script & &member.assigned).unwrap_or_default();

@@ -90,8 +90,10 @@ impl Pool {
         if self.groups.is_empty() {
             let groups: Vec<_> = (0..GROUPS_PER_BATCH).map(|_| self.namespace.new_name()).collect();
             let mut is_configured = false;
-            for (key, value) in GROUP_SETTINGS.into_iter().filter(|_| has_consumer_protocol) {
-                is_configured |= optional(self.resources.configure_groups(&groups, key, value))?.is_some();
+            if has_consumer_protocol {
+                for (key, value) in GROUP_SETTINGS {
+                    is_configured |= optional(self.resources.configure_groups(&groups, key, value))?.is_some();
+                }
             }
             if is_configured {
                 self.await_metadata()?;

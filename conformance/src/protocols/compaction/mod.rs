@@ -96,7 +96,7 @@ impl Playable for Compaction {
             offset_index,
             time_index,
         } = expected;
-        let seen = |part, difference: Option<Difference>| difference.filter(|_| !unseen.contains(&part));
+        let seen = |part, difference: Option<Difference>| if unseen.contains(&part) { None } else { difference };
         let offset = |name, expected: &Option<i64>, got: Option<i64>| {
             differ(name, expected.as_ref(), got.as_ref(), i64::to_string)
         };

@@ -48,7 +48,7 @@ impl Replayable for Consumer {
         let mut found = Vec::new();
         if let Some(expected) = &expected.consumer {
             let seen = |state: &ConsumerState| ConsumerState {
-                history: state.history.clone().filter(|_| expected.history.is_some()),
+                history: if expected.history.is_some() { state.history.clone() } else { None },
                 ..state.clone()
             };
             let got = got.consumer.as_ref().map(seen);
@@ -57,7 +57,7 @@ impl Replayable for Consumer {
         for (broker, expected) in &expected.brokers {
             let compares_epochs = expected.epochs.is_some() && !unseen.contains(&Unseen::Epochs);
             let seen = |state: &BrokerState| BrokerState {
-                epochs: state.epochs.clone().filter(|_| compares_epochs),
+                epochs: if compares_epochs { state.epochs.clone() } else { None },
                 ..state.clone()
             };
             let (expected, got) = (seen(expected), got.brokers.get(broker).map(seen));
@@ -71,7 +71,7 @@ impl Replayable for Consumer {
         let reads = CONSUMER.parse().is_ok_and(|consumer| is_driven(&consumer));
         State {
             brokers: brokers.map(|(broker, state)| (broker.clone(), state.clone())).collect(),
-            consumer: state.consumer.clone().filter(|_| reads),
+            consumer: if reads { state.consumer.clone() } else { None },
         }
     }
 

@@ -96,7 +96,7 @@ impl Playable for Replication {
         let controls = CONTROLLER.parse().is_ok_and(|controller| is_driven(&controller));
         State {
             brokers: brokers.map(|(broker, state)| (broker.clone(), state.clone())).collect(),
-            controller: state.controller.clone().filter(|_| controls),
+            controller: if controls { state.controller.clone() } else { None },
         }
     }
 
@@ -173,14 +173,18 @@ fn replica(
         log: state.log.clone(),
         high_watermark: state.high_watermark,
         isr: state.isr.clone(),
-        remote: state.remote.clone().filter(|_| is_seen(Unseen::Remote)),
-        pending_isr: state.pending_isr.clone().filter(|_| has.pending_isr.is_some() && is_seen(Unseen::PendingIsr)),
-        epochs: state.epochs.clone().filter(|_| has.epochs.is_some() && is_seen(Unseen::Epochs)),
-        log_end: state.log_end.filter(|_| has.log_end.is_some()),
-        log_start: state.log_start.filter(|_| has.log_start.is_some()),
-        partition_epoch: state.partition_epoch.filter(|_| has.partition_epoch.is_some()),
-        failed: state.failed.filter(|_| has.failed.is_some() && is_seen(Unseen::Failed)),
-        future: state.future.clone().filter(|_| has.future.is_some()),
+        remote: if is_seen(Unseen::Remote) { state.remote.clone() } else { None },
+        pending_isr: if has.pending_isr.is_some() && is_seen(Unseen::PendingIsr) {
+            state.pending_isr.clone()
+        } else {
+            None
+        },
+        epochs: if has.epochs.is_some() && is_seen(Unseen::Epochs) { state.epochs.clone() } else { None },
+        log_end: if has.log_end.is_some() { state.log_end } else { None },
+        log_start: if has.log_start.is_some() { state.log_start } else { None },
+        partition_epoch: if has.partition_epoch.is_some() { state.partition_epoch } else { None },
+        failed: if has.failed.is_some() && is_seen(Unseen::Failed) { state.failed } else { None },
+        future: if has.future.is_some() { state.future.clone() } else { None },
     };
     let (expected, got) = (visible(expected), visible(got));
     found.extend(differ(&format!("state of {broker}"), Some(&expected), Some(&got), phrases::replica));

@@ -173,7 +173,7 @@ fn control(request: &Control) -> String {
         Control::Stop(broker) => format!("{broker} completes a controlled shutdown"),
         Control::Register(restart) => {
             let unclean = if restart.unclean { ", after an unclean shutdown" } else { "" };
-            let directories = Some(list(&restart.directories)).filter(|_| !restart.directories.is_empty());
+            let directories = if restart.directories.is_empty() { None } else { Some(list(&restart.directories)) };
             format!("{} registers{}{unclean}", restart.broker, option(" with the directories ", directories))
         }
         Control::ElectPreferred(_) => "preferred election".to_owned(),

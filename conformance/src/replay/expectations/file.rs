@@ -83,7 +83,7 @@ pub(super) fn parse(text: &str) -> Result<Vec<Block>, YamlError> {
     let text = &text.replace("\r\n", "\n").replace('\r', "\n");
     let items = items(text)?;
     let lines: Vec<&str> = text.lines().collect();
-    let dash = |line: &str| line.find('-').filter(|_| line.split_whitespace().next() == Some("-"));
+    let dash = |line: &str| if line.split_whitespace().next() == Some("-") { line.find('-') } else { None };
     let indent = lines.iter().find_map(|line| dash(line));
     let starts: Vec<usize> = (0..lines.len()).filter(|&at| indent.is_some() && dash(lines[at]) == indent).collect();
     if items.is_empty() || starts.len() != items.len() {

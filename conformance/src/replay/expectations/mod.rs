@@ -67,7 +67,7 @@ impl Entry {
             // A time-out says nothing about a known failure, so that entry stays.
             let hides_failure = loss(annotations, &result.id).is_some() && !self.message.starts_with(LOST);
             let is_replaced = is_listable(result, annotations) && !hides_failure;
-            if let Some(deviation) = deviation(result, annotations).filter(|_| is_replaced) {
+            if is_replaced && let Some(deviation) = deviation(result, annotations) {
                 (entry.step, entry.message) = deviation;
             }
             let passed = result.verdict == Some(Verdict::Passed);

@@ -121,7 +121,7 @@ impl TryFrom<String> for Hashes {
 
     fn try_from(text: String) -> Result<Self, String> {
         let parse = |word: &str| {
-            let hash = u32::from_str_radix(word, 16).ok().filter(|_| word.len() == 8);
+            let hash = if word.len() == 8 { u32::from_str_radix(word, 16).ok() } else { None };
             hash.ok_or_else(|| format!("`{word}` in `known` is not a hash of 8 hexadecimal digits"))
         };
         text.split_whitespace().map(parse).collect::<Result<_, _>>().map(Self)

@@ -89,7 +89,8 @@ impl Diagram {
     fn step<V: Playable>(&mut self, step: &Step<V>, number: usize, lane: usize, relay: &Relay<V>) -> fmt::Result {
         let doing = format!("{number}. {}", V::operation_phrase(&step.operation));
         let arrives = matches!(V::message_use(&step.operation), Some(MessageUse::Arrives(_)));
-        let delivery = step.at.as_ref().filter(|_| arrives).and_then(|at| relay.delivery(at, &step.operation).ok()?);
+        let delivery =
+            if arrives { step.at.as_ref().and_then(|at| relay.delivery(at, &step.operation).ok()?) } else { None };
         let client = V::sender(&step.operation).map(|name| self.lane(Lane::Named(name)));
         match delivery.map(|delivery| self.place::<V>(Some(delivery.from))).or(client) {
             Some(from) => self.arrow(from, "->>", lane, &doing)?,

@@ -28,7 +28,8 @@ pub(super) fn draw(canvas: &mut Canvas, story: &Story, focus: Option<&str>) {
 
     let violation = story.violation(story.steps(), focus);
     let harmful = violation.filter(|one| one.since == story.steps()).and_then(|one| one.harm.as_ref()?.delivery);
-    let verdict = violation.filter(|_| harmful.is_none()).map(|one| (one.since, format!("violates {}", one.name)));
+    let verdict =
+        if harmful.is_none() { violation.map(|one| (one.since, format!("violates {}", one.name))) } else { None };
     let mut levels = vec![canvas.y];
     let mut arrows = Vec::new();
     for (step, frame) in story.frames.iter().enumerate().skip(1) {

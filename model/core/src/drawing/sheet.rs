@@ -160,7 +160,8 @@ impl Story {
         (places, columns): (&[&str], usize),
     ) -> Step {
         let (frame, before) = (&self.frames[step], &self.frames[step.saturating_sub(1)].scene);
-        let twin = other.filter(|_| is_compared).map(|other| &other.frames[step].scene);
+        let compared = if is_compared { other } else { None };
+        let twin = compared.map(|other| &other.frames[step].scene);
         let fresh = frame.violations.iter().filter(|violation| violation.since == step);
         let violation = fresh.min_by_key(|violation| violation.id != focus);
         let (harm, absent) = (violation.map(|one| self.culprits(step, one)).unwrap_or_default(), Row::default());
@@ -175,7 +176,7 @@ impl Story {
             differs: twin.is_some_and(|twin| !twin.events.contains(event)),
         });
         let counterpart = |own: &Message| {
-            let other = other.filter(|_| is_compared)?;
+            let other = compared?;
             let is_alike = |one: &&Message| one.sent == own.sent && other.lanes[one.dst] == self.lanes[own.dst];
             let alike =
                 other.in_flight(step).map(|(_, one)| one).filter(is_alike).max_by_key(|one| one.text == own.text);
@@ -184,7 +185,7 @@ impl Story {
         let is_arrival = frame.message.is_some() || !frame.scene.targets.is_empty();
         let is_silent = frame.scene.events.is_empty() && self.messages.iter().all(|message| message.sent != step);
         Step {
-            text: other.filter(|_| frame.is_skipped).unwrap_or(self).headline(step),
+            text: if frame.is_skipped { other.unwrap_or(self).headline(step) } else { self.headline(step) },
             lane: frame.lane,
             is_skipped: frame.is_skipped,
             is_idle: is_arrival && self.has_pictures() && is_silent && self.changes(step).is_empty(),

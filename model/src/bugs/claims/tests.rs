@@ -151,7 +151,10 @@ impl Checker<'_> {
     fn results(&mut self, bug: Known, releases: &[KafkaRelease]) -> BTreeMap<String, String> {
         let claims: Vec<_> = bug.claims().into_iter().filter(|(_, effect)| *effect != Effect::MakesRarer).collect();
         let mut confirmed = BTreeMap::<String, Vec<String>>::new();
-        for line in releases.iter().filter(|_| !claims.is_empty()) {
+        if claims.is_empty() {
+            return BTreeMap::new();
+        }
+        for line in releases {
             let first = match bug {
                 Known::Fixed(fixed) if fixed.since.shares_branch(*line) => fixed.since,
                 Known::Finding(Finding { notes, .. }) => notes

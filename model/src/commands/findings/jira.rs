@@ -85,11 +85,11 @@ fn fix(Finding { notes, .. }: &Finding) -> Vec<String> {
         (None, None) => {}
     }
     texts.extend(notes.patch_upstream.map(|need| format!("The change needs {need}.")));
-    let needed =
-        notes.patch_needs.iter().filter_map(|name| Known::named(name)).filter(|_| notes.patch_withdrawn.is_none());
-    texts.extend(
-        needed.map(|other| format!("The patch includes the fix for this problem, which it needs: {}.", other.title())),
-    );
+    if notes.patch_withdrawn.is_none() {
+        for other in notes.patch_needs.iter().filter_map(|name| Known::named(name)) {
+            texts.push(format!("The patch includes the fix for this problem, which it needs: {}.", other.title()));
+        }
+    }
     vec![texts.join(" ")]
 }
 

@@ -38,7 +38,7 @@ pub(super) fn report(matches: &[Match], assessments: &[Assessment], is_full: boo
 fn standing(bug: Known, assessments: &[Assessment]) -> String {
     let in_release = |assessment: &Assessment| {
         let entry = assessment.entries.iter().find(|entry| entry.name == bug.name())?;
-        let ruled_out = entry.ruled_out.as_ref().filter(|_| !entry.is_absent());
+        let ruled_out = if entry.is_absent() { None } else { entry.ruled_out.as_ref() };
         let ruled_out =
             ruled_out.map(|reason| format!(" It is ruled out, because you have {reason}.")).unwrap_or_default();
         let (word, grounds) = (entry.presence.word(), entry.presence.grounds());

@@ -67,8 +67,10 @@ fn losses(assessments: &[Assessment], given: &Given, is_brief: bool) -> String {
     let text = actions::losses(target, given);
     let mut out: String =
         text.lines().map(|line| if line.starts_with(' ') { paragraph(line) } else { format!("{line}\n") }).collect();
-    for arguments in target.losses.iter().filter_map(|loss| loss.check).filter(|_| !is_brief) {
-        let _ = writeln!(out, "  {} check {arguments}", program());
+    if !is_brief {
+        for arguments in target.losses.iter().filter_map(|loss| loss.check) {
+            let _ = writeln!(out, "  {} check {arguments}", program());
+        }
     }
     if let ([old, new], false) = (assessments, is_brief) {
         let groups = by_feature(new.only_here(old), old.release);
@@ -159,12 +161,14 @@ fn compare<'a>(old: &'a Assessment, new: &'a Assessment, is_brief: bool) -> (Vec
         rest += &names(&heading, with(before, after), is_brief);
     }
     let mut changes = String::new();
-    for shipped in Shipped::all().iter().filter(|_| !is_brief) {
-        let variants = (shipped.variants)();
-        let [before, after] = [from, to].map(|release| closest(shipped.name, &variants, release));
-        if let Some((before, after)) = before.zip(after).filter(|(before, after)| before.name != after.name) {
-            changes += &paragraph(&format!("{}, in {from}: {}", shipped.name, before.summary));
-            changes += &paragraph(&format!("{}, in {to}: {}", shipped.name, after.summary));
+    if !is_brief {
+        for shipped in Shipped::all() {
+            let variants = (shipped.variants)();
+            let [before, after] = [from, to].map(|release| closest(shipped.name, &variants, release));
+            if let Some((before, after)) = before.zip(after).filter(|(before, after)| before.name != after.name) {
+                changes += &paragraph(&format!("{}, in {from}: {}", shipped.name, before.summary));
+                changes += &paragraph(&format!("{}, in {to}: {}", shipped.name, after.summary));
+            }
         }
     }
     let differences = from.differences(to);
@@ -193,9 +197,11 @@ fn lines(entries: &[&Entry], of: &Assessment, most: usize) -> String {
     for entry in shown {
         let fixed = entry.fixed().map(|bug| format!("fixed in {}: ", of.fixed_in(bug))).unwrap_or_default();
         let line = format!("  {:width$}  {fixed}{}", entry.name, entry.impact);
-        let _ = match line.get(..COLUMNS - 3).filter(|_| line.len() > COLUMNS) {
-            Some(start) => writeln!(out, "{}...", start.rsplit_once(' ').map_or(start, |(words, _)| words)),
-            None => writeln!(out, "{line}"),
+        let _ = match line.get(..COLUMNS - 3) {
+            Some(start) if line.len() > COLUMNS => {
+                writeln!(out, "{}...", start.rsplit_once(' ').map_or(start, |(words, _)| words))
+            }
+            _ => writeln!(out, "{line}"),
         };
     }
     if shown.len() < entries.len() {
@@ -237,7 +243,9 @@ fn yours(checks: &[&Check]) -> String {
     let (mut values, mut missing) = (Vec::new(), Vec::new());
     for check in checks {
         values.extend(check.values.iter().map(String::as_str));
-        missing.extend(Some(check.setting).filter(|_| check.met.is_none() && check.effect != Effect::None));
+        if check.met.is_none() && check.effect != Effect::None {
+            missing.push(check.setting);
+        }
     }
     values.dedup();
     missing.dedup();
@@ -264,8 +272,10 @@ fn settings(assessments: &[Assessment], given: &Given, is_brief: bool) -> String
         by_reason.entry(entry.ruled_out.as_deref().unwrap_or_default()).or_default().push(entry.name);
     }
     let mut out = format!("Ruled out by your settings: {}\n", ruled_out.len());
-    for (reason, names) in by_reason.iter().filter(|_| !is_brief) {
-        out += &paragraph(&format!("{}: you have {reason}", names.join(", ")));
+    if !is_brief {
+        for (reason, names) in &by_reason {
+            out += &paragraph(&format!("{}: you have {reason}", names.join(", ")));
+        }
     }
     let is_inherited =
         |check: &Check| check.is_of_topics() && !check.values.iter().all(|value| value.ends_with("(--set)"));

@@ -32,7 +32,7 @@ impl Explained {
         verdicts.sort_by_key(|verdict| (!verdict.is_summary(), harm_rank(run.protocol, &verdict.property)));
         let (mut texts, mut repeated) = (Vec::new(), String::new());
         for verdict in verdicts {
-            let cause = known_cause(run, verdict).filter(|_| !verdict.steps.is_empty());
+            let cause = if verdict.steps.is_empty() { None } else { known_cause(run, verdict) };
             let Some(first) = cause.as_ref().and_then(|cause| self.0.get(cause)) else {
                 self.0.extend(cause.map(|cause| (cause, run.property_name(&verdict.property).to_owned())));
                 texts.push(unexpected(run, verdict, program));

@@ -219,7 +219,7 @@ impl Group {
 
     fn joined(&self, member_id: &MemberId) -> Joined {
         let is_leader = self.leader.as_ref() == Some(member_id);
-        let members = self.members.iter().filter(|_| is_leader).map(|(id, member)| JoinedMember {
+        let members = self.members.iter().map(|(id, member)| JoinedMember {
             member_id: id.clone(),
             instance_id: member.instance_id.clone(),
             metadata: member.subscription(&self.protocol_name).map(|it| it.metadata.clone()).unwrap_or_default(),
@@ -231,7 +231,7 @@ impl Group {
             protocol_name: self.protocol_name.clone(),
             leader: self.leader.clone().unwrap_or_default(),
             skip_assignment: false,
-            members: members.collect(),
+            members: if is_leader { members.collect() } else { Vec::new() },
         }
     }
 }

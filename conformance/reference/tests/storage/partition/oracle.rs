@@ -120,8 +120,10 @@ impl Oracle {
         for batch in &batches {
             ensure(batch.first >= next, || format!("S4: a batch at {} after {next}", batch.first))?;
             next = batch.last.next();
-            for record in batch.records.iter().filter(|_| !batch.control) {
-                self.check_record(record)?;
+            if !batch.control {
+                for record in &batch.records {
+                    self.check_record(record)?;
+                }
             }
         }
         self.check_transactions(&batches)?;

@@ -151,7 +151,10 @@ impl Members {
         else {
             return self.complete(names, predicted.completes, reply);
         };
-        if let Some(name) = id.as_ref().filter(|_| waits && self.is_decisive && predicted.completes.is_empty())
+        if waits
+            && self.is_decisive
+            && predicted.completes.is_empty()
+            && let Some(name) = id.as_ref()
             && self.responds_early(name)?
         {
             let request = self.waiting.remove(name).expect("the request waits");
@@ -288,7 +291,7 @@ impl Members {
                 if joined.generation_id != self.generation {
                     self.phase_since = at;
                 }
-                let takes_newest = predicted.filter(|_| self.has_repeated && !self.is_decisive);
+                let takes_newest = if self.has_repeated && !self.is_decisive { predicted } else { None };
                 if takes_newest.is_none() || joined.generation_id >= self.generation {
                     (self.generation, self.leader) = (joined.generation_id, joined.leader);
                 }

@@ -175,8 +175,8 @@ impl Link {
         members: &[StrBytes],
     ) -> Result<SyncGroupRequest> {
         // Like a real leader, send an assignment for every member, even an empty one.
-        let members = members.iter().filter(|_| sync.assignment.is_some());
-        let assignments = members.map(|member_id| {
+        let members = if sync.assignment.is_some() { members } else { &[] };
+        let assignments = members.iter().map(|member_id| {
             let shares = sync.assignment.iter().flatten().filter(|(name, _)| names.member(name) == *member_id);
             let partitions = shares.flat_map(|(_, partitions)| partitions).map(|partition| {
                 consumer_protocol_assignment::TopicPartition::default()

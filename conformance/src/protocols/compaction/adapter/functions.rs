@@ -146,7 +146,7 @@ fn retain_marker(
     let fate = |pass: &Pass<'_>| {
         let verdict = judge_batch(&batch, discardable, pass);
         let stays = verdict != BatchVerdict::DropRecords;
-        let retained: Vec<_> = records.iter().filter(|_| stays).map(Record::view).collect();
+        let retained: Vec<_> = if stays { records.iter().map(Record::view).collect() } else { Vec::new() };
         match judge_output(&batch, verdict, &retained, stays || records.is_empty(), pass) {
             Output::Nothing => MarkerFate::Removed,
             Output::Header => MarkerFate::Emptied,

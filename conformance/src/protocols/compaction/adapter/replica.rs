@@ -222,7 +222,9 @@ impl Replica {
 
     /// Panics if the log breaks an invariant. A mutant may do so.
     pub(super) fn validate(&self) {
-        if let Some(partition) = self.partition.as_ref().filter(|_| self.setup.rules.cleaner.mutation.is_none()) {
+        if self.setup.rules.cleaner.mutation.is_none()
+            && let Some(partition) = self.partition.as_ref()
+        {
             partition.validate(self.round.is_some());
         }
     }

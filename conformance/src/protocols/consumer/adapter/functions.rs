@@ -70,7 +70,7 @@ pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decisio
         Call::OnLeader { leader, leader_epoch } => {
             let leader = LeaderAndEpoch {
                 leader: leader.as_ref().map(|name| known.names.id(name)).transpose()?,
-                epoch: leader_epoch.and_then(convert::known).filter(|_| rules.detection != Detection::None),
+                epoch: if rules.detection == Detection::None { None } else { leader_epoch.and_then(convert::known) },
             };
             let can_ask = given.can_validate.unwrap_or(true);
             Outcome::Reaction(match on_leader(rules, known.state, known.position.as_ref(), can_ask, leader) {
@@ -117,10 +117,10 @@ fn known(rules: Rules, given: &Given, call: &Call) -> Result<Known, Fault> {
     let position = |told: &LeaderPosition| -> Result<Position, Fault> {
         Ok(Position {
             offset: Offset(told.offset),
-            offset_epoch: told.offset_epoch.and_then(convert::known).filter(|_| has_epochs),
+            offset_epoch: if has_epochs { told.offset_epoch.and_then(convert::known) } else { None },
             leader: LeaderAndEpoch {
                 leader: told.leader.as_ref().map(|name| names.id(name)).transpose()?,
-                epoch: told.leader_epoch.and_then(convert::known).filter(|_| has_epochs),
+                epoch: if has_epochs { told.leader_epoch.and_then(convert::known) } else { None },
             },
             topic: None,
         })

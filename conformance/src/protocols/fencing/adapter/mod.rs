@@ -69,7 +69,11 @@ impl Adapter<Fencing> for System {
         let ignores_interval = rules::ignores_interval(settings.variant)?;
         let config = reference::Config {
             max_group_size: configure.max_size.map_or(usize::MAX, usize::from),
-            assignment_interval_ms: configure.assignment_interval_ms.filter(|_| !ignores_interval).map(i64::from),
+            assignment_interval_ms: if ignores_interval {
+                None
+            } else {
+                configure.assignment_interval_ms.map(i64::from)
+            },
             replication: match configure.replication {
                 Some(Replication::Held) => reference::Replication::Held,
                 Some(Replication::Immediate) | None => reference::Replication::Immediate,
@@ -274,7 +278,7 @@ impl System {
     fn state(&self) -> State {
         let state = answers::state(self, self.coordinator.describe(&GROUP.into()));
         let is_consumer_group = self.classic.is_none() && !self.coordinator.is_of_another_type(GROUP);
-        State { group: state.group.filter(|_| is_consumer_group), ..state }
+        State { group: if is_consumer_group { state.group } else { None }, ..state }
     }
 }
 

@@ -124,8 +124,10 @@ impl Adapter<Replication> for Cluster {
 
     fn observe(&mut self, _: Option<&BrokerName>) -> Result<State, Fault> {
         let controller = Some(self.names.told_controller(self.controller.state())?);
-        let mut state =
-            State { controller: controller.filter(|_| !self.controller.books().is_deleted), ..State::default() };
+        let mut state = State {
+            controller: if self.controller.books().is_deleted { None } else { controller },
+            ..State::default()
+        };
         for (id, broker) in &self.brokers {
             let seen = broker.observe().map_err(|error| Fault::broken(error.to_string()))?;
             let told = seen.map(|seen| self.names.told_replica(&seen)).transpose()?;

@@ -105,7 +105,10 @@ impl Replicas<'_> {
         let state = self.broker(leader).observe().map_err(|error| Fault::broken(error.to_string()))?;
         let in_isr = state.and_then(|state| state.leading).is_some_and(|leading| leading.isr.contains(&follower));
         self.handle(leader, Input::Metadata(vec![registration(follower, !in_isr)]))?;
-        while let Some(message) = response.take().filter(|_| !is_lost) {
+        if is_lost {
+            return Ok(());
+        }
+        while let Some(message) = response.take() {
             let next = self.handle(follower, Input::Deliver(message))?.sends.pop();
             if let Some(request) = next.filter(|request| matches!(request.content, Content::ListOffsets(_))) {
                 response = self.serve(leader, request)?;

@@ -108,7 +108,7 @@ impl Consumer {
                 *if transactional { &mut self.used.transactions } else { &mut self.used.commits } += 1;
                 let offset = 10 * (self.index + 1) + self.used.commits + self.used.transactions;
                 let is_named = !transactional || setting.rules.transaction_metadata;
-                let identity = self.member.zip(self.generation).filter(|_| is_named);
+                let identity = if is_named { self.member.zip(self.generation) } else { None };
                 let (partitions, sender) = (self.owned, self.member);
                 Some(Request::Commit(Commit { offset, partitions, transactional, identity, sender }))
             }

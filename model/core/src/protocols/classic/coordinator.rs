@@ -101,8 +101,10 @@ impl Coordinator {
 
     /// The member that has the instance id of the static member `id`.
     pub(super) fn instance_holder(&self, setting: &Setting, id: MemberId) -> Option<MemberId> {
-        let holder = self.members.iter().map(|member| member.id).find(|other| other.consumer() == id.consumer());
-        holder.filter(|_| setting.bounds.is_static(id))
+        if !setting.bounds.is_static(id) {
+            return None;
+        }
+        self.members.iter().map(|member| member.id).find(|other| other.consumer() == id.consumer())
     }
 
     pub(super) fn events(&self, setting: &Setting, each: &mut dyn FnMut(Event)) {
@@ -225,7 +227,7 @@ impl Coordinator {
         reported: Partitions,
         effects: &mut Effects,
     ) -> Result<(), Error> {
-        let replaced = self.instance_holder(setting, id).filter(|_| is_new);
+        let replaced = if is_new { self.instance_holder(setting, id) } else { None };
         if let Some(old) = replaced {
             effects.labels.push(Label::StaticMemberReplaced);
             self.fail_waiting(|member| member == old, Error::FencedInstanceId, effects);

@@ -322,7 +322,9 @@ impl Broker {
             self.truth.decide(&self.log, producer, really_first, commit);
         }
         let bump = u8::from(setting.bounds.protocol == 2);
-        let epoch = if let Some(data) = self.log.reopened(producer).filter(|_| first != NONE) {
+        let epoch = if first != NONE
+            && let Some(data) = self.log.reopened(producer)
+        {
             // A truncation removed this transaction's marker, and the transaction coordinator now sends it again.
             data.epoch + bump
         } else {
@@ -345,7 +347,9 @@ impl Broker {
             }
             _ => {}
         }
-        if let Some((output, round)) = written.filter(|_| moment != Moment::Between) {
+        if moment != Moment::Between
+            && let Some((output, round)) = written
+        {
             let before = self.log.clone();
             let in_order = recover(&mut self.log, &output, moment, setting.mutant, trail);
             self.swap_snapshots(added, &before, &output, moment);
@@ -404,8 +408,9 @@ impl Broker {
         }
         // Update the active segment's modification time only if a rule reads it. Otherwise it would only add states to
         // the search.
-        if let Some(active) =
-            self.log.segments.last_mut().filter(|_| shrinks && (by_file || setting.bounds.min_lag > 0))
+        if shrinks
+            && (by_file || setting.bounds.min_lag > 0)
+            && let Some(active) = self.log.segments.last_mut()
         {
             active.mtime = self.clock;
         }
@@ -469,7 +474,8 @@ impl Broker {
             _ => Label::ReadRecord,
         });
         let first = batch.records().map(|(at, _)| batch.base + at).find(|offset| *offset >= from);
-        let seen = first.filter(|_| !records.is_empty()).map(|first| Batch::data(first, Kind::Plain, 0, 0, &records));
+        let seen =
+            if records.is_empty() { None } else { first.map(|first| Batch::data(first, Kind::Plain, 0, 0, &records)) };
         Msg::Fetched { batch: seen, next: batch.next(), end, time }
     }
 

@@ -74,7 +74,10 @@ impl Truth {
     #[must_use]
     pub fn newest(&self, log: &Log, key: u8) -> Option<(u8, bool)> {
         let stable = log.stable();
-        log.batches.iter().rev().find_map(|batch| batch.latest(key).filter(|_| self.is_committed(stable, batch)))
+        log.batches.iter().rev().find_map(|batch| {
+            let latest = batch.latest(key)?;
+            self.is_committed(stable, batch).then_some(latest)
+        })
     }
 
     /// If the key is currently deleted, returns the offset of its tombstone, even if the cleaner has removed it.

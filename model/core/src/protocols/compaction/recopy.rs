@@ -152,8 +152,10 @@ impl Rewrite<'_> {
         // offset map.
         // Mutant: `IndexOfMapped` omits those (KAFKA-13727), and `AbortedUnknown` omits all aborted transactions.
         let upper = if self.has(Mutant::IndexOfMapped) { end.min(self.pass.round.cleaned_to) } else { end };
-        let index = self.pass.log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);
-        waiting(index.filter(|entry| entry.last >= base.max(self.pass.log.start) && entry.first < upper))
+        let index = if mutant == Mutant::AbortedUnknown { &[] } else { self.pass.log.aborted.as_slice() };
+        waiting(
+            index.iter().copied().filter(|entry| entry.last >= base.max(self.pass.log.start) && entry.first < upper),
+        )
     }
 
     /// Rewrites the source segment with the index `at`, and appends the retained batches to `output`.

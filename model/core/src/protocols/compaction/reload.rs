@@ -106,7 +106,9 @@ impl Log {
         for (id, mut producer) in (1..).zip(self.producers) {
             // A snapshot does not list the transactions whose marker is above the high watermark.
             producer.undecided = NONE;
-            if let Some(expiry) = expiry.filter(|_| producer.exists) {
+            if producer.exists
+                && let Some(expiry) = expiry
+            {
                 let own = || self.batches.iter().filter(|batch| batch.producer() == id);
                 let data = own().rfind(|batch| batch.base >= active && !batch.is_control());
                 let in_snapshot = own().rfind(|batch| batch.base < active);

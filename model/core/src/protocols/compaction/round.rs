@@ -196,8 +196,8 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
         AbortedRule::FromFirstDirty => round.from.max(segment),
     };
     // Mutant: `AbortedUnknown` ignores the transaction index, so aborted records are mapped.
-    let index = log.aborted.iter().copied().filter(|_| mutant != Mutant::AbortedUnknown);
-    let mut queue = waiting(index.filter(|entry| entry.last >= least && entry.first < round.bound));
+    let index = if mutant == Mutant::AbortedUnknown { &[] } else { log.aborted.as_slice() };
+    let mut queue = waiting(index.iter().copied().filter(|entry| entry.last >= least && entry.first < round.bound));
     if queue.iter().any(|entry| entry.last < reads_from) {
         // The cleaner starts reading after this transaction's ABORT marker, so the transaction never appears to end.
         // The producer's later data then counts as aborted and is left out of the offset map

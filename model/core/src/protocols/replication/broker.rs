@@ -156,12 +156,14 @@ impl Broker {
         let mut epochs = Epochs::default();
         let mut committed = [Record::NONE; MAX_OFFSETS];
         let in_sync = start.isr & bit(me) != 0;
-        for (count, place) in (0..start.records).zip(&mut committed).filter(|_| in_sync) {
-            let epoch = if setting.is_old_format(start.leader) { UNDEFINED } else { 0 };
-            let record = Record::written(epoch, start.leader, count, false);
-            log.append(record);
-            if leads && setting.bounds.starts_committed() {
-                *place = record;
+        if in_sync {
+            for (count, place) in (0..start.records).zip(&mut committed) {
+                let epoch = if setting.is_old_format(start.leader) { UNDEFINED } else { 0 };
+                let record = Record::written(epoch, start.leader, count, false);
+                log.append(record);
+                if leads && setting.bounds.starts_committed() {
+                    *place = record;
+                }
             }
         }
         // Mutant: `EpochNotMarked` leaves epoch 0 out of the first leader's cache until it has a record.

@@ -226,7 +226,7 @@ impl Handler<'_> {
         // No record carries an empty epoch to the future replica. Kafka loses it, so a leader then cannot look up its
         // followers' latest epoch (KAFKA-15608).
         let keeps = self.added.rules(self.me).moved_epoch == MovedEpoch::Kept;
-        let latest = self.broker.epochs.iter().next_back().filter(|_| keeps);
+        let latest = if keeps { self.broker.epochs.iter().next_back() } else { None };
         if let Some((epoch, start)) = latest.filter(|(_, start)| *start == log.end) {
             self.note_epoch_in(&mut epochs, epoch, start);
         }

@@ -89,7 +89,10 @@ impl Constants {
     /// The follower's high watermark can decrease, because a new leader's may be behind.
     pub(super) fn replicate(self, state: &State, leader: Id, follower: Id) -> Option<State> {
         let log = state.replica(follower);
-        let record = state.replica(leader).record(log.end()).filter(|_| log.end() < self.log_size)?;
+        if log.end() >= self.log_size {
+            return None;
+        }
+        let record = state.replica(leader).record(log.end())?;
         let log = log.appended(record);
         let high_watermark = state.replica(leader).high_watermark().min(log.end());
         Some(state.with_replica(follower, log.with_high_watermark(high_watermark)))

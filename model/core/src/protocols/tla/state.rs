@@ -292,7 +292,10 @@ impl State {
     /// Returns the `LeaderAndIsr` request of `epoch`, or `None` if that epoch has not started.
     #[must_use]
     pub fn request(&self, epoch: u8) -> Option<Request> {
-        let packed = self.requests.get(usize::from(epoch)).filter(|_| epoch < self.next_epoch)?;
+        if epoch >= self.next_epoch {
+            return None;
+        }
+        let packed = self.requests.get(usize::from(epoch))?;
         Some(Request { epoch, leader: packed.leader(), isr: packed.isr() })
     }
     /// Iterates over all `LeaderAndIsr` requests so far, in epoch order.

@@ -87,7 +87,7 @@ impl Writer<'_> {
         let id = held.map(|_| parsed::<MessageName>(&format!("r{}", self.steps.len() + 1)));
         let mut step: Step<Fencing> = bare_step(None, self.operation(input, id.clone()));
         step.error = effects.error.map(kafka_error);
-        step.answer = self.answer(input, &effects).filter(|_| step.error.is_none());
+        step.answer = if step.error.is_none() { self.answer(input, &effects) } else { None };
         for (member, response) in effects.responses {
             let completion = self.completion(response);
             if sender == Some(member) {

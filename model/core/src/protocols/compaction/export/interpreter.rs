@@ -281,7 +281,8 @@ impl Interpreter {
         if producer != 0 {
             let known = replica.epoch(producer);
             client = epoch.map_or(Ok(known.unwrap_or(0)), u8::try_from).map_err(|_| "an epoch below zero")?;
-            let next = replica.last_sequence(producer).filter(|_| known == Some(client)).map_or(0, |last| last + 1);
+            let next =
+                if known == Some(client) { replica.last_sequence(producer).map_or(0, |last| last + 1) } else { 0 };
             let first = sequence.unwrap_or(next);
             if known == Some(client) && first < next {
                 return Err("the model does not support duplicate batches".to_owned());
@@ -473,7 +474,9 @@ impl Interpreter {
             follower.broker.receive(&setting, Msg::Replicated { batch: Some(batch), high, truth });
             first = first.or(Some(batch.base));
         }
-        if let Some(active) = follower.broker.log.segments.last_mut().filter(|_| first.is_some()) {
+        if first.is_some()
+            && let Some(active) = follower.broker.log.segments.last_mut()
+        {
             active.mtime = clock;
         }
         follower.broker.clock = clock;

@@ -90,7 +90,8 @@ fn copies(walk: &Walk<Compaction>) -> Vec<Copied> {
         match action {
             Some(Action::Deliver(envelope)) if envelope.dst == 1 => match (envelope.msg, &state.actors.other) {
                 (Msg::Replicated { batch: Some(batch), .. }, Some(follower)) => {
-                    let last = copies.last_mut().filter(|_| going_on).and_then(|copy| {
+                    let unfinished = if going_on { copies.last_mut() } else { None };
+                    let last = unfinished.and_then(|copy| {
                         let batches: Vec<_> = copy.batches.iter().copied().chain([visible(&batch)]).collect();
                         Some((had(walk, copy.from, &batches, number)?, batches, copy))
                     });

@@ -280,7 +280,7 @@ impl Replica {
             Kind::Abort if !batch.is_empty() => Some(TransactionResult::Abort),
             _ => None,
         };
-        let records = batch.records().filter(|_| !control);
+        let records = batch.records().map(|(at, record)| self.record(batch.base + at, record.key));
         Ok(SeenBatch {
             first: batch.base.into(),
             last: batch.last().into(),
@@ -293,7 +293,7 @@ impl Replica {
             transactional: batch.kind() != Kind::Plain,
             emptied_marker: control && batch.is_empty(),
             marker,
-            records: records.map(|(at, record)| self.record(batch.base + at, record.key)).collect::<Result<_, _>>()?,
+            records: if control { Vec::new() } else { records.collect::<Result<_, _>>()? },
         })
     }
 

@@ -111,7 +111,7 @@ impl<'a> Rendering<'a> {
     }
 
     fn name(&self, at: usize) -> Option<BrokerName> {
-        self.names.get(at).filter(|_| at > 0).cloned()
+        if at > 0 { self.names.get(at).cloned() } else { None }
     }
 
     /// Appends the planned steps. Fails if the interpreter's replicas differ from the path's after any of them.
@@ -341,7 +341,7 @@ fn part(operation: &Operation, seen: State, transactions: bool, answer: Option<&
         Operation::Crash(_) | Operation::Truncate(_) => {
             // After a crash that loses the end of the log, the remaining segment files depend on the file system.
             let lost = matches!(operation, Operation::Crash(crash) if crash.loses_from.is_some());
-            (told.log, told.log_end, told.segments) = (log, log_end, segments.filter(|_| !lost));
+            (told.log, told.log_end, told.segments) = (log, log_end, if lost { None } else { segments });
             told.first_dirty = first_dirty;
         }
         Operation::DeleteSegments(_) => (told.log, told.segments, told.log_start) = (log, segments, log_start),
@@ -357,7 +357,7 @@ fn part(operation: &Operation, seen: State, transactions: bool, answer: Option<&
             operation,
             Operation::Clean(_) | Operation::CleanGroup(_) | Operation::FinishRound(_) | Operation::LoseCheckpoint(_)
         );
-        told.producers = producers.filter(|_| rebuilt);
+        told.producers = if rebuilt { producers } else { None };
     }
     (told != State::default()).then_some(told)
 }

@@ -35,7 +35,7 @@ impl Client {
 
     /// The position that the application has stored outside Kafka. Each commit replaces it.
     pub(in crate::protocols::consumer) fn stored_position(&self, setting: &Setting) -> (Offset, Epoch) {
-        let initial = setting.bounds.start.stored.filter(|_| self.spent[Budget::Commits as usize] == 0);
+        let initial = if self.spent[Budget::Commits as usize] == 0 { setting.bounds.start.stored } else { None };
         initial.unwrap_or((self.committed.0, self.committed.1))
     }
 

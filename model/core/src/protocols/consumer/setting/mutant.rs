@@ -53,7 +53,7 @@ impl Mutant {
     /// The bug and its source, in one line.
     #[must_use]
     pub fn summary(self) -> &'static str {
-        self.get_documentation().filter(|_| self != Self::None).unwrap_or_default()
+        if self == Self::None { "" } else { self.get_documentation().unwrap_or_default() }
     }
 
     /// The reason why no property detects this mutant, if none does.

@@ -112,7 +112,9 @@ impl Eventful for Fencing {
     fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
         let state = &walk[walk.len() - 1].0;
         let now = &state.actors.broker.now;
-        if let Some(release) = self.setting.bounds.other.filter(|_| now.other) {
+        if now.other
+            && let Some(release) = self.setting.bounds.other
+        {
             marks.add(Event::OtherRelease);
             marks.add_if(release < Release::V4_2, Event::Before42);
             marks.add_if(release < Release::V4_3, Event::Before43);

@@ -265,5 +265,8 @@ pub(super) fn completed(protocol: &Fencing, walk: &Walk<Fencing>) -> Vec<(&'stat
         ))
     };
     let is_accepted = commit_in(envelope).is_some() && outcome(protocol, before, envelope) == "accepted";
-    ["S3", "S3'", "S7", "S9", "S11"].into_iter().filter(|_| is_accepted).filter_map(harm).collect()
+    if !is_accepted {
+        return Vec::new();
+    }
+    ["S3", "S3'", "S7", "S9", "S11"].into_iter().filter_map(harm).collect()
 }

@@ -238,7 +238,9 @@ impl Interpreter {
                 let early = self.setting.mutant == Mutant::AnswersEarly
                     && matches!(operation, Operation::Commit(_) | Operation::TxnCommit(_));
                 let writes = !matches!(operation, Operation::Heartbeat(_) | Operation::Fetch(_));
-                if let Some(held) = self.held.as_mut().filter(|_| lagged || writes) {
+                if (lagged || writes)
+                    && let Some(held) = self.held.as_mut()
+                {
                     held.note_write(&self.coordinator);
                 }
                 let waits = !early && self.held.as_ref().is_some_and(|held| held.lags(&self.coordinator));

@@ -42,14 +42,15 @@ type Behaved = Behaviour<Vocabulary>;
 fn prolonged(goal: &Goal, world: &World<Fencing>, walk: &Walk<Fencing>) -> States<Fencing> {
     let mut path = walk.to_vec();
     let last = walk.last().map(|(state, _)| state);
-    let revived = last.filter(|_| goal.aim == Aim::Violation("S7"));
+    let revived = if goal.aim == Aim::Violation("S7") { last } else { None };
     let revived = revived.and_then(|state| properties::revival(world, state, properties::culprit(world, state, "S7")?));
     for action in revived.into_iter().flatten().map(Action::Deliver) {
         let (state, _) = path.pop().expect("a path has a state");
         let after = world.next_state(&state, action).expect("the message is in flight");
         path.extend([(state, Some(action)), (after, None)]);
     }
-    let outsider = last.filter(|_| matches!(goal.aim, Aim::Violation("L1" | "L5"))).and_then(properties::outsider);
+    let outsider =
+        if matches!(goal.aim, Aim::Violation("L1" | "L5")) { last.and_then(properties::outsider) } else { None };
     let Some(consumer) = outsider else { return path };
     let asks = Action::Timeout(consumer + 1, Timer::Heartbeat);
     let delivered = |state: &WorldState<Fencing>| {
@@ -69,7 +70,7 @@ fn prolonged(goal: &Goal, world: &World<Fencing>, walk: &Walk<Fencing>) -> State
 /// Ends a trace for `crashed-client-removed` (L6) with the session timeout of the crashed member. The model cannot take
 /// this step, because the timer is missing there.
 fn close(goal: &Goal, rendering: &mut Rendering<'_>, walk: &Walk<Fencing>) -> Result<(), String> {
-    let last = walk.last().filter(|_| goal.aim == Aim::Violation("L6"));
+    let last = if goal.aim == Aim::Violation("L6") { walk.last() } else { None };
     let Some(slot) = last.and_then(|(state, _)| properties::departed(state)) else { return Ok(()) };
     let member = Some(rendering.naming.member(slot)?);
     rendering.step(Operation::Expire(Expire { timer: TimerName::Session, member }))

@@ -86,7 +86,8 @@ impl<'a> Rendering<'a> {
         );
         let refuse = self.refusals(&after)?;
         let Reply { answer, error, completes, .. } = reply;
-        let (answer, state) = (answer.filter(|_| !quiet), changes(&before, &after));
+        let answer = if quiet { None } else { answer };
+        let state = changes(&before, &after);
         self.behaviour.steps.push(Step { answer, error, completes, state, refuse, ..bare_step(None, operation) });
         Ok(())
     }

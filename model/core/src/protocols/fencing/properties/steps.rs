@@ -143,8 +143,10 @@ fn monotonic(old: &Coordinator, new: &Coordinator, leave: bool) -> u32 {
         // A static member that returns takes over the assignment epochs of its predecessor.
         let takes_over = after.instance != 0
             && old.static_member(after.instance).is_some_and(|resident| old.member(resident).epoch == AWAY);
-        for partition in after.owned().minus(before.owned()).iter().filter(|_| !takes_over) {
-            holds &= [after.epoch, MISSING].contains(&after.since[usize::from(partition)]);
+        if !takes_over {
+            for partition in after.owned().minus(before.owned()).iter() {
+                holds &= [after.epoch, MISSING].contains(&after.since[usize::from(partition)]);
+            }
         }
         if leave || !before.exists() || !after.exists() || before.epoch == AWAY || after.epoch == AWAY {
             continue;

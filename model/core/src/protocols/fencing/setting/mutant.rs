@@ -140,7 +140,7 @@ impl Mutant {
     /// The bug and its source, in one line.
     #[must_use]
     pub fn summary(self) -> &'static str {
-        self.get_documentation().filter(|_| self != Self::None).unwrap_or_default()
+        if self == Self::None { "" } else { self.get_documentation().unwrap_or_default() }
     }
 
     /// True if the bug is in the client, so the coordinator still behaves correctly.

@@ -116,7 +116,7 @@ impl Eventful for Replication {
     }
 
     fn look_ahead(&self, walk: &Walk<Self>, property: &str) -> Steps<Self> {
-        let last = walk.last().filter(|_| matches!(property, "P7a" | "P7c"));
+        let last = if matches!(property, "P7a" | "P7c") { walk.last() } else { None };
         last.map(|(state, _)| steps_to_rest(&World::new(self.clone()), state)).unwrap_or_default()
     }
 }

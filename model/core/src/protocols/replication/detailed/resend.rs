@@ -72,7 +72,9 @@ impl Channel {
         }
         // A request that cannot time out is not stored, because it would only distinguish equivalent states.
         let sent = effect.sends.iter().find(|(_, msg)| matches!(msg, Msg::AlterPartition { .. }));
-        if let Some((_, request)) = sent.filter(|_| self.connection < model.added.details.resends) {
+        if self.connection < model.added.details.resends
+            && let Some((_, request)) = sent
+        {
             assert!(self.request.is_none(), "a broker has one AlterPartition request in flight");
             self.request = Some(*request);
         }

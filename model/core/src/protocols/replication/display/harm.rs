@@ -111,7 +111,7 @@ fn pair(state: &WorldState<Replication>, test: impl Fn((u8, &Broker), (u8, &Brok
 /// An offset at which the leader `id` has just committed another record than was committed before.
 fn committed_twice(before: &WorldState<Replication>, state: &WorldState<Replication>, id: u8) -> Option<Harm> {
     let leader = state.actors.brokers().get(usize::from(id))?;
-    let own = |offset: u8| leader.log.get(offset.cast_signed()).filter(|_| offset.cast_signed() < leader.high);
+    let own = |offset: u8| if offset.cast_signed() < leader.high { leader.log.get(offset.cast_signed()) } else { None };
     let (offset, earlier, own) = committed(before, false)
         .find_map(|(offset, earlier)| Some((offset, earlier, own(offset).filter(|own| *own != earlier)?)))?;
     let text = format!(

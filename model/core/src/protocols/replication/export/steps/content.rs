@@ -124,8 +124,8 @@ impl Rendering<'_> {
         let remote = others.map(|other| (name(other), i64::from(broker.remotes[usize::from(other)].end))).collect();
         // Brokers before KIP-101 have no epoch cache. The model maintains one anyway, but never reads it.
         let keeps = self.world.protocol.setting.rules(id).truncation != Truncation::HighWatermark;
-        let kept = broker.epochs.iter().filter(|_| keeps);
-        let epochs = kept.map(|(epoch, start)| EpochStart(i32::from(epoch), i64::from(start))).collect();
+        let cached = broker.epochs.iter().map(|(epoch, start)| EpochStart(i32::from(epoch), i64::from(start)));
+        let epochs = if keeps { cached.collect() } else { Vec::new() };
         let pending = broker.in_flight.then_some(broker.pending).filter(|pending| leads && *pending != 0);
         let told = self.log(&broker.log);
         let future = self.future(&broker.future);
