@@ -8,7 +8,7 @@ harms:
   exception: [no-controller-exception]
 
 limits:
-- cause: "resent-proposal: the controller accepts a late copy of a proposal that it has rejected."
+- cause: The controller accepts a late copy of a proposal that it has rejected.
   harm: loss
   trigger: [IneligibleReplica < AbandonedCopy + IsrChanged]
   fix: rejection_raises_epoch=true

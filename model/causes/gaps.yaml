@@ -15,7 +15,8 @@ limits:
   harm: stall
   trigger: ["UncleanElection, TruncatesInsideBatch"]
 
-- cause: "deleted-records-rejoin: a follower joins the ISR before it has the leader's log start offset."
+- cause: A follower joins the ISR before it has the leader's log start offset.
+  name: limit-deleted-records-rejoin-a-follower-joins
   harm: wrong values
   trigger: [JoinsBelowLogStart]
   fix: isr_needs_log_start=true

@@ -8,7 +8,8 @@ harms:
   leadership: [one-leader-per-epoch, one-writer-per-epoch, broker-epochs-monotonic]
 
 limits:
-- cause: "stale-future-replica: a future replica misses a truncation below its high watermark during a disk outage."
+- cause: A future replica misses a truncation below its high watermark during a disk outage.
+  name: limit-stale-future-replica-a-future-replica
   harm: divergence
   trigger: [DiskOutage < Cut < FutureBack < FutureReplaces]
   finding: stale-future-replica

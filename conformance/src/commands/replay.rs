@@ -41,7 +41,7 @@ const BOOTSTRAP_JOBS: usize = 8;
 ///   fencepost-conformance replay - < my-trace.yaml
 ///
 /// Exit codes (the first that applies):
-///   2  usage, file or driver error, or nothing was compared of a protocol or of a file of yours
+///   2  usage, file or driver error, or a selected protocol or file had no compared trace
 ///   4  the run was cut short, or lost a trace to a time-out
 ///   3  the expectation list is stale
 ///   1  a trace failed

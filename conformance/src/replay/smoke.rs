@@ -69,12 +69,12 @@ const CHECKS: [(&str, &str, CheckFunction); 10] = [
     ),
     (
         "a function call returns its outcome",
-        "respond to a step that has `given` and `call` with `{\"trace\":..,\"at\":[1],\"ok\":{\"outcome\":{\"accepted\":[]}}}`: an epoch that equals the member's is accepted (docs/fencing.md 2.3 row 3)",
+        "respond to a step that has `given` and `call` with `{\"trace\":..,\"at\":[1],\"ok\":{\"outcome\":{\"accepted\":[]}}}`: an epoch that equals the member's is accepted (docs/protocols/fencing.md 2.3 row 3)",
         decides,
     ),
     (
         "a rejected call returns Kafka's error name",
-        "answer `{\"trace\":..,\"at\":[1],\"error\":\"FENCED_MEMBER_EPOCH\"}` if the epoch is newer than the member's (docs/fencing.md 2.3 row 2)",
+        "answer `{\"trace\":..,\"at\":[1],\"error\":\"FENCED_MEMBER_EPOCH\"}` if the epoch is newer than the member's (docs/protocols/fencing.md 2.3 row 2)",
         decides_against,
     ),
     (

@@ -47,7 +47,7 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
     )?;
     writeln!(
         out,
-        "{} answers, {} refusals, {} states and {} functions compared.",
+        "{} responses, {} rejections, {} states and {} functions compared.",
         compared.answers, compared.refusals, compared.states, compared.functions
     )?;
     for fingerprint in assessment.fingerprints.iter().filter(|found| found.distinguishes()) {
@@ -81,6 +81,10 @@ fn write_failures(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
     let failed = summary.causes().into_iter().map(|Cause { shortest, failure, traces, rule, .. }| {
         let message = cell(&[vec![failure.message()], summary.remarks(shortest)].concat().join("; "));
         let (id, at, count) = (&shortest.id, failure.at, traces.len());
+        let at = match (at.step, at.within) {
+            (step @ 1.., Some(request)) => format!("after step {step}, request {request} that must be rejected"),
+            _ => at.to_string(),
+        };
         format!("| `{id}` | failed | {at} | {message} | {} | {count} | {} |", listed(shortest), cell(&rule))
     });
     let heading = "| trace | verdict | where | what | listed | traces with this cause | rule |\n\

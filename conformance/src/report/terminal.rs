@@ -181,7 +181,7 @@ fn write_failure(out: &mut String, id: &TraceId, failure: &Failure, shown: usize
         (_, 0, Some(operation)) => format!("setup operation {operation}"),
         (_, 0, None) => "the start".to_owned(),
         (_, step, None) => format!("step {step}{of}"),
-        (_, step, Some(refusal)) => format!("step {step}{of}, refusal {refusal}"),
+        (_, step, Some(request)) => format!("after step {step}{of}, request {request} that must be rejected"),
     };
     writeln!(out, "{id}   {}   {place}", style.bad("FAIL"))?;
     writeln!(out, "    do        {}", printable(&failure.doing))?;
@@ -238,8 +238,8 @@ fn write_totals(out: &mut String, assessment: &Assessment, noun: &str) -> fmt::R
             what.push(format!("{} {}", thousands(number), if number == 1 { one } else { many }));
         }
     };
-    count(compared.answers, "answer", "answers");
-    count(compared.refusals, "refusal", "refusals");
+    count(compared.answers, "response", "responses");
+    count(compared.refusals, "rejection", "rejections");
     count(compared.states, "state", "states");
     count(compared.functions, "function", "functions");
     let what = match what.as_slice() {
@@ -262,7 +262,7 @@ fn write_totals(out: &mut String, assessment: &Assessment, noun: &str) -> fmt::R
     if not_compared.total() > 0 {
         writeln!(
             out,
-            "Not compared (not observable, or the trace ended early): {} answers, {} refusals, {} states, {} functions.",
+            "Not compared (not observable, or the trace ended early): {} responses, {} rejections, {} states, {} functions.",
             thousands(not_compared.answers),
             thousands(not_compared.refusals),
             thousands(not_compared.states),

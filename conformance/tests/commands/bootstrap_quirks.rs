@@ -79,7 +79,7 @@ fn a_read_behind_a_lagging_high_watermark_is_inconclusive() {
 #[test]
 fn a_lost_committed_epoch_fails_and_only_real_responses_are_counted() {
     let test = Test::new();
-    assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 0), " 2 answers compared.");
+    assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 0), " 2 responses compared.");
     test.broker.state().loses_committed_epochs = true;
     assert_contains(&test.replay(&format!("{COMMIT} {MOVE_LEADER}"), 1), "FAIL   step 1 of");
     let report = test.replay(&format!("{COMMIT} {MOVE_LEADER} --max-version OffsetCommit=5"), 2);

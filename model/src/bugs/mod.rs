@@ -15,7 +15,7 @@ mod search;
 use fencepost_fixtures::variants::history::{Bug, history};
 use fencepost_fixtures::variants::{self, KafkaRelease};
 
-pub(crate) use self::presence::Presence;
+pub(crate) use self::presence::{Evidence, Presence, Setup};
 pub(crate) use self::runs::{Outcome, runs};
 pub(crate) use self::search::{Match, search};
 use crate::cause::Limit;

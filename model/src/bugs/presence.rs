@@ -1,5 +1,7 @@
 //! Whether a release has a finding. Only a run shows that it does. Only a run, or a missing feature, shows that it does not.
 
+use std::fmt;
+
 use fencepost_fixtures::variants::KafkaRelease;
 
 use super::is_modelled;
@@ -15,10 +17,76 @@ use crate::registry::release::Release;
 /// A search for a finding's counterexample under another release's rules gives up after this many states.
 const EVIDENCE_STATES: u64 = 40_000;
 
+/// Where a release of Kafka has shown a bug.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Setup {
+    Cluster,
+    ScriptedController,
+    Classes,
+}
+
+impl Setup {
+    /// The releases that have shown the finding in each setup.
+    pub(crate) fn showing(finding: &Finding) -> [(Self, Vec<KafkaRelease>); 3] {
+        let named = |names: &[&str]| -> Vec<_> {
+            names.iter().map(|name| KafkaRelease::named(name).expect("a known release")).collect()
+        };
+        let demos = runs(finding.name).filter(|(_, run)| run.bug == Outcome::Present).map(|(ran, _)| ran);
+        let mut on_cluster: Vec<_> = demos.chain(named(finding.notes.cluster)).collect();
+        on_cluster.sort_unstable();
+        on_cluster.dedup();
+        [
+            (Self::Classes, named(finding.notes.classes)),
+            (Self::Cluster, on_cluster),
+            (Self::ScriptedController, named(finding.notes.scripted)),
+        ]
+    }
+}
+
+impl fmt::Display for Setup {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::Cluster => "a running cluster",
+            Self::ScriptedController => "a running broker with a scripted controller",
+            Self::Classes => "Kafka's code in a test harness",
+        })
+    }
+}
+
+/// One reason to say that a release has a bug.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Evidence {
+    Model,
+    Sources,
+    Run(Setup, KafkaRelease),
+}
+
+impl Evidence {
+    /// Its released form in a JSON report.
+    pub(crate) fn id(self) -> String {
+        match self {
+            Self::Model => "model".to_owned(),
+            Self::Sources => "Kafka's sources".to_owned(),
+            Self::Run(Setup::Cluster, release) => format!("cluster ({release})"),
+            Self::Run(Setup::ScriptedController, release) => format!("scripted controller ({release})"),
+            Self::Run(Setup::Classes, release) => format!("classes ({release})"),
+        }
+    }
+}
+
+impl fmt::Display for Evidence {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Model => formatter.write_str("the model"),
+            Self::Sources => formatter.write_str("Kafka's source code"),
+            Self::Run(setup, release) => write!(formatter, "{setup} ({release})"),
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Presence {
-    /// With each kind of run that shows it, and the release that ran.
-    Present(Vec<String>),
+    Present(Vec<Evidence>),
     /// With the reason.
     Absent(String),
     /// With the reason.
@@ -32,7 +100,7 @@ impl Presence {
         if matches!(recorded, Self::Absent(_)) || model_shows(finding, release, registry).is_none() {
             return recorded;
         }
-        Self::Present(["model".to_owned()].into_iter().chain(recorded.evidence().iter().cloned()).collect())
+        Self::Present([Evidence::Model].into_iter().chain(recorded.evidence().iter().copied()).collect())
     }
 
     /// What the recorded runs show. It needs no search.
@@ -42,19 +110,9 @@ impl Presence {
         {
             return Self::Absent(format!("it lacks {} ({})", feature.title, feature.id));
         }
-        let named = |names: &[&str]| -> Vec<_> {
-            names.iter().map(|name| KafkaRelease::named(name).expect("a known release")).collect()
-        };
         let with = |outcome| runs(finding.name).filter(move |(_, run)| run.bug == outcome).map(|(ran, _)| ran);
-        let mut on_cluster: Vec<_> = with(Outcome::Present).chain(named(notes.cluster)).collect();
-        on_cluster.sort_unstable();
-        on_cluster.dedup();
-        let kinds = [
-            ("classes", named(notes.classes)),
-            ("cluster", on_cluster),
-            ("scripted controller", named(notes.scripted)),
-        ];
-        let shown: Vec<_> = kinds.iter().flat_map(|(kind, all)| all.iter().map(move |ran| (kind, *ran))).collect();
+        let setups = Setup::showing(finding).into_iter();
+        let shown: Vec<_> = setups.flat_map(|(setup, all)| all.into_iter().map(move |ran| (setup, ran))).collect();
 
         // A run covers its line, unless a patch release between the two has changed the finding's protocol.
         let since = notes.since.map(|name| KafkaRelease::named(name).expect("a known release"));
@@ -62,7 +120,7 @@ impl Presence {
             let is_unchanged = ran.differences(release).iter().all(|row| row.protocol != Some(notes.protocol));
             ran.shares_branch(release) && is_unchanged && since.is_none_or(|since| (since <= ran) == (since <= release))
         };
-        let evidence = shown.iter().filter(|(_, ran)| covers(*ran)).map(|(kind, ran)| format!("{kind} ({ran})"));
+        let evidence = shown.iter().filter(|(_, ran)| covers(*ran)).map(|(setup, ran)| Evidence::Run(*setup, *ran));
         let (evidence, absent) = (evidence.collect::<Vec<_>>(), with(Outcome::Absent).find(|ran| covers(*ran)));
         match absent {
             Some(ran) if ran == release || evidence.is_empty() => {
@@ -81,7 +139,7 @@ impl Presence {
         }
     }
 
-    pub(crate) fn evidence(&self) -> &[String] {
+    pub(crate) fn evidence(&self) -> &[Evidence] {
         if let Self::Present(evidence) = self { evidence } else { &[] }
     }
 
@@ -96,7 +154,7 @@ impl Presence {
     /// The evidence, or the reason.
     pub(crate) fn grounds(&self) -> String {
         match self {
-            Self::Present(evidence) => evidence.join(", "),
+            Self::Present(evidence) => evidence.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
             Self::Absent(reason) | Self::Unknown(reason) => reason.clone(),
         }
     }

@@ -25,6 +25,8 @@ pub(super) struct Limits {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Limit {
+    /// A released name that no longer follows from the cause.
+    name: Option<String>,
     pub(crate) cause: String,
     /// The worst kind of harm that it does.
     pub(super) harm: String,
@@ -92,6 +94,9 @@ impl Limit {
 
     /// Its name in a hunt.
     pub(crate) fn name(&self) -> String {
+        if let Some(name) = &self.name {
+            return name.clone();
+        }
         let words = self.cause.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
         ["limit"].into_iter().chain(words.take(6)).collect::<Vec<_>>().join("-").to_lowercase()
     }

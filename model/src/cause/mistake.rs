@@ -62,7 +62,7 @@ impl Mistake {
         };
         let fixed_variant = || {
             let fixed = subject.fixed_story(path)?;
-            Some(Fix { design: format!("in the fixed variant {}", fixed.variant), story: fixed.story, outcome: None })
+            Some(Fix { design: "in the fixed variant".to_owned(), story: fixed.story, outcome: None })
         };
         let fix = with_one_change().or_else(fixed_variant);
         let helps = fix.as_ref().filter(|fix| fix.story.verdict(property).is_none());
@@ -108,7 +108,7 @@ impl Mistake {
                 step,
                 case.as_ref().and_then(|case| summary(case, name)).unwrap_or_else(observed),
             ),
-            _ if fork.is_some() => ("The design errs", step, observed()),
+            _ if fork.is_some() => ("The protocol goes wrong", step, observed()),
             _ => ("The first property fails", step, observed()),
         };
         Self { step, lead, why, fix }

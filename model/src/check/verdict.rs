@@ -225,8 +225,10 @@ fn count_verdict(item: &Item, results: &Results) -> Option<Verdict> {
                 differences.push(format!("{title} is expected to fail, but no state violates it"));
             }
             match (row.vacuous.iter().any(|name| name == id), applied) {
-                (false, false) => differences.push(format!("{title} is not exercised: no state meets its antecedent")),
-                (true, true) => differences.push(format!("{title} is exercised, but the matrix lists it as vacuous")),
+                (false, false) => {
+                    differences.push(format!("{title} is not exercised: no state has the situation that it describes"))
+                }
+                (true, true) => differences.push(format!("{title} is exercised, but the matrix says that it is not")),
                 _ => {}
             }
         }
@@ -389,7 +391,7 @@ impl Dead {
                 tell(format!("no step of any configuration has the label `{label}`"), false);
             }
             for id in unmet(reached(of_protocol.clone(), |item, results| antecedents_met(item, results, true))) {
-                tell(format!("no state of any configuration meets the antecedent of {id}"), false);
+                tell(format!("no configuration exercises {id}"), false);
             }
         }
         let mut compare = |what: &str, expected: &[String], found: Vec<String>| {
@@ -406,7 +408,7 @@ impl Dead {
             }
         };
         compare("label", &matrix.labels_beyond_smoke, labels_beyond_smoke(of_protocol.clone()));
-        compare("antecedent of", &matrix.antecedents_beyond_smoke, antecedents_beyond_smoke(of_protocol));
+        compare("situation of", &matrix.antecedents_beyond_smoke, antecedents_beyond_smoke(of_protocol));
         dead
     }
 }

@@ -34,7 +34,7 @@ Examples:
   fencepost-model hunt replication/fixed --fail-on new --junit hunt.xml
   fencepost-model hunt compaction/kafka-4.4 --save questions")]
 pub(super) struct Arguments {
-    /// The design to check
+    /// The variant to check
     #[arg(value_name = "PROTOCOL/VARIANT[+MUTANT]")]
     design: String,
     /// Pin a bound; the hunt chooses all others

@@ -42,7 +42,7 @@ enum Command {
     /// if a state count, a violation or a counterexample's length differs from the matrix of expected verdicts.
     ///
     /// A configuration that is changed, or is not in the list, fails if any property is violated, or if it has
-    /// neither work nor a fault.
+    /// neither a fault nor client activity, such as a write.
     Check(Box<check::Arguments>),
     /// Browse counterexamples in Stateright's explorer
     ///
@@ -53,11 +53,11 @@ enum Command {
     Show(show::Arguments),
     /// List the bugs found in Kafka that apply to a release and to your settings
     Findings(findings::Arguments),
-    /// Look for violations of a design, without naming any bounds
+    /// Look for violations in a variant, without naming any bounds
     ///
-    /// Exhausts general bounds with ever more faults, and takes weighted random walks beside that. Reports one shrunk
-    /// counterexample per cause, and what was not covered. Without a violation, it exits with 0 if it exhausted a search
-    /// that had work or a fault.
+    /// Searches small clusters exhaustively, with more and more faults, and samples larger ones with random walks. Reports
+    /// one shrunk counterexample per cause, and what was not covered. Without a violation, it exits with 0 only if it
+    /// completed a search that had a fault or client activity, such as a write.
     Hunt(hunt::Arguments),
     /// Write the counterexamples as web pages that work offline
     Gallery(gallery::Arguments),

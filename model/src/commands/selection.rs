@@ -244,7 +244,7 @@ impl Search {
         let advice = match standing {
             Standing::Holds => return Err(CliError::Holds { property, configuration }),
             Standing::Sampled => "Random walks are not a proof.",
-            Standing::NotExercised => "No explored state meets its antecedent.",
+            Standing::NotExercised => "No explored state has the situation that it describes.",
             Standing::Conditional(_) | Standing::NotChecked(_) => {
                 "Add --unconditional to look for a counterexample there."
             }

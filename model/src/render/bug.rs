@@ -79,7 +79,7 @@ fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
 /// Its kind, its root cause, and the findings that share it.
 pub(crate) fn kind(finding: &Finding) -> String {
     let notes = &finding.notes;
-    let mut text = format!("Kind: {}, in {}. It takes: {}.", notes.kind, notes.root_cause, notes.takes.join(", "));
+    let mut text = format!("Kind: {}, in {}. It requires: {}.", notes.kind, notes.root_cause, notes.takes.join(", "));
     let others: Vec<_> = same_cause(finding).map(|other| other.name).collect();
     if !others.is_empty() {
         let _ = write!(text, " Same root cause: {}.", others.join(", "));
@@ -125,7 +125,7 @@ pub(crate) fn workaround(finding: &Finding) -> String {
     let Some(workaround) = finding.notes.workaround else { return "Workaround: We know of none.".to_owned() };
     let mut text = format!("Workaround: {workaround} {}", tested(finding));
     if !finding.notes.workaround_sets_up.is_empty() {
-        let _ = write!(text, " It can set up {}.", finding.notes.workaround_sets_up.join(", "));
+        let _ = write!(text, " It can lead to {}.", finding.notes.workaround_sets_up.join(", "));
     }
     text
 }

@@ -184,10 +184,7 @@ fn unreached_labels_and_antecedents_fail_the_check() {
     let messages: Vec<_> = report.dead.iter().map(|dead| dead.message.as_str()).collect();
     assert_eq!(
         messages,
-        [
-            "dead-toy: no step of any configuration has the label `pigs fly`",
-            "dead-toy: no state of any configuration meets the antecedent of T4"
-        ]
+        ["dead-toy: no step of any configuration has the label `pigs fly`", "dead-toy: no configuration exercises T4"]
     );
     let smoke = check(&registry, &Options { all: false, ..options(directory.path()) }, &Nothing).expect("checked");
     assert_eq!(smoke.exit_code(), 0, "the matrix says that a smoke run does not reach them");

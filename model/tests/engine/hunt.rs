@@ -186,7 +186,8 @@ fn a_page_compares_with_the_one_rule_that_fixes_its_bug() {
     let folder = Folder::new();
     expect(&folder, "gallery --out g stale-abort-entry", 0, &[]);
     let page = read(&folder, "g/stale-abort-entry.html");
-    for text in ["with --rule aborted=from-first-dirty", "do not violate", "Cleaner#buildOffsetMap", "demo deleted-key"]
+    for text in
+        ["with --rule aborted=from-first-dirty", "does not violate", "Cleaner#buildOffsetMap", "demo deleted-key"]
     {
         assert!(page.contains(text), "{text}");
     }

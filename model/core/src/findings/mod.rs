@@ -265,19 +265,6 @@ impl Finding {
         self.notes.features.iter().all(|feature| release.has(feature)) && since.is_none_or(|since| since <= release)
     }
 
-    /// The releases that showed the bug, in words.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn seen_in(&self) -> String {
-        let places = [
-            ("the classes of", self.notes.classes),
-            ("running brokers of", self.notes.cluster),
-            ("a running broker with a scripted controller on", self.notes.scripted),
-        ];
-        let places = places.iter().filter(|(_, releases)| !releases.is_empty());
-        places.map(|(place, releases)| format!("{place} {}", releases.join(", "))).collect::<Vec<_>>().join("; ")
-    }
-
     #[doc(hidden)]
     #[must_use]
     pub fn shows_in(&self, configuration: &str) -> bool {

@@ -3,7 +3,7 @@
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
 
-use crate::bugs::{Known, Presence, counterexample, is_modelled};
+use crate::bugs::{Evidence, Known, Presence, counterexample, is_modelled};
 use crate::embedded::MODELS;
 use crate::findings::{Finding, terms};
 use crate::registry::Registry;
@@ -172,7 +172,7 @@ fn of_fixed(bug: &Bug, release: KafkaRelease, returns: bool) -> Presence {
             if release < bug.since { format!("it dates from {}", bug.since) } else { "it is fixed".to_owned() };
         return Presence::Absent(reason);
     }
-    Presence::Present(vec![if is_modelled(&bug.protocol, release) { "model" } else { "Kafka's sources" }.to_owned()])
+    Presence::Present(vec![if is_modelled(&bug.protocol, release) { Evidence::Model } else { Evidence::Sources }])
 }
 
 fn checks(bug: Known, release: KafkaRelease, settings: &Settings) -> Vec<Check> {

@@ -97,7 +97,7 @@ fn workaround(finding: &Finding) -> String {
     let Some(workaround) = finding.notes.workaround else { return "None is known.".to_owned() };
     let risks = finding.notes.workaround_sets_up.iter().filter_map(|name| Known::named(name));
     let risks: Vec<_> = risks.map(|other| format!("\n- {}", other.title())).collect();
-    let heading = if risks.is_empty() { "" } else { " It can set up these other problems:" };
+    let heading = if risks.is_empty() { "" } else { " It can lead to these other problems:" };
     format!("{workaround} {}{heading}{}", tested(finding), risks.concat())
 }
 

@@ -75,7 +75,7 @@ fn entry(entry: &Entry, assessment: &Assessment) -> Value {
         ("status", json!(status)),
         ("presence", json!(entry.presence.word())),
         ("grounds", json!(entry.presence.grounds())),
-        ("evidence", json!(entry.presence.evidence())),
+        ("evidence", entry.presence.evidence().iter().map(|one| one.id()).collect()),
         ("ruled_out_by", json!(entry.ruled_out)),
         ("settings", json!(entry.checks)),
     ] {

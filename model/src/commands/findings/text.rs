@@ -42,7 +42,7 @@ pub(super) fn report(assessments: &[Assessment], given: &Given, is_brief: bool) 
     let hint = if is_brief {
         "`--format full` adds each bug's conditions, settings and workaround.".to_owned()
     } else {
-        format!("`{program} show NAME` prints the counterexample of a finding with model evidence.")
+        format!("`{program} show NAME` prints the counterexample of a finding that a model shows.")
     };
     let _ = writeln!(rest, "Other bugs may exist. {hint}");
     // The lists share the lines that remain. A short list leaves more for the others.

@@ -143,7 +143,18 @@ pub(super) fn established(outcome: &Outcome, run: &Run) -> String {
         format!("{} {} steps{expected}", run.property_name(&verdict.property), verdict.found)
     };
     let violated = list("Violated", outcome.verdicts(run)[1..].iter().map(violation));
-    format!("{}\n{}{violated}{}", run.heading(), verdict_line(outcome, run), scope(outcome, run))
+    format!("{}\n{}{violated}{}", title(run), verdict_line(outcome, run), scope(outcome, run))
+}
+
+/// The run's heading. Users select a fixed variant as `fixed`, so it explains the name that the variant has of its own.
+pub(super) fn title(run: &Run) -> String {
+    let variant = run.subject.name().split(['/', '+']).nth(1).unwrap_or_default();
+    let is_fixed = Shipped::named(run.protocol).is_some_and(|shipped| shipped.fixed == variant);
+    if is_fixed && variant != "fixed" && !variant.starts_with("kafka-") {
+        format!("{} ({variant} is the fixed variant)", run.heading())
+    } else {
+        run.heading()
+    }
 }
 
 /// The result of one configuration in a sentence.

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use super::explanation::{commands, headline, scope, unexpected, verdict_line};
+use super::explanation::{commands, headline, scope, title, unexpected, verdict_line};
 use super::{COLUMNS, paragraph};
 use crate::cause::{Cause, harm_rank};
 use crate::check::outcome::{Outcome, Run};
@@ -20,7 +20,7 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
     if run.unviolated.is_none() && violations.is_empty() {
         return problems;
     }
-    let mut head = format!("{}\n{}", run.heading(), verdict_line(outcome, run));
+    let mut head = format!("{}\n{}", title(run), verdict_line(outcome, run));
     head.extend(problems.split_inclusive('\n').skip(1));
     for verdict in &violations {
         let line = match verdict.found {

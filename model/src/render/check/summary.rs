@@ -63,7 +63,7 @@ fn problems(outcome: &Outcome, runs: &[&Run], program: &str) -> String {
         }
     }
     if !waiting.is_empty() {
-        let _ = writeln!(out, "NOT STARTED: {} configurations", waiting.len());
+        let _ = writeln!(out, "NOT STARTED: {}", configurations(waiting.len()));
     }
     fit(&out, LINES / 3) + &fit(notices(&outcome.report, program).replace("\n\n", "\n").trim(), LINES / 6)
 }
@@ -86,7 +86,7 @@ fn protocol(outcome: &Outcome, runs: &[&Run], is_brief: bool) -> String {
     }
     let groups = [(&designs, "other designs"), (&mutants, "mutants")];
     let caught: Vec<_> = groups.into_iter().filter_map(|(runs, what)| caught(outcome, runs, what)).collect();
-    let mut out = format!("{}: {} configurations", runs[0].protocol, runs.len());
+    let mut out = format!("{}: {}", runs[0].protocol, configurations(runs.len()));
     let _ =
         if caught.is_empty() { writeln!(out) } else { writeln!(out, "; {} fail as expected", caught.join(" and ")) };
     out.push_str(&released_violations(outcome, &released, is_brief));
@@ -199,4 +199,8 @@ fn next_steps(outcome: &Outcome, program: &str) -> String {
     } else {
         legend.to_owned() + &wrapped("Next:", 6, steps.iter().map(|step| format!("`{program} {step}`")))
     }
+}
+
+fn configurations(count: usize) -> String {
+    if count == 1 { "1 configuration".to_owned() } else { format!("{count} configurations") }
 }

@@ -225,8 +225,10 @@ fn tell(
         && scene.events.is_empty()
         && let Some(open) = old.offsets.pending.iter().find(|pending| pending.commit.partitions.meets(partitions))
     {
-        scene
-            .note(format!("the coordinator answers, although offset {} is in an open transaction", open.commit.offset));
+        scene.note(format!(
+            "the coordinator responds, although offset {} is in an open transaction",
+            open.commit.offset
+        ));
     }
     for (was, is) in consumers(before).zip(consumers(after)).filter(|(_, is)| is.status != Status::Standalone) {
         let taken_away = is.owned & new.assignment.owned_by(|owner| Some(owner) != is.member);

@@ -1,7 +1,7 @@
 //! States a violation in terms of brokers and records. Each culprit is the one that the property's own test returns.
 
 use super::scene::{DISK_INDEX, ELR_INDEX};
-use super::{CONTROLLER, PRODUCER, name, records, set};
+use super::{CONTROLLER, PENDING_DELETION, PRODUCER, name, records, set};
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Harm, last_step, when};
 use crate::engine::world::Action;
@@ -101,7 +101,7 @@ fn unfinished(all: Cluster<'_>) -> Option<Harm> {
     Some(healthy.fold(harm, |harm, id| match all.brokers.broker(id) {
         broker if broker.log.is_some() && !partition.replicas.set().has(id) => harm.mark_fact(name(id), "role"),
         broker if broker.min_isr != all.quorum.image.min_isr => harm.mark_fact(name(id), "min ISR"),
-        broker if broker.leader.is_some_and(|one| one.deletion.is_some()) => harm.mark_fact(name(id), "deleting below"),
+        broker if broker.leader.is_some_and(|one| one.deletion.is_some()) => harm.mark_fact(name(id), PENDING_DELETION),
         _ => harm,
     }))
 }

@@ -20,6 +20,7 @@ pub(super) const NAMES: &[&str] = &["A", "B", "C", "D", "E"];
 const CONTROLLER: &str = "controller";
 const OPERATOR: &str = "operator";
 const PRODUCER: &str = "producer";
+const PENDING_DELETION: &str = "pending DeleteRecords";
 
 pub(super) fn name(broker: u8) -> &'static str {
     NAMES[usize::from(broker)]
@@ -172,7 +173,7 @@ fn broker_facts(broker: &Broker, has_two_disks: bool) -> Vec<(&'static str, Stri
     if let Some(leader) = broker.leader {
         facts.extend([("ISR", set(leader.isr)), ("min ISR", broker.min_isr.to_string())]);
         facts.extend(leader.proposal.map(|proposal| ("proposed ISR", set(proposal.isr))));
-        facts.extend(leader.deletion.map(|(offset, _)| ("deleting below", offset.to_string())));
+        facts.extend(leader.deletion.map(|(offset, _)| (PENDING_DELETION, format!("below offset {offset}"))));
     }
     if has_two_disks {
         let disks: Vec<_> = broker.disks.iter().map(|disk| disk.to_string()).collect();
