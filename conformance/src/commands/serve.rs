@@ -62,7 +62,8 @@ pub(super) struct ServeArgs {
     /// How many group scenarios run at once [default: 6, or 1 with --port]
     #[arg(long, value_name = "N", requires = "group", conflicts_with = "port")]
     jobs: Option<NonZeroU8>,
-    /// Accept a release without a commit, and a commit that falls, if the client's settings explain them
+    /// Accept a partition that is given up without a commit, and a committed offset that moves back, if the client's
+    /// settings explain them
     #[arg(long, requires = "group")]
     allow_repeats: bool,
     /// Fail a record that is repeated below the client's own commit; use this unless the program seeks back

@@ -164,7 +164,8 @@ impl Response {
             is_left && (fetch.offset.0 + 1..=last_stable.0).contains(&batch.offsets().end)
         };
         let wanted: Vec<Batch> = batches.iter().filter(is_wanted).cloned().collect();
-        let segment = wanted.split_inclusive(Batch::lacks_its_tail).next().filter(|_| fetched.preferred.is_none());
+        let segment =
+            if fetched.preferred.is_none() { wanted.split_inclusive(Batch::lacks_its_tail).next() } else { None };
         let batches = segment.unwrap_or_default().to_vec();
         let records = batches.iter().flat_map(Batch::records);
         fetched.records = records.filter(|record| record.offset >= fetch.offset).cloned().collect();

@@ -167,7 +167,7 @@ impl Experience {
         let mut received: BTreeSet<&Read> = self.earlier.iter().collect();
         let repeated = Offsets::of(self.printed.iter().filter(|read| !received.insert(read)).map(|read| read.offset));
         let may_repeat = self.policy == ResetPolicy::Earliest && truncated.is_some();
-        if let Some(repeated) = repeated.clone().filter(|_| !may_repeat) {
+        if !may_repeat && let Some(repeated) = repeated.clone() {
             return Outcome::Repeated(repeated);
         }
         if let Some(wrong) = self.wrong_records() {
@@ -183,7 +183,9 @@ impl Experience {
         let reported_from = self.error.as_ref().map(|_| self.truncated.first().copied().unwrap_or(0));
         let missing = missing.filter(|offset| reported_from.is_none_or(|from| *offset < from));
         let (allowed, skipped): (Vec<i64>, Vec<i64>) = missing.partition(|offset| *offset < self.reset_to);
-        if let Some(skipped) = Offsets::of(skipped).filter(|_| self.error.is_none() || !self.printed.is_empty()) {
+        if (self.error.is_none() || !self.printed.is_empty())
+            && let Some(skipped) = Offsets::of(skipped)
+        {
             return Outcome::Skipped(skipped);
         }
         match (&self.error, truncated, self.policy) {

@@ -167,7 +167,8 @@ fn serve(script: &Script, options: &Options<'_>) -> Judgement {
         player::play(script, server.cluster(), &mut Program::new(&server, &script.configure, options))
     };
     let traffic = std::mem::take(&mut *server.traffic());
-    let wrong_group = traffic.wrong_group().filter(|_| !player::lock(server.cluster()).knows_its_group);
+    let knows_its_group = player::lock(server.cluster()).knows_its_group;
+    let wrong_group = if knows_its_group { None } else { traffic.wrong_group() };
     let mut fault = match (played, wrong_group) {
         (Ok(_), Some(message)) if script.needs_the_group() => Fault::new(FaultKind::NotStarted, message),
         (Ok(play), wrong_group) => {

@@ -284,7 +284,8 @@ impl Builder {
     }
 
     fn advertise(&mut self, leader: Leader) -> Result<(), Unplayable> {
-        let client_has_seen = self.phases.last().filter(|_| self.start.is_none()).map(|phase| phase.advertised);
+        let client_has_seen =
+            if self.start.is_none() { self.phases.last().map(|phase| phase.advertised) } else { None };
         if self.advertised != client_has_seen {
             self.end_phase()?;
         }
@@ -305,7 +306,10 @@ impl Builder {
     }
 
     fn end_phase(&mut self) -> Result<(), Unplayable> {
-        let Some(advertised) = self.advertised.filter(|_| self.assigned && self.changed) else { return Ok(()) };
+        if !self.assigned || !self.changed {
+            return Ok(());
+        }
+        let Some(advertised) = self.advertised else { return Ok(()) };
         if self.start.is_some() && advertised.epoch.is_some() && self.committed_epoch > advertised.epoch {
             return Err(Unplayable::StartOrder);
         }
@@ -322,7 +326,7 @@ impl Builder {
 
         let leader = self.elect()?;
         let reports_epochs = self.advertised.is_none_or(|advertised| advertised.epoch.is_some());
-        let epoch = Some(self.replicas[leader].broker.view().leader_epoch).filter(|_| reports_epochs);
+        let epoch = reports_epochs.then(|| self.replicas[leader].broker.view().leader_epoch);
         self.advertise(Leader { broker: leader, epoch })?;
         self.replicate(leader)?;
 

@@ -261,8 +261,10 @@ fn check(
         warn("--all has no effect on your own configurations; add '*' to run the registered ones too");
     }
     let is_spread = args.workers.is_some() || args.hosts.is_some();
-    for check in own.iter().filter(|_| is_spread || flags.engine != Engine::Auto) {
-        check_engine(check.custom.subject.as_ref(), flags.engine, is_spread)?;
+    if is_spread || flags.engine != Engine::Auto {
+        for check in &own {
+            check_engine(check.custom.subject.as_ref(), flags.engine, is_spread)?;
+        }
     }
     if args.bless && matches!(flags.engine, Engine::Symbolic | Engine::Lean) {
         return Err(CliError::Usage("--bless pins the counts of the default search; remove --engine"));

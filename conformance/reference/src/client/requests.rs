@@ -193,7 +193,7 @@ impl Client {
         let position = partition.position.as_mut()?;
         let consumed = consume(rules, position.offset, fetched, read_committed);
         for (epoch, offset) in &consumed.passed {
-            let epoch = if has_epochs { epoch } else { None };
+            let epoch = if has_epochs { *epoch } else { None };
             if let Some(epoch) = epoch {
                 partition.history.read(epoch, *offset);
             }

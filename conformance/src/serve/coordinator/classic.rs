@@ -146,7 +146,7 @@ impl Group {
 pub(super) fn owned_in(join: &Join) -> Partitions {
     // A client is cooperative only if all of its assignors are.
     let is_eager = join.protocols.iter().any(|protocol| EAGER_ASSIGNORS.contains(&protocol.name.as_str()));
-    let protocol = join.protocols.first().filter(|_| !is_eager);
+    let protocol = if is_eager { None } else { join.protocols.first() };
     // Version 1 added the owned partitions. Some clients claim that version without the field.
     let subscription = protocol.and_then(|protocol| decode::<ConsumerProtocolSubscription>(&protocol.metadata, 1));
     let topics = subscription.into_iter().flat_map(|subscription| subscription.owned_partitions);

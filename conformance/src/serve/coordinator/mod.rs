@@ -121,7 +121,10 @@ impl Group {
     /// Expires the client's previous member if `call` joins under a new id, so that nobody waits for a session timeout.
     /// Returns true if there was such a member. Call this before [`Self::handle`].
     pub(super) fn expire_predecessor(&mut self, call: &Call) -> bool {
-        let Some(client) = self.client().filter(|_| call.is_fresh_join()) else { return false };
+        if !call.is_fresh_join() {
+            return false;
+        }
+        let Some(client) = self.client() else { return false };
         // The coordinator itself replaces a static member.
         let is_abandoned = match call {
             Call::Heartbeat(request) => request.member_id != client.id && !client.is_away,

@@ -147,7 +147,7 @@ impl Backend for Brokers {
         let about = if matches!(call, Call::Commit(_)) { [].into() } else { traits.partitions.clone() };
         stage.history.add_call(about, call, if is_lost { answered + " (the response is lost)" } else { answered });
         stage.hand_over();
-        let reply = reply.filter(|_| !is_lost);
+        let reply = if is_lost { None } else { reply };
         if let Some(reply) = &reply {
             if is_served(&stage) {
                 stage = self.pass(stage, &traits, Message::Response);

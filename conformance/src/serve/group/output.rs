@@ -12,7 +12,10 @@ impl Stage {
         let lines = self.application.as_mut().map(Application::take_lines).unwrap_or_default();
         self.is_pool |= lines.iter().filter(|line| matches!(line, Line::Read { .. })).count() > 1;
         for line in lines {
-            let Some(application) = self.application.as_mut().filter(|_| self.end.is_none()) else { return };
+            if self.end.is_some() {
+                return;
+            }
+            let Some(application) = &mut self.application else { return };
             match line {
                 Line::Error(text) => {
                     if application.last_error.as_ref() != Some(&text) {

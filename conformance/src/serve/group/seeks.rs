@@ -69,7 +69,8 @@ impl Seeks {
 
     pub(super) fn read(&mut self, offset: i64, is_repeated: bool) {
         // A pool may get a new record after a later one.
-        self.position = Some(offset + 1).max(self.position.filter(|_| !is_repeated));
+        let next = Some(offset + 1);
+        self.position = if is_repeated { next } else { next.max(self.position) };
         if is_repeated {
             self.go_back(offset);
         }

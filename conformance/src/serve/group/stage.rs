@@ -223,7 +223,8 @@ impl Stage {
     /// A join says what the client owns, even if the coordinator never handles it.
     pub(super) fn overhear(&mut self, call: &Call) {
         if call.is_join() {
-            let owned = call.owned().filter(|_| !call.is_fresh_join()).unwrap_or_default();
+            let owned = if call.is_fresh_join() { None } else { call.owned() };
+            let owned = owned.unwrap_or_default();
             self.ledgers.iter_mut().filter(|(one, _)| !owned.contains(one)).for_each(|(_, ledger)| ledger.release());
         }
     }
@@ -240,7 +241,9 @@ impl Stage {
             self.ledgers.values_mut().for_each(Ledger::release);
             let predecessor = self.group.client().map(|client| client.id);
             let has_expired = self.group.expire_predecessor(call);
-            self.superseded.extend(predecessor.filter(|_| has_expired));
+            if has_expired {
+                self.superseded.extend(predecessor);
+            }
             if has_expired && self.relies_on_member_id {
                 let detail = "the client joined under a new member id without leaving, so its partitions stay with the \
                               old id until that session expires";
@@ -291,7 +294,7 @@ impl Stage {
     fn report(&mut self, call: &Call) {
         self.reported = call.owned().unwrap_or_else(|| self.reported.clone());
         self.relies_on_member_id = call.is_heartbeat();
-        let client = self.group.client().filter(|_| !call.is_leave());
+        let client = if call.is_leave() { None } else { self.group.client() };
         let (assigned, pending) = client.map(|client| (client.assigned, client.pending)).unwrap_or_default();
         // On a loaded machine, the poll interval can expire before the application has printed its record.
         let is_closing = self.application.as_ref().is_some_and(|it| it.is_closing);

@@ -194,7 +194,7 @@ impl Stage {
 
     fn conclude(&mut self) {
         self.check_commits();
-        let race = self.scenario.reached_if.filter(|_| !self.progress.has_raced);
+        let race = if self.progress.has_raced { None } else { self.scenario.reached_if };
         let race = race.map(|race| format!("no {} request got {}", race.request, race.error));
         let unused = self.traps.pending_fault().or(self.traps.unused_hold);
         let missed = self.progress.missed.take().or(race).or(unused.map(never_sent));

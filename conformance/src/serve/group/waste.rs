@@ -84,7 +84,8 @@ impl Tenure {
             Call::Commit(request) => request.member_epoch.0 >= 0,
             _ => true,
         };
-        match reply.error().filter(|_| has_generation) {
+        let error = if has_generation { reply.error() } else { None };
+        match error {
             Some(ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch) => self.end(),
             // A commit also gets this error if the member's own join has overtaken it.
             Some(ErrorCode::IllegalGeneration) if !matches!(call, Call::Commit(_)) => self.end(),

@@ -206,9 +206,10 @@ fn accept(listener: &TcpListener, broker: usize, shared: &Arc<Shared>) {
     for stream in listener.incoming().take_while(|_| !shared.closed.load(Ordering::SeqCst)) {
         let mut connections = lock(&shared.connections);
         connections.retain(|connection| !connection.thread.is_finished());
-        let Some(stream) = stream.ok().filter(|_| connections.len() < CONNECTIONS_LIMIT).map(Arc::new) else {
+        if connections.len() >= CONNECTIONS_LIMIT {
             continue;
-        };
+        }
+        let Ok(stream) = stream.map(Arc::new) else { continue };
         let thread = thread::spawn({
             let (stream, shared) = (Arc::clone(&stream), Arc::clone(shared));
             move || {

@@ -37,7 +37,7 @@ const LIST_OFFSETS_WITH_EPOCH: i16 = 4;
 
 impl Node<'_> {
     fn find(&self, topic: &str, index: i32) -> Option<Partition> {
-        index.try_into().ok().filter(|_| topic == TOPIC && index < self.shared.backend.partitions())
+        if topic == TOPIC && index < self.shared.backend.partitions() { index.try_into().ok() } else { None }
     }
 
     fn respond(&self, partition: Option<Partition>, request: &Question) -> Response {
@@ -109,7 +109,7 @@ impl Node<'_> {
         let aborted = fetched.aborted.iter().map(|(producer, first)| {
             AbortedTransaction::default().with_producer_id(self.producer_id(producer).into()).with_first_offset(first.0)
         });
-        let preferred = fetched.preferred.filter(|_| self.version >= FETCH_WITH_PREFERRED_REPLICA);
+        let preferred = if self.version >= FETCH_WITH_PREFERRED_REPLICA { fetched.preferred } else { None };
         let bytes = batches.iter().flat_map(|batch| {
             batch.encode(batch.producer().map(|name| self.producer_id(&name))).expect("small records fit a batch")
         });
@@ -141,7 +141,7 @@ impl Node<'_> {
                 match self.respond(self.find(&topic.name, partition.partition_index), &Question::Offset(request)).answer
                 {
                     Answer::Offset(Ok(found)) => {
-                        let epoch = found.epoch.filter(|_| self.version >= LIST_OFFSETS_WITH_EPOCH);
+                        let epoch = if self.version >= LIST_OFFSETS_WITH_EPOCH { found.epoch } else { None };
                         response.with_offset(found.offset.0).with_leader_epoch(epoch.map_or(-1, |epoch| epoch.0))
                     }
                     refused => response.with_error_code(code(&refused)),

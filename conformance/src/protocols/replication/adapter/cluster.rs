@@ -335,7 +335,9 @@ impl Cluster {
         let listed = last.and_then(|record| record.replicas.as_ref());
         let listed = listed.map(|names| names.iter().map(|name| self.names.id(name)).collect()).transpose()?;
         let (known, records) = (self.controller.state().partition_epoch, self.applied(records)?);
-        if let Some(replicas) = Option::clone(&listed).filter(|_| self.controller.state().partition_epoch > known) {
+        if self.controller.state().partition_epoch > known
+            && let Some(replicas) = Option::clone(&listed)
+        {
             self.controller.set_state(election::PartitionState { replicas, ..self.controller.state().clone() });
         }
         let broker = self.broker(id)?;

@@ -171,7 +171,10 @@ impl Ledger {
             let detail = format!("the application got {partition} offset {later}, but never offset {next}");
             return Some(Harm::Skip.at(partition, detail));
         }
-        let (stuck, unread) = (self.remnant.filter(|_| !self.has_read_all())?, range(self.next(), self.log.end()));
+        if self.has_read_all() {
+            return None;
+        }
+        let (stuck, unread) = (self.remnant?, range(self.next(), self.log.end()));
         Some(
             Harm::Stall
                 .at(partition, format!("the client never delivered {partition} {unread}; it {}", stuck_at(stuck))),
@@ -374,7 +377,9 @@ impl Ledger {
         let last_epoch = last.filter(|last| self.received.contains(&last.offset.0)).map(|last| last.epoch.0);
         let (harm, context) = if is_below(floor) && !self.is_staged {
             (Harm::Rewind, format!("although the previous owner had committed offset {floor}"))
-        } else if let Some((_, later)) = self.overtaken().filter(|_| offset > next) {
+        } else if offset > next
+            && let Some((_, later)) = self.overtaken()
+        {
             let skipped = range(next, later.min(offset));
             (
                 Harm::Skip,
@@ -391,7 +396,7 @@ impl Ledger {
         } else if let Some(epoch) = last_epoch.filter(|epoch| leader_epoch >= 0 && leader_epoch != *epoch) {
             (Harm::WrongEpoch, format!("with leader epoch {leader_epoch}, although its last record has epoch {epoch}"))
         } else {
-            let fall = fall.filter(|_| is_below(committed) && !self.is_staged);
+            let fall = if is_below(committed) && !self.is_staged { fall } else { None };
             self.seeks.carry_on(offset);
             if let Some(harm) = fall {
                 self.seeks.lower_commit(offset, violation(harm, format!("after it had committed {committed}")));
