@@ -6,7 +6,12 @@ jar=$driver/target-4.4.0/fencepost-kafka-driver.jar
 [ -f "$jar" ] || mvn -q -B -f "$driver" package -Dkafka.version=4.4.0 -Dmaven.test.skip
 target="java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $jar"
 # The traces of Kafka's own bugs must still show them. An ordinary replay checks only their fixed twins.
-mapfile -t bugs < <(find fixtures/written/compaction/fuzz -name '*.yaml' ! -name '*-repaired.yaml')
+mapfile -t bugs < <(find fixtures/written/compaction/fuzz -name '*.yaml' ! -name '*-repaired.yaml'
+  find fixtures/written-v1/replication/tiering -name '*.yaml' -exec grep -lx 'variant: kafka-4.4' {} +)
 "$FENCEPOST_CONFORMANCE" replay --step-timeout 60 --target "$target" --hold-against all "${bugs[@]}"
-exec "$FENCEPOST_CONFORMANCE" fuzz --seed 0 --count "${1:-200}" --out "$(dirname "$jar")" --step-timeout 60 \
-  --target "$target"
+count=${1:-200}
+# A sequence of tiering starts brokers, which costs about ten times as much.
+for run in "fencing $count" "compaction $count" "controller $count" "tiering $(((count + 9) / 10))"; do
+  "$FENCEPOST_CONFORMANCE" fuzz --protocol "${run% *}" --seed 0 --count "${run#* }" --out "$(dirname "$jar")" \
+    --step-timeout 60 --target "$target"
+done

@@ -84,7 +84,7 @@ fn spares_an_older_target(document: &Document, settings: Settings<'_>) -> Result
 fn driven(document: &Document) -> BTreeSet<BrokerName> {
     match document {
         Document::Replication(Trace { body: Body::Behaviour(behaviour), .. })
-            if behaviour.steps.iter().all(|step| step.operation.name() != "gaps") =>
+            if behaviour.steps.iter().all(|step| !["gaps", "tiering"].contains(&step.operation.name())) =>
         {
             let places = behaviour.steps.iter().filter_map(|step| step.at.clone());
             places.filter(|place| place.as_str() != CONTROLLER).collect()

@@ -8,21 +8,21 @@ use clap::Args;
 use clap::builder::PossibleValue;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_new_file};
-use fencepost_fixtures::{Protocol, variants};
+use fencepost_fixtures::variants::{self, Rules, TruncationRule};
 use fencepost_reference::{coordinator, replica, storage};
 use indicatif::ProgressBar;
 
 use super::output::{cannot_write, conclude, enter_error, print, print_or_enter};
 use super::target::{TargetArgs, launcher};
-use crate::fuzz::{Campaign, Difference, Fuzzer, PROTOCOLS};
+use crate::fuzz::{Campaign, Difference, Fuzzer, Subject};
 use crate::replay::replayer::Verdict;
 use crate::report::{printable_lines, printable_path, terminal};
 use crate::targets::Feature;
 
 /// Compare a target with the reference on random operations
 ///
-/// Runs sequences of operations on both: for fencing, for compaction, and for replication's controller. The first
-/// difference in each protocol is shrunk and saved as a trace for `replay`. See docs/fuzzing.md.
+/// Runs sequences of operations on both: for fencing, compaction, replication's controller and tiered storage. The
+/// first difference in each is shrunk and saved as a trace for `replay`. See docs/fuzzing.md.
 ///
 /// Example:
 ///   fencepost-conformance fuzz --target reference --variant kafka-4.4 --seed 1 --count 10
@@ -37,7 +37,7 @@ pub(super) struct FuzzArgs {
     #[arg(long, value_name = "VARIANT", default_value = "kafka-4.4")]
     variant: String,
     /// Test only this protocol [default: those that the target and the variant have]
-    #[arg(long, value_name = "NAME", value_parser = PROTOCOLS.map(protocol_value))]
+    #[arg(long, value_name = "NAME", value_parser = Subject::ALL.map(protocol_value))]
     protocol: Option<String>,
     /// The seed of the first sequence; each further sequence uses the next number
     #[arg(long, value_name = "N", default_value_t = 0)]
@@ -53,9 +53,27 @@ pub(super) struct FuzzArgs {
     out: PathBuf,
 }
 
-/// Only the controller of replication is tested, so its name selects that protocol too.
-fn protocol_value(protocol: Protocol) -> PossibleValue {
-    PossibleValue::new(protocol.name()).aliases((protocol == Protocol::Replication).then_some("controller"))
+/// The name `replication` selects only its controller.
+fn protocol_value(subject: Subject) -> PossibleValue {
+    PossibleValue::new(subject.name()).aliases((subject == Subject::Controller).then_some("controller"))
+}
+
+/// The name of the variant that `name` selects, if the subject's operations can run under it.
+fn variant_of(subject: Subject, name: &str) -> Option<&'static str> {
+    let variant = variants::resolve(subject.protocol(), name)?;
+    let is_too_old = matches!(variant.rules, Rules::Replication(rules) if rules.truncation != TruncationRule::OnFetch);
+    (subject != Subject::Tiering || !is_too_old).then_some(variant.name)
+}
+
+/// The features that the subject's operations need, and their names.
+fn needs(subject: Subject) -> (&'static [Feature], &'static str) {
+    match subject {
+        Subject::Fencing | Subject::Compaction => (&[], ""),
+        Subject::Controller => {
+            (&[Feature::Controller, Feature::ControllerRequests], "controller or controller_requests")
+        }
+        Subject::Tiering => (&[Feature::TieredStorage, Feature::Restart], "tiered_storage or restart"),
+    }
 }
 
 pub(super) fn run(arguments: &FuzzArgs) -> Conclusion {
@@ -73,16 +91,19 @@ pub(super) fn run(arguments: &FuzzArgs) -> Conclusion {
 }
 
 fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
-    let mut protocols = Vec::from(PROTOCOLS);
+    let mut protocols = Vec::from(Subject::ALL);
     protocols.retain(|protocol| {
         arguments.protocol.as_ref().is_none_or(|name| protocol_value(*protocol).matches(name, false))
     });
-    let variant_of = |protocol| variants::resolve(protocol, &arguments.variant).map(|variant| variant.name);
+    let variant_of = |subject| variant_of(subject, &arguments.variant);
     let unknown = |kind, name: &str, known: BTreeSet<&str>| {
         format!("unknown {kind} `{name}`; choose from {}", Vec::from_iter(known).join(", "))
     };
     let mut notes = Vec::new();
-    let known = protocols.iter().flat_map(|protocol| variants::of(*protocol)).map(|variant| variant.name).collect();
+    let known = protocols.iter().flat_map(|subject| {
+        variants::of(subject.protocol()).filter_map(|variant| self::variant_of(*subject, variant.name))
+    });
+    let known = known.collect();
     for protocol in protocols.extract_if(.., |protocol| variant_of(*protocol).is_none()) {
         notes.push(format!("{protocol}: not tested, because it has no variant `{}`", arguments.variant));
     }
@@ -109,29 +130,35 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
         return Err(format!("{} has no mutants; remove --mutant", hello.title()));
     }
     let wanted = protocols[0];
-    for protocol in protocols.extract_if(.., |protocol| !hello.protocols.contains(protocol)) {
+    for protocol in protocols.extract_if(.., |protocol| !hello.protocols.contains(&protocol.protocol())) {
         notes.push(format!("{protocol}: not tested, because the target does not have it"));
     }
-    let has_controller =
-        [Feature::Controller, Feature::ControllerRequests].iter().all(|one| hello.features.contains(one));
-    if protocols.pop_if(|protocol| *protocol == Protocol::Replication && !has_controller).is_some() {
-        let note = "replication: not tested, because the target lacks the feature controller or controller_requests";
-        if protocols.is_empty() {
-            return Err(note.to_owned());
-        }
-        notes.push(note.to_owned());
-    }
+    let lacking: Vec<_> = protocols
+        .extract_if(.., |subject| !needs(*subject).0.iter().all(|feature| hello.features.contains(feature)))
+        .map(|subject| format!("{subject}: not tested, because the target lacks the feature {}", needs(subject).1))
+        .collect();
     if protocols.is_empty() {
-        return Err(format!("{} does not have {wanted}", hello.title()));
+        let lacks_protocol = || format!("{} does not have {}", hello.title(), wanted.protocol());
+        return Err(lacking.into_iter().next().unwrap_or_else(lacks_protocol));
     }
+    notes.extend(lacking);
     notes.iter().try_for_each(|note| print(&(printable(note) + "\n")))?;
     let mutant = arguments.mutant.as_deref();
-    let mut fuzzer = Fuzzer { launcher: launcher.as_ref(), target, hello, variant: "", mutant, cancelled: &cancelled };
+    let mut fuzzer = Fuzzer {
+        launcher: launcher.as_ref(),
+        target,
+        hello,
+        subject: wanted,
+        variant: "",
+        mutant,
+        cancelled: &cancelled,
+    };
     for protocol in protocols.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
+        fuzzer.subject = protocol;
         fuzzer.variant = variant_of(protocol).expect("other protocols were removed");
         let bar = ProgressBar::new(arguments.count);
         let seeds = (0..arguments.count).map(|index| arguments.seed.wrapping_add(index));
-        let campaign = fuzzer.run(protocol, &mut bar.wrap_iter(seeds));
+        let campaign = fuzzer.run(&mut bar.wrap_iter(seeds));
         bar.finish_and_clear();
         let campaign = campaign.map_err(|fault| fault.with_standard_error())?;
         report(arguments, protocol, fuzzer.variant, campaign, ledger);
@@ -140,15 +167,15 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
     Ok(())
 }
 
-fn mutants(protocol: Protocol) -> Vec<&'static str> {
-    match protocol {
-        Protocol::Fencing => coordinator::Mutation::ALL.iter().map(|mutant| mutant.name()).collect(),
-        Protocol::Replication => replica::slip::Slip::ALL.iter().map(|mutant| mutant.name()).collect(),
-        _ => storage::mutation::Mutation::ALL.iter().map(|mutant| mutant.name()).collect(),
+fn mutants(subject: Subject) -> Vec<&'static str> {
+    match subject {
+        Subject::Fencing => coordinator::Mutation::ALL.iter().map(|mutant| mutant.name()).collect(),
+        Subject::Controller | Subject::Tiering => replica::slip::Slip::ALL.iter().map(|mutant| mutant.name()).collect(),
+        Subject::Compaction => storage::mutation::Mutation::ALL.iter().map(|mutant| mutant.name()).collect(),
     }
 }
 
-fn report(arguments: &FuzzArgs, protocol: Protocol, variant: &str, campaign: Campaign, ledger: &mut Ledger) {
+fn report(arguments: &FuzzArgs, protocol: Subject, variant: &str, campaign: Campaign, ledger: &mut Ledger) {
     let Campaign { agreed, operations, inconclusive, difference } = campaign;
     let skipped = inconclusive.values().sum::<u64>();
     let mut lines =

@@ -10,9 +10,11 @@ mod controller;
 mod dice;
 mod fencing;
 mod round;
+mod tiering;
 mod workload;
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use fencepost_fixtures::Protocol;
@@ -28,18 +30,50 @@ use crate::replay::replayer::{Replay, Verdict};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, FaultKind, Hello, Kind, Settings};
 
-pub(crate) const PROTOCOLS: [Protocol; 3] = [Protocol::Fencing, Protocol::Compaction, Protocol::Replication];
 /// The length of a sequence in rolls (arrays of random bytes). The first chooses the configuration, and the others
 /// choose operations.
 const ROLLS: std::ops::RangeInclusive<usize> = 1..=60;
 const SHRINK_ATTEMPTS: usize = 1000;
 /// Reading the state costs more than an operation, so the search compares it only this often and at the end.
+/// Tiered storage is the exception, because a later bootstrap can erase a wrong epoch cache or producer state.
 const STATE_INTERVAL: usize = 5;
+
+/// What a workload tests. Replication has two, whose seeds are independent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Subject {
+    Fencing,
+    Compaction,
+    Controller,
+    Tiering,
+}
+
+impl Subject {
+    pub(crate) const ALL: [Self; 4] = [Self::Fencing, Self::Compaction, Self::Controller, Self::Tiering];
+
+    pub(crate) fn protocol(self) -> Protocol {
+        match self {
+            Self::Fencing => Protocol::Fencing,
+            Self::Compaction => Protocol::Compaction,
+            Self::Controller | Self::Tiering => Protocol::Replication,
+        }
+    }
+
+    pub(crate) fn name(self) -> &'static str {
+        if self == Self::Tiering { "tiering" } else { self.protocol().name() }
+    }
+}
+
+impl fmt::Display for Subject {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(self.name())
+    }
+}
 
 pub(crate) struct Fuzzer<'a> {
     pub(crate) launcher: &'a dyn Launcher,
     pub(crate) target: Box<dyn Implementation>,
     pub(crate) hello: Hello,
+    pub(crate) subject: Subject,
     pub(crate) variant: &'a str,
     /// The mutant to plant in the target.
     pub(crate) mutant: Option<&'a str>,
@@ -65,14 +99,15 @@ pub(crate) struct Difference {
 
 impl Fuzzer<'_> {
     /// Runs one sequence per seed, up to the first difference.
-    pub(crate) fn run(&mut self, protocol: Protocol, seeds: &mut dyn Iterator<Item = u64>) -> Result<Campaign, Fault> {
+    pub(crate) fn run(&mut self, seeds: &mut dyn Iterator<Item = u64>) -> Result<Campaign, Fault> {
         let mut campaign = Campaign::default();
+        let interval = if self.subject == Subject::Tiering { 1 } else { STATE_INTERVAL };
         for seed in seeds {
-            let header = self.header(protocol, seed);
+            let header = self.header(seed);
             let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
             let strategy = proptest::collection::vec(proptest::arbitrary::any::<Roll>(), ROLLS);
             let mut tree = strategy.new_tree(&mut runner).expect("the strategy rejects nothing");
-            let (trace, replay, _) = self.attempt(&header, &tree.current(), STATE_INTERVAL, usize::MAX)?;
+            let (trace, replay, _) = self.attempt(&header, &tree.current(), interval, usize::MAX)?;
             campaign.operations += replay.operations;
             match replay.verdict {
                 _ if self.cancelled.load(Ordering::Relaxed) => break,
@@ -90,9 +125,11 @@ impl Fuzzer<'_> {
         Ok(campaign)
     }
 
-    fn header(&self, protocol: Protocol, seed: u64) -> Header {
+    fn header(&self, seed: u64) -> Header {
+        let (subject, protocol) = (self.subject, self.subject.protocol());
+        let folder = if subject == Subject::Tiering { "replication/tiering" } else { protocol.name() };
         Header {
-            id: format!("{protocol}/fuzz/seed-{seed}").parse().expect("a valid id"),
+            id: format!("{folder}/fuzz/seed-{seed}").parse().expect("a valid id"),
             title: "Random operations, with the responses of the reference".to_owned(),
             protocol,
             variant: self.variant.to_owned(),
@@ -100,7 +137,11 @@ impl Fuzzer<'_> {
             holds_for: vec![self.variant.to_owned()],
             origin: Origin::Written { source: format!("fencepost-conformance fuzz --seed {seed} --count 1") },
             twin: None,
-            rests_on: vec![format!("docs/{protocol}.md")],
+            rests_on: vec![if subject == Subject::Tiering {
+                "KIP-405".to_owned()
+            } else {
+                format!("docs/{protocol}.md")
+            }],
             decisive: None,
         }
     }
@@ -114,16 +155,17 @@ impl Fuzzer<'_> {
     ) -> Result<(Document, Replay, Limits), Fault> {
         let recording = Recording { header, rolls, features: &self.hello.features, state_interval, max_steps };
         let mut limits = Limits::default();
-        let trace = match header.protocol {
-            Protocol::Fencing => record::<fencing::Group>(&recording, &mut limits).map(Document::Fencing),
-            Protocol::Replication => record::<controller::Requests>(&recording, &mut limits).map(Document::Replication),
-            _ => record::<compaction::Log>(&recording, &mut limits).map(Document::Compaction),
+        let trace = match self.subject {
+            Subject::Fencing => record::<fencing::Group>(&recording, &mut limits).map(Document::Fencing),
+            Subject::Controller => record::<controller::Requests>(&recording, &mut limits).map(Document::Replication),
+            Subject::Tiering => record::<tiering::Tiers>(&recording, &mut limits).map(Document::Replication),
+            Subject::Compaction => record::<compaction::Log>(&recording, &mut limits).map(Document::Compaction),
         };
         let trace = trace.map_err(|fault| Fault::broken(format!("the reference cannot run {}: {fault}", header.id)))?;
         let settings = Settings { variant: Some(self.variant), slip: self.mutant, only: None };
         let mut hello = self.hello.clone();
         // The controller's steps need no brokers, and a target would start them to show their state.
-        hello.kinds.retain(|kind| header.protocol != Protocol::Replication || *kind != Kind::State);
+        hello.kinds.retain(|kind| self.subject != Subject::Controller || *kind != Kind::State);
         let replay = replay_annotated(&trace, &hello, self.target.as_mut(), settings).replay;
         if matches!(&replay.verdict, Verdict::Broken(broken) if broken.fault.kind != FaultKind::Interrupted)
             && let Ok(mut restarted) = self.launcher.launch()

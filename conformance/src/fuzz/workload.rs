@@ -19,7 +19,7 @@ pub(super) type StateOf<W> = <<W as Workload>::Protocol as Terms>::State;
 pub(super) trait Workload: Sized {
     type Protocol: Playable;
 
-    /// The node that receives every operation, if the protocol has several.
+    /// The node that receives every operation. Otherwise an operation can be written as a step, with `at` and `do`.
     const PLACE: Option<&'static str> = None;
 
     fn reference(reference: &mut Reference) -> &mut dyn Target<Self::Protocol>;
@@ -62,17 +62,10 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
         Ready::Skipped(reason) => return Err(Fault::broken(reason)),
     };
     let at: Option<BrokerName> = W::PLACE.map(|place| place.parse().expect("a valid name"));
-    let mut send = |action: Action<'_, W::Protocol>| {
-        target.step(&Input {
-            trace: &header.id,
-            at: Place::START,
-            broker: at.as_ref(),
-            action,
-            message: None,
-            observe: true,
-        })
+    let mut send = |action: Action<'_, W::Protocol>, at: Option<&BrokerName>| {
+        target.step(&Input { trace: &header.id, at: Place::START, broker: at, action, message: None, observe: true })
     };
-    let mut state = send(Action::Observe)?.state.expect("the reference shows its state");
+    let mut state = send(Action::Observe, at.as_ref())?.state.expect("the reference shows its state");
     let start = workload.expected(state.clone());
     let mut steps = Vec::new();
     for roll in rolls[1..].iter().map(Some).chain([None]) {
@@ -81,12 +74,17 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
             Some(roll) => workload.operations(&mut limits.dice(roll), &state, first_epoch),
             None => vec![W::last_operation(&state)],
         };
-        for operation in operations {
+        for mut operation in operations {
+            let receiver = operation["at"].as_str().map(|broker| broker.parse().expect("a valid name"));
+            if receiver.is_some() {
+                operation = operation["do"].take();
+            }
+            let at = receiver.or_else(|| at.clone());
             let operation = serde_json::from_value(operation).expect("a workload writes valid operations");
             if steps.len() == max_steps || W::Protocol::operation_lacks(&operation, &configure, features).is_some() {
                 continue;
             }
-            let reply = send(Action::Operation(&operation))?;
+            let reply = send(Action::Operation(&operation), at.as_ref())?;
             let (answer, error) = match reply.answered {
                 Answered::Answer(answer) => (Some(answer), None),
                 Answered::Error(error) => (None, Some(error.parse().map_err(Fault::broken)?)),
@@ -97,7 +95,7 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
             state = reply.state.expect("the reference shows its state");
             let is_compared = roll.is_none() || (steps.len() + 1) % state_interval == 0;
             steps.push(Step {
-                at: at.clone(),
+                at,
                 operation,
                 answer,
                 error,

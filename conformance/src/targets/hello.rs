@@ -42,6 +42,8 @@ released::extend_feature! {
     LogGaps,
     /// A broker applies metadata that changes the partition's replicas.
     Reassignments,
+    /// The brokers share a remote tier, and run the tasks of tiered storage step by step. The target runs all brokers.
+    TieredStorage,
 }
 released::extend_hello! {}
 unchanged!(Kind, Unseen);

@@ -29,7 +29,8 @@ use crate::storage::fs::{self, SharedFs};
 use crate::storage::leader_epoch_checkpoint::EpochAssignment;
 use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
-use crate::storage::log_rules::{LogConfig, LogRules};
+use crate::storage::log_rules::{AddedLogRules, LogConfig, LogRules};
+use crate::storage::log_tier::TopicTiering;
 use crate::storage::recovery::OpenLog;
 
 const CLEAN_SHUTDOWN: &str = ".kafka_cleanshutdown";
@@ -122,7 +123,14 @@ impl BrokerSetup {
     }
 
     pub(super) fn checkpoint_log_start(&self, log: &Log) -> Result<(), LogError> {
-        self.write_checkpoint(&**log.fs(), CheckpointKind::LogStart, log.log_start())
+        // Kafka leaves the offset out if tiering is off and the first segment implies it. Switching tiering on reveals that.
+        let is_omitted = log.tier.is_some() && !log.is_tiered() && log.log_start() <= log.first_base();
+        let offset = if is_omitted { Offset(0) } else { log.log_start() };
+        self.write_checkpoint(&**log.fs(), CheckpointKind::LogStart, offset)
+    }
+
+    pub(super) fn checkpoint_recovery_point(&self, log: &Log) -> Result<(), LogError> {
+        self.write_checkpoint(&**log.fs(), CheckpointKind::RecoveryPoint, log.recovery_point())
     }
 
     fn write_checkpoint(&self, fs: &dyn fs::FileSystem, kind: CheckpointKind, offset: Offset) -> Result<(), LogError> {
@@ -140,7 +148,7 @@ impl BrokerSetup {
     }
 
     /// Opens and recovers the log at startup. The high watermark comes from the checkpoint.
-    fn open_log(&self, current: LogDirectory, fs: &SharedFs) -> Result<Log, LogError> {
+    fn open_log(&self, current: LogDirectory, tiering: Option<TopicTiering>, fs: &SharedFs) -> Result<Log, LogError> {
         fs.create_dir(&self.log_dir)?;
         let marker = self.log_dir.join(CLEAN_SHUTDOWN);
         let clean_shutdown = fs.exists(&marker)?;
@@ -162,13 +170,19 @@ impl BrokerSetup {
             clean_shutdown,
             now: Process::clock(),
         };
-        let mut log = self.open_in(&self.directory(current), &open, fs)?;
+        let mut log = self.open_in(&self.directory(current), &open, tiering, fs)?;
         log.set_high_watermark(of(CheckpointKind::HighWatermark)?);
         Ok(log)
     }
 
-    fn open_in(&self, directory: &Path, open: &OpenLog, fs: &SharedFs) -> Result<Log, LogError> {
-        let mut log = Log::open(fs.clone(), directory, open)?;
+    fn open_in(
+        &self,
+        directory: &Path,
+        open: &OpenLog,
+        tiering: Option<TopicTiering>,
+        fs: &SharedFs,
+    ) -> Result<Log, LogError> {
+        let mut log = Log::open_with(fs.clone(), directory, open, AddedLogRules::implied_by(&open.rules), tiering)?;
         log.set_epoch_assignment(self.epoch_assignment())?;
         // Mutant: `EmptyEpochKept` does not truncate the epoch cache unless records are removed (KAFKA-10706).
         log.set_cleans_epochs_at_end(!self.rules.slips(Slip::EmptyEpochKept));
@@ -186,7 +200,7 @@ impl BrokerSetup {
             clean_shutdown: false,
             now: Process::clock(),
         };
-        self.open_in(&self.directory(which), &open, fs)
+        self.open_in(&self.directory(which), &open, None, fs)
     }
 }
 
@@ -230,6 +244,7 @@ pub struct Broker {
     moves: MoveRules,
     rechecks_watermark: bool,
     gap_fixes: GapFixes,
+    tiering: Option<TopicTiering>,
     fs: SharedFs,
     next_correlation: Correlation,
     process: Option<Process>,
@@ -243,6 +258,7 @@ impl Broker {
             moves: MoveRules::implied_by(&setup.rules),
             rechecks_watermark: false,
             gap_fixes: GapFixes::NONE,
+            tiering: None,
             setup,
             fs,
             next_correlation: Correlation(0),
@@ -293,6 +309,16 @@ impl Broker {
         self.gap_fixes = fixes;
     }
 
+    /// Gives the broker a remote log manager and these topic settings, from the next start on.
+    #[doc(hidden)]
+    pub fn set_tiering(&mut self, enabled: bool, copy_disabled: bool) {
+        self.tiering = Some(TopicTiering { enabled, copy_disabled });
+    }
+
+    pub(super) fn process(&mut self) -> Result<&mut Process, BrokerError> {
+        self.process.as_mut().ok_or(BrokerError::Down)
+    }
+
     /// Replaces the file system for the next start, for example with what survived a power failure.
     pub fn set_fs(&mut self, fs: SharedFs) {
         self.fs = fs;
@@ -313,7 +339,7 @@ impl Broker {
         if let Some(fault) = start.epoch_file {
             disk::damage_epoch_file(&*self.fs, &directory, fault)?;
         }
-        let log = self.setup.open_log(current, &self.fs)?;
+        let log = self.setup.open_log(current, self.tiering, &self.fs)?;
         let future = Future::open(&self.setup, self.moves, current, &self.fs)?;
         self.process = Some(Process {
             broker_epoch: start.broker_epoch,
@@ -338,6 +364,7 @@ impl Broker {
             is_checked: false,
             next_replicas: None,
             removed_at: None,
+            dropped_history: None,
             effects: Effects::default(),
             setup: self.setup.clone(),
         });
@@ -419,7 +446,7 @@ impl Broker {
         let log = &mut process.log;
         log.close()?;
         let fs = &*self.fs;
-        self.setup.write_checkpoint(fs, CheckpointKind::RecoveryPoint, log.recovery_point())?;
+        self.setup.checkpoint_recovery_point(log)?;
         self.setup.checkpoint_log_start(log)?;
         self.setup.checkpoint_high_watermark(log)?;
         fs.create(&self.setup.log_dir.join(CLEAN_SHUTDOWN)).map_err(LogError::from)?;

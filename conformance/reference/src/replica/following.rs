@@ -16,6 +16,7 @@ use super::process::Process;
 use super::records::epoch_of;
 use super::rules::{Appended, BatchCut, Fencing, ReplyMatch};
 use super::slip::Slip;
+use super::tiering::DroppedHistory;
 use super::truncation::{OwnLog, truncation_target};
 use crate::storage::batch_reader::{BatchReader, LogBatch};
 use crate::storage::epoch_cache::EpochEnd;
@@ -331,7 +332,13 @@ impl Process {
             BatchCut::Target => to,
             BatchCut::ActualCut => self.log.batch_start_of(to)?.unwrap_or(to),
         };
+        self.dropped_history = DroppedHistory::of(&self.log, to);
+        let removes_records = to < self.log.end_offset();
         self.log.truncate_to(to, Self::clock())?;
+        // Kafka always does this. It decides which segments a crash recovers, and so which producer snapshots are rewritten.
+        if removes_records && self.log.tier.is_some() {
+            self.setup.checkpoint_recovery_point(&self.log)?;
+        }
         Ok(to)
     }
 
@@ -363,7 +370,7 @@ impl Process {
         Ok(())
     }
 
-    fn fetch_from(&mut self, entry: FetchEntry, offset: Offset) {
+    pub(super) fn fetch_from(&mut self, entry: FetchEntry, offset: Offset) {
         self.is_checked = true;
         let last_fetched_epoch = self.log.epochs().latest();
         self.entry = Some(FetchEntry { offset, last_fetched_epoch, state: FetchState::Fetching, ..entry });

@@ -15,8 +15,6 @@ use crate::storage::names::{Millis, ProducerEpoch, ProducerId, Sequence};
 use crate::storage::producer_append::{AppendOrigin, TransactionProtocol};
 use crate::storage::record::Record;
 
-const PRODUCER: ProducerId = ProducerId(1);
-
 /// The fixes for a log with gaps. Kafka has none of them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a rule of its own")]
@@ -50,11 +48,16 @@ pub enum LogTask {
     Append {
         /// The keys and values.
         records: Vec<(Vec<u8>, Vec<u8>)>,
-        /// True if the batch begins the producer's transaction.
-        transactional: bool,
+        /// The producer whose transaction the batch belongs to. It uses the sequence number that the log expects.
+        producer: Option<ProducerId>,
     },
-    /// The leader appends the producer's ABORT marker.
-    Abort,
+    /// The leader appends a producer's marker.
+    EndTransaction {
+        /// The producer.
+        producer: ProducerId,
+        /// False for an ABORT marker.
+        commit: bool,
+    },
     /// The cleaner compacts the segments below this offset.
     Clean(Offset),
     /// Retention deletes the segments below this offset.
@@ -67,16 +70,23 @@ impl Process {
     pub(super) fn perform(&mut self, task: &LogTask) -> Result<Effects, LogError> {
         let (now, epoch, end) = (Self::clock(), self.leader_epoch, self.log.end_offset());
         match task {
-            LogTask::Append { .. } | LogTask::Abort if self.leading().is_none() => {
+            LogTask::Append { .. } | LogTask::EndTransaction { .. } if self.leading().is_none() => {
                 self.effects.answer = Some(Answer::Refused(ErrorCode::NotLeaderOrFollower));
             }
-            LogTask::Append { records, transactional } => {
-                self.log.append_as_leader(&batch(end, records, *transactional)?, AppendOrigin::Client, epoch, now)?;
+            LogTask::Append { records, producer } => {
+                let last = producer.and_then(|id| self.log.producers().producers().get(&id));
+                let sequence = last.map_or(Sequence(0), |entry| entry.last_sequence().plus(1));
+                self.log.append_as_leader(
+                    &batch(end, records, *producer, sequence)?,
+                    AppendOrigin::Client,
+                    epoch,
+                    now,
+                )?;
                 self.raise_high_watermark();
             }
-            LogTask::Abort => {
-                let marker = Marker { commit: false, coordinator_epoch: 0 };
-                self.log.append_marker(PRODUCER, ProducerEpoch(0), marker, TransactionProtocol::One, epoch, now)?;
+            LogTask::EndTransaction { producer, commit } => {
+                let marker = Marker { commit: *commit, coordinator_epoch: 0 };
+                self.log.append_marker(*producer, ProducerEpoch(0), marker, TransactionProtocol::One, epoch, now)?;
                 self.raise_high_watermark();
             }
             LogTask::Clean(offset) | LogTask::Expire(offset) if *offset > self.log.high_watermark() => {
@@ -115,11 +125,16 @@ impl Process {
     }
 }
 
-fn batch(base: Offset, records: &[(Vec<u8>, Vec<u8>)], transactional: bool) -> Result<Vec<u8>, AppendError> {
+fn batch(
+    base: Offset,
+    records: &[(Vec<u8>, Vec<u8>)],
+    producer: Option<ProducerId>,
+    base_sequence: Sequence,
+) -> Result<Vec<u8>, AppendError> {
     let mut header = BatchHeader::plain(base);
-    if transactional {
-        let (producer_id, producer_epoch, base_sequence) = (PRODUCER, ProducerEpoch(0), Sequence(0));
-        header = BatchHeader { transactional, producer_id, producer_epoch, base_sequence, ..header };
+    if let Some(producer_id) = producer {
+        let producer_epoch = ProducerEpoch(0);
+        header = BatchHeader { transactional: true, producer_id, producer_epoch, base_sequence, ..header };
     }
     let record =
         |(at, (key, value)): (i64, &(Vec<u8>, Vec<u8>))| Record::new(Offset(at), Millis(at), Some(key), Some(value));

@@ -67,6 +67,8 @@ mod role_change;
 pub mod rules;
 mod serving;
 pub mod slip;
+#[doc(hidden)]
+pub mod tiering;
 pub mod truncation;
 
 pub use crate::storage::epoch_cache;

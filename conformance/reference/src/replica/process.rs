@@ -26,6 +26,7 @@ use super::names::{
 use super::observe::{self, BrokerState};
 use super::remote_replica::RemoteReplica;
 use super::slip::Slip;
+use super::tiering::DroppedHistory;
 use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
 use crate::storage::names::Millis;
@@ -93,6 +94,8 @@ pub(super) struct Process {
     pub(super) removed_at: Option<PartitionEpoch>,
     /// The log start offset that the next start would load.
     pub(super) checkpointed_start: Offset,
+    /// Set by a truncation into the remote range, until the remote tier has seen it.
+    pub(super) dropped_history: Option<DroppedHistory>,
     pub(super) effects: Effects,
 }
 

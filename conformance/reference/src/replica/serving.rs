@@ -104,7 +104,7 @@ impl Process {
                 Ok(None) => {}
             }
         }
-        if request.offset < log_start || request.offset > log_end {
+        if request.offset < log_start.max(self.log.first_base()) || request.offset > log_end {
             return Ok(Err(ErrorCode::OffsetOutOfRange));
         }
         reply(Fetched::Records(read_to(&self.log, request.offset, Isolation::LogEnd)?))

@@ -9,6 +9,7 @@
 //! | the high watermark and the last stable offset | `log_bounds` |
 //! | rebuilding the producer state | `producer_rebuild` |
 //! | truncation and segment deletion | [`log_truncate`](super::log_truncate) |
+//! | tiered storage | `log_tier` |
 //! | swapping in a cleaned segment | [`swap`](super::swap) |
 //!
 //! A log belongs to one replica. Callers pass in the current time. After a file system error, the in-memory state may
@@ -24,6 +25,7 @@ use super::leader_epoch_checkpoint::{EpochAssignment, LeaderEpochs};
 use super::log_bounds::ReadBounds;
 use super::log_error::LogError;
 use super::log_rules::{AddedLogRules, LogConfig, LogRules};
+use super::log_tier::LocalTier;
 use super::names::{LeaderEpoch, Millis, Offset};
 use super::producer_state::ProducerState;
 use super::segment::Segment;
@@ -55,6 +57,8 @@ pub struct Log {
     /// True if a truncation at or above the log end offset still removes the epochs that start there (the fix for
     /// KAFKA-10706).
     pub(super) cleans_epochs_at_end: bool,
+    /// Set if the broker has a remote log manager.
+    pub(crate) tier: Option<LocalTier>,
 }
 
 /// A file that was renamed to `.deleted`, and the time at which to unlink it.

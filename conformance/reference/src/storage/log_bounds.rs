@@ -67,7 +67,8 @@ impl Log {
 
     /// The base offset of the batch that contains `offset`, else of the next batch, else the log end offset.
     pub(crate) fn locate(&self, offset: Offset) -> Result<Offset, LogError> {
-        if self.rules.is_fixed() {
+        // An offset in the remote tier has no position.
+        if self.rules.is_fixed() || offset < self.first_base() {
             return Ok(offset);
         }
         for segment in self.segments_between(offset, self.next_offset) {

@@ -72,6 +72,11 @@ impl Log {
 
     /// Removes all records, and restarts the log at `offset`.
     pub fn truncate_fully(&mut self, offset: Offset, now: Millis) -> Result<(), LogError> {
+        self.restart_at(offset, offset, now)
+    }
+
+    /// Like [`Self::truncate_fully`], for a log whose records from `log_start` to `offset` are remote.
+    pub(crate) fn restart_at(&mut self, offset: Offset, log_start: Offset, now: Millis) -> Result<(), LogError> {
         let fs = self.fs.clone();
         for (_, segment) in std::mem::take(&mut self.segments).into_iter().rev() {
             self.delete_segment(segment, now, false)?;
@@ -83,8 +88,15 @@ impl Log {
         fs.sync_dir(&self.directory)?;
         self.segments.insert(offset, segment);
         self.next_offset = offset;
-        self.log_start = offset;
+        self.log_start = log_start;
         self.recovery_point = offset;
+        if let Some(tier) = self.enabled_tier() {
+            tier.local_start = offset;
+        }
+        // This writes an empty producer snapshot if the log starts below `offset`.
+        if self.tier.is_some() {
+            self.rebuild_producers(offset, now)?;
+        }
         self.set_high_watermark(offset);
         Ok(())
     }
@@ -137,6 +149,9 @@ impl Log {
     }
 
     pub(super) fn increment_log_start(&mut self, offset: Offset) -> Result<(), LogError> {
+        if let Some(tier) = self.enabled_tier() {
+            tier.local_start = tier.local_start.max(offset);
+        }
         if offset > self.log_start {
             let fs: SharedFs = self.fs.clone();
             self.log_start = offset;

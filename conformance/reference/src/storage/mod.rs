@@ -83,6 +83,7 @@ mod log_invariants;
 pub mod log_lookup;
 pub mod log_read;
 pub mod log_rules;
+pub(crate) mod log_tier;
 pub mod log_truncate;
 pub mod memory_fs;
 pub mod offset_index;

@@ -194,7 +194,7 @@ impl Partition {
             now,
         };
         let directory = log_dir.join(setup.partition.to_string());
-        let log = Log::open_with(fs, &directory, &open, added)?;
+        let log = Log::open_with(fs, &directory, &open, added, None)?;
         let mut manager = CleanerManager::new(log_dir, setup.rules.cleaner.checkpoint_clamp);
         let end = log.end_offset();
         let beyond = |first_dirty: &Offset| *first_dirty > end;

@@ -25,6 +25,7 @@ use super::log::Log;
 use super::log_bounds::ReadBounds;
 use super::log_error::LogError;
 use super::log_rules::{AddedLogRules, LogConfig, LogRules};
+use super::log_tier::{LocalTier, TopicTiering};
 use super::names::{Millis, Offset};
 use super::producer_state::ProducerState;
 use super::segment::Segment;
@@ -54,14 +55,16 @@ impl Log {
     /// Opens the log in `directory`, which is created if necessary. The log does not store its high watermark, so that
     /// starts at the log start offset.
     pub fn open(fs: SharedFs, directory: &Path, open: &OpenLog) -> Result<Self, LogError> {
-        Self::open_with(fs, directory, open, AddedLogRules::implied_by(&open.rules))
+        Self::open_with(fs, directory, open, AddedLogRules::implied_by(&open.rules), None)
     }
 
-    pub(super) fn open_with(
+    /// `tiering` is set if the broker has a remote log manager.
+    pub(crate) fn open_with(
         fs: SharedFs,
         directory: &Path,
         open: &OpenLog,
         added: AddedLogRules,
+        tiering: Option<TopicTiering>,
     ) -> Result<Self, LogError> {
         fs.create_dir(directory)?;
         finish_swaps(&*fs, directory, &open.config)?;
@@ -84,6 +87,7 @@ impl Log {
             next_offset: open.log_start,
             deletions: Vec::new(),
             cleans_epochs_at_end: true,
+            tier: tiering.map(|topic| LocalTier { topic, local_start: open.log_start, highest_remote: Offset(-1) }),
             fs,
         };
         log.load_segments(open)?;
@@ -195,13 +199,18 @@ impl Log {
             self.segments.insert(base, segment);
         }
         self.next_offset = end.max(open.log_start);
-        let first = self.segments.first_key_value().map_or(open.log_start, |(base, _)| *base);
-        self.log_start = open.log_start.max(first);
+        let local_start = open.log_start.max(self.first_base());
+        // Only the checkpoint knows where a tiered log starts.
+        self.log_start = if self.is_tiered() { open.log_start } else { local_start };
+        if let Some(tier) = &mut self.tier {
+            tier.local_start = local_start;
+        }
         self.high_watermark = self.log_start;
         self.recovery_point =
             if open.clean_shutdown { self.next_offset } else { open.recovery_point.min(self.next_offset) };
         self.epochs.truncate_from_end(self.next_offset);
-        self.epochs.truncate_from_start(self.log_start);
+        // Kafka cuts the cache at the checkpoint. That matters if it still has the epochs of remote segments.
+        self.epochs.truncate_from_start(if self.tier.is_some() { open.log_start } else { self.log_start });
         self.epochs.flush(&*fs)
     }
 }

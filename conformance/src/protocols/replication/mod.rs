@@ -3,6 +3,7 @@
 
 pub(crate) mod adapter;
 pub(crate) mod phrases;
+mod tiering_phrases;
 
 use std::collections::BTreeSet;
 
@@ -22,6 +23,7 @@ impl Playable for Replication {
             (!configure.rules.is_empty(), Feature::MixedVersions),
             (!configure.old_message_format.is_empty(), Feature::OldMessageFormats),
             (!configure.spare_brokers.is_empty() || configure.log_directories.is_some(), Feature::ControllerRequests),
+            (configure.tiered_storage.is_some(), Feature::TieredStorage),
         ];
         first_lacking(&needs, has)
     }
@@ -47,6 +49,7 @@ impl Playable for Replication {
             Operation::DeleteRecords(_) => &[(true, Feature::SegmentDeletion)],
             Operation::CheckIsr(_) => &[(true, Feature::EarlyLagCheck)],
             Operation::Gaps(_) => &[(true, Feature::LogGaps)],
+            Operation::Tiering(_) => &[(true, Feature::TieredStorage)],
             Operation::Checkpoint(_) => &[(true, Feature::CheckpointOnDemand)],
             Operation::Expire(_) => &[(true, Feature::RequestTimeouts)],
             Operation::AlterLogDirs(_) | Operation::Copy(_) | Operation::DiskOffline(_) | Operation::DiskOnline(_) => {
@@ -59,6 +62,10 @@ impl Playable for Replication {
 
     fn call_lacks(function: &Function<Self>, has: &BTreeSet<Feature>) -> Option<Feature> {
         first_lacking(&[(matches!(function.call, Call::ControllerEvent(_)), Feature::ControllerEvents)], has)
+    }
+
+    fn state_lacks(state: &State, has: &BTreeSet<Feature>) -> Option<Feature> {
+        first_lacking(&[(!state.tiers.is_empty(), Feature::TieredStorage)], has)
     }
 
     fn differences(expected: &State, got: &State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {
@@ -78,6 +85,11 @@ impl Playable for Replication {
                 }),
             }
         }
+        for (broker, expected) in &expected.tiers {
+            let (part, got) = (format!("tiered storage of {broker}"), got.tiers.get(broker));
+            let got = got.map(|got| got.limited_to(expected));
+            found.extend(differ(&part, Some(expected), got.as_ref(), tiering_phrases::state));
+        }
         let (expected, got) = (expected.controller.as_ref(), got.controller.as_ref());
         found.extend(differ("state of the controller", expected, got, phrases::controller));
         found
@@ -93,10 +105,12 @@ impl Playable for Replication {
 
     fn state_at(state: &State, is_driven: &dyn Fn(&BrokerName) -> bool) -> State {
         let brokers = state.brokers.iter().filter(|(broker, _)| is_driven(broker));
+        let tiers = state.tiers.iter().filter(|(broker, _)| is_driven(broker));
         let controls = CONTROLLER.parse().is_ok_and(|controller| is_driven(&controller));
         State {
             brokers: brokers.map(|(broker, state)| (broker.clone(), state.clone())).collect(),
             controller: if controls { state.controller.clone() } else { None },
+            tiers: tiers.map(|(broker, state)| (broker.clone(), state.clone())).collect(),
         }
     }
 
@@ -109,7 +123,7 @@ impl Playable for Replication {
     }
 
     fn acts_on_several(operation: &Operation) -> bool {
-        matches!(operation, Operation::Gaps(_))
+        matches!(operation, Operation::Gaps(_) | Operation::Tiering(_))
     }
 
     fn message_use(operation: &Operation) -> Option<MessageUse<'_>> {
@@ -233,6 +247,22 @@ mod tests {
             let differences = Replication::differences(&state(WHOLE), &other, &none);
             assert_eq!(differences.len(), 1, "{changed}");
             assert_ne!(differences[0].expected, differences[0].got, "{changed}: the words are the same");
+        }
+    }
+
+    #[test]
+    fn each_written_field_of_tiered_storage_is_compared() {
+        let whole = r#"{"tiered storage":{"A":{"log_start":0,"local_start":1,"log_end":5,"high_watermark":4,
+            "last_stable_offset":3,"highest_remote_offset":2,"segments":[1,3],"epochs":[[6,0]],"producers":[[7,8]],
+            "open_transactions":[[7,3]],"remote_segments":[[0,2,"copied"]]}}}"#;
+        let none = BTreeSet::new();
+        let part = state(r#"{"tiered storage":{"A":{"log_end":5}}}"#);
+        assert!(Replication::differences(&part, &state(whole), &none).is_empty());
+        assert_eq!(Replication::differences(&part, &State::default(), &none).len(), 1);
+        for (at, _) in whole.match_indices(|character: char| character.is_ascii_digit()) {
+            let other = state(&format!("{}9{}", &whole[..at], &whole[at + 1..]));
+            let differences = Replication::differences(&state(whole), &other, &none);
+            assert!(differences.len() == 1 && differences[0].expected != differences[0].got, "{}", &whole[..=at]);
         }
     }
 

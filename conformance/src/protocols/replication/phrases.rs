@@ -17,6 +17,7 @@ use fencepost_fixtures::open::replication::{
 };
 use fencepost_fixtures::replication::Record as Change;
 
+use super::tiering_phrases;
 use crate::protocols::formatting::{end, epochs, error, joined, list, nobody, option, role, spec, word};
 
 fn set(brokers: &BTreeSet<BrokerName>) -> String {
@@ -124,6 +125,7 @@ pub(crate) fn operation(operation: &Operation) -> String {
         Operation::ShrinkIsr(_) => "checks the ISR for lagging replicas".to_owned(),
         Operation::CheckIsr(_) => "checks the ISR for lagging replicas, without waiting".to_owned(),
         Operation::Gaps(operation) => gap_operation(operation),
+        Operation::Tiering(operation) => tiering_phrases::operation(operation),
         Operation::Checkpoint(_) => "checkpoints its high watermark".to_owned(),
         Operation::DeleteRecords(start) => format!("deletes the records below {start}"),
         Operation::Stop(_) => "shuts down cleanly".to_owned(),
@@ -349,7 +351,11 @@ pub(crate) fn state(state: &State) -> Vec<String> {
         Some(state) => format!("{broker} {}", replica(state)),
         None => format!("{broker} is down"),
     });
-    brokers.chain(state.controller.iter().map(|state| format!("controller: {}", controller(state)))).collect()
+    let tiers = state.tiers.iter().map(|(broker, state)| format!("{broker}: {}", tiering_phrases::state(state)));
+    brokers
+        .chain(tiers)
+        .chain(state.controller.iter().map(|state| format!("controller: {}", controller(state))))
+        .collect()
 }
 
 fn remote(remote: &Remote) -> String {

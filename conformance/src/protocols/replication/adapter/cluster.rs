@@ -20,12 +20,14 @@ use fencepost_reference::replica::metadata::MetadataRecord;
 use fencepost_reference::replica::names::{
     BrokerEpoch, BrokerId, Correlation, LeaderEpoch, Node, Offset, PartitionEpoch, ProduceId,
 };
+use fencepost_reference::replica::observe::ReplicaRole;
 use fencepost_reference::replica::produce;
+use fencepost_reference::replica::tiering::RemoteTier;
 use fencepost_reference::storage::log_read::Isolation;
 use fencepost_reference::storage::memory_fs::MemoryFs;
 
 use super::convert::{self, Brokers};
-use super::{functions, gaps, rules};
+use super::{functions, gaps, rules, tiering};
 use crate::protocols::adapter::{Adapter, Unavailable};
 use crate::targets::{self, Answered, Decision, Delivery, Fault, Prepared, Question, Reply, Settings};
 
@@ -43,6 +45,7 @@ pub(crate) struct Cluster {
     names: Brokers,
     brokers: BTreeMap<BrokerId, Broker>,
     controller: Controller,
+    tier: Option<RemoteTier>,
     slip: Option<String>,
     /// Every message sent so far, by the label that was reported to the replayer.
     sent: BTreeMap<MessageName, Message>,
@@ -69,6 +72,9 @@ impl Adapter<Replication> for Cluster {
             setup.old_message_format = configure.old_message_format.contains(name);
             let mut broker = Broker::new(setup, Arc::new(MemoryFs::new()));
             rules::set_added(&mut broker, own)?;
+            if let Some(tiered) = configure.tiered_storage {
+                broker.set_tiering(tiered.enabled, false);
+            }
             broker.start(&Process::default()).map_err(|error| broken(&error))?;
             brokers.insert(id, broker);
         }
@@ -81,7 +87,11 @@ impl Adapter<Replication> for Cluster {
         });
         let directories = configure.log_directories.map_or(1, u8::from);
         controller.extend(&spare, directories, rules::of_controller(settings.variant)?);
+        let fixes = rules::of_tier(settings.variant)?;
         let cluster = Self {
+            tier: configure
+                .tiered_storage
+                .map(|tiered| RemoteTier::new(fixes, tiered.metadata_lags, tiered.from_last_tiered_offset)),
             names,
             brokers,
             controller,
@@ -99,6 +109,7 @@ impl Adapter<Replication> for Cluster {
             Setup::Do { at, operation } => {
                 for place in at {
                     let reply = self.apply(place, operation, None)?;
+                    self.settle_tier()?;
                     if matches!(reply.answered, Answered::Error(_) | Answered::Skipped(_)) {
                         return Ok(reply);
                     }
@@ -118,6 +129,7 @@ impl Adapter<Replication> for Cluster {
     ) -> Result<Reply<Replication>, Fault> {
         let at = input.broker.ok_or_else(|| Fault::broken("a step has no `broker`"))?;
         let reply = self.apply(at, operation, input.message.as_ref())?;
+        self.settle_tier()?;
         self.brokers.values().for_each(Broker::validate);
         Ok(reply)
     }
@@ -130,6 +142,11 @@ impl Adapter<Replication> for Cluster {
         };
         for (id, broker) in &self.brokers {
             let seen = broker.observe().map_err(|error| Fault::broken(error.to_string()))?;
+            if let (Some(tier), Some(log), Some(seen)) = (&self.tier, broker.log(), &seen)
+                && seen.role != ReplicaRole::None
+            {
+                state.tiers.insert(self.names.name(*id)?, tiering::state(log, &tier.observe(*id, log)));
+            }
             let told = seen.map(|seen| self.names.told_replica(&seen)).transpose()?;
             state.brokers.insert(self.names.name(*id)?, told);
         }
@@ -143,6 +160,11 @@ impl Adapter<Replication> for Cluster {
 }
 
 impl Cluster {
+    fn settle_tier(&mut self) -> Result<(), Fault> {
+        let Some(tier) = &mut self.tier else { return Ok(()) };
+        self.brokers.values_mut().try_for_each(|broker| tier.settle(broker)).map_err(|error| broken(&error.into()))
+    }
+
     /// Fails the outstanding requests between brokers and expires parked fetches, so that none survives a setup
     /// operation.
     fn forget_what_is_in_flight(&mut self) -> Result<(), Fault> {
@@ -276,6 +298,10 @@ impl Cluster {
                 return gaps::Replicas { names: &self.names, brokers: &mut self.brokers }
                     .apply(id, operation)
                     .map(Reply::new);
+            }
+            Operation::Tiering(operation) => {
+                let mut replicas = gaps::Replicas { names: &self.names, brokers: &mut self.brokers };
+                return tiering::apply(&mut replicas, self.tier.as_mut(), id, operation).map(Reply::new);
             }
             Operation::Checkpoint(_) => Input::Checkpoint,
             Operation::DeleteRecords(start) => Input::DeleteRecords(Offset(*start)),

@@ -7,5 +7,6 @@ mod convert;
 mod functions;
 mod gaps;
 mod rules;
+mod tiering;
 
 pub(crate) use self::cluster::Cluster;

@@ -5,6 +5,7 @@ use fencepost_fixtures::variants::added::{
     self, AllRules, FutureMark, GapRules, MovedEpoch, ReferenceRules, WatermarkCheck,
 };
 use fencepost_fixtures::variants::controller::ControllerRules;
+use fencepost_fixtures::variants::tiering::TieringRules;
 use fencepost_fixtures::variants::{
     self, AnsweredEpoch, BatchCut, EpochMark, FutureReplica, KnownRecord, LateAnswer, RemoteState, ReplicationRules,
     RequestEpoch, TruncationRule,
@@ -15,19 +16,20 @@ use fencepost_reference::replica::gaps::GapFixes;
 use fencepost_reference::replica::message::EpochRequestVersion;
 use fencepost_reference::replica::rules as reference;
 use fencepost_reference::replica::slip::Slip;
+use fencepost_reference::replica::tiering::TierFixes;
 
 use crate::protocols::adapter::{Unavailable, base_name, changed_rules, mutant};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "proposal-kept";
 
-type Added = AllRules<added::ReplicationRules, AllRules<GapRules, ControllerRules>>;
+type Added = AllRules<added::ReplicationRules, AllRules<GapRules, AllRules<ControllerRules, TieringRules>>>;
 
 fn find(variant: Option<&str>) -> Result<AllRules<ReplicationRules, Added>, Unavailable> {
     changed_rules(Protocol::Replication, variant.unwrap_or(DEFAULT), |variant| {
         let variants::Rules::Replication(released) = variant.rules else { return None };
         let own = ReferenceRules::of(Protocol::Replication, variant.name);
-        let private = AllRules { released: own.gaps, added: own.controller };
+        let private = AllRules { released: own.gaps, added: AllRules { released: own.controller, added: own.tiering } };
         let added = AllRules { released: added::ReplicationRules::of(variant.name), added: private };
         Some(AllRules { released, added })
     })
@@ -65,9 +67,32 @@ pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<()
     Ok(())
 }
 
+/// The fixes for tiered storage in `variant`. `repeats_bootstrap` needs a crash within a step, which no trace has.
+pub(super) fn of_tier(variant: Option<&str>) -> Result<TierFixes, Unavailable> {
+    let rules = find(variant)?.added.added.added.added;
+    Ok(TierFixes {
+        downloads_first: rules.downloads_first,
+        restores_producers: rules.restores_producers,
+        finds_covering_segment: rules.finds_covering_segment,
+        forgets_deleted_uploads: rules.forgets_deleted_uploads,
+        reads_within_epochs: rules.reads_within_epochs,
+        truncates_uploaded_offset: rules.truncates_uploaded_offset,
+        truncates_local_start: rules.truncates_local_start,
+        keeps_tiered_history: rules.keeps_tiered_history,
+        followers_drop_remote_range: rules.followers_drop_remote_range,
+        waits_for_log_start: rules.waits_for_log_start,
+        counts_offsets_once: rules.counts_offsets_once,
+        skips_empty_tier: rules.skips_empty_tier,
+        keeps_local_records: rules.keeps_local_records,
+        rechecks_uploads: rules.rechecks_uploads,
+        aborts_within_epochs: rules.aborts_within_epochs,
+    })
+}
+
 /// The controller's rules in `variant`. The others are those of brokers that the controller model has abstracted.
 pub(super) fn of_controller(variant: Option<&str>) -> Result<ControllerFixes, Unavailable> {
-    let AllRules { released: shared, added: AllRules { added: rules, .. } } = find(variant)?.added;
+    let AllRules { released: shared, added: AllRules { added: AllRules { released: rules, .. }, .. } } =
+        find(variant)?.added;
     Ok(ControllerFixes {
         removed_leaves_elr: rules.removed_leaves_elr,
         lost_disk_leaves_elr: rules.lost_disk_leaves_elr,

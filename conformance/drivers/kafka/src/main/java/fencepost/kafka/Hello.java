@@ -33,6 +33,9 @@ final class Hello {
         features.add("reassignments");
         features.add("classic_groups");
         features.add("log_gaps");
+        if (KafkaRelease.hasLastTieredOffsetFetch()) {
+            features.add("tiered_storage");
+        }
         if (KafkaRelease.hasAssignmentInterval()) {
             features.add("assignment_interval");
         }

@@ -92,6 +92,11 @@ public final class KafkaRelease {
             .anyMatch(field -> field.getName().equals("CONSUMER_GROUP_ASSIGNMENT_INTERVAL_MS_CONFIG"));
     }
 
+    /** True from 4.3 on (KIP-1023). An older follower bootstraps with requests that this driver does not serve. */
+    static boolean hasLastTieredOffsetFetch() {
+        return method(find("kafka.server.KafkaConfig"), "followerFetchLastTieredOffsetEnable", 0) != null;
+    }
+
     /** A registry; its log context moved to another package in 4.4. */
     public static SnapshotRegistry newSnapshotRegistry() {
         Constructor<?> constructor = Arrays.stream(SnapshotRegistry.class.getConstructors())

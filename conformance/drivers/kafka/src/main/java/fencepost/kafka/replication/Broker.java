@@ -49,6 +49,8 @@ final class Broker {
     private final KafkaConfig config;
     private final ManualClock clock = new ManualClock();
     private final ClusterImage cluster;
+    /** Null unless the trace has tiered storage. */
+    private final BrokerTier tier;
     private long brokerEpoch = ClusterImage.FIRST_BROKER_EPOCH;
 
     private boolean isUp;
@@ -62,9 +64,11 @@ final class Broker {
     private ManualTimer produceTimer;
     private ManualTimer fetchTimer;
     private Metrics metrics;
+    private QuotaFactory.QuotaManagers quotas;
 
-    Broker(int id, Path directory, BrokerNames names, int minIsr) {
+    Broker(int id, Path directory, BrokerNames names, int minIsr, BrokerTier tier) {
         this.id = id;
+        this.tier = tier;
         this.directory = directory;
         this.disks = List.of(directory.resolve("0").toAbsolutePath(), directory.resolve("1").toAbsolutePath());
         this.cluster = new ClusterImage(names);
@@ -110,6 +114,10 @@ final class Broker {
             throw new IllegalArgumentException("the broker is down");
         }
         return replicas;
+    }
+
+    BrokerTier tier() {
+        return tier;
     }
 
     List<FetcherLink> links() {
@@ -200,6 +208,15 @@ final class Broker {
         replicas().checkpointHighWatermarks();
     }
 
+    void checkpointLogStart() {
+        KafkaRelease.call(KafkaRelease.method(logManager.getClass(), "checkpointLogStartOffsets", 0), logManager);
+    }
+
+    /** Applies the topic's settings of tiered storage, as the broker's metadata publisher does. */
+    void applyTopicSettings() {
+        new TopicConfigHandler(replicas(), config, quotas).processConfigChanges(Topic.NAME, tier.topicSettings());
+    }
+
     /** What a broker does a while after a step. */
     void settle() {
         scheduler.runDelayed();
@@ -251,6 +268,9 @@ final class Broker {
     private void shutDownReplicas(boolean checkpoint) {
         links().forEach(FetcherLink::cut);
         replicas().shutdown(checkpoint);
+        if (tier != null) {
+            tier.stop();
+        }
     }
 
     private void down() {
@@ -275,18 +295,20 @@ final class Broker {
         metadataCache = ReplicaRelease.newMetadataCache(id);
         ReplicaRelease.setImage(metadataCache, cluster.image());
         metrics = new Metrics();
-        BrokerTopicStats statistics = new BrokerTopicStats();
+        BrokerTopicStats statistics = new BrokerTopicStats(tier != null);
         LogDirFailureChannel failures = new LogDirFailureChannel(1);
-        logManager = ReplicaRelease.newLogManager(config, metadataCache, scheduler, clock, statistics, failures);
+        logManager = ReplicaRelease.newLogManager(config, tier == null ? new Properties() : tier.topicSettings(), scheduler,
+            clock, statistics, failures);
+        Object remoteLogManager = tier == null ? null : tier.start(config, disks.get(0), clock, this::log, statistics, metrics);
         controller = new ControllerChannel();
         produceTimer = new ManualTimer();
         fetchTimer = new ManualTimer();
-        QuotaFactory.QuotaManagers quotas = quotas();
+        quotas = quotas();
         Supplier<Object> noPurgatory = () -> purgatory("None", new ManualTimer());
         Object alterPartition = ReplicaRelease.newAlterPartitionManager(controller, scheduler, clock, id, () -> brokerEpoch);
         replicas = ReplicaRelease.newReplicaManager(purgatory("Produce", produceTimer), purgatory("Fetch", fetchTimer),
-            noPurgatory, () -> brokerEpoch, config, metrics, clock, scheduler, logManager, quotas, metadataCache, failures,
-            statistics, alterPartition, DirectoryEventHandler.NOOP);
+            noPurgatory, () -> brokerEpoch, remoteLogManager, config, metrics, clock, scheduler, logManager, quotas,
+            metadataCache, failures, statistics, alterPartition, DirectoryEventHandler.NOOP);
         fetchers = new ReplicaFetchers(config, replicas, metrics, clock, quotas.follower(), metadataCache::metadataVersion,
             () -> brokerEpoch);
         ReplicaRelease.replaceFetchers(replicas, "replicaFetcherManager", fetchers);
@@ -323,6 +345,9 @@ final class Broker {
         properties.put("log.cleaner.enable", "false");
         // A delay shows in the fetcher's entry; when it is over is the trace's matter.
         properties.put("replica.fetch.backoff.ms", "0");
+        if (tier != null) {
+            properties.putAll(tier.brokerSettings());
+        }
         return KafkaConfig.fromProps(properties, false);
     }
 }

@@ -23,7 +23,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
 import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.server.common.RequestLocal;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
@@ -65,10 +64,7 @@ final class GapOperations {
             Reply reply = perform(at, operation.fieldNames().next(), operation.elements().next());
             for (Broker broker : running()) {
                 broker.links().forEach(GapOperations::pause);
-                UnifiedLog log = broker.log().orElse(null);
-                if (log != null && log.activeSegment().size() > 0) {
-                    log.roll();
-                }
+                roll(broker);
                 broker.settle();
                 broker.takeTruncationsBelow();
             }
@@ -90,8 +86,11 @@ final class GapOperations {
                 Partition partition = broker.partition().filter(Partition::isLeader).orElse(null);
                 if (partition == null) {
                     return Reply.of(Errors.NOT_LEADER_OR_FOLLOWER);
+                } else if (name.equals("append")) {
+                    append(partition, body.get("records"), body.path("transactional").asBoolean() ? PRODUCER : null);
+                } else {
+                    endTransaction(partition, PRODUCER, false);
                 }
-                append(partition, body);
             }
             case "clean", "expire" -> {
                 UnifiedLog log = broker.log().orElseThrow();
@@ -113,12 +112,12 @@ final class GapOperations {
         return null;
     }
 
-    private List<Broker> running() {
+    List<Broker> running() {
         return brokers.values().stream().filter(Broker::isUp).toList();
     }
 
     /** Lets a fetcher do what needs no response, such as a truncation to the high watermark. Then it waits. */
-    private static void pause(FetcherLink link) {
+    static void pause(FetcherLink link) {
         if (link.isReady()) {
             link.run();
         }
@@ -127,7 +126,7 @@ final class GapOperations {
         }
     }
 
-    private void lead(String leader, JsonNode leadership) {
+    void lead(String leader, JsonNode leadership) {
         List<Integer> isr = names.ids(leadership.get("isr"));
         ArrayNode records = JSON.arrayNode();
         names.ids().forEach(id -> records.add(registration(id, !isr.contains(id))));
@@ -140,26 +139,44 @@ final class GapOperations {
             .put("fenced", fenced);
     }
 
-    /** Appends the batch in {@code body}, or else an ABORT marker. */
-    private static void append(Partition partition, JsonNode body) {
+    /** Rolls the log, unless its active segment is empty. */
+    static void roll(Broker broker) throws IOException {
+        UnifiedLog log = broker.log().orElse(null);
+        if (log != null && log.activeSegment().size() > 0) {
+            log.roll();
+        }
+    }
+
+    /**
+     * Appends one batch of {@code [key, value]} pairs.
+     *
+     * @param producer the transactional producer, which uses the sequence number that the log expects; or null
+     */
+    static void append(Partition partition, JsonNode pairs, Long producer) {
         List<SimpleRecord> records = new ArrayList<>();
-        long offset = partition.localLogOrException().logEndOffset();
-        for (JsonNode record : body.path("records")) {
-            records.add(new SimpleRecord(offset + records.size(), bytes(record.get(0)), bytes(record.get(1))));
+        UnifiedLog log = partition.localLogOrException();
+        for (JsonNode record : pairs) {
+            records.add(new SimpleRecord(log.logEndOffset() + records.size(), bytes(record.get(0)), bytes(record.get(1))));
         }
         SimpleRecord[] all = records.toArray(SimpleRecord[]::new);
-        VerificationGuard guard = VerificationGuard.SENTINEL;
-        MemoryRecords batch;
-        if (!body.has("records")) {
-            batch = MemoryRecords.withEndTransactionMarker(
-                offset, PRODUCER, PRODUCER_EPOCH, new EndTransactionMarker(ControlRecordType.ABORT, 0));
-        } else if (body.path("transactional").asBoolean()) {
-            guard = partition.maybeStartTransactionVerification(PRODUCER, 0, PRODUCER_EPOCH, false);
-            batch = MemoryRecords.withTransactionalRecords(Compression.NONE, PRODUCER, PRODUCER_EPOCH, 0, all);
-        } else {
-            batch = MemoryRecords.withRecords(Compression.NONE, all);
+        if (producer == null) {
+            append(partition, MemoryRecords.withRecords(Compression.NONE, all), AppendOrigin.CLIENT, VerificationGuard.SENTINEL);
+            return;
         }
-        AppendOrigin origin = body.has("records") ? AppendOrigin.CLIENT : AppendOrigin.COORDINATOR;
+        int sequence = log.activeProducers().stream().filter(known -> known.producerId() == producer)
+            .map(known -> known.lastSequence() + 1).findAny().orElse(0);
+        append(partition, MemoryRecords.withTransactionalRecords(Compression.NONE, producer, PRODUCER_EPOCH, sequence, all),
+            AppendOrigin.CLIENT, partition.maybeStartTransactionVerification(producer, sequence, PRODUCER_EPOCH, false));
+    }
+
+    static void endTransaction(Partition partition, long producer, boolean commits) {
+        EndTransactionMarker marker = new EndTransactionMarker(commits ? ControlRecordType.COMMIT : ControlRecordType.ABORT, 0);
+        long timestamp = partition.localLogOrException().logEndOffset();
+        append(partition, MemoryRecords.withEndTransactionMarker(timestamp, producer, PRODUCER_EPOCH, marker),
+            AppendOrigin.COORDINATOR, VerificationGuard.SENTINEL);
+    }
+
+    private static void append(Partition partition, MemoryRecords batch, AppendOrigin origin, VerificationGuard guard) {
         Object[] arguments = {batch, origin, 1, RequestLocal.noCaching(), guard, TRANSACTION_PROTOCOL};
         KafkaRelease.call(APPEND, partition, Arrays.copyOf(arguments, APPEND.getParameterCount()));
     }
@@ -168,7 +185,7 @@ final class GapOperations {
         return text.asText().getBytes(StandardCharsets.UTF_8);
     }
 
-    private void fetch(Broker follower, boolean isLost) {
+    void fetch(Broker follower, boolean isLost) {
         // A follower that has failed, or that has no leader, sends nothing.
         FetcherLink link = follower.links().stream().filter(FetcherLink::isDelayed).findAny().orElse(null);
         if (link == null) {
@@ -190,10 +207,14 @@ final class GapOperations {
             return;
         }
         link.answer(Messages.response(link.outstanding(), JSON.objectNode().set("fetch_reply", fetched.reply()), fetched.records()));
-        while (link.outstanding() instanceof ListOffsetsRequest request) {
-            Reply reply = served.listOffsets(Messages.request("", request).get("list_offsets"), follower.id());
+        // After a range error, the follower asks for offsets. A bootstrap from the remote tier also asks where an epoch ends.
+        while (link.outstanding() != null) {
+            JsonNode request = Messages.request("", link.outstanding());
+            String kind = request.has("list_offsets") ? "list_offsets" : "offset_for_leader_epoch";
+            Reply reply = request.has("list_offsets") ? served.listOffsets(request.get(kind), follower.id())
+                : served.offsetForLeaderEpoch(request.get(kind));
             JsonNode answer = reply.error() == null ? reply.answer() : JSON.objectNode().put("error", reply.error());
-            link.answer(Messages.response(request, JSON.objectNode().set("list_offsets_reply", answer), null));
+            link.answer(Messages.response(link.outstanding(), JSON.objectNode().set(kind + "_reply", answer), null));
         }
     }
 

@@ -47,8 +47,9 @@ final class Messages {
         } else if (request instanceof ListOffsetsRequest list) {
             ListOffsetsRequestData.ListOffsetsPartition partition = list.data().topics().get(0).partitions().get(0);
             message.putObject("list_offsets")
-                .put("timestamp",
-                    partition.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP ? "latest" : "earliest")
+                .put("timestamp", partition.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP ? "latest"
+                    // Only a bootstrap sends the other special timestamps, and no trace shows its messages.
+                    : partition.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP ? "earliest" : "" + partition.timestamp())
                 .put("current_leader_epoch", partition.currentLeaderEpoch());
         } else if (request instanceof OffsetsForLeaderEpochRequest ask) {
             OffsetForLeaderEpochRequestData.OffsetForLeaderPartition partition =
@@ -94,7 +95,8 @@ final class Messages {
             return new ListOffsetsResponse(new ListOffsetsResponseData().setTopics(List.of(
                 new ListOffsetsResponseData.ListOffsetsTopicResponse().setName(Topic.NAME).setPartitions(List.of(
                     new ListOffsetsResponseData.ListOffsetsPartitionResponse().setPartitionIndex(0)
-                        .setErrorCode(error(reply).code()).setOffset(reply.path("offset").asLong(NOT_SAID)))))));
+                        .setErrorCode(error(reply).code()).setOffset(reply.path("offset").asLong(NOT_SAID))
+                        .setLeaderEpoch(reply.path("epoch").asInt(NOT_SAID)))))));
         } else if (request instanceof OffsetsForLeaderEpochRequest && message.has("offset_for_leader_epoch_reply")) {
             JsonNode reply = message.get("offset_for_leader_epoch_reply");
             if (reply.has("epoch") && reply.get("epoch").isNull()) {

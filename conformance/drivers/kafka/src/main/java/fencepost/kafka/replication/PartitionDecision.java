@@ -45,7 +45,7 @@ final class PartitionDecision implements AutoCloseable {
 
     private PartitionDecision(ArrayNode brokers, JsonNode given, Path logs) {
         names = new BrokerNames(brokers);
-        broker = new Broker(1, logs.resolve("decision"), names, given.path("min_isr").asInt(1));
+        broker = new Broker(1, logs.resolve("decision"), names, given.path("min_isr").asInt(1), null);
     }
 
     static Reply decide(JsonNode given, String call, JsonNode body, Path logs) {

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -28,12 +29,14 @@ import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.metadata.ConfigRepository;
 import org.apache.kafka.metadata.LeaderAndIsr;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.common.KRaftVersion;
 import org.apache.kafka.server.util.FileLock;
 import org.apache.kafka.server.util.Scheduler;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
+import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
@@ -100,18 +103,21 @@ final class ReplicaRelease {
 
     /** A {@code LogManager}, which has loaded what there is, and runs nothing by itself. */
     static Object newLogManager(
-        KafkaConfig config, MetadataCache cache, Scheduler scheduler, ManualClock clock, BrokerTopicStats statistics,
+        KafkaConfig config, Properties topic, Scheduler scheduler, ManualClock clock, BrokerTopicStats statistics,
         LogDirFailureChannel failures
     ) {
         Method apply = KafkaRelease.method(kafka.log.LogManager.class, "apply", 7);
         Object noneOffline = apply.getParameterTypes()[1] == Set.class ? Set.of() : CollectionConverters.asScala(List.of());
-        Object manager = KafkaRelease.call(apply, null, config, noneOffline, cache, scheduler, clock, statistics, failures);
-        Object defaults = KafkaRelease.call(KafkaRelease.method(manager.getClass(), "currentDefaultConfig", 0), manager);
+        ConfigRepository settings = resource -> topic;
+        Object manager = KafkaRelease.call(apply, null, config, noneOffline, settings, scheduler, clock, statistics, failures);
+        var defaults = (LogConfig) KafkaRelease.call(KafkaRelease.method(manager.getClass(), "currentDefaultConfig", 0), manager);
+        Map<String, LogConfig> overrides =
+            topic.isEmpty() ? Map.of() : Map.of(Topic.NAME, LogConfig.fromProps(defaults.originals(), topic));
         Method load = KafkaRelease.method(manager.getClass(), "loadLogs", 3);
         boolean isJava = load.getParameterTypes()[1] == Map.class;
         Function<UnifiedLog, Boolean> isStray = log -> false;
         Function1<UnifiedLog, Object> isStrayInScala = log -> false;
-        KafkaRelease.call(load, manager, defaults, isJava ? Map.of() : scala.collection.immutable.Map$.MODULE$.empty(),
+        KafkaRelease.call(load, manager, defaults, isJava ? overrides : CollectionConverters.asScala(overrides),
             isJava ? isStray : isStrayInScala);
         return manager;
     }
@@ -144,9 +150,11 @@ final class ReplicaRelease {
      * @param produce the purgatory for produce requests
      * @param fetch the one for fetches
      * @param other makes one for what this driver does not do
+     * @param remoteLogManager null without tiered storage
      */
     static ReplicaManager newReplicaManager(
-        Object produce, Object fetch, Supplier<Object> other, Function0<Object> brokerEpoch, Object... parts
+        Object produce, Object fetch, Supplier<Object> other, Function0<Object> brokerEpoch, Object remoteLogManager,
+        Object... parts
     ) {
         Constructor<?> constructor = ReplicaManager.class.getConstructors()[0];
         List<Object> arguments = new ArrayList<>();
@@ -157,7 +165,7 @@ final class ReplicaRelease {
                 arguments.add(Option.apply(whole.endsWith("DelayedProduce>>") ? produce
                     : whole.endsWith("DelayedFetch>>") ? fetch : other.get()));
             } else if (type == Option.class) {
-                arguments.add(Option.empty());
+                arguments.add(Option.apply(whole.endsWith("RemoteLogManager>") ? remoteLogManager : null));
             } else if (type == Function0.class) {
                 arguments.add(brokerEpoch);
             } else if (type == AtomicBoolean.class) {

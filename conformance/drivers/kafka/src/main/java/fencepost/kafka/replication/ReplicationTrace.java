@@ -49,8 +49,13 @@ public final class ReplicationTrace implements Trace {
 
     /** Brokers take time to start, and a trace about the controller needs none. */
     private void startBrokers() {
-        for (String name : places.isEmpty() ? names.all() : List.<String>of()) {
-            Broker broker = new Broker(names.id(name), logs.resolve("broker-" + name), names, configure.path("min_isr").asInt());
+        if (!places.isEmpty()) {
+            return;
+        }
+        BrokerTier.Remote remote = configure.has("tiered_storage") ? new BrokerTier.Remote(configure.get("tiered_storage")) : null;
+        for (String name : names.all()) {
+            Broker broker = new Broker(names.id(name), logs.resolve("broker-" + name), names, configure.path("min_isr").asInt(),
+                remote == null ? null : new BrokerTier(remote));
             places.put(name, new Place(name, broker, new ServedRequests(broker)));
         }
     }
@@ -64,6 +69,11 @@ public final class ReplicationTrace implements Trace {
         }
         places.forEach((name, place) ->
             state.set(name, place.broker().isUp() ? ReplicaView.of(place.broker(), names) : null));
+        places.forEach((name, place) -> {
+            if (place.broker().tier() != null && place.broker().isUp() && place.broker().partition().isPresent()) {
+                state.withObjectProperty("tiered storage").set(name, TieringOperations.state(place.broker()));
+            }
+        });
         return state;
     }
 
@@ -92,12 +102,16 @@ public final class ReplicationTrace implements Trace {
         }
         Place place = place(broker);
         if (operation.has("gaps")) {
-            Map<String, Broker> brokers = new LinkedHashMap<>();
-            places.forEach((name, each) -> brokers.put(name, each.broker()));
-            return Outcome.answered(new GapOperations(names, brokers).apply(broker, operation.get("gaps")));
+            return Outcome.answered(wholeCluster().apply(broker, operation.get("gaps")));
         }
         Reply reply = operate(place, operation, message);
         return outcome(place, reply);
+    }
+
+    private GapOperations wholeCluster() {
+        Map<String, Broker> brokers = new LinkedHashMap<>();
+        places.forEach((name, each) -> brokers.put(name, each.broker()));
+        return new GapOperations(names, brokers);
     }
 
     private Outcome control(JsonNode operation, JsonNode message) {
@@ -199,6 +213,9 @@ public final class ReplicationTrace implements Trace {
             }
             case "delete_records" -> {
                 return place.served().deleteRecords(body.asLong());
+            }
+            case "tiering" -> {
+                return new TieringOperations(wholeCluster(), place.name(), broker).apply(body);
             }
             case "poll" -> broker.links().stream().filter(FetcherLink::isDelayed).forEach(link -> link.setDelay(null));
             case "deliver" -> deliver(place, body.asText(), message);

@@ -10,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import kafka.server.*;
 import org.apache.kafka.common.IsolationLevel;
@@ -49,6 +51,9 @@ final class ServedRequests {
     private static final int FOREVER_MS = Integer.MAX_VALUE;
     private static final String ONLY_FETCH = "fetch";
     private static final Map<String, Short> ACKS = Map.of("all", (short) -1, "leader", (short) 1, "none", (short) 0);
+    private static final Optional<ClientMetadata> ANY_REPLICA = Optional.of(new ClientMetadata.DefaultClientMetadata(
+        "", "consumer", InetAddress.getLoopbackAddress(), KafkaPrincipal.ANONYMOUS, ClusterImage.LISTENER));
+    private static final int PATIENCE_SECONDS = 20;
 
     /** The answer to a fetch as a trace has it, and the batches in it as Kafka has them. */
     record Fetched(ObjectNode reply, MemoryRecords records) {
@@ -118,10 +123,7 @@ final class ServedRequests {
 
     /** A client's fetch, which does not wait. Of the batch that has the offset, a client drops the records before. */
     Reply consume(JsonNode body) {
-        Optional<ClientMetadata> anyReplica = body.path("from_follower").asBoolean()
-            ? Optional.of(new ClientMetadata.DefaultClientMetadata("", "consumer", InetAddress.getLoopbackAddress(),
-                KafkaPrincipal.ANONYMOUS, ClusterImage.LISTENER))
-            : Optional.empty();
+        Optional<ClientMetadata> anyReplica = body.path("from_follower").asBoolean() ? ANY_REPLICA : Optional.empty();
         FetchParams params =
             new FetchParams(CLIENT, NOT_SAID, 0, 1, MAX_BYTES, FetchIsolation.HIGH_WATERMARK, anyReplica);
         Pending<FetchPartitionData> pending = new Pending<>(late -> { });
@@ -130,6 +132,16 @@ final class ServedRequests {
         return data.error != Errors.NONE ? Reply.of(data.error) : Reply.of(JsonNodeFactory.instance.objectNode()
             .put("high_watermark", data.highWatermark)
             .set("records", TraceRecords.written(data.records, body.path("offset").asLong())));
+    }
+
+    /** A {@code read_committed} consumer's fetch from any replica. One of Kafka's reader threads serves a remote offset. */
+    Reply readCommitted(long offset) {
+        FetchParams params = new FetchParams(CLIENT, NOT_SAID, 0, 1, MAX_BYTES, FetchIsolation.TXN_COMMITTED, ANY_REPLICA);
+        CompletableFuture<FetchPartitionData> response = new CompletableFuture<>();
+        fetch(params, offset, Optional.empty(), Optional.empty(), response::complete);
+        FetchPartitionData data = response.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        return data.error != Errors.NONE ? Reply.of(data.error) : Reply.of(JsonNodeFactory.instance.objectNode()
+            .set("records", TraceRecords.committed(data.records, offset, data.abortedTransactions.orElse(List.of()))));
     }
 
     /**

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
@@ -65,15 +68,35 @@ final class TraceRecords {
     /** The records from an offset on, without transaction markers. */
     static ArrayNode written(Records records, long from) {
         ArrayNode written = JsonNodeFactory.instance.arrayNode();
+        records.batches().forEach(batch -> write(batch, from, written));
+        return written;
+    }
+
+    /** The records that a {@code read_committed} consumer takes from a response, as in {@code CompletedFetch}. */
+    static ArrayNode committed(Records records, long from, List<AbortedTransaction> aborts) {
+        List<AbortedTransaction> ahead = new ArrayList<>(aborts);
+        Set<Long> abortedProducers = new HashSet<>();
+        ArrayNode written = JsonNodeFactory.instance.arrayNode();
         for (RecordBatch batch : records.batches()) {
-            for (var record : batch) {
-                if (record.offset() >= from && !batch.isControlBatch()) {
-                    written.addArray().add(record.offset()).add(batch.partitionLeaderEpoch())
-                        .add(StandardCharsets.UTF_8.decode(record.value()).toString());
-                }
+            ahead.stream().filter(abort -> abort.firstOffset() <= batch.lastOffset())
+                .forEach(abort -> abortedProducers.add(abort.producerId()));
+            ahead.removeIf(abort -> abort.firstOffset() <= batch.lastOffset());
+            if (batch.isControlBatch() && ControlRecordType.parse(batch.iterator().next().key()) == ControlRecordType.ABORT) {
+                abortedProducers.remove(batch.producerId());
+            } else if (!abortedProducers.contains(batch.producerId())) {
+                write(batch, from, written);
             }
         }
         return written;
+    }
+
+    private static void write(RecordBatch batch, long from, ArrayNode written) {
+        for (var record : batch) {
+            if (record.offset() >= from && !batch.isControlBatch()) {
+                written.addArray().add(record.offset()).add(batch.partitionLeaderEpoch())
+                    .add(StandardCharsets.UTF_8.decode(record.value()).toString());
+            }
+        }
     }
 
     /** A whole log, from its start. One read would end with its segment. */
