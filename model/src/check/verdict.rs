@@ -226,7 +226,7 @@ fn count_verdict(item: &Item, results: &Results) -> Option<Verdict> {
             }
             match (row.vacuous.iter().any(|name| name == id), applied) {
                 (false, false) => {
-                    differences.push(format!("{title} is not exercised: no state has the situation that it describes"))
+                    differences.push(format!("{title} is not exercised: no state has the situation that it describes"));
                 }
                 (true, true) => differences.push(format!("{title} is exercised, but the matrix says that it is not")),
                 _ => {}
