@@ -22,6 +22,16 @@ MISSED_MUTANTS = 6
 # docs/internals/measurements.md names them.
 MISSED_FINDINGS = 2
 LOST_RECORDS = ["lost-ack", "proposal-dropped"]
+# The findings and mutants of `tiering` that need unclean elections, which a hunt does not enable by itself.
+UNCLEAN = {
+    "cursor-passes-epoch",
+    "read-ignores-epoch",
+    "returning-leader-trusts-uploads",
+    "truncation-drops-history",
+    "truncation-keeps-local-start",
+    "truncation-keeps-upload-offset",
+    "unclean-remote-read",
+}
 
 
 def mutants(protocol: str) -> dict[str, list[str]]:
@@ -45,6 +55,7 @@ def hunt(args: argparse.Namespace, design: str, cause: str) -> dict[str, Any]:
     with tempfile.TemporaryDirectory() as folder:
         command = [args.model, "hunt", design, f"--until={cause}", f"--report={folder}/report.json", "--threads=1"]
         command += [f"--time-limit={args.seconds}", f"--seed={args.seed}"]
+        command += ["--set=unclean=true"] if cause in UNCLEAN else []
         process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)

@@ -118,3 +118,14 @@ fn each_property_of_tiered_storage_has_a_mutant() {
     let violated: BTreeSet<_> = mutated.flat_map(|row| row.fails.keys().cloned()).collect();
     assert_eq!(violated, (1..=10).map(|number| format!("T{number}")).collect());
 }
+
+#[test]
+fn a_mutant_of_tiered_storage_stays_planted_in_other_bounds() {
+    let registry = fencepost_model::registry::Registry::shipped();
+    let bootstrap_ends_in_isr = "0/1/0/0/0/0".parse().expect("a path");
+    let is_violated = |design: &str| {
+        let subject = registry.resolve(&format!("tiering/{design}/general:outside=1:uploaded=1")).expect("a name");
+        !subject.violated(&bootstrap_ends_in_isr).expect("it fits").is_empty()
+    };
+    assert!(is_violated("fixed+bootstrap-skips-epochs") && !is_violated("fixed"));
+}

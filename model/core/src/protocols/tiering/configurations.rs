@@ -210,6 +210,10 @@ impl Tunable for Tiering {
     }
 
     fn with_bugs(self, mutants: &[Mutant]) -> Self {
+        // A variant's name brings no bugs, and keeps the mutant that the user has named.
+        if mutants.is_empty() {
+            return self;
+        }
         Self::new(self.variant, Setting { mutants: bugs(mutants), ..*self.setting() })
     }
 }
