@@ -168,7 +168,8 @@ impl Tiers {
         }
         steps.push(at(broker, "start", json!({})));
         let is_new_epoch = broker == self.leader;
-        let successor = self.brokers.iter().copied().find(|other| isr.contains(other)).filter(|_| is_new_epoch);
+        let successor =
+            if is_new_epoch { self.brokers.iter().copied().find(|other| isr.contains(other)) } else { None };
         steps.push(self.lead(successor.unwrap_or(self.leader), is_new_epoch, &isr));
         if broker != self.leader {
             steps.extend(fetches(dice, broker));

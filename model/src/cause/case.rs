@@ -212,7 +212,7 @@ fn between(least: &Value, value: &Value) -> Vec<Value> {
             }
         }
         (Value::Number(_), Value::String(name)) if name == ANY_NAME => {
-            values.extend((1..=MOST_BUDGET).map(Value::from))
+            values.extend((1..=MOST_BUDGET).map(Value::from));
         }
         _ => values.extend(
             least

@@ -195,8 +195,8 @@ fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told
         spare_threads: Some(spare),
         ..Request::new(limits, told)
     };
-    let space = subject.state_space().filter(|space| engine != Engine::Stateright || space.is_unlimited());
-    let survey = space.map(|space| space.survey(&request));
+    let states = subject.state_space().filter(|states| engine != Engine::Stateright || states.is_unlimited());
+    let survey = states.map(|states| states.survey(&request));
     let mut results = if let Some(survey) = &survey {
         collect(told.item, options, survey.counted(), &|property| survey.shortest(property))
     } else {

@@ -326,7 +326,7 @@ impl<'a> Hunt<'a> {
         let fixes = self.fixes(&|found, repair| !rung.all_fixes && found.hides_cause(repair, custom));
         let ((question, custom), limits) = (self.with_fixes(question, &fixes), self.limited_to(rung.time()));
         let same_bounds = self.work().tally.time_of(&custom);
-        let Some(space) = custom.subject.state_space().filter(|_| same_bounds.is_none()) else {
+        let (None, Some(space)) = (same_bounds, custom.subject.state_space()) else {
             return self.work().ladder.finish(&rung, same_bounds.unwrap_or_default());
         };
         // The first search stops at a violation, because the fix of its cause changes the states anyway.
@@ -391,8 +391,9 @@ impl<'a> Hunt<'a> {
 
     fn follow_up(&self, entry: &Entry, question: &Question, levels: &[usize], random: &mut Random) {
         let fixes = self.fixes(&|_, repair| Some(repair) == entry.cause.repair().as_ref());
-        let Some(property) = entry.worse_property().filter(|_| random.choose(8) == Some(0)) else {
-            return self.sample(question, &fixes, Some(&entry.case), levels, random);
+        let property = match entry.worse_property() {
+            Some(property) if random.choose(8) == Some(0) => property,
+            _ => return self.sample(question, &fixes, Some(&entry.case), levels, random),
         };
         if let Some(case) = self.lab.searched(repaired(question, &fixes), property, &self.limited_to(FOLLOW_UP_TIME)) {
             self.triage(case, &fixes);

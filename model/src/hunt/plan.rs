@@ -124,7 +124,7 @@ impl Plan {
         is_valid: &dyn Fn(&Change) -> bool,
     ) -> Change {
         let raise = |size: Change, (key, value): &(String, String)| {
-            let unstated = general.bound(key).filter(|_| size.0.iter().all(|(own, _)| own != key));
+            let unstated = if size.0.iter().all(|(own, _)| own != key) { general.bound(key) } else { None };
             let is_enough =
                 unstated.and_then(|own| own.as_u64()).zip(value.parse().ok()).is_some_and(|(own, least)| own >= least);
             if is_enough { size } else { size.with(&Change(vec![(key.clone(), value.clone())])) }
@@ -175,7 +175,8 @@ impl Plan {
         };
         let level = |changes: &Vec<Change>| {
             let on = random.choose(self.faults.len()).is_some_and(|number| number < expected);
-            random.choose(changes.len()).filter(|_| on).map_or(0, |level| level + 1)
+            let level = random.choose(changes.len());
+            if on { level.map_or(0, |level| level + 1) } else { 0 }
         };
         (size, self.faults.values().map(level).collect())
     }

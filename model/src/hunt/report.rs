@@ -75,12 +75,11 @@ fn details(Entry { cause, case, needs_fixes }: &Entry, program: &str) -> String 
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };
     let mut sentences = vec![format!("{} fails in {steps} steps{length}.", subject.property_title(id))];
     let story = subject.story(&case.path);
-    sentences.extend(
-        story
-            .as_ref()
-            .filter(|_| cause.limit().is_none())
-            .and_then(|story| Some(story.violation(steps, Some(id))?.harm.as_ref()?.text.clone())),
-    );
+    if cause.limit().is_none() {
+        sentences.extend(
+            story.as_ref().and_then(|story| Some(story.violation(steps, Some(id))?.harm.as_ref()?.text.clone())),
+        );
+    }
     sentences.extend(match cause {
         Cause::Several => Some("It disappears only if several rules change.".to_owned()),
         Cause::Permitted(_) => Some("The protocol does not promise the property there.".to_owned()),

@@ -110,9 +110,9 @@ impl Log {
             self.roll(now)?;
         }
         let Some(end) = deletable.last().map(|base| self.end_of(*base)) else { return Ok(()) };
-        match self.enabled_tier().filter(|_| copies) {
-            Some(tier) => tier.local_start = tier.local_start.max(end),
-            None => self.increment_log_start(end)?,
+        match self.enabled_tier() {
+            Some(tier) if copies => tier.local_start = tier.local_start.max(end),
+            _ => self.increment_log_start(end)?,
         }
         for base in deletable {
             let segment = self.segments.remove(&base).expect("the segment was just listed");

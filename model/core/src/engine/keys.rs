@@ -48,8 +48,10 @@ impl About {
     /// Converts a value that was given under the name `name` into the key's own terms.
     #[must_use]
     pub fn translated(&self, name: &str, value: &str) -> String {
-        let translate = self.kafka_name.filter(|_| self.has_kafka_name(name));
-        translate.map_or_else(|| value.to_owned(), |(_, translate)| translate(value, &self.value))
+        match self.kafka_name {
+            Some((_, translate)) if self.has_kafka_name(name) => translate(value, &self.value),
+            _ => value.to_owned(),
+        }
     }
 
     #[must_use]

@@ -138,7 +138,10 @@ pub(crate) fn sample<P: Protocol>(
                 Choice::Uniform => random.choose(actions.len()),
                 Choice::Weighted => weights.choose(actions.iter().map(kind::<P>), random),
             };
-            let Some(index) = index.filter(|_| path.steps() < kept + length) else { break };
+            let Some(index) = index else { break };
+            if path.steps() >= kept + length {
+                break;
+            }
             state = world.next_state(&state, actions[index]).expect("a listed action can be taken");
             path.0.push(index);
         }

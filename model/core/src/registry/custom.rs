@@ -205,7 +205,7 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
         apply(&release.changes, &mut P::keys(&mut bounds), &mut rule_keys(schema, &mut rules))?;
     }
     let mut bounds_of_release = about(P::keys(&mut bounds));
-    let returned = returned::<P>(question, first_template).filter(|_| !variant.kafka.is_empty());
+    let returned = if variant.kafka.is_empty() { None } else { returned::<P>(question, first_template) };
     // A hunt raises the general bounds later.
     let may_show = |returned: &&Returned| name.mutant.is_none() && (returned.shows || name.bounds == GENERAL);
     let planted = returned.as_ref().filter(may_show).filter(|bug| release.as_mut().is_some_and(|own| own.add(bug)));

@@ -49,7 +49,7 @@ impl Entry {
     #[doc(hidden)]
     #[must_use]
     pub fn open_goals(&self) -> Vec<Goal> {
-        let shipped = shipped::Shipped::named(self.name).filter(|_| self.goals.is_empty());
+        let shipped = if self.goals.is_empty() { shipped::Shipped::named(self.name) } else { None };
         shipped.map(|shipped| (shipped.open_goals)()).unwrap_or_default()
     }
 

@@ -81,7 +81,10 @@ pub struct Release {
 impl Release {
     /// Returns `None` if `name` is a variant's name, or no release that the protocol has a variant for.
     pub(crate) fn named(protocol: &'static str, variants: &[Variant], name: &str) -> Option<Self> {
-        let version = KafkaRelease::named(name).filter(|_| variants.iter().all(|variant| variant.name != name))?;
+        if variants.iter().any(|variant| variant.name == name) {
+            return None;
+        }
+        let version = KafkaRelease::named(name)?;
         let variant = closest(protocol, variants, version)?;
         let latest = closest(protocol, variants, KafkaRelease::latest()).unwrap_or(variant);
         let has = |key: &str, value: &str| text(&variant.rules[key]) == value;

@@ -54,7 +54,7 @@ impl Registry {
         let (protocols, rules, bounds) = (parts.next().unwrap_or(""), parts.next().unwrap_or(""), parts.next());
         let (variant, mutant) = rules.split_at(rules.find('+').unwrap_or(rules.len()));
         let expanded = self.protocols.iter().filter(|entry| matches(protocols, entry.name)).filter_map(|entry| {
-            let fixed = Shipped::named(entry.name).filter(|_| variant == "fixed").map(|shipped| shipped.fixed);
+            let fixed = if variant == "fixed" { Shipped::named(entry.name).map(|shipped| shipped.fixed) } else { None };
             let variant = fixed.or_else(|| variant_of_release(entry.name, variant))?;
             Some(format!("{}/{variant}{mutant}/{}", entry.name, bounds.unwrap_or("")))
         });

@@ -77,7 +77,9 @@ impl RemoteTier {
         } else {
             return Ok(false);
         };
-        if let Some(target) = target.filter(|_| process.log.is_tiered()) {
+        if let Some(target) = target
+            && process.log.is_tiered()
+        {
             self.build_state(process, leader, target, fails)?;
         }
         process.persist()?;
@@ -101,7 +103,10 @@ impl RemoteTier {
         }
         process.log.restart_at(next, leader.start, Process::clock())?;
         // From here on, a failure leaves a log that looks complete to the next leader epoch or start.
-        let Some(files) = files.filter(|_| fails != Some(Download::Epochs)) else { return Ok(()) };
+        if fails == Some(Download::Epochs) {
+            return Ok(());
+        }
+        let Some(files) = files else { return Ok(()) };
         process.log.install_epochs(&files.epochs)?;
         if fails.is_none() {
             process.log.install_snapshot(&files.snapshot, self.fixes.restores_producers, Process::clock())?;

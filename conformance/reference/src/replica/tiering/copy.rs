@@ -57,10 +57,10 @@ impl CopyTask {
     }
 
     pub(super) fn start(&mut self, context: &mut Context<'_>) -> Result<(), LogError> {
-        let Some(cursor) = self.prepare(context)?.filter(|_| self.upload.is_none() && context.may_change_remote())
-        else {
+        let Some(cursor) = self.prepare(context)? else { return Ok(()) };
+        if self.upload.is_some() || !context.may_change_remote() {
             return Ok(());
-        };
+        }
         let log = &*context.log;
         // The segment can start below the cursor, because each replica rolls at its own offsets.
         let from = cursor.next().max(log.log_start());

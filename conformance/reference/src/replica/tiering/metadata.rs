@@ -88,7 +88,9 @@ impl EpochIndex {
         }
         // A shorter segment still replaces one with the same first offset, which Kafka then no longer lists for the epoch.
         let replaced = self.referenced.insert(first, id);
-        self.unreferenced.extend(replaced.filter(|_| fixes.finds_covering_segment));
+        if fixes.finds_covering_segment {
+            self.unreferenced.extend(replaced);
+        }
         self.unreferenced.remove(&id);
         self.highest = self.highest.max(Some(last));
     }
@@ -161,7 +163,8 @@ impl Cache {
         };
         // Kafka tries only the segment that starts closest below the offset.
         let floor = self.epochs.get(&epoch)?.referenced.range(..=offset).next_back().map(|(_, id)| *id);
-        floor.filter(covers).or_else(|| self.finished().find(covers).filter(|_| self.fixes.finds_covering_segment))
+        let indexed = floor.filter(covers);
+        if self.fixes.finds_covering_segment { indexed.or_else(|| self.finished().find(covers)) } else { indexed }
     }
 
     /// The finished segment that has `offset` in the epoch that `log` has there.

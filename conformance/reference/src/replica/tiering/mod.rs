@@ -263,7 +263,9 @@ impl RemoteTier {
             }
             Ok(_) => {}
         }
-        if let Some(manager) = self.managers.get_mut(&id).filter(|_| !self.metadata_lags) {
+        if let Some(manager) = self.managers.get_mut(&id)
+            && !self.metadata_lags
+        {
             manager.cache.read(&self.remote, usize::MAX);
         }
         if let Ok(process) = broker.process() {
@@ -304,7 +306,9 @@ impl RemoteTier {
         if !enabled && self.fixes.forgets_deleted_uploads {
             tier.highest_remote = Offset(-1);
         }
-        if let Some(manager) = self.managers.get_mut(&id).filter(|_| leads && enabled)
+        if let Some(manager) = self.managers.get_mut(&id)
+            && leads
+            && enabled
             && copy_disabled
             && !before.copy_disabled
         {
@@ -325,12 +329,16 @@ impl RemoteTier {
             process.log.advance_log_start(process.log.local_start())?;
             process.persist()?;
         }
-        if let Some(cache) = self.stop(id).filter(|_| leads) {
+        if let Some(cache) = self.stop(id)
+            && leads
+        {
             // `RemoteLogManager#deleteRemoteLogPartition`. Nothing repeats it after a failure.
             self.remote.log.extend(cache.states.keys().map(|id| Record(*id, SegmentState::Deleting)));
-            for id in cache.states.keys().filter(|_| !store_fails) {
-                self.remote.store.remove(id);
-                self.remote.log.push(Record(*id, SegmentState::Deleted));
+            if !store_fails {
+                for id in cache.states.keys() {
+                    self.remote.store.remove(id);
+                    self.remote.log.push(Record(*id, SegmentState::Deleted));
+                }
             }
         }
         Ok(None)

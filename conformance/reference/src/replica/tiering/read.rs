@@ -25,7 +25,9 @@ impl RemoteTier {
             let bases = log.segments().map(crate::storage::segment::Segment::base);
             let end = bases.filter(|base| *base > offset).min().unwrap_or(log.end_offset());
             Ok((log.read(offset, usize::MAX, Isolation::Committed)?.batches, log.aborted_transactions(offset, end)))
-        } else if let Some(manager) = self.managers.get(&process.setup.broker).filter(|_| log.has_moved(offset)) {
+        } else if let Some(manager) = self.managers.get(&process.setup.broker)
+            && log.has_moved(offset)
+        {
             Reader { log, cache: &manager.cache, remote: &self.remote, fixes: self.fixes }.read(offset)
         } else {
             Err(ErrorCode::OffsetOutOfRange)
@@ -54,7 +56,7 @@ impl Reader<'_> {
         let id = self.cache.find_in(self.remote, self.log, offset).ok_or(ErrorCode::OffsetOutOfRange)?;
         let files = self.remote.store.get(&id).ok_or(ErrorCode::UnknownServerError)?;
         // Kafka checks only the fetch offset's epoch, although an unclean election may have cut the log inside the segment.
-        let end = self.divergence(files, offset).filter(|_| self.fixes.reads_within_epochs);
+        let end = if self.fixes.reads_within_epochs { self.divergence(files, offset) } else { None };
         let wanted = files
             .batches()
             .filter(|(batch, _)| batch.last_offset() >= offset && end.is_none_or(|end| batch.base_offset() < end));
@@ -76,7 +78,7 @@ impl Reader<'_> {
         let (mut next, mut searched) = (Some(id), offset);
         while let Some(id) = next {
             let files = self.remote.store.get(&id).ok_or(ErrorCode::UnknownServerError)?;
-            let divergence = self.divergence(files, searched).filter(|_| self.fixes.aborts_within_epochs);
+            let divergence = if self.fixes.aborts_within_epochs { self.divergence(files, searched) } else { None };
             searched = divergence.unwrap_or(self.remote.segments[id].last.next());
             let trusted = files.aborts.partition_point(|abort| abort.last_offset < searched);
             if collect_aborted(&files.aborts[..trusted], offset, end, &mut found) {

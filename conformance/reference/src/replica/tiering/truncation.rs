@@ -37,9 +37,10 @@ impl RemoteTier {
         if self.fixes.truncates_local_start {
             tier.local_start = tier.local_start.min(end);
         }
-        let Some(dropped) = process.dropped_history.take().filter(|_| self.fixes.keeps_tiered_history) else {
+        let Some(dropped) = process.dropped_history.take() else { return Ok(()) };
+        if !self.fixes.keeps_tiered_history {
             return Ok(());
-        };
+        }
         let log = &mut process.log;
         log.restart_at(end, dropped.log_start, Process::clock())?;
         log.install_epochs(dropped.epochs.entries())?;

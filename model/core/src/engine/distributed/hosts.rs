@@ -98,8 +98,9 @@ fn parse(text: &str) -> Result<Vec<Host>, (usize, String)> {
             _ => return Err(wrong("a line has HOST:PORT, and where to bind if that differs".to_owned())),
         };
         for word in [address, bind] {
-            let port =
-                word.rsplit_once(':').and_then(|(host, port)| port.parse::<u16>().ok().filter(|_| !host.is_empty()));
+            let port = word
+                .rsplit_once(':')
+                .and_then(|(host, port)| if host.is_empty() { None } else { port.parse::<u16>().ok() });
             if port.is_none_or(|port| port == 0) {
                 return Err(wrong(format!("`{word}` is not HOST:PORT")));
             }

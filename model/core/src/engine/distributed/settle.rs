@@ -104,7 +104,7 @@ pub(super) fn settle(
     for (property, expectation) in owned.model.expectations().into_iter().enumerate() {
         let find = sums.iter().filter_map(|sum| *sum.first.get(property)?).min();
         first.push(find.map(|(depth, _)| First { depth, path: None }));
-        chains.push(find.filter(|_| expectation == Expectation::Always).map(|(_, last)| vec![last]));
+        chains.push(if expectation == Expectation::Always { find.map(|(_, last)| vec![last]) } else { None });
     }
     // Every worker has the same chains, so all take the same number of rounds.
     let violations = first.iter().zip(&chains).filter_map(|(first, chain)| chain.as_ref().and(first.as_ref()));

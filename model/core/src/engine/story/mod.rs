@@ -141,7 +141,8 @@ impl Story {
                 Some(_) => {}
             }
             let mut earlier = std::mem::take(&mut in_flight);
-            for envelope in state.network.iter().filter(|_| P::SHOWS_MESSAGES) {
+            let shown = if P::SHOWS_MESSAGES { &state.network[..] } else { &[] };
+            for envelope in shown {
                 let index = take(&mut earlier, envelope).unwrap_or_else(|| {
                     let [src, dst] = [envelope.src, envelope.dst].map(|id| lane(protocol.lane(id, &envelope.msg)));
                     let text = protocol.describe_message(&envelope.msg);

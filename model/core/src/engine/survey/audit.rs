@@ -23,7 +23,9 @@ pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usiz
     let (mut nodes, mut graph, mut compared) = (vec![initial], Graph::default(), 0);
     let mut labels = LabelSets::default();
     labels.wanted = true;
-    while let Some(node) = nodes.get(compared).filter(|_| compared < states).cloned() {
+    while compared < states
+        && let Some(node) = nodes.get(compared).cloned()
+    {
         compared += 1;
         let state = space.state(&node);
         let differs = |what: &str| Err(format!("the cache has the wrong {what} in this state:\n{state:?}"));

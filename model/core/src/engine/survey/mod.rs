@@ -160,7 +160,9 @@ impl StateSpace {
         if let Some(reduced) = &self.reduced {
             audit::compare_lean(self.explicit.as_ref(), reduced.as_ref(), &explicit)?;
         }
-        if let Some(unchecked) = symbolic.lean.filter(|_| explicit.complete) {
+        if let Some(unchecked) = symbolic.lean
+            && explicit.complete
+        {
             let mut lean = Survey::default();
             self.run(
                 &Request { strategy: Strategy::Symbolic, lean: true, ..Request::new(&limits, &Silent) },
@@ -207,7 +209,7 @@ impl StateSpace {
     pub fn survey(self, request: &Request<'_>) -> Survey {
         let start = Instant::now();
         let mut survey = Survey::default();
-        let walker = self.walker.as_deref().filter(|_| request.walks);
+        let walker = if request.walks { self.walker.as_deref() } else { None };
         let scout = walker.map(|walker| Scout::new(walker, request.properties, request.limits, request.observer));
         let observer = scout.as_ref().map_or(request.observer, |scout| scout as _);
         let run = || self.run(&Request { observer, ..*request }, scout.as_ref(), &mut survey);
@@ -215,7 +217,9 @@ impl StateSpace {
             survey.cut = Some(Cut::Panicked);
         }
         // A search that has enough must not report more on a machine whose walks got further.
-        if let Some(scout) = scout.filter(|_| !(request.enough)(&survey)) {
+        if let Some(scout) = scout
+            && !(request.enough)(&survey)
+        {
             survey.sampled = scout.finish();
         }
         survey.cost = Cost::since(start);

@@ -79,7 +79,7 @@ pub(super) fn run<'a, N: Clone + Send>(
         if survey.cut.is_some() {
             return;
         }
-        let spare = request.spare_threads.filter(|_| level.len() >= THREAD_TASKS / 4);
+        let spare = if level.len() >= THREAD_TASKS / 4 { request.spare_threads } else { None };
         let borrowed = spare.map_or(0, |spare| spare.swap(0, Ordering::Relaxed));
         let threads = (1 + borrowed).min(SHARDS);
         workers.resize_with(workers.len().max(threads), || Worker::new(new_expander(), request.properties));

@@ -28,7 +28,9 @@ pub enum Strategy {
 
 impl StateSpace {
     pub(super) fn run(&self, request: &Request<'_>, scout: Option<&Scout<'_>>, survey: &mut Survey) {
-        if let Some(reduced) = self.reduced.as_ref().filter(|_| request.lean || self.is_unlimited) {
+        if let Some(reduced) = &self.reduced
+            && (request.lean || self.is_unlimited)
+        {
             survey.is_reduced = true;
             return reduced.search(request, survey);
         }
@@ -56,7 +58,7 @@ impl StateSpace {
         // A lean search is too large for the explicit one to repeat.
         let last = forced || request.lean;
         let limits = if last { request.limits.clone() } else { leaving_room(request.limits) };
-        let mut findings = Findings { lean: symbolic.lean.filter(|_| request.lean), ..Findings::default() };
+        let mut findings = Findings { lean: if request.lean { symbolic.lean } else { None }, ..Findings::default() };
         let mut found = |property, path, states| {
             survey.kept.insert(property, (path, states));
             survey.announce(request.observer);
@@ -98,7 +100,7 @@ impl StateSpace {
         self.explicit.search(&Request { enough: &enough, ..*request }, survey);
         if decided && !survey.complete {
             survey.keep_violations();
-            let cut = survey.cut.filter(|_| !has_all_paths(survey));
+            let cut = if has_all_paths(survey) { None } else { survey.cut };
             *survey = Survey { kept: std::mem::take(&mut survey.kept), cut, ..first };
         }
     }

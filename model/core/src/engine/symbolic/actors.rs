@@ -134,7 +134,9 @@ pub(super) struct Typed<P: Reads> {
 impl<P: Reads> Typed<P> {
     pub(super) fn new(world: World<P>, order: Vec<u8>, lean: bool) -> Self {
         let mut hints = world.protocol.hints();
-        hints.lean = hints.lean.filter(|_| lean);
+        if !lean {
+            hints.lean = None;
+        }
         let initial = world.initial();
         let mut blank = world.protocol.actor_state(&initial.actors, order[0]);
         P::prune(&mut blank, u32::MAX);
@@ -193,7 +195,10 @@ impl<P: Reads> Typed<P> {
 
     /// In a lean search, clears the data that no later step reads.
     fn cleared(&mut self, level: usize, local: Local) -> Local {
-        let Some(lean) = self.hints.lean.as_ref().filter(|_| local.copy != UNKNOWN) else { return local };
+        let Some(lean) = &self.hints.lean else { return local };
+        if local.copy == UNKNOWN {
+            return local;
+        }
         let (mut state, mut copy) = (self.state(local.state).clone(), self.state(local.copy).clone());
         (lean.clear)(&self.world.protocol, self.order[level], &mut state, &mut copy);
         Local { state: number(&mut self.states, state), copy: number(&mut self.states, copy) }
@@ -299,8 +304,10 @@ impl<P: Reads> Actors for Typed<P> {
     }
 
     fn mail_view(&mut self, messages: &[u32]) -> Option<u32> {
-        let view =
-            self.world.protocol.network_view(&self.network(messages)).filter(|_| self.hints.network_views_combine)?;
+        if !self.hints.network_views_combine {
+            return None;
+        }
+        let view = self.world.protocol.network_view(&self.network(messages))?;
         Some(number(&mut self.views, view))
     }
 

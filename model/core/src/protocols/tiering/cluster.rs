@@ -87,8 +87,9 @@ impl Cluster {
             steps.extend(isr.clone().map(Step::Roll));
             steps.extend((offset == 0).then_some(Step::StartTask));
             steps.extend([Step::StartCopy, Step::FinishCopy]);
-            let readers = (1..bounds.brokers).filter(|_| bounds.late_metadata);
-            steps.extend(readers.flat_map(|broker| [Step::Apply(broker); 2]));
+            if bounds.late_metadata {
+                steps.extend((1..bounds.brokers).flat_map(|broker| [Step::Apply(broker); 2]));
+            }
             steps.extend(isr.clone().skip(1).map(Step::Learn));
         }
         steps

@@ -99,7 +99,10 @@ impl Cluster {
 
     /// The task announces its next copy.
     pub(super) fn start_copy(&mut self, context: &mut Context<'_>) {
-        let Some(segment) = self.candidate().filter(|_| self.may_change_remote(context)) else { return };
+        let Some(segment) = self.candidate() else { return };
+        if !self.may_change_remote(context) {
+            return;
+        }
         context.mark_if(self.copy_task.cursor > Some(segment.base), Label::UploadOverlaps);
         context.mark_if(!self.isr_has_log_start(), Label::StartUnreplicated);
         let id = SegmentId::try_from(self.remote.segments.len()).expect("the bounds limit the uploads");

@@ -82,7 +82,10 @@ impl Eventful for Tiering {
 
     /// A fetch that changes nothing is no step of the model, but it is where a stuck follower goes wrong.
     fn look_ahead(&self, walk: &Walk<Self>, property: &str) -> Steps<Self> {
-        let Some((mut state, _)) = walk.last().filter(|_| property == "T8").cloned() else { return Vec::new() };
+        if property != "T8" {
+            return Vec::new();
+        }
+        let Some((mut state, _)) = walk.last().cloned() else { return Vec::new() };
         let mut steps = Vec::new();
         let last = settle(&state.actors, self.setting(), |step| steps.push(step));
         steps.extend(last.routine().into_iter().filter(|step| matches!(step, Step::Fetch(_))));

@@ -205,7 +205,9 @@ impl Cluster {
 
     pub(super) fn cancel_expiration_task(&mut self, context: &Context<'_>) {
         let is_sent = self.expiration_task.is_deleting || self.may_change_remote(context);
-        if let Some(update) = self.expiration_task.next_update().filter(|_| is_sent) {
+        if let Some(update) = self.expiration_task.next_update()
+            && is_sent
+        {
             self.leave_in_flight(update);
         }
         self.expiration_task = ExpirationTask::default();

@@ -161,8 +161,8 @@ impl Cluster {
         for (broker, replica) in self.numbered() {
             offer(left.rolls > 0 && replica.log.active().base < replica.log.end(), Step::Roll(broker));
         }
-        for offset in (1..=committed.length()).filter(|_| left.expirations > 0) {
-            offer(!self.history.is_expired(&committed[..offset.into()]), Step::Age(offset));
+        for offset in 1..=committed.length() {
+            offer(left.expirations > 0 && !self.history.is_expired(&committed[..offset.into()]), Step::Age(offset));
         }
         (log.start + 1..=log.high_watermark).for_each(|offset| offer(left.deletions > 0, Step::DeleteRecords(offset)));
         offer(left.switches > 0, if self.is_tiered() { Step::DisableTiering(false) } else { Step::EnableTiering });

@@ -120,7 +120,7 @@ pub(super) fn wrong_producer_state(cluster: &Cluster) -> Culprit {
         // A replica need not know the records of the transaction that may be gone.
         let required = replay(&log.records, log.start.max(cluster.history.removable), None);
         let missing = required.filter(|first| log.open.is_none_or(|open| open > *first));
-        let phantom = log.open.filter(|_| replay(&log.records, 0, None).is_none());
+        let phantom = if log.open.is_some() && replay(&log.records, 0, None).is_none() { log.open } else { None };
         Some((broker, missing.or(phantom)?))
     })
 }

@@ -112,7 +112,7 @@ impl<P: Reads> Tables<P> {
         };
         let number = self.events.number::<ActionOf<P>, _>(action, |action, number| {
             let shared = matches!(&action, Action::Timeout(_, timer) if !protocol.timer_is_local(timer));
-            let enabled_by = protocol.timers_read(actor).filter(|_| shared).unwrap_or(actor);
+            let enabled_by = if shared { protocol.timers_read(actor).unwrap_or(actor) } else { actor };
             (action, other.map_or(Footprint::EVERYTHING, |other| Footprint::new(number, actor, [other, enabled_by])))
         });
         Event::new(number, actor, other, matches!(action, Action::Deliver(_)))
