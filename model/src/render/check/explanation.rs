@@ -104,9 +104,7 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
     }
     let _ = writeln!(out, "Explore it:   {program} explore {arguments}");
     let path = verdict.path.as_ref().and_then(|path| path.parse().ok());
-    if path.is_some_and(|path| {
-        Shipped::named(run.protocol).is_some() || show::yaml(run.subject.as_ref(), &path, &verdict.property).is_ok()
-    }) {
+    if path.is_some_and(|path| show::yaml(run.subject.as_ref(), &path, &verdict.property).is_ok()) {
         let _ = writeln!(out, "Save it:      {program} show {arguments} --format yaml > {}.yaml", name.to_lowercase());
     }
     out
