@@ -40,12 +40,9 @@ const TRANSACTION: Bounds = with_new_replica(0, Budget { transactional: 1, rolls
 const EXPIRY: Bounds = Bounds { uploaded: 1, ..two(Budget { expirations: 1, ..NONE }) };
 const TRUNCATION: Bounds = unclean(2, Budget { writes: 1, rolls: 1, elections: 1, ..NONE });
 const RESTART: Bounds = with_new_replica(2, Budget { deletions: 1, restarts: 1, ..NONE });
-/// The leader changes while the store fails and a broker lags behind the metadata log.
-const STARTER: Bounds = Bounds {
-    uploaded: 1,
-    late_metadata: true,
-    ..two(Budget { writes: 1, rolls: 2, elections: 2, store_failures: 1, ..NONE })
-};
+/// The leader changes while the store fails.
+const STARTER: Bounds =
+    Bounds { uploaded: 1, ..two(Budget { writes: 1, rolls: 2, elections: 2, store_failures: 1, ..NONE }) };
 
 /// The default check and `audit` run only these bounds, which together have a few thousand states.
 const DEFAULT: &[&str] = &["bootstrap", "transaction", "off-and-on", "expiry", "unclean-deletion"];
