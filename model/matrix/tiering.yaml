@@ -439,8 +439,8 @@ rows:
   - T9
   - T10
 - configuration: tiering/kafka-4.4/starter
-  unique: 17834
-  generated: 63171
+  unique: 4834
+  generated: 15466
   fails: {}
   vacuous:
   - T4
