@@ -66,7 +66,10 @@ fn rules_of(fencing: FencingRules, own: ReferenceRules) -> Rules {
     };
     let replay_checks =
         if own.loads_any_compacted_log { Rules::assignment_epoch_owned().replay_checks } else { release.replay_checks };
-    Rules { commit_check, unrevoked_exit, replay_checks, ..release }
+    // An older release needs the records of KIP-1251 to run its check.
+    let reads_epochs = matches!(fencing.commit_check, CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned);
+    let record_format = if reads_epochs { Rules::kafka_4_3().record_format } else { release.record_format };
+    Rules { commit_check, unrevoked_exit, replay_checks, record_format, ..release }
 }
 
 #[cfg(test)]

@@ -91,6 +91,12 @@ pub fn rules_of(setting: &Setting, coordinator: &Coordinator) -> FencingRules {
     }
 }
 
+/// True if a member's record has assignment epochs: since KIP-1251, and in any design whose commit check reads them.
+pub(super) fn stores_assignment_epochs(rules: &FencingRules) -> bool {
+    rules.release >= Release::V4_3
+        || matches!(rules.commit_check, CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned)
+}
+
 impl Coordinator {
     /// Returns the state that the log's records hold. It excludes timers, the environment and ghost state.
     #[must_use]
@@ -164,8 +170,7 @@ impl Coordinator {
     /// Finishes a load: fills in missing assignment epochs and restarts the timers.
     fn load(&mut self, setting: &Setting, rules: &FencingRules, trail: &mut Trail) {
         for member in self.members.iter_mut().filter(|member| member.exists()) {
-            // Only a release with KIP-1251 loads assignment epochs.
-            if rules.release >= Release::V4_3 {
+            if stores_assignment_epochs(rules) {
                 for since in member.since.iter_mut().filter(|since| **since == MISSING) {
                     trail.mark(Label::LoadedWithoutEpochs);
                     // The member epoch is never below the true assignment epoch, so this default can only reject more

@@ -6,7 +6,7 @@ use fencepost_fixtures::variants::{FencingRules, Release};
 
 use super::{AWAY, Coordinator, HeartbeatAnswer, HeartbeatRequest, Member, Phase};
 use crate::protocols::fencing::bounds::{MAX_SLOTS, Setting};
-use crate::protocols::fencing::fail_over::MISSING;
+use crate::protocols::fencing::fail_over::{MISSING, stores_assignment_epochs};
 use crate::protocols::fencing::labels::{Label, Trail};
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::Partitions;
@@ -100,8 +100,7 @@ impl Coordinator {
             let member = &mut self.members[index];
             member.armed = if member.phase == Phase::Unrevoked { member.epoch } else { 0 };
             member.heard = false;
-            // Only a release with KIP-1251 stores assignment epochs.
-            if rules.release < Release::V4_3 && setting.bounds.other.is_some() {
+            if !stores_assignment_epochs(rules) && setting.bounds.other.is_some() {
                 // A broker older than 4.3 writes the member's record without assignment epochs
                 // (`docs/protocols/fencing.md` 3.8).
                 member.grant(member.owned(), MISSING);
@@ -122,7 +121,7 @@ impl Coordinator {
             || added.revocation_sent == RevocationSent::UntilRevoked && member.phase == Phase::Unrevoked
             || member.assigned != before.assigned
             // With KIP-1251, the assignment epochs are part of the assignment.
-            || rules.release >= Release::V4_3
+            || stores_assignment_epochs(rules)
                 && member.assigned.iter().any(|p| member.since[usize::from(p)] != before.since[usize::from(p)]);
         trail.mark(if carries { Label::AnswerWithAssignment } else { Label::AnswerWithout });
         let answer = HeartbeatAnswer { epoch: member.epoch, assigned: carries.then_some(member.assigned) };

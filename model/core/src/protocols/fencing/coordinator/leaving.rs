@@ -6,7 +6,7 @@ use fencepost_fixtures::variants::{FencingRules, Release};
 
 use super::{ABSENT, AWAY, Coordinator, Member};
 use crate::protocols::fencing::bounds::{MAX_SLOTS, Setting};
-use crate::protocols::fencing::fail_over::MISSING;
+use crate::protocols::fencing::fail_over::{MISSING, stores_assignment_epochs};
 use crate::protocols::fencing::labels::{Label, Trail};
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::Partitions;
@@ -83,8 +83,7 @@ impl Coordinator {
                 if setting.mutant != Mutant::StaticLeaveKeepsPending {
                     member.pending = Partitions::NONE;
                 }
-                // Only a release with KIP-1251 stores assignment epochs.
-                if rules.release < Release::V4_3 && setting.bounds.other.is_some() {
+                if !stores_assignment_epochs(rules) && setting.bounds.other.is_some() {
                     // A broker before 4.3 writes the member's record without assignment epochs
                     // (`docs/protocols/fencing.md` 3.8).
                     member.grant(member.assigned, MISSING);

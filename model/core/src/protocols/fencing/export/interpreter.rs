@@ -11,13 +11,13 @@ use fencepost_fixtures::fencing::{
     MemberState, Offset, Operation, Replication, State, Timer, TransactionResult, TxnCommit,
 };
 use fencepost_fixtures::names::{Epoch, MemberName, MessageName, ProducerName, TopicPartition};
-use fencepost_fixtures::variants::{FencingRules, Release, added};
+use fencepost_fixtures::variants::{FencingRules, added};
 
 use crate::protocols::fencing::bounds::{Bounds, MAX_SLOTS, Setting};
 use crate::protocols::fencing::commit::{CommitRequest, NO_MEMBER, STRANGER};
 use crate::protocols::fencing::configurations;
 use crate::protocols::fencing::coordinator::{ABSENT, Coordinator, HeartbeatRequest, Member, Phase};
-use crate::protocols::fencing::fail_over::{Held, MISSING};
+use crate::protocols::fencing::fail_over::{Held, MISSING, stores_assignment_epochs};
 use crate::protocols::fencing::labels::Trail;
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::{Partitions, TOPIC_T, TOPIC_U, Topics};
@@ -111,11 +111,11 @@ impl Interpreter {
         &self.coordinator
     }
 
-    /// True if the trace's first broker runs 4.3 or later, so that assignment epochs can be observed. A fail-over does
+    /// True if the trace's first broker stores assignment epochs, so that they can be observed. A fail-over does
     /// not change this.
     #[must_use]
     pub fn shows_assignment_epochs(&self) -> bool {
-        self.setting.rules.release >= Release::V4_3
+        stores_assignment_epochs(&self.setting.rules)
     }
 
     fn slot(&self, member: &MemberName) -> u8 {
