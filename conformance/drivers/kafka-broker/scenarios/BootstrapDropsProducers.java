@@ -25,8 +25,7 @@ public final class BootstrapDropsProducers extends TieringScenario {
             topic.awaitIsr(1, 2, 3);
         }
         say("offsets 3 to 12 are aborted, and broker 3 is in the ISR", bug, control, workaround);
-        Reading before = read(bug);
-        control(before.isClean(), before.text());
+        control(read(bug));
 
         write(workaround, 10);
         expireLocally(workaround, 20, 3);

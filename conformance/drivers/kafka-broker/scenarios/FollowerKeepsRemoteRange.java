@@ -25,10 +25,8 @@ public final class FollowerKeepsRemoteRange extends TieringScenario {
             Wait.until("the deletion of the remote segments", () -> Store.segments(topic.name()).isEmpty());
         }
         bug.lead(1, 2);
-        Reading reading = readFirst(bug);
-        bug(!reading.isClean(), reading.text());
-        reading = readFirst(control);
-        control(reading.isClean(), reading.text());
+        bug(readFirst(bug));
+        control(readFirst(control));
         bug.deleteRecords(10);
         workaround(readFirst(bug));
     }

@@ -29,8 +29,7 @@ public final class ReturningLeaderTrustsUploads extends TieringScenario {
             topic.electUncleanly();
         }
         say("broker 1 leads again", bug, control);
-        Reading fromDisk = read(bug);
-        control(fromDisk.isClean(), fromDisk.text());
+        control(read(bug));
 
         for (Topic topic : topics) {
             write(topic, 10);

@@ -29,8 +29,7 @@ public final class TieringEnabledAgain extends TieringScenario {
         workaround.set(PAUSE, true);
         Wait.until("the deletion of the remote segments", () -> Store.segments(bug.name()).isEmpty());
         say("tiering is off");
-        Reading whileOff = read(bug);
-        control(whileOff.isClean(), whileOff.text());
+        control(read(bug));
 
         bug.set(TIERING, true);
         workaround.set(PAUSE, false);

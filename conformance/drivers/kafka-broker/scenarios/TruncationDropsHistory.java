@@ -30,8 +30,7 @@ public final class TruncationDropsHistory extends TieringScenario {
             excuseFrom(topic, 25);
             write(topic, 3);
         }
-        Reading beforeReturn = read(bug);
-        control(beforeReturn.isClean(), beforeReturn.text());
+        control(read(bug));
 
         cluster.start(1);
         for (Topic topic : topics) {

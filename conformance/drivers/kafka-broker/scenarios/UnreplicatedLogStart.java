@@ -39,10 +39,12 @@ public final class UnreplicatedLogStart extends TieringScenario {
             Store.recover(topic.name());
             Wait.until("the deletion", () -> !Store.segments(topic.name()).contains("0-9"));
         }
-        Reading reading = readFirst(bug);
-        bug(!reading.isClean(), reading.text());
-        reading = readFirst(control);
-        control(reading.isClean(), reading.text());
+        // A release that counts sizes wrongly expires more segments, and the next expiry ends the bug.
+        if (control.log(2).orElseThrow().startOffset() != 10) {
+            throw new IllegalStateException("the new leader has expired more than the first segment");
+        }
+        bug(readFirst(bug));
+        control(readFirst(control));
         bug.deleteRecords(10);
         workaround(readFirst(bug));
     }

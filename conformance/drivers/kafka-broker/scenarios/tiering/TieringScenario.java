@@ -220,13 +220,20 @@ public abstract class TieringScenario extends Scenario {
     protected final void judge(Topic control, Topic... suspects) throws Exception {
         for (Topic suspect : suspects) {
             Reading reading = read(suspect);
-            bug(!reading.isClean(), reading.text);
+            bug(reading);
             if (!reading.isClean()) {
                 System.out.println("despite: acks is all");
                 despite(suspect);
             }
         }
-        Reading reading = read(control);
+        control(read(control));
+    }
+
+    protected final void bug(Reading reading) {
+        bug(!reading.isClean(), reading.text);
+    }
+
+    protected final void control(Reading reading) {
         control(reading.isClean(), reading.text);
     }
 
