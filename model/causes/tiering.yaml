@@ -11,23 +11,29 @@ harms:
   - replicas-have-same-producers
 
 limits:
+- cause: A replica whose bootstrap was interrupted lacks its epochs or its producer state.
+  harm: lost or wrong records
+  trigger: [BootstrapInterrupted]
+  fix: downloads_first=true
+  finding: interrupted-bootstrap
+
 - cause: A crash between the writes of a bootstrap leaves a log without its epochs or its producer state.
   harm: lost or wrong records
   trigger: [BootstrapCrashes]
   fix: repeats_bootstrap=true
   finding: interrupted-bootstrap
 
-- cause: The search for aborted transactions skips the offsets that a truncated remote segment shares with newer records.
-  harm: lost or wrong records
-  trigger: [UncleanElection]
-  fix: aborts_within_epochs=true
-  finding: unclean-remote-read
-
 - cause: A segment that outlives switching tiering off makes the earlier offsets count as uploaded.
   harm: lost or wrong records
   trigger: [TieringResumes]
   fix: rechecks_uploads=true
   finding: tiering-enabled-again
+
+- cause: Local retention trusts an upload that the leader of another history has deleted.
+  harm: lost or wrong records
+  trigger: ["UncleanElection < OnlyCopyDeleted, ExpiresByEpoch|ExpiresByStart|ExpiresByTime|ExpiresBySize|Switch"]
+  fix: rechecks_uploads=true
+  finding: returning-leader-trusts-uploads
 
 - cause: The first remaining remote segment begins above the local log, and the log start offset moves there.
   harm: lost or wrong records
@@ -44,10 +50,12 @@ limits:
 - cause: An unclean election's winner needs remote segments that an earlier leader has deleted.
   harm: stall
   trigger: [WinnerLacksRemoteRecords]
+  finding: unreplicated-log-start
 
 - cause: After an unclean election, a follower needs remote segments that an earlier leader has deleted.
   harm: lost or wrong records
   trigger: [FollowerLacksRemoteRecords]
+  finding: returning-leader-trusts-uploads
 
 - cause: A deposed leader's last deletion removes a segment that the winner of an unclean election needs.
   harm: lost or wrong records
@@ -55,4 +63,4 @@ limits:
 
 - cause: A follower keeps the log start offset of a history that an unclean election has dropped.
   harm: lost or wrong records
-  trigger: ["Deletion|Aging|LocalRetentionMovesStart|ExpiresBySize|Switch < UncleanElection < JoinsAboveLogStart"]
+  trigger: ["Deletion|Aging|LocalRetentionMovesStart|ExpiresBySize|StartFound|Switch < UncleanElection < JoinsAboveLogStart"]

@@ -1,7 +1,7 @@
 rows:
 - configuration: tiering/kafka-4.4/bootstrap
-  unique: 1134
-  generated: 2667
+  unique: 1114
+  generated: 2598
   fails:
     T1: 6
     T2: 4
@@ -12,8 +12,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked/bootstrap
-  unique: 478
-  generated: 1248
+  unique: 565
+  generated: 1454
   fails: {}
   vacuous:
   - T4
@@ -50,8 +50,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked/bootstrap-crash
-  unique: 12802
-  generated: 34926
+  unique: 17370
+  generated: 48616
   fails: {}
   vacuous:
   - T4
@@ -69,8 +69,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked/late-upload
-  unique: 3157
-  generated: 8162
+  unique: 3175
+  generated: 8197
   fails: {}
   vacuous:
   - T4
@@ -98,8 +98,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/kafka-4.4/failed-purge
-  unique: 3838
-  generated: 11229
+  unique: 3770
+  generated: 11017
   fails:
     T1: 3
     T2: 3
@@ -110,8 +110,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked/failed-purge
-  unique: 16047
-  generated: 41828
+  unique: 14779
+  generated: 38859
   fails: {}
   vacuous:
   - T4
@@ -159,29 +159,73 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked/size
-  unique: 1829
-  generated: 4898
+  unique: 2042
+  generated: 5507
   fails: {}
   vacuous:
   - T4
   - T7
   - T10
 - configuration: tiering/kafka-4.4/last-tiered
-  unique: 725
-  generated: 1882
+  unique: 644
+  generated: 1664
   fails:
-    T5: 8
-    T8: 4
+    T5: 10
+    T8: 1
   vacuous:
   - T4
   - T7
   - T10
 - configuration: tiering/tier-checked/last-tiered
-  unique: 524
-  generated: 1259
+  unique: 596
+  generated: 1451
   fails: {}
   vacuous:
   - T4
+  - T7
+  - T10
+- configuration: tiering/kafka-4.4/empty-tier
+  unique: 22
+  generated: 36
+  fails:
+    T8: 3
+  vacuous:
+  - T1
+  - T3
+  - T4
+  - T5
+  - T7
+  - T9
+  - T10
+- configuration: tiering/tier-checked/empty-tier
+  unique: 28
+  generated: 45
+  fails: {}
+  vacuous:
+  - T1
+  - T3
+  - T4
+  - T5
+  - T7
+  - T9
+  - T10
+- configuration: tiering/kafka-4.4/all-uploaded
+  unique: 10
+  generated: 15
+  fails:
+    T8: 1
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked/all-uploaded
+  unique: 17
+  generated: 24
+  fails: {}
+  vacuous:
+  - T4
+  - T5
   - T7
   - T10
 - configuration: tiering/kafka-4.4/unclean-cut
@@ -197,8 +241,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked/unclean-cut
-  unique: 23885
-  generated: 61506
+  unique: 23933
+  generated: 61610
   fails: {}
   vacuous:
   - T4
@@ -239,8 +283,8 @@ rows:
   - T9
   - T10
 - configuration: tiering/tier-checked/unclean-deletion
-  unique: 478
-  generated: 920
+  unique: 536
+  generated: 1019
   fails: {}
   vacuous:
   - T1
@@ -251,8 +295,8 @@ rows:
   - T9
   - T10
 - configuration: tiering/kafka-4.4/unclean-return
-  unique: 1076
-  generated: 2634
+  unique: 1080
+  generated: 2640
   fails:
     T1: 5
     T2: 6
@@ -264,8 +308,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked/unclean-return
-  unique: 874
-  generated: 1958
+  unique: 890
+  generated: 1990
   fails:
     T1: 5
     T2: 8
@@ -298,8 +342,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked+restart-drops-remote-range/restart
-  unique: 11707
-  generated: 33488
+  unique: 14631
+  generated: 42818
   fails:
     T2: 2
   vacuous:
@@ -307,8 +351,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked+start-not-checkpointed/restart
-  unique: 10495
-  generated: 29907
+  unique: 14355
+  generated: 41850
   fails:
     T5: 3
     T8: 9
@@ -325,8 +369,8 @@ rows:
   - T4
   - T7
 - configuration: tiering/tier-checked+local-start-left-behind/bootstrap
-  unique: 478
-  generated: 1248
+  unique: 565
+  generated: 1454
   fails:
     T1: 4
   vacuous:
@@ -335,24 +379,24 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked+last-segment-sets-start/overlap
-  unique: 24012
-  generated: 68714
+  unique: 26273
+  generated: 73883
   fails:
     T5: 18
   vacuous:
   - T4
   - T7
 - configuration: tiering/tier-checked+overlap-never-expires/overlap
-  unique: 23760
-  generated: 68212
+  unique: 26069
+  generated: 73449
   fails:
     T10: 19
   vacuous:
   - T4
   - T7
 - configuration: tiering/kafka-4.4+segment-counted-per-epoch/size-of-epochs
-  unique: 618
-  generated: 1461
+  unique: 514
+  generated: 1203
   fails:
     T2: 11
   vacuous:
@@ -393,8 +437,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked+bootstrap-skips-epochs/bootstrap
-  unique: 1001
-  generated: 2534
+  unique: 1195
+  generated: 2986
   fails:
     T1: 6
     T2: 4
@@ -457,23 +501,23 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked/restart
-  unique: 9414
-  generated: 27284
+  unique: 12891
+  generated: 38196
   fails: {}
   vacuous:
   - T4
   - T7
   - T10
 - configuration: tiering/tier-checked/overlap
-  unique: 23924
-  generated: 68678
+  unique: 26249
+  generated: 73939
   fails: {}
   vacuous:
   - T4
   - T7
 - configuration: tiering/kafka-4.4/size-of-epochs
-  unique: 449
-  generated: 975
+  unique: 375
+  generated: 812
   fails: {}
   vacuous:
   - T4
@@ -504,6 +548,7 @@ labels_beyond_smoke:
 - bootstrap-crashes
 - skips-uploads
 - nothing-to-skip
+- all-uploaded
 - upload-overlaps
 - segment-superseded
 - longer-segment-hidden

@@ -95,9 +95,15 @@ impl Settings {
         if pair.origin == Origin::Default && !is_topic && setting.per_topic {
             return Ok(());
         }
-        let text = match pair.origin {
-            Origin::Unresolved => None,
-            _ => Some(setting.parse(&pair.value).map_err(|allowed| unreadable(&place, setting, key, pair, &allowed))?),
+        let text = match setting.parse(&pair.value).map_err(|allowed| unreadable(&place, setting, key, pair, &allowed))
+        {
+            _ if pair.origin == Origin::Unresolved => None,
+            Ok(text) => Some(text),
+            Err(error) if setting.is_lenient => {
+                self.warnings.push(error);
+                None
+            }
+            Err(error) => return Err(error),
         };
         let source = if role == Role::Topic { holder.topic.clone().unwrap_or(place) } else { place };
         let file = self.files.len();

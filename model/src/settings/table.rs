@@ -49,6 +49,8 @@ pub(crate) struct Setting {
     reader: Reader,
     /// True if topics usually have their own value, so that the brokers' value says nothing about a cluster.
     pub(super) per_topic: bool,
+    /// True if a release of fencepost has ignored the setting. A value that cannot be read is then unknown, and no error.
+    pub(super) is_lenient: bool,
 }
 
 const fn setting(
@@ -57,7 +59,11 @@ const fn setting(
     kind: Kind,
     defaults: &'static [(&'static str, &'static str)],
 ) -> Setting {
-    Setting { name, scope, kind, defaults, until: None, reader: Reader::Broker, per_topic: false }
+    Setting { name, scope, kind, defaults, until: None, reader: Reader::Broker, per_topic: false, is_lenient: false }
+}
+
+const fn lenient(setting: Setting) -> Setting {
+    Setting { is_lenient: true, ..setting }
 }
 
 /// `Long.MAX_VALUE`, which means no limit.
@@ -83,7 +89,7 @@ pub(super) static SETTINGS: &[Setting] = {
         },
         Setting {
             until: Some("4.0"),
-            ..setting("message.format.version", Topic("log.message.format.version"), Version, &[("0.10", "")])
+            ..lenient(setting("message.format.version", Topic("log.message.format.version"), Version, &[("0.10", "")]))
         },
         Setting {
             reader: Reader::Controller,
@@ -113,7 +119,12 @@ pub(super) static SETTINGS: &[Setting] = {
         setting("log.cleaner.threads", Broker, Number, &[("0.8", "1")]),
         setting("log.cleaner.dedupe.buffer.size", Broker, Number, &[("0.8", "524288000"), ("0.9.0.1", "134217728")]),
         setting("producer.id.expiration.ms", Broker, Number, &[("3.4", "86400000")]),
-        setting("remote.log.storage.system.enable", Broker, Flag, &[("3.0", "false")]),
+        lenient(setting("remote.log.storage.system.enable", Broker, Flag, &[("3.0", "false")])),
+        lenient(setting("follower.fetch.last.tiered.offset.enable", Broker, Flag, &[("4.3", "false")])),
+        Setting {
+            per_topic: true,
+            ..lenient(setting("retention.bytes", Topic("log.retention.bytes"), Number, &[("0.8", "-1")]))
+        },
         setting("replica.selector.class", Broker, Text, &[("2.4", "")]),
         setting(
             "group.coordinator.rebalance.protocols",
@@ -183,6 +194,8 @@ impl Setting {
         match self.kind {
             Kind::Flag if matches!(lower.as_str(), "true" | "false") => Ok(lower),
             Kind::Flag => Err("true, false".to_owned()),
+            // Some limits are switched off by their negative default.
+            Kind::Number if value.starts_with('-') && value == self.defaults[0].1 => Ok(lower),
             Kind::Number => match value.parse::<u64>().map(|number| number.to_string()) {
                 Ok(number) if number == UNLIMITED && self.defaults[0].1.is_empty() => Ok(String::new()),
                 number => number.map_err(|_| "a whole number".to_owned()),

@@ -50,6 +50,19 @@ fn statuses(folder: &Folder, flags: &str, expected: &[(&str, &str)]) {
 }
 
 #[test]
+fn the_options_of_tiered_storage_rule_out_their_findings() {
+    let broker = "node.id=1\nprocess.roles=broker\nremote.log.storage.system.enable=true\n";
+    let option = |value| format!("{broker}follower.fetch.last.tiered.offset.enable={value}\n");
+    let folder = folder(&[("default", broker), ("on", &option("true")), ("variable", &option("${SKIP}"))]);
+    for (file, status) in [("default", "ruled-out"), ("on", "applies"), ("variable", "applies")] {
+        statuses(&folder, &format!("--release 4.4 --config {file}"), &[("full-tier-stalls-follower", status)]);
+    }
+    for (bytes, status) in [("-1", "ruled-out"), ("1000", "applies")] {
+        statuses(&folder, &format!("--release 4.4 --set retention.bytes={bytes}"), &[("size-counted-twice", status)]);
+    }
+}
+
+#[test]
 fn a_release_has_the_bugs_that_kafka_fixed_later_and_none_of_a_later_feature() {
     let folder = Folder::new();
     statuses(&folder, "--release 0.10.2", &[("KAFKA-1211", "applies"), ("proposal-taken-back", ""), ("KIP-903", "")]);

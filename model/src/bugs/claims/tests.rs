@@ -50,6 +50,8 @@ fn bounds(protocol: &str, condition: &str) -> Option<&'static str> {
         ("gaps", "cleanup.policy lacks compact" | "log.cleaner.enable is false") => "cleanings=0",
         ("compaction", "max.compaction.lag.ms is unset") => "max_lag=none:patience=none",
         ("compaction", "transaction.version is 0" | "transaction.version is 1") => "protocol=1",
+        ("tiering", "follower.fetch.last.tiered.offset.enable is false") => "last_tiered=false",
+        ("tiering", "retention.bytes is -1") => "retention_size=none",
         ("consumer", "client.rack is unset" | "replica.selector.class is unset") => "preferred=none",
         ("consumer", "auto.offset.reset is none") => "reset=none",
         ("classic" | "fencing", "group.instance.id is unset") => "statics=none",

@@ -19,11 +19,9 @@ pub struct LeaderOffsets {
     has_moved: bool,
     start: Offset,
     local_start: Offset,
-    /// The first offset that is not uploaded, if the leader knows it and has a record there.
+    /// The first offset that is not uploaded, if the leader knows it.
     pending: Option<Offset>,
     end: Offset,
-    /// True if nothing from the log start offset on is uploaded.
-    is_tier_empty: bool,
     /// True if it answers as for `EARLIEST_TIMESTAMP`: with its first cached epoch, even if that ends below the log start.
     names_first_epoch: bool,
     epochs: EpochCache,
@@ -39,9 +37,8 @@ impl LeaderOffsets {
             has_moved: log.has_moved(offset),
             start,
             local_start: if log.is_tiered() { log.local_start() } else { start },
-            pending: Some(log.highest_remote().next().max(start)).filter(|pending| is_known && *pending < end),
+            pending: is_known.then(|| log.highest_remote().next().max(start)),
             end,
-            is_tier_empty: log.highest_remote() < start && log.local_start() <= start,
             names_first_epoch: !log.is_tiered() || !is_known && log.local_start() == start && start < end,
             epochs: log.epochs().cache().clone(),
         }
@@ -68,15 +65,22 @@ impl RemoteTier {
         let process = follower.process()?;
         // KIP-1023: an empty follower also skips the uploaded records that the leader still has.
         let is_empty = process.log.end_offset().0 == 0 && leader.end.0 != 0;
-        // Kafka looks for a segment below the leader's log start offset even if there is none, and never gets further.
-        let skips_tier = leader.is_tier_empty && self.fixes.skips_empty_tier;
-        let target = if self.from_last_tiered_offset && process.log.is_tiered() && is_empty && !skips_tier {
-            leader.pending.or(Some(leader.start).filter(|start| *start == leader.local_start))
+        let target = if self.from_last_tiered_offset && process.log.is_tiered() && is_empty {
+            // `ReplicaManager#fetchOffset` drops an offset that no record has, except for the earliest and the latest one.
+            let is_sent =
+                |pending: &Offset| *pending < leader.end || *pending == leader.end && self.fixes.reports_full_tier;
+            leader.pending.filter(is_sent).or(Some(leader.start).filter(|start| *start == leader.local_start))
         } else if leader.has_moved {
             Some(leader.local_start)
         } else {
             return Ok(false);
         };
+        // Kafka looks for a segment below the leader's log start offset even if there is none, and never gets further.
+        // It also waits if the local log start offset has stayed behind while tiering was off.
+        let skips_nothing = target.map_or(leader.local_start < leader.start, |target| target == leader.start);
+        if skips_nothing && !leader.has_moved && self.fixes.skips_empty_tier {
+            return Ok(false);
+        }
         if let Some(target) = target
             && process.log.is_tiered()
         {

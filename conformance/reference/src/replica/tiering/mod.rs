@@ -50,7 +50,7 @@ pub struct TierFixes {
     pub finds_covering_segment: bool,
     /// Deleted segments do not count as uploaded.
     pub forgets_deleted_uploads: bool,
-    /// A remote read ends where the segment leaves the replica's epochs.
+    /// A remote read and its search for aborts end where the segment leaves the replica's epochs.
     pub reads_within_epochs: bool,
     /// A truncation lowers the highest remote offset.
     pub truncates_uploaded_offset: bool,
@@ -66,12 +66,12 @@ pub struct TierFixes {
     pub counts_offsets_once: bool,
     /// With KIP-1023, a follower handles a range error as usual if there is no upload to skip.
     pub skips_empty_tier: bool,
+    /// With KIP-1023, a follower also learns a first pending upload that is the leader's log end offset.
+    pub reports_full_tier: bool,
     /// A new leader never raises its log start offset above its local one.
     pub keeps_local_records: bool,
     /// A local record counts as uploaded only if a lookup finds it.
     pub rechecks_uploads: bool,
-    /// The search for aborts leaves a remote segment where that leaves the replica's epochs.
-    pub aborts_within_epochs: bool,
 }
 
 /// The state of a remote segment (Kafka's `RemoteLogSegmentState`).
@@ -255,6 +255,10 @@ impl RemoteTier {
                 if process.leading().is_none() {
                     manager.cancel_tasks(remote);
                 } else {
+                    // A view that lags can still have segments that the previous leader has deleted.
+                    if manager.expiration.is_none() && self.fixes.rechecks_uploads {
+                        manager.cache.read(remote, usize::MAX);
+                    }
                     manager.expiration.get_or_insert_default();
                     if process.log.tier.is_some_and(|tier| tier.topic.copies()) {
                         manager.copy.get_or_insert_default();

@@ -78,7 +78,7 @@ impl Reader<'_> {
         let (mut next, mut searched) = (Some(id), offset);
         while let Some(id) = next {
             let files = self.remote.store.get(&id).ok_or(ErrorCode::UnknownServerError)?;
-            let divergence = if self.fixes.aborts_within_epochs { self.divergence(files, searched) } else { None };
+            let divergence = if self.fixes.reads_within_epochs { self.divergence(files, searched) } else { None };
             searched = divergence.unwrap_or(self.remote.segments[id].last.next());
             let trusted = files.aborts.partition_point(|abort| abort.last_offset < searched);
             if collect_aborted(&files.aborts[..trusted], offset, end, &mut found) {

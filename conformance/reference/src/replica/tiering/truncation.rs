@@ -52,7 +52,10 @@ impl RemoteTier {
         let batches: Vec<_> = (dropped.log_start.0..end.0).map(Offset).filter_map(batch_at).collect();
         log.replay_remote(&batches.concat())?;
         if let Some(entry) = process.entry {
+            // Only the leader's next response tells whether the rest of the log diverges too.
+            let is_checked = process.is_checked;
             process.fetch_from(entry, end);
+            process.is_checked = is_checked;
         }
         process.persist()
     }

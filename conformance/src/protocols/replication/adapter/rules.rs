@@ -83,9 +83,9 @@ pub(super) fn of_tier(variant: Option<&str>) -> Result<TierFixes, Unavailable> {
         waits_for_log_start: rules.waits_for_log_start,
         counts_offsets_once: rules.counts_offsets_once,
         skips_empty_tier: rules.skips_empty_tier,
+        reports_full_tier: rules.reports_full_tier,
         keeps_local_records: rules.keeps_local_records,
         rechecks_uploads: rules.rechecks_uploads,
-        aborts_within_epochs: rules.aborts_within_epochs,
     })
 }
 

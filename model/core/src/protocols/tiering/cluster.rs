@@ -23,15 +23,16 @@ pub(super) struct Replica {
     pub(super) fetcher: Fetcher,
     pub(super) checkpoint: Checkpoint,
     pub(super) in_isr: bool,
-    /// The log end offset that the leader has recorded for this follower in its epoch. It is 0 outside the ISR, where it
-    /// decides nothing.
+    /// The log end offset that the leader has recorded for this follower. It is 0 outside the ISR, where it decides nothing.
     pub(super) position: Offset,
+    /// True until a new fetcher gets a response that is no divergence. Only the rule `discards_unchecked_log` sets it.
+    pub(super) is_unchecked: bool,
 }
 
 impl Replica {
     fn new(in_isr: bool, is_tiered: bool) -> Self {
         let (log, fetcher, checkpoint) = (Log::new(is_tiered), Fetcher::default(), Checkpoint::default());
-        Self { log, fetcher, checkpoint, in_isr, position: 0 }
+        Self { log, fetcher, checkpoint, in_isr, position: 0, is_unchecked: false }
     }
 }
 
@@ -211,18 +212,28 @@ impl Cluster {
         self.raise_high_watermark();
     }
 
-    fn delete_local(&mut self, broker: Broker, context: &mut Context<'_>) {
-        let (copies, log) = (self.copies(), &mut self.replicas[usize::from(broker)].log);
+    /// The offset up to which the replica's next pass of local retention finds records too old: its first segment's end, or 0.
+    pub(super) fn locally_expired(&self, broker: Broker, setting: &Setting) -> Offset {
+        let log = &self.replica(broker).log;
         let next = log.segments[1].base;
         // Kafka's local retention by size sees only the local segments.
-        let is_too_large = context.setting.bounds.retention_size.is_some_and(|size| log.end() - next >= size);
-        let is_due = is_too_large || self.history.is_expired(&log.records[..next.into()]);
-        let lacks_copy = copies && first_unindexed(log, &self.remote.view(broker, context.setting)) < next;
-        if lacks_copy && context.rules().rechecks_uploads {
-            return;
+        let is_too_large = setting.bounds.retention_size.is_some_and(|size| log.end() - next >= size);
+        // With uploads, the local retention can be of any length. Without them, it is the topic's.
+        if self.copies() || is_too_large || self.history.is_expired(&log.records[..next.into()]) { next } else { 0 }
+    }
+
+    /// One pass of local retention (`UnifiedLog#deleteOldSegments`).
+    fn delete_local(&mut self, broker: Broker, context: &mut Context<'_>) {
+        let (copies, expired) = (self.copies(), self.locally_expired(broker, context.setting));
+        let log = &mut self.replicas[usize::from(broker)].log;
+        // Every pass also takes the segments below the local log start offset.
+        let mut bound = expired.max(if log.is_tiered { log.local_start } else { log.start });
+        if copies && context.rules().rechecks_uploads {
+            bound = bound.min(first_unindexed(log, &self.remote.view(broker, context.setting)));
         }
-        log.delete_first_segment(copies, is_due, context);
-        context.mark_if(lacks_copy && log.base() == next, Label::OnlyCopyDeleted);
+        let stored = first_unindexed(log, &self.remote.latest(context.setting));
+        log.delete_segments(bound, copies, context);
+        context.mark_if(copies && stored < log.base(), Label::OnlyCopyDeleted);
     }
 
     /// Keeps a cancelled task's last record, if the bounds still let it arrive.
@@ -247,14 +258,16 @@ impl Cluster {
 
     /// Begins a new leader epoch.
     fn elect(&mut self, leader: Broker, context: &mut Context<'_>) {
+        // The same leader keeps its tasks, and its followers' positions (`Replica#resetReplicaState`).
         if leader != self.leader {
             self.cancel_tasks(context);
+            self.replicas.iter_mut().for_each(|replica| replica.position = 0);
+            if context.rules().rechecks_uploads {
+                // An index that lags can still have segments that the previous leader has deleted.
+                self.remote.read(leader, 0, context);
+            }
         }
         self.replicas.iter_mut().for_each(|replica| replica.stop_fetcher(&self.remote, context));
-        if context.rules().rechecks_uploads {
-            // An index that lags can still have segments that the previous leader has deleted.
-            self.remote.read(leader, 0, context);
-        }
         let is_unclean = !self.replica(leader).in_isr;
         if is_unclean {
             let (log, view) = (&self.replicas[usize::from(leader)].log, self.remote.latest(context.setting));
@@ -269,7 +282,7 @@ impl Cluster {
         }
         (self.leader, self.epoch, self.epoch_start) = (leader, self.epoch + 1, self.replica(leader).log.end());
         for (broker, replica) in (0..).zip(&mut *self.replicas) {
-            (replica.in_isr, replica.position) = (broker == leader || replica.in_isr && !is_unclean, 0);
+            replica.in_isr = broker == leader || replica.in_isr && !is_unclean;
             if broker == leader {
                 replica.log.epochs.assign(self.epoch, self.epoch_start);
             } else {

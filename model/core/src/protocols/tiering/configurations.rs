@@ -91,6 +91,16 @@ fn designs(list: &mut List) {
         "a new replica starts after the last upload (KIP-1023)",
     );
     add(
+        "empty-tier",
+        Bounds { last_tiered: true, ..with_new_replica(0, Budget { writes: 1, deletions: 1, ..NONE }) },
+        "a new replica with KIP-1023 joins a leader that has uploaded nothing",
+    );
+    add(
+        "all-uploaded",
+        Bounds { last_tiered: true, ..with_new_replica(1, NONE) },
+        "a new replica with KIP-1023 joins a leader that has uploaded its whole log",
+    );
+    add(
         "unclean-cut",
         unclean(0, Budget { writes: 3, rolls: 2, elections: 1, ..NONE }),
         "an unclean election cuts the log inside an uploaded segment",

@@ -22,6 +22,11 @@ impl Epochs {
         self.0.iter().copied()
     }
 
+    /// The epochs, one bit for each.
+    pub(super) fn set(&self) -> u16 {
+        self.entries().fold(0, |set, (epoch, _)| set | 1 << epoch)
+    }
+
     pub(super) fn earliest(&self) -> Option<Epoch> {
         self.0.first().map(|(epoch, _)| *epoch)
     }

@@ -19,6 +19,8 @@ pub(super) struct ExpirationTask {
     pub(super) chosen: SegmentIds,
     /// True if the deletion of the first of them has started.
     pub(super) is_deleting: bool,
+    /// The epochs of all remote segments at the start of the run, one bit for each. The run's last part empties the set.
+    remote_epochs: u16,
     /// `isAllSegmentsValid`. Once it is set, the task takes the size of every finished segment without checking its epochs.
     trusts_segments: bool,
 }
@@ -31,7 +33,7 @@ impl ExpirationTask {
     }
 
     pub(super) fn end_run(&mut self) {
-        (self.chosen, self.is_deleting) = (SegmentIds::new(), false);
+        *self = Self { trusts_segments: self.trusts_segments, ..Self::default() };
     }
 }
 
@@ -130,20 +132,29 @@ impl Cluster {
         let excess = context.setting.bounds.retention_size.map_or(0, |limit| {
             total_size(&log, &view, limit, &mut task.trusts_segments, context).saturating_sub(limit)
         });
-        let (mut chosen, start) = self.choose(&log, &view, excess, context);
+        let (chosen, start) = self.choose(&log, &view, excess, context);
         // No consumer must be sent to a segment that is gone, so the log start offset moves first. If the high watermark lags
         // behind it, the run fails.
         if context.has(Mutant::DeletesBeforeStartMoves) || log.advance_start(start) {
-            let earliest = log.epochs.earliest().expect("a leader has its own epoch");
-            for id in (0..earliest).flat_map(|epoch| view.list(epoch)) {
-                if view.segment(id).epochs.latest() < Some(earliest) && !chosen.contains(&id) {
-                    context.mark(Label::ExpiresByEpoch);
-                    chosen.push(id);
-                }
-            }
+            task.remote_epochs = view.all().fold(0, |set, id| set | view.segment(id).epochs.set());
             task.chosen = chosen;
         }
         (self.replica_mut(self.leader).log, self.expiration_task) = (log, task);
+        self.choose_earlier_epochs(context);
+    }
+
+    /// The run's last part, once the other segments are deleted. It trusts the epoch cache to reach back to the log start offset.
+    fn choose_earlier_epochs(&mut self, context: &mut Context<'_>) {
+        if !self.expiration_task.chosen.is_empty() {
+            return;
+        }
+        let earliest = self.leader_log().epochs.earliest().expect("a leader has its own epoch");
+        let (view, task) = (self.remote.view(self.leader, context.setting), &mut self.expiration_task);
+        let epochs = std::mem::take(&mut task.remote_epochs);
+        // A segment is listed, and deleted, once for each of its epochs.
+        let listed = (0..earliest).filter(|epoch| epochs >> epoch & 1 == 1).flat_map(|epoch| view.list(epoch));
+        task.chosen = listed.filter(|id| view.segment(*id).epochs.latest() < Some(earliest)).collect();
+        context.mark_if(!task.chosen.is_empty(), Label::ExpiresByEpoch);
     }
 
     /// Returns the segments to delete, and the log start offset after them.
@@ -154,12 +165,12 @@ impl Cluster {
             if self.copy_task.upload == Some(id) {
                 break;
             }
-            if chosen.contains(&id) {
-                continue;
-            }
             if view.state(id) == State::DeleteStarted {
                 // An earlier run has failed. Kafka supposes that the log start offset has already passed the segment.
                 context.mark(Label::DeletionRetried);
+            } else if chosen.contains(&id) {
+                // The segment is listed under each of its epochs.
+                continue;
             } else if is_below_start(segment, log) {
                 context.mark(Label::ExpiresByStart);
             } else if !is_within_epochs(segment, log, context) {
@@ -200,6 +211,7 @@ impl Cluster {
                 let next = self.remote.segment(update.id).next();
                 self.replica_mut(self.leader).log.advance_start(next);
             }
+            self.choose_earlier_epochs(context);
         }
     }
 

@@ -83,13 +83,35 @@ pub(super) fn respond(leader: &Log, Fetcher { offset, last_epoch, .. }: Fetcher)
     Response::Records(leader.records.get(usize::from(offset)).copied())
 }
 
-/// The offset at which a follower with KIP-1023 starts (`fetchEarliestPendingUploadOffset`). `None` if the leader does not know it.
-fn first_pending_upload(leader: &Log) -> Option<Offset> {
-    if leader.uploaded > 0 {
-        return Some(leader.uploaded.max(leader.start));
+/// The leader's response to `ListOffsets`.
+#[derive(Clone, Copy)]
+struct Listed {
+    offset: Offset,
+    epoch: Option<Epoch>,
+}
+
+impl Listed {
+    fn at(leader: &Log, offset: Offset) -> Self {
+        Self { offset, epoch: leader.epochs.at(offset) }
     }
-    // A remote range without a known upload means that the leader's tasks have not run yet.
-    (leader.local_start == leader.start).then_some(leader.start)
+
+    /// `UnifiedLog#fetchEarliestPendingUploadOffset`, behind `Partition#fetchOffsetForTimestamp`.
+    fn first_pending_upload(leader: &Log, context: &mut Context<'_>) -> Option<Self> {
+        let pending = if leader.uploaded > 0 {
+            Self::at(leader, leader.uploaded.max(leader.start))
+        } else if leader.local_start == leader.start {
+            // As for the earliest offset, the epoch is the first in the cache, even if it ends below the log start offset.
+            let first = leader.epochs.entries().next().filter(|(_, start)| *start <= leader.start);
+            Self { offset: leader.start, epoch: first.map(|(epoch, _)| epoch) }
+        } else {
+            // A remote range without a known upload means that the leader's tasks have not run yet.
+            return None;
+        };
+        // Kafka treats the request as a search by timestamp, and so hides an offset that has no record yet.
+        let is_all_uploaded = leader.uploaded > 0 && pending.offset == leader.end();
+        context.mark_if(is_all_uploaded, Label::AllUploaded);
+        (pending.offset < leader.end() || is_all_uploaded && context.rules().reports_full_tier).then_some(pending)
+    }
 }
 
 impl Cluster {
@@ -102,6 +124,7 @@ impl Cluster {
         match respond(&leader, replica.fetcher) {
             Response::Records(record) => {
                 self.accept_fetch(follower, context);
+                self.replica_mut(follower).discard_unchecked_log(&leader, context);
                 // A fetch without records waits, and the leader then reads its high watermark again.
                 let leader = if record.is_some() { &leader } else { self.leader_log() };
                 let (high_watermark, start) = (leader.high_watermark, leader.start);
@@ -109,7 +132,7 @@ impl Cluster {
             }
             Response::Diverging { epoch, end } => self.replica_mut(follower).diverge(epoch, end, context),
             Response::Moved | Response::OutOfRange if skips_uploads => self.skip_uploads(follower, context),
-            Response::Moved => self.begin_bootstrap(follower, leader.local_start, context),
+            Response::Moved => self.begin_bootstrap(follower, Listed::at(&leader, leader.local_start), context),
             Response::OutOfRange => self.replica_mut(follower).reset_offset(&leader, context),
         }
     }
@@ -118,7 +141,8 @@ impl Cluster {
     fn accept_fetch(&mut self, follower: Broker, context: &mut Context<'_>) {
         let (needed, start) = (self.leader_log().high_watermark.max(self.epoch_start), self.leader_log().start);
         let replica = self.replica_mut(follower);
-        let joins = !replica.in_isr && replica.fetcher.offset >= needed;
+        let lacks_start = context.setting.rules.isr_needs_log_start && replica.log.start < start;
+        let joins = !replica.in_isr && replica.fetcher.offset >= needed && !lacks_start;
         context.mark_if(joins, Label::Joins);
         context.mark_if(joins && replica.log.start > start, Label::JoinsAboveLogStart);
         replica.in_isr |= joins;
@@ -131,22 +155,26 @@ impl Cluster {
     /// With KIP-1023, an empty follower bootstraps after the leader's last upload, and after either range error.
     fn skip_uploads(&mut self, follower: Broker, context: &mut Context<'_>) {
         let leader = *self.leader_log();
-        let has_empty_tier = leader.uploaded.max(leader.local_start) <= leader.start;
-        context.mark_if(has_empty_tier, Label::NothingToSkip);
-        if has_empty_tier && context.rules().skips_empty_tier {
+        let pending = Listed::first_pending_upload(&leader, context);
+        // The local log start offset is the lower one if the log start offset has moved while tiering was off.
+        let skips_nothing = pending.map_or(leader.local_start <= leader.start, |listed| listed.offset == leader.start);
+        context.mark_if(skips_nothing, Label::NothingToSkip);
+        if skips_nothing && context.rules().skips_empty_tier {
             return self.replica_mut(follower).reset_offset(&leader, context);
         }
-        if let Some(offset) = first_pending_upload(&leader) {
-            context.mark(Label::SkipsUploads);
-            self.begin_bootstrap(follower, offset, context);
+        // Without a response, the follower takes the local log start offset, but only if it equals the log start offset. It then
+        // needs the segment before that, which may be deleted or was never uploaded.
+        let whole_log = (leader.local_start == leader.start).then(|| Listed::at(&leader, leader.start));
+        if let Some(listed) = pending.or(whole_log) {
+            context.mark_if(!skips_nothing, Label::SkipsUploads);
+            self.begin_bootstrap(follower, listed, context);
         }
     }
 
-    /// The segment with the record before `offset`, in the follower's index (`buildRemoteLogAuxState`).
-    fn segment_before(&self, follower: Broker, offset: Offset, context: &Context<'_>) -> Option<SegmentId> {
-        let (leader, previous) = (self.leader_log(), offset.checked_sub(1)?);
-        let mut epoch = leader.epochs.at(offset)?;
-        // The leader has named only the epoch of `offset` itself. The record before it may end the preceding epoch.
+    /// The segment with the record before the listed offset, in the follower's index (`buildRemoteLogAuxState`).
+    fn segment_before(&self, follower: Broker, listed: Listed, context: &Context<'_>) -> Option<SegmentId> {
+        let (leader, previous, mut epoch) = (self.leader_log(), listed.offset.checked_sub(1)?, listed.epoch?);
+        // The leader has named only the epoch of that offset itself. The record before it may end the preceding epoch.
         if let Some((earlier, end)) =
             epoch.checked_sub(1).and_then(|earlier| leader.epochs.end_of(earlier, leader.end()))
         {
@@ -156,8 +184,8 @@ impl Cluster {
     }
 
     /// Step 1. Without a segment, the fetcher backs off and tries again.
-    fn begin_bootstrap(&mut self, follower: Broker, offset: Offset, context: &mut Context<'_>) {
-        let Some(id) = self.segment_before(follower, offset, context) else { return };
+    fn begin_bootstrap(&mut self, follower: Broker, listed: Listed, context: &mut Context<'_>) {
+        let Some(id) = self.segment_before(follower, listed, context) else { return };
         let (records, start) = (self.remote.segment(id).records, self.leader_log().start);
         context.mark(Label::BootstrapBegins);
         let replica = self.replica_mut(follower);
@@ -178,13 +206,25 @@ impl Cluster {
 }
 
 impl Replica {
+    /// The leader has dropped the epochs below its log start offset, so it cannot have checked a log that ends there.
+    fn discard_unchecked_log(&mut self, leader: &Log, context: &mut Context<'_>) {
+        if std::mem::take(&mut self.is_unchecked) && self.log.start < leader.start && self.log.end() == leader.start {
+            self.log.restart_after(&leader.records[..leader.start.into()], leader.start, context);
+            self.fetch_from_end();
+        }
+    }
+
+    fn fetch_from_end(&mut self) {
+        (self.fetcher, self.is_unchecked) = (Fetcher::at_end_of(&self.log), false);
+    }
+
     /// `ReplicaFetcherThread#processPartitionData`.
     fn receive(&mut self, record: Option<Record>, high_watermark: Offset, start: Offset, context: &mut Context<'_>) {
         // After a failed bootstrap they differ, but within one epoch the leader never regains the records at the old fetch offset.
         assert_eq!(self.fetcher.offset, self.log.end(), "records follow the log's end");
         if let Some(record) = record {
             self.log.append(record);
-            self.fetcher = Fetcher::at_end_of(&self.log);
+            self.fetch_from_end();
         }
         self.log.set_high_watermark(high_watermark);
         context.mark_if(start > self.log.start, Label::FollowsLogStart);
@@ -202,6 +242,7 @@ impl Replica {
             None => end,
         };
         self.log.truncate(offset, context);
+        // The leader may answer the next fetch with an earlier epoch, so the log is not checked yet.
         self.fetcher = Fetcher::at_end_of(&self.log);
     }
 
@@ -214,7 +255,7 @@ impl Replica {
             context.mark(Label::RestartsAtLogStart);
             self.log.restart_after(&leader.records[..leader.start.into()], leader.start, context);
         }
-        self.fetcher = Fetcher::at_end_of(&self.log);
+        self.fetch_from_end();
     }
 
     fn apply_download(&mut self, remote: &Remote, context: &mut Context<'_>) {
@@ -233,7 +274,7 @@ impl Replica {
                 if context.rules().restores_producers && !context.has(Mutant::BootstrapSkipsSnapshot) {
                     self.log.restore_producers(snapshot);
                 }
-                self.fetcher = Fetcher::at_end_of(&self.log);
+                self.fetch_from_end();
                 context.mark(Label::BootstrapEnds);
             }
             Stage::Fetching | Stage::Failed => unreachable!("no bootstrap has begun"),
@@ -256,7 +297,7 @@ impl Replica {
                 self.fail_download(context);
             }
         }
-        self.fetcher = Fetcher::default();
+        (self.fetcher, self.is_unchecked) = (Fetcher::default(), false);
     }
 
     /// Starts the fetcher. Without an epoch the leader cannot check the log, so only the committed records stay.
@@ -264,6 +305,7 @@ impl Replica {
         if self.log.epochs.latest().is_none() {
             self.log.truncate(self.log.high_watermark, context);
         }
-        self.fetcher = Fetcher::at_end_of(&self.log);
+        self.fetch_from_end();
+        self.is_unchecked = context.setting.rules.discards_unchecked_log && self.log.start < self.log.end();
     }
 }

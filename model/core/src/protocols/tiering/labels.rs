@@ -26,8 +26,10 @@ pub(crate) enum Label {
     BootstrapCrashes,
     SnapshotHasTransaction,
     SkipsUploads,
-    /// With KIP-1023, a follower gets a range error from a leader that has uploaded nothing above its log start offset.
+    /// With KIP-1023, a follower is to start at the leader's log start offset.
     NothingToSkip,
+    /// With KIP-1023, a follower asks for the first pending upload, and the leader has uploaded its whole log.
+    AllUploaded,
     // The copy task.
     /// A new leader moves its log start offset to that of the remote tier.
     StartFound,

@@ -171,26 +171,23 @@ impl Log {
         true
     }
 
-    /// Local retention deletes the first segment (`deleteOldSegments`), if the rules allow that. `copies` is true if the topic
-    /// uploads its segments, and `is_due` if the topic's own retention has passed this one.
-    pub(super) fn delete_first_segment(&mut self, copies: bool, is_due: bool, context: &mut Context<'_>) {
-        let Some(next) = self.segments.get(1).map(|segment| segment.base) else { return };
+    /// Deletes the closed segments that end at or below `bound` (`deletableSegments` and `deleteSegments`). `copies` is true if
+    /// the topic uploads its segments.
+    pub(super) fn delete_segments(&mut self, bound: Offset, copies: bool, context: &mut Context<'_>) {
         // The log start offset must never pass the high watermark.
-        if next > self.high_watermark {
-            return;
-        }
+        let mut bound = bound.min(self.high_watermark);
+        // Only the belief in an upload protects the records that consumers may still read.
         if copies {
-            // Local retention can be of any length, so only the belief in an upload protects the records.
-            if next > self.uploaded && next > self.start {
-                return;
-            }
+            bound = bound.min(self.uploaded.max(self.start));
+        }
+        let Some(next) = self.segments.iter().skip(1).map(|segment| segment.base).rfind(|base| *base <= bound) else {
+            return;
+        };
+        if copies {
             self.local_start = self.local_start.max(next);
             context.mark(Label::LocalCopyDeleted);
         } else {
-            // Without uploads, the local retention is the topic's, and moves the log start offset.
-            if !is_due && next > if self.is_tiered { self.local_start } else { self.start } {
-                return;
-            }
+            // Without uploads, the records are gone.
             context.mark_if(next > self.start, Label::LocalRetentionMovesStart);
             self.advance_start(next);
         }
@@ -279,8 +276,41 @@ impl Log {
         if is_always_written || self.start > self.base() { self.start } else { 0 }
     }
 
+    /// After a crash, Kafka reads each segment from the recovery point on (`LogLoader#recoverSegment`). That rebuilds its
+    /// transaction index and the next snapshot, and caches later epochs. `first` is the index of the first such segment.
+    fn recovered(mut self, first: usize, start: Offset) -> Self {
+        let (records, old) = (self.records, self.segments);
+        self.aborts.retain(|aborted| aborted.marker < old[first].base);
+        self.records.truncate(old[first].base);
+        for index in first..old.len() {
+            // The snapshots up to the log start offset are deleted, but the segment is read from its base.
+            let LocalSegment { base, snapshot } = self.segments[index];
+            self.open = if base > start { snapshot } else { None };
+            for record in &records[base.into()..old.get(index + 1).map_or(records.len(), |next| next.base.into())] {
+                let epochs = self.epochs;
+                self.append(*record);
+                if epochs.latest() >= Some(record.epoch) {
+                    self.epochs = epochs;
+                }
+            }
+            if let Some(next) = self.segments.get_mut(index + 1) {
+                next.snapshot = self.open;
+            }
+        }
+        self
+    }
+
+    /// True if the result of a crash depends on how many segments the broker has flushed. The model supposes all closed ones.
+    pub(super) fn depends_on_recovery_point(&self, start: Offset) -> bool {
+        let active = self.segments.len() - 1;
+        (0..active).any(|first| self.recovered(first, start) != self.recovered(active, start))
+    }
+
     /// Loads the log from its files and checkpoints (`LogLoader#load`, and the constructor of `UnifiedLog`).
     pub(super) fn load(&mut self, checkpoint: Checkpoint, was_clean: bool, context: &mut Context<'_>) {
+        if !was_clean {
+            *self = self.recovered(self.segments.len() - 1, checkpoint.start);
+        }
         let old = *self;
         if self.end() < checkpoint.start {
             // A truncation has ended below the checkpoint. No property reads the records that the log skips.
@@ -297,8 +327,8 @@ impl Log {
         self.uploaded = 0;
         self.set_high_watermark(checkpoint.high_watermark);
         self.rebuild_producers();
-        // A clean shutdown has left a snapshot at the log end.
-        if was_clean && self.start < self.end() {
+        // The shutdown or the recovery has left a snapshot at the log end.
+        if self.start < self.end() {
             self.open = old.open;
         }
     }

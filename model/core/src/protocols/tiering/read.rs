@@ -62,7 +62,7 @@ pub(super) fn aborts(
     };
     while let Some(segment) = current.map(|id| view.segment(id)) {
         let (mut index, mut next) = (segment.aborts, segment.next());
-        if setting.rules.tiering.aborts_within_epochs {
+        if setting.rules.tiering.reads_within_epochs {
             // The index has found the segment under the epoch of its first offset, so the search advances.
             next = shared_end(log, &segment.records, from.max(segment.base) + 1);
             index.retain(|aborted| aborted.marker < next);

@@ -87,7 +87,7 @@ struct Index {
 impl Index {
     fn apply(&mut self, segments: &[Segment], Update { id, state }: Update, context: &mut Context<'_>) {
         let (id, segment) = (usize::from(id), &segments[usize::from(id)]);
-        let epochs = segment.epochs.entries().fold(0, |set, (epoch, _)| set | 1 << epoch);
+        let epochs = segment.epochs.set();
         if state == State::CopyStarted {
             assert_eq!(id, self.entries.len(), "a segment's first record starts its copy");
             return self.entries.push(Entry { state, referenced: 0, unreferenced: epochs });

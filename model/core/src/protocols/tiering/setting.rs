@@ -1,5 +1,6 @@
 //! The parameters of a run: rules, mutants and bounds.
 
+use fencepost_fixtures::variants::added::GapRules;
 use fencepost_fixtures::variants::tiering::TieringRules;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -45,18 +46,27 @@ impl<'a> Context<'a> {
     }
 }
 
-/// The fixes for tiered storage, and the one of the model `gaps` that they need.
+/// The fixes for tiered storage, and those of the model `gaps` that concern the log start offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct Rules {
     #[serde(flatten)]
     pub(super) tiering: TieringRules,
     /// A new log start offset is written to its checkpoint file at once.
     pub(super) checkpoints_log_start: bool,
+    /// A follower joins the ISR only once its log start offset has reached the leader's.
+    pub(super) isr_needs_log_start: bool,
+    /// A follower discards its log if, at its first fetch of an epoch, the leader has deleted all of it.
+    pub(super) discards_unchecked_log: bool,
 }
 
 impl Rules {
-    pub(super) const KAFKA: Self = Self { tiering: TieringRules::KAFKA, checkpoints_log_start: false };
-    pub(super) const FIXED: Self = Self { tiering: TieringRules::FIXED, checkpoints_log_start: true };
+    pub(super) const KAFKA: Self = Self::of(TieringRules::KAFKA, GapRules::KAFKA);
+    pub(super) const FIXED: Self = Self::of(TieringRules::FIXED, GapRules::FIXED);
+
+    pub(super) const fn of(tiering: TieringRules, gaps: GapRules) -> Self {
+        let GapRules { checkpoints_log_start, isr_needs_log_start, discards_unchecked_log, .. } = gaps;
+        Self { tiering, checkpoints_log_start, isr_needs_log_start, discards_unchecked_log }
+    }
 }
 
 /// A planted bug. Each comment is also its summary.

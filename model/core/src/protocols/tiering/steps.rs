@@ -29,7 +29,7 @@ pub(crate) enum Step {
     FinishCopy,
     /// The follower's task finds the highest uploaded offset.
     Learn(Broker),
-    /// The replica's retention deletes its first local segment.
+    /// The replica's retention deletes its first local segment, and all below its local log start offset.
     DeleteLocal(Broker),
     /// The leader's expiration task chooses segments, and moves the log start offset.
     Expire,

@@ -22,7 +22,7 @@ pub(in super::super) fn action(step: Step) -> String {
         Step::StartCopy => "starts an upload",
         Step::FinishCopy => "finishes its upload",
         Step::Learn(_) => "looks up the highest uploaded offset",
-        Step::DeleteLocal(_) => "deletes its first local segment",
+        Step::DeleteLocal(_) => "runs its local retention",
         Step::Expire => "runs its expiration task",
         Step::DeleteRemote => "continues to delete remote segments",
         Step::Apply(_) => "reads the next record of the metadata log",
@@ -100,10 +100,7 @@ fn sentence(before: &Cluster, step: Step, after: &Cluster) -> String {
         (Step::StartCopy, Some(upload), _) => format!("{who} starts to upload {upload}"),
         (Step::FinishCopy, Some(upload), _) => format!("{who} finishes the upload of {upload}"),
         (Step::DeleteLocal(_), ..) => {
-            format!(
-                "{who} deletes its local segment with {}",
-                offsets(replica.log.base(), replica.log.segments[1].base)
-            )
+            format!("{who} deletes its local copy of {}", offsets(replica.log.base(), after.replica(id).log.base()))
         }
         (Step::DeleteRemote, ..) => {
             before.expiration_task.next_update().map_or(general, |next| format!("{who} writes {}", update(next)))
@@ -178,6 +175,10 @@ fn effects(setting: &Setting, before: &Cluster, step: Step, after: &Cluster) -> 
         labels.has(Label::SnapshotHasTransaction) && log.open.is_none(),
         format!("the snapshot has an open transaction, but {who} drops it"),
     );
+    note(
+        labels.has(Label::AllUploaded) && !rules.reports_full_tier,
+        format!("{who} asks for the first pending upload, but the leader hides it, because it is the log end offset"),
+    );
     note(labels.has(Label::Joins), format!("{who} joins the ISR"));
     note(
         labels.has(Label::StartFound),
@@ -190,7 +191,10 @@ fn effects(setting: &Setting, before: &Cluster, step: Step, after: &Cluster) -> 
     note(labels.has(Label::LongerSegmentHidden), "the index now has this segment in front of a longer one".to_owned());
     note(labels.has(Label::UpdateIgnored), "the index ignores the record, because the segment is deleted".to_owned());
     note(labels.has(Label::StartUnreplicated), "a follower in the ISR still has a lower log start offset".to_owned());
-    note(step == Step::Expire && !chosen.is_empty(), format!("{who} chooses {} for deletion", chosen.join(" and ")));
+    note(
+        step == Step::Expire && !chosen.is_empty() || labels.has(Label::ExpiresByEpoch),
+        format!("{who} chooses {} for deletion", chosen.join(" and ")),
+    );
     note(labels.has(Label::ExpiresBySize), "by its count, the partition exceeds retention.bytes".to_owned());
     note(labels.has(Label::ExpiresByEpoch), "a segment's epochs all precede the leader's earliest one".to_owned());
     note(

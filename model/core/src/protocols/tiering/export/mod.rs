@@ -1,21 +1,95 @@
 //! Exports paths as replication traces of format version 1.
+//!
+//! The reference has none of this model's mutants. A mutant's path is therefore written with the responses of the rules that
+//! it was planted in, so that an implementation with that bug fails it. A random path ends before the bug first acts.
 
+mod goals;
+mod steps;
+
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
+use fencepost_fixtures::variants::added::ReferenceRules;
+use fencepost_fixtures::variants::{self, TruncationRule};
+
+pub(super) use self::goals::goals;
 use super::Tiering;
-use super::configurations::FIXED;
+use super::checker::step_of;
+use super::configurations::{FIXED, KAFKA};
 use super::setting::{Rules, Setting};
-use crate::engine::protocol::{Exported, Goal};
+use super::steps::Step;
+use super::violations::{missing_upload, overdue_segment, settle, stuck_follower};
+use crate::engine::protocol::{Exported, Goal, Walk};
+use crate::engine::world::World;
 use crate::protocols::tunable::Bugs;
 
-pub(super) fn goals() -> Vec<Goal> {
-    Vec::new()
-}
+/// The variant of replication that has the fixes of this model.
+const FIXED_IN_TRACES: &str = "proposal-kept";
 
 impl Exported for Tiering {
     fn errors() -> &'static [fencepost_fixtures::KafkaError] {
         &[]
     }
 
+    fn unreached(label: &str) -> Option<&'static str> {
+        match label {
+            "bootstrap-crashes" => Some("a trace has a whole bootstrap in one step"),
+            "nothing-to-skip" | "all-uploaded" => {
+                Some("the fetch that stalls follows the path, so only its trace has it")
+            }
+            _ => None,
+        }
+    }
+
     fn fixed(&self) -> Option<(&'static str, Self)> {
         Some((FIXED, Self::new(FIXED, Setting { rules: Rules::FIXED, mutants: Bugs::default(), ..*self.setting() })))
+    }
+
+    /// The engine reports this error if [`Self::open_trace`] has no trace.
+    fn trace(_: &Goal, _: &World<Self>, _: &Walk<Self>) -> Result<fencepost_fixtures::Document, String> {
+        Err("the result of a crash on this path depends on the recovery point, which a trace does not set".to_owned())
+    }
+
+    fn open_trace(mut header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
+        let (searched, last) = (world.protocol.setting(), &walk.last()?.0.actors);
+        let mut path: Vec<_> = walk.iter().filter_map(|(_, action)| action.as_ref().map(step_of)).collect();
+        // A property about the end of faults shows only in the routine steps that follow, and then in one that does nothing.
+        let idle = [
+            stuck_follower(last, searched).map(|(follower, _)| Step::Fetch(follower)),
+            missing_upload(last, searched).map(|_| Step::StartCopy),
+            overdue_segment(last, searched).map(|_| Step::Expire),
+        ];
+        if idle.iter().any(Option::is_some) {
+            settle(last, searched, |step| path.push(step));
+            path.extend(idle.into_iter().flatten());
+        }
+        let moves = steps::moves(searched, &path);
+        let write = |rules| steps::write(&Setting { rules, mutants: Bugs::default(), ..*searched }, &moves);
+        let is_twin = matches!(header.origin, Origin::Twin { .. });
+        let steps::Written { mut behaviour, is_cut } = write(if is_twin { Rules::FIXED } else { searched.rules });
+        let (buggy, mut decisive) = (steps::write(searched, &moves).behaviour, behaviour.steps.len());
+        let shared = behaviour.steps.iter().zip(&buggy.steps).take_while(|(one, other)| one == other).count();
+        match header.origin.clone() {
+            // A release with the bug must pass its own random paths too.
+            Origin::Simulation { .. } => {
+                behaviour.steps.truncate(shared);
+                decisive = shared;
+            }
+            // The beginning of a random path is one too, but any other path needs its end.
+            _ if is_cut => return None,
+            Origin::Counterexample { property, configuration, path } if shared < decisive => {
+                (header.origin, decisive) = (Origin::Coverage { goal: property, configuration, path }, shared + 1);
+            }
+            _ => {}
+        }
+        let passes = |variant: &&variants::Variant| {
+            let ReferenceRules { tiering, gaps, .. } = ReferenceRules::of(Protocol::Replication, variant.name);
+            matches!(variant.rules, variants::Rules::Replication(rules) if rules.truncation == TruncationRule::OnFetch)
+                && write(Rules::of(tiering, gaps)).behaviour.steps.starts_with(&behaviour.steps)
+        };
+        header.holds_for = variants::of(Protocol::Replication).filter(passes).map(|one| one.name.to_owned()).collect();
+        if is_twin || world.protocol.variant == FIXED { FIXED_IN_TRACES } else { KAFKA }
+            .clone_into(&mut header.variant);
+        header.decisive = Some(decisive);
+        Some(Document::Replication(Trace { header, body: Body::Behaviour(behaviour) }))
     }
 }
