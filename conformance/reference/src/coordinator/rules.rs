@@ -323,4 +323,6 @@ pub struct AddedRules {
     pub repeated_static_join: Option<bool>,
     /// A static member's temporary leave keeps its assignment epochs (docs/findings/static-return.md).
     pub leave_keeps_epochs: bool,
+    /// The coordinator neither waits for the assignment interval nor starts one. A later one may, after a fail-over.
+    pub ignores_interval: bool,
 }

@@ -66,14 +66,9 @@ impl Adapter<Fencing> for System {
 
     fn start(configure: &Configure, settings: Settings<'_>) -> Result<(Self, Prepared), Unavailable> {
         let rules = rules::of(settings.variant, settings.slip)?;
-        let ignores_interval = rules::ignores_interval(settings.variant)?;
         let config = reference::Config {
             max_group_size: configure.max_size.map_or(usize::MAX, usize::from),
-            assignment_interval_ms: if ignores_interval {
-                None
-            } else {
-                configure.assignment_interval_ms.map(i64::from)
-            },
+            assignment_interval_ms: configure.assignment_interval_ms.map(i64::from),
             replication: match configure.replication {
                 Some(Replication::Held) => reference::Replication::Held,
                 Some(Replication::Immediate) | None => reference::Replication::Immediate,
@@ -177,9 +172,10 @@ impl System {
                     Ok(rules) => rules,
                     Err(reason) => return reason.skip(Answered::Skipped).map(Reply::new),
                 };
-                // A release decides about a static member's repeated join. The proposed fixes stay.
+                // A release decides about a static member's repeated join and the interval. The proposed fixes stay.
                 if let Some(Ok(added)) = to.variant.as_deref().map(|variant| rules::added(Some(variant))) {
                     self.coordinator.added_rules().repeated_static_join = added.repeated_static_join;
+                    self.coordinator.added_rules().ignores_interval = added.ignores_interval;
                 }
                 let now = self.coordinator.rules();
                 // The replayer adjusts a trace to the first group epoch only once. So keep that epoch after a

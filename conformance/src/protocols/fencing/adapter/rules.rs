@@ -25,24 +25,19 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<Rules, Una
     Ok(Rules { mutation, ..rules_of(find(variant)?.released, own) })
 }
 
-/// True if `variant` has switched off the assignment interval of a release that has one. Older releases lack the timestamp for
-/// it, but keep the setting for a fail-over to a newer one.
-pub(super) fn ignores_interval(variant: Option<&str>) -> Result<bool, Unavailable> {
-    let rules = find(variant)?.released;
-    Ok(!rules.assignment_delay && rules.release >= Release::V4_3)
-}
-
 /// The rules of `variant` that [`Rules`] cannot hold.
 pub(super) fn added(variant: Option<&str>) -> Result<AddedRules, Unavailable> {
+    let AllRules { released, added } = find(variant)?;
     // `heartbeat_fields` is a rule of the client, whose requests are in the trace.
     let added::FencingRules { revocation_sent, current_epoch, static_rejoin, static_leave, heartbeat_fields: _ } =
-        find(variant)?.added;
+        added;
     Ok(AddedRules {
         ownership_while_behind: current_epoch == CurrentEpoch::CheckedWhileBehind,
         ownership_while_revoking: current_epoch == CurrentEpoch::CheckedWhileRevoking,
         repeats_revocation: revocation_sent == RevocationSent::UntilRevoked,
         repeated_static_join: Some(static_rejoin == StaticRejoin::Accepted),
         leave_keeps_epochs: static_leave == StaticLeave::KeepsEpochs,
+        ignores_interval: !released.assignment_delay || released.release < Release::V4_3,
     })
 }
 
