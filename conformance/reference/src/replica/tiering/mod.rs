@@ -310,6 +310,10 @@ impl RemoteTier {
         if !enabled && self.fixes.forgets_deleted_uploads {
             tier.highest_remote = Offset(-1);
         }
+        // Without tiering, the checkpoint omits a log start offset that the first segment implies.
+        if enabled && process.gap_fixes.checkpoints_log_start {
+            process.setup.checkpoint_log_start(&process.log)?;
+        }
         if let Some(manager) = self.managers.get_mut(&id)
             && leads
             && enabled

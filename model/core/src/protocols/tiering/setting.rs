@@ -51,7 +51,7 @@ impl<'a> Context<'a> {
 pub(crate) struct Rules {
     #[serde(flatten)]
     pub(super) tiering: TieringRules,
-    /// A new log start offset is written to its checkpoint file at once.
+    /// The log start offset is written to its checkpoint file when it changes, and when tiering is switched on.
     pub(super) checkpoints_log_start: bool,
     /// A follower joins the ISR only once its log start offset has reached the leader's.
     pub(super) isr_needs_log_start: bool,
