@@ -62,8 +62,9 @@ const fn setting(
     Setting { name, scope, kind, defaults, until: None, reader: Reader::Broker, per_topic: false, is_lenient: false }
 }
 
-const fn lenient(setting: Setting) -> Setting {
-    Setting { is_lenient: true, ..setting }
+const fn lenient(mut setting: Setting) -> Setting {
+    setting.is_lenient = true;
+    setting
 }
 
 /// `Long.MAX_VALUE`, which means no limit.

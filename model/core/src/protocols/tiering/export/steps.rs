@@ -67,7 +67,7 @@ pub(super) fn moves(setting: &Setting, path: &[Step]) -> Vec<Move> {
     }
     // With this fix, the model has downloaded both files by the end of the fetch.
     if setting.rules.tiering.downloads_first {
-        moves.iter_mut().for_each(|next| next.1 = None);
+        return moves.into_iter().map(|Move(step, _)| Move(step, None)).collect();
     }
     moves
 }
