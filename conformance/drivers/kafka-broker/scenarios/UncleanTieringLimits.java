@@ -1,9 +1,7 @@
 import harness.Network.Hold;
 import harness.Topic;
 import harness.Wait;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.server.log.remote.storage.RemoteStorageException;
 import tiering.Store;
 import tiering.TieringScenario;
 
@@ -27,15 +25,7 @@ public final class UncleanTieringLimits extends TieringScenario {
         write(topic, 35);
         expireLocally(topic, 30, 1, 2);
         cluster.stop(2);
-        CompletableFuture<Void> failed = new CompletableFuture<>();
-        Store.inject(topic.name(), (broker, call) -> {
-            if (call == Store.Call.DELETE) {
-                failed.complete(null);
-                throw new RemoteStorageException("503 Service Unavailable");
-            }
-        });
-        topic.set("retention.bytes", 25 * RECORD_BYTES);
-        Wait.until("the failed deletion", failed::isDone);
+        expireFirstSegment(topic);
         control(readFirst(topic));
         handOver(topic, 1, 2);
         bug(readFirst(topic));

@@ -2,9 +2,7 @@ import harness.Network.Hold;
 import harness.Topic;
 import harness.Wait;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.server.log.remote.storage.RemoteStorageException;
 import tiering.Store;
 import tiering.TieringScenario;
 
@@ -47,18 +45,5 @@ public final class UnreplicatedLogStart extends TieringScenario {
         control(readFirst(control));
         bug.deleteRecords(10);
         workaround(readFirst(bug));
-    }
-
-    /** Returns once the leader has moved its log start offset, and has failed to delete the segment. */
-    private void expireFirstSegment(Topic topic) throws Exception {
-        CompletableFuture<Void> failed = new CompletableFuture<>();
-        Store.inject(topic.name(), (broker, call) -> {
-            if (call == Store.Call.DELETE) {
-                failed.complete(null);
-                throw new RemoteStorageException("503 Service Unavailable");
-            }
-        });
-        topic.set("retention.bytes", 25 * RECORD_BYTES);
-        Wait.until("the failed deletion", failed::isDone);
     }
 }

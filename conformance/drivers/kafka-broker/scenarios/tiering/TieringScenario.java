@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -23,6 +24,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.server.log.remote.storage.RemoteStorageException;
 
 /**
  * A scenario on the brokers 1 to 3 with tiered storage, Kafka's own topic-based metadata manager and a {@link Store}. Its topics
@@ -173,6 +175,19 @@ public abstract class TieringScenario extends Scenario {
             var log = cluster.node(broker).broker().replicaManager().localLog(topic.partition()).get();
             Wait.until("the local deletion of " + topic.name() + " on broker " + broker, () -> log.localLogStartOffset() >= offset);
         }
+    }
+
+    /** Lets the first ten of 35 records expire. Returns once the leader has moved its log start offset, and has failed to delete them. */
+    protected final void expireFirstSegment(Topic topic) throws Exception {
+        CompletableFuture<Void> failed = new CompletableFuture<>();
+        Store.inject(topic.name(), (broker, call) -> {
+            if (call == Store.Call.DELETE) {
+                failed.complete(null);
+                throw new RemoteStorageException("503 Service Unavailable");
+            }
+        });
+        topic.set("retention.bytes", 25 * RECORD_BYTES);
+        Wait.until("the failed deletion", failed::isDone);
     }
 
     protected final Reading read(Topic topic) throws Exception {
