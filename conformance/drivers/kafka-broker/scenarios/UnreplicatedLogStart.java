@@ -26,6 +26,9 @@ public final class UnreplicatedLogStart extends TieringScenario {
                 message -> message.node() == 1 && message.isRequest(ApiKeys.FETCH) && message.clientId().startsWith("broker-2-"));
         fetches.awaitMessage();
         expireFirstSegment(bug);
+        if (bug.log(2).orElseThrow().startOffset() > 0) {
+            throw new IllegalStateException("the follower has fetched the new log start offset");
+        }
         for (Topic topic : topics) {
             topic.lead(2, 1);
         }
@@ -38,7 +41,7 @@ public final class UnreplicatedLogStart extends TieringScenario {
             Wait.until("the deletion", () -> !Store.segments(topic.name()).contains("0-9"));
         }
         // A release that counts sizes wrongly expires more segments, and the next expiry ends the bug.
-        if (control.log(2).orElseThrow().startOffset() != 10) {
+        if (control.log(2).orElseThrow().startOffset() != 10 || bug.log(2).orElseThrow().startOffset() > 10) {
             throw new IllegalStateException("the new leader has expired more than the first segment");
         }
         bug(readFirst(bug));
