@@ -34,7 +34,9 @@ def require_keys(sample: str | Path, report: Path) -> None:
 
 def hunts(old: Path, model: Path) -> None:
     finding = "late-commit-after-second-revocation"
-    run(old, model, "hunt", "fencing/kafka-4.4", "--threads=1", f"--until={finding}", "--report=hunt.json", codes=(1,))
+    # With two members, the hunt can exhaust every fault that it meets, and its list of sampled faults is then empty.
+    options = ["--set=members=3", "--threads=1", f"--until={finding}", "--report=hunt.json"]
+    run(old, model, "hunt", "fencing/kafka-4.4", *options, codes=(1,))
     require_keys("hunt.json", old / "hunt.json")
     # A saved hunt must fail until its cause is fixed.
     run(old, model, "check", f"--config={SAMPLES}/hunt/{finding}.yaml", "--report=saved.json", codes=(1,))
