@@ -63,4 +63,25 @@ limits:
 
 - cause: A follower keeps the log start offset of a history that an unclean election has dropped.
   harm: lost or wrong records
-  trigger: ["Deletion|Aging|LocalRetentionMovesStart|ExpiresBySize|StartFound|Switch < UncleanElection < JoinsAboveLogStart"]
+  trigger:
+  - "Deletion|Aging|LocalRetentionMovesStart|ExpiresBySize|StartFound|Switch < UncleanElection < JoinsAboveLogStart"
+  - "UncleanElection < LocalRetentionMovesStart < JoinsAboveLogStart"
+
+- cause: A follower's lagging index still has a segment that the leader of another history has deleted.
+  harm: lost or wrong records
+  trigger: ["UncleanElection < StaleIndexTrusted"]
+  finding: returning-leader-trusts-uploads
+
+- cause: The uploader of a segment had a higher log start offset than the winner of an unclean election.
+  harm: lost or wrong records
+  trigger: [WinnerStartsBelowUploader]
+  finding: unreplicated-log-start
+
+- cause: The winner of an unclean election lacks the end of a transaction, which an earlier leader has deleted.
+  harm: lost or wrong records
+  trigger: [WinnerLacksTransactionEnd]
+
+- cause: A follower bootstraps from a segment that diverges, and the log start offset then hides the divergence.
+  harm: lost or wrong records
+  trigger: ["BootstrapDiverges < FollowsLogStart|LocalRetentionMovesStart|Switch"]
+  finding: log-start-hides-divergence

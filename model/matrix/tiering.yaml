@@ -308,8 +308,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked/unclean-return
-  unique: 890
-  generated: 1990
+  unique: 902
+  generated: 2011
   fails:
     T1: 5
     T2: 8
@@ -319,6 +319,45 @@ rows:
   vacuous:
   - T4
   - T7
+  - T10
+- configuration: tiering/tier-checked/unclean-lag
+  unique: 82165
+  generated: 313116
+  fails:
+    T1: 6
+    T2: 7
+    T5: 5
+    T8: 7
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/unclean-start
+  unique: 15078
+  generated: 36775
+  fails:
+    T5: 11
+  vacuous:
+  - T4
+  - T7
+  - T10
+- configuration: tiering/tier-checked/unclean-bootstrap
+  unique: 12216
+  generated: 34253
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked/unclean-marker
+  unique: 606731
+  generated: 1731851
+  fails:
+    T4: 19
+    T5: 11
+    T8: 16
+  vacuous:
   - T10
 - configuration: tiering/kafka-4.4+overlaps-stay-indexed/covered
   unique: 24480
@@ -332,8 +371,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/tier-checked+cursor-passes-epoch/unclean-truncation
-  unique: 4097
-  generated: 11994
+  unique: 4339
+  generated: 12783
   fails:
     T9: 9
   vacuous:
@@ -545,6 +584,7 @@ rows:
 labels_beyond_smoke:
 - truncates-into-remote-range
 - truncates-below-uploaded
+- bootstrap-diverges
 - bootstrap-crashes
 - skips-uploads
 - nothing-to-skip
@@ -553,6 +593,7 @@ labels_beyond_smoke:
 - segment-superseded
 - longer-segment-hidden
 - update-ignored
+- stale-index-trusted
 - deletion-lands-late
 - expires-by-start
 - expires-by-size
@@ -562,3 +603,5 @@ labels_beyond_smoke:
 - start-forgotten
 - winner-lacks-remote-records
 - follower-lacks-remote-records
+- winner-lacks-transaction-end
+- winner-starts-below-uploader

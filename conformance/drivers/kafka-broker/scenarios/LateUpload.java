@@ -8,14 +8,14 @@ import tiering.TieringScenario;
 
 /**
  * A leader's COPY_SEGMENT_FINISHED record is delayed until its successor has uploaded a longer segment. In the control, the record
- * arrives before the election. See docs/findings/late-upload.md.
+ * arrives before the election. In the topic `lagging`, a new leader has not yet read that record. See docs/findings/late-upload.md.
  */
 public final class LateUpload extends TieringScenario {
     @Override
     protected void steps() throws Exception {
         Topic control = upload("control", false);
         Topic bug = upload("bug", true);
-        judge(control, bug);
+        judge(control, bug, uploadWithLaggingIndex());
         bug.lead(1, 2);
         say("after another election, " + read(bug).text());
     }
@@ -46,6 +46,31 @@ public final class LateUpload extends TieringScenario {
         // A broker that knows of a later upload has applied both records.
         write(topic, 20);
         expireLocally(topic, 40, 1, 2);
+        return topic;
+    }
+
+    /** Broker 1 has the segment 20-29, and becomes the leader before it has read of the upload of 20-39. */
+    private Topic uploadWithLaggingIndex() throws Exception {
+        Topic topic = create("lagging", false, 1);
+        write(topic, 35);
+        topic.set("segment.bytes", 2 * SEGMENT_BYTES);
+        topic.lead(2, 1);
+        topic.set(TIERING, true);
+        awaitUpload(topic, 1, 19);
+
+        Hold index = holdRemoteMetadata(1);
+        write(topic, 10);
+        awaitUpload(topic, 2, 39);
+        Topic metadata = cluster.topic(METADATA_TOPIC);
+        long end = metadata.log(3).orElseThrow().endOffset();
+        topic.lead(1, 2);
+        Wait.until("the start of the shorter upload", () -> metadata.log(3).orElseThrow().endOffset() > end);
+        index.release();
+        Wait.until("the end of the shorter upload", () -> metadata.log(3).orElseThrow().endOffset() > end + 1);
+
+        topic.lead(2, 1);
+        write(topic, 20);
+        expireLocally(topic, 60, 2);
         return topic;
     }
 

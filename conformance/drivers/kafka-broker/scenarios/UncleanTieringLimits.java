@@ -6,7 +6,7 @@ import tiering.Store;
 import tiering.TieringScenario;
 
 /**
- * The four harms of unclean elections that the fixed variant of the model `tiering` keeps. Each topic is also read just before the
+ * Four harms of unclean elections that the fixed variant of the model `tiering` keeps. Each topic is also read just before the
  * step that does the harm, as its control. See docs/violations.md.
  */
 public final class UncleanTieringLimits extends TieringScenario {
@@ -85,11 +85,5 @@ public final class UncleanTieringLimits extends TieringScenario {
         cluster.start(2);
         topic.lead(2, 1);
         bug(read(topic));
-    }
-
-    private void handOver(Topic topic, int leader, int winner) throws Exception {
-        cluster.stop(leader);
-        cluster.start(winner);
-        topic.electUncleanly();
     }
 }

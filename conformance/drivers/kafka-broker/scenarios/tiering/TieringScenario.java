@@ -24,6 +24,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.server.log.remote.storage.RemoteStorageException;
 
 /**
@@ -127,6 +128,21 @@ public abstract class TieringScenario extends Scenario {
         return topic;
     }
 
+    /** Stops the leader, starts a replica that is outside the ISR, and elects it uncleanly. */
+    protected final void handOver(Topic topic, int leader, int winner) throws Exception {
+        cluster.stop(leader);
+        cluster.start(winner);
+        topic.electUncleanly();
+    }
+
+    /** Returns once the broker has stopped reading the metadata topic, so that its index of the remote segments lags. */
+    protected final Hold holdRemoteMetadata(int broker) throws Exception {
+        Hold hold = cluster.network.hold(
+                message -> message.isRequest(ApiKeys.FETCH) && message.clientId().startsWith(METADATA_TOPIC + "_client_" + broker));
+        hold.awaitMessage();
+        return hold;
+    }
+
     /** Fences broker 1 without stopping it, starts broker 2 and elects it uncleanly, and lets broker 1 rejoin. */
     protected final void deposeRunningLeader(List<Topic> topics) throws Exception {
         Hold heartbeats = cluster.holdHeartbeats(1);
@@ -179,6 +195,13 @@ public abstract class TieringScenario extends Scenario {
 
     /** Lets the first ten of 35 records expire. Returns once the leader has moved its log start offset, and has failed to delete them. */
     protected final void expireFirstSegment(Topic topic) throws Exception {
+        CompletableFuture<Void> failed = failDeletions(topic);
+        topic.set("retention.bytes", 25 * RECORD_BYTES);
+        Wait.until("the failed deletion", failed::isDone);
+    }
+
+    /** The store fails every deletion from now on. The result completes at the first one. */
+    protected final CompletableFuture<Void> failDeletions(Topic topic) {
         CompletableFuture<Void> failed = new CompletableFuture<>();
         Store.inject(topic.name(), (broker, call) -> {
             if (call == Store.Call.DELETE) {
@@ -186,8 +209,7 @@ public abstract class TieringScenario extends Scenario {
                 throw new RemoteStorageException("503 Service Unavailable");
             }
         });
-        topic.set("retention.bytes", 25 * RECORD_BYTES);
-        Wait.until("the failed deletion", failed::isDone);
+        return failed;
     }
 
     protected final Reading read(Topic topic) throws Exception {

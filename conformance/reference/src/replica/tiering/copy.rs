@@ -35,9 +35,10 @@ impl Context<'_> {
 
     /// Where the first listed segment of our epochs starts, whatever its state (`RemoteLogManager#findLogStartOffset`).
     fn find_log_start(&self) -> Offset {
-        let mut listed = self.log.epochs().entries().iter().flat_map(|entry| self.cache.list(self.remote, entry.epoch));
-        let found = listed.next().map_or(self.log.local_start(), |id| self.remote.segments[id].first);
-        if self.fixes.keeps_local_records { found.min(self.log.local_start()) } else { found }
+        let listed = self.log.epochs().entries().iter().flat_map(|entry| self.cache.list(self.remote, entry.epoch));
+        let mut starts = listed.map(|id| self.remote.segments[id].first).chain([self.log.local_start()]);
+        let found = if self.fixes.keeps_local_records { starts.min() } else { starts.next() };
+        found.expect("the local log start is the last candidate")
     }
 }
 

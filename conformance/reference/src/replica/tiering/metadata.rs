@@ -172,6 +172,12 @@ impl Cache {
         self.find(remote, log.epochs().cache().epoch_for_offset(offset)?, offset)
     }
 
+    /// The first local offset, from the log start on, that no lookup finds, or the log end offset.
+    pub(super) fn first_missing(&self, remote: &Remote, log: &Log) -> Offset {
+        let mut local = (log.log_start().max(log.first_base()).0..log.end_offset().0).map(Offset);
+        local.find(|offset| self.find_in(remote, log, *offset).is_none()).unwrap_or(log.end_offset())
+    }
+
     /// The segments of `epoch` in any state, by first offset (`RemoteLogLeaderEpochState#listAllRemoteLogSegments`).
     pub(super) fn list(&self, remote: &Remote, epoch: LeaderEpoch) -> Vec<SegmentId> {
         let Some(index) = self.epochs.get(&epoch) else { return Vec::new() };

@@ -68,7 +68,7 @@ pub struct TierFixes {
     pub skips_empty_tier: bool,
     /// With KIP-1023, a follower also learns a first pending upload that is the leader's log end offset.
     pub reports_full_tier: bool,
-    /// A new leader never raises its log start offset above its local one.
+    /// A new leader never raises its log start offset above its local one, or above a segment of one of its epochs.
     pub keeps_local_records: bool,
     /// A local record counts as uploaded only if a lookup finds it.
     pub rechecks_uploads: bool,
@@ -192,13 +192,7 @@ impl Context<'_> {
 
     /// With the fix, the first local offset from which no lookup proves an upload.
     fn proven_uploads(&self) -> Offset {
-        if !self.fixes.rechecks_uploads {
-            return Offset(i64::MAX);
-        }
-        let mut local = (self.log.log_start().max(self.log.first_base()).0..self.log.end_offset().0).map(Offset);
-        local
-            .find(|offset| self.cache.find_in(self.remote, self.log, *offset).is_none())
-            .unwrap_or(self.log.end_offset())
+        if self.fixes.rechecks_uploads { self.cache.first_missing(self.remote, self.log) } else { Offset(i64::MAX) }
     }
 
     /// Returns false if the log refuses, which ends the task's run (`UnifiedLog#updateLogStartOffsetFromRemoteTier`).
@@ -255,9 +249,15 @@ impl RemoteTier {
                 if process.leading().is_none() {
                     manager.cancel_tasks(remote);
                 } else {
-                    // A view that lags can still have segments that the previous leader has deleted.
+                    // A view that lags, and the log's highest remote offset, can still count segments that are deleted.
                     if manager.expiration.is_none() && self.fixes.rechecks_uploads {
                         manager.cache.read(remote, usize::MAX);
+                        let proven = Offset(manager.cache.first_missing(remote, &process.log).0 - 1);
+                        process
+                            .log
+                            .tier
+                            .iter_mut()
+                            .for_each(|tier| tier.highest_remote = tier.highest_remote.min(proven));
                     }
                     manager.expiration.get_or_insert_default();
                     if process.log.tier.is_some_and(|tier| tier.topic.copies()) {

@@ -75,16 +75,25 @@ impl Reader<'_> {
     /// (`RemoteLogManager#collectAbortedTransactions`).
     fn aborts(&self, id: SegmentId, offset: Offset) -> Result<Vec<AbortedTxn>, ErrorCode> {
         let (end, mut found) = (self.remote.segments[id].last.next(), Vec::new());
-        let (mut next, mut searched) = (Some(id), offset);
+        let (mut next, mut searched, mut has_gap) = (Some(id), offset, false);
         while let Some(id) = next {
             let files = self.remote.store.get(&id).ok_or(ErrorCode::UnknownServerError)?;
             let divergence = if self.fixes.reads_within_epochs { self.divergence(files, searched) } else { None };
             searched = divergence.unwrap_or(self.remote.segments[id].last.next());
             let trusted = files.aborts.partition_point(|abort| abort.last_offset < searched);
             if collect_aborted(&files.aborts[..trusted], offset, end, &mut found) {
+                // The offsets of a gap may be in the local log.
+                if has_gap {
+                    break;
+                }
                 return Ok(found);
             }
+            // Kafka's search passes over segments without aborts, which can lead it into another lineage.
             next = self.next_with_aborts(searched);
+            if self.fixes.reads_within_epochs {
+                let adjacent = self.cache.find_in(self.remote, self.log, searched);
+                (next, has_gap) = (adjacent.or(next), has_gap || adjacent.is_none());
+            }
         }
         for segment in self.log.segments() {
             if collect_aborted(segment.transaction_index().entries(), offset, end, &mut found) {

@@ -10,7 +10,6 @@ use super::history::History;
 use super::labels::{Label, Labels};
 use super::list::List;
 use super::log::{Checkpoint, Kind, Log, Record};
-use super::read::read;
 use super::remote::{Remote, SegmentIds, State, Update};
 use super::setting::{Bounds, Budget, Context, Setting};
 use super::steps::Step;
@@ -228,12 +227,14 @@ impl Cluster {
         let log = &mut self.replicas[usize::from(broker)].log;
         // Every pass also takes the segments below the local log start offset.
         let mut bound = expired.max(if log.is_tiered { log.local_start } else { log.start });
+        let indexed = first_unindexed(log, &self.remote.view(broker, context.setting));
         if copies && context.rules().rechecks_uploads {
-            bound = bound.min(first_unindexed(log, &self.remote.view(broker, context.setting)));
+            bound = bound.min(indexed);
         }
         let stored = first_unindexed(log, &self.remote.latest(context.setting));
         log.delete_segments(bound, copies, context);
         context.mark_if(copies && stored < log.base(), Label::OnlyCopyDeleted);
+        context.mark_if(copies && stored < log.base().min(indexed), Label::StaleIndexTrusted);
     }
 
     /// Keeps a cancelled task's last record, if the bounds still let it arrive.
@@ -258,27 +259,16 @@ impl Cluster {
 
     /// Begins a new leader epoch.
     fn elect(&mut self, leader: Broker, context: &mut Context<'_>) {
+        self.replicas.iter_mut().for_each(|replica| replica.stop_fetcher(&self.remote, context));
         // The same leader keeps its tasks, and its followers' positions (`Replica#resetReplicaState`).
         if leader != self.leader {
             self.cancel_tasks(context);
             self.replicas.iter_mut().for_each(|replica| replica.position = 0);
-            if context.rules().rechecks_uploads {
-                // An index that lags can still have segments that the previous leader has deleted.
-                self.remote.read(leader, 0, context);
-            }
+            self.recheck_uploads(leader, context);
         }
-        self.replicas.iter_mut().for_each(|replica| replica.stop_fetcher(&self.remote, context));
         let is_unclean = !self.replica(leader).in_isr;
         if is_unclean {
-            let (log, view) = (&self.replicas[usize::from(leader)].log, self.remote.latest(context.setting));
-            let last_lacked = |log: &Log| {
-                (log.start..log.base()).rfind(|offset| read(log, &view, *offset, context.setting).is_none())
-            };
-            let (lacked, any_lacks) =
-                (last_lacked(log), self.replicas.iter().any(|one| last_lacked(&one.log).is_some()));
-            context.mark_if(lacked.is_some(), Label::WinnerLacksRemoteRecords);
-            context.mark_if(lacked.is_none() && any_lacks, Label::FollowerLacksRemoteRecords);
-            self.history.elect_uncleanly(log, lacked.map_or(log.start, |offset| offset + 1));
+            self.note_unclean_election(leader, context);
         }
         (self.leader, self.epoch, self.epoch_start) = (leader, self.epoch + 1, self.replica(leader).log.end());
         for (broker, replica) in (0..).zip(&mut *self.replicas) {
@@ -374,5 +364,6 @@ impl Cluster {
             // The broker reads the metadata log from its beginning, so it finds the highest offsets of deleted segments again.
             self.remote.read(broker, 0, context);
         }
+        self.recheck_uploads(self.leader, context);
     }
 }

@@ -118,6 +118,34 @@ fn designs(list: &mut List) {
     );
 }
 
+/// Kafka has shorter violations in these bounds, so only the fixed rules run.
+fn limits(list: &mut List) {
+    let mut add = |name, bounds, reason| {
+        list.add(Full, name, bounds).about(reason).under(&[FIXED]);
+    };
+    let returns = unclean(1, Budget { elections: 2, ..NONE });
+    add(
+        "unclean-lag",
+        Bounds { brokers: 3, late_metadata: true, ..returns },
+        "a follower's index lags behind an empty leader's deletion",
+    );
+    add(
+        "unclean-start",
+        unclean(0, Budget { writes: 2, rolls: 1, deletions: 1, elections: 1, ..NONE }),
+        "an upload follows DeleteRecords, which the next leader has missed",
+    );
+    add(
+        "unclean-bootstrap",
+        unclean(0, Budget { writes: 2, rolls: 2, elections: 1, new_replicas: 1, ..NONE }),
+        "a new replica bootstraps from a segment that an unclean election has cut",
+    );
+    add(
+        "unclean-marker",
+        sized(0, unclean(0, Budget { transactional: 1, rolls: 2, elections: 2, ..NONE })),
+        "a returning leader has the records of a transaction, but not its deleted marker",
+    );
+}
+
 /// The fixes hide some bugs, so those are planted in Kafka's rules.
 fn planted(list: &mut List) {
     let overlap = ("overlap", two(Budget { writes: 2, rolls: 2, elections: 1, expirations: 2, ..NONE }));
@@ -147,7 +175,7 @@ fn planted(list: &mut List) {
 }
 
 pub(super) fn scenarios() -> List {
-    List::of(FIXED, &[designs, planted]).with_general(Bounds::IDLE).with_starter(KAFKA, STARTER)
+    List::of(FIXED, &[designs, limits, planted]).with_general(Bounds::IDLE).with_starter(KAFKA, STARTER)
 }
 
 fn bugs(mutants: &[Mutant]) -> Bugs {

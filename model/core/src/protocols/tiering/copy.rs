@@ -20,11 +20,13 @@ pub(super) struct CopyTask {
 
 /// `findLogStartOffset`: the base of the first listed segment of the earliest epoch that has one.
 ///
-/// The result is right only if the epoch cache reaches back to the log start offset.
+/// The result is right only if the epoch cache reaches back to the log start offset, and that segment is the log's own.
 pub(super) fn find_log_start(log: &Log, view: &View<'_>, setting: &Setting) -> Offset {
-    let first = log.epochs.entries().find_map(|(epoch, _)| view.list(epoch).first().copied());
-    let start = first.map_or(log.local_start, |id| view.segment(id).base);
-    if setting.rules.tiering.keeps_local_records { start.min(log.local_start) } else { start }
+    let mut bases = log.epochs.entries().filter_map(|(epoch, _)| Some(view.segment(*view.list(epoch).first()?).base));
+    if setting.rules.tiering.keeps_local_records {
+        return bases.fold(log.local_start, Offset::min);
+    }
+    bases.next().unwrap_or(log.local_start)
 }
 
 /// The first offset of the local log, from the log start offset on, that the index does not have.
@@ -66,6 +68,20 @@ impl Cluster {
             let cursor = find_uploaded(log, &view, context);
             log.note_upload(cursor);
             self.copy_task.cursor = Some(cursor);
+        }
+    }
+
+    /// With `rechecks_uploads`, a broker that gets the leader's tasks forgets the uploads that another leader has deleted.
+    pub(super) fn recheck_uploads(&mut self, leader: Broker, context: &mut Context<'_>) {
+        if !context.rules().rechecks_uploads {
+            return;
+        }
+        // An index that lags can still have those segments.
+        self.remote.read(leader, 0, context);
+        let log = &mut self.replicas[usize::from(leader)].log;
+        if log.is_tiered {
+            // With KIP-1023, followers bootstrap at this offset.
+            log.uploaded = log.uploaded.min(first_unindexed(log, &self.remote.view(leader, context.setting)));
         }
     }
 

@@ -187,6 +187,13 @@ impl Cluster {
     fn begin_bootstrap(&mut self, follower: Broker, listed: Listed, context: &mut Context<'_>) {
         let Some(id) = self.segment_before(follower, listed, context) else { return };
         let (records, start) = (self.remote.segment(id).records, self.leader_log().start);
+        // The follower's index can lag behind a deletion. The fix notices missing files before the log changes.
+        let state = self.remote.latest(context.setting).state(id);
+        if state == State::DeleteFinished && context.rules().downloads_first {
+            return;
+        }
+        context.mark_if(state != State::CopyFinished, Label::StaleIndexTrusted);
+        context.mark_if(self.leader_log().records.get(records.len() - 1) != records.last(), Label::BootstrapDiverges);
         context.mark(Label::BootstrapBegins);
         let replica = self.replica_mut(follower);
         replica.log.restart_after(&records, start, context);

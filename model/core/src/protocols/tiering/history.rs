@@ -24,7 +24,9 @@ impl History {
     /// Time passes, until the committed records below `offset` are older than `retention.ms`.
     pub(super) fn age(&mut self, offset: Offset) {
         self.horizon = (self.committed[usize::from(offset - 1)].epoch, offset);
-        self.allow(offset);
+        // After an unclean election, a deleted record of a dropped history can precede older ones.
+        let expired = (offset..=self.committed.length()).rfind(|end| self.is_expired(&self.committed[..(*end).into()]));
+        self.allow(expired.expect("the horizon has passed the offset"));
     }
 
     pub(super) fn allow(&mut self, offset: Offset) {

@@ -21,6 +21,8 @@ pub(crate) enum Label {
     TruncatesBelowLocalStart,
     // A bootstrap.
     BootstrapBegins,
+    /// The segment ends with a record that the leader does not have.
+    BootstrapDiverges,
     BootstrapEnds,
     BootstrapInterrupted,
     BootstrapCrashes,
@@ -43,6 +45,8 @@ pub(crate) enum Label {
     SegmentSuperseded,
     LongerSegmentHidden,
     UpdateIgnored,
+    /// Local retention or a bootstrap relies on a segment that only the broker's lagging index still has.
+    StaleIndexTrusted,
     /// A record of a cancelled expiration task reaches the metadata log.
     DeletionLandsLate,
     // The expiration task.
@@ -65,8 +69,12 @@ pub(crate) enum Label {
     TieringResumes,
     /// An unclean election chooses a replica whose log starts below the records that the remote tier serves.
     WinnerLacksRemoteRecords,
-    /// The winner does not, but another replica's log does.
+    /// Another replica lacks such a record that the winner can serve.
     FollowerLacksRemoteRecords,
+    /// The winner lacks a transaction's marker, or a record between the transaction's start and that marker.
+    WinnerLacksTransactionEnd,
+    /// The winner's log starts below that of a segment's uploader, which knew no epochs or transactions there.
+    WinnerStartsBelowUploader,
 }
 
 /// The labels of one step.

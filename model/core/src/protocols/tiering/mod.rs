@@ -37,6 +37,9 @@ mod read;
 mod remote;
 mod setting;
 mod steps;
+#[cfg(test)]
+mod tests;
+mod unclean;
 mod violations;
 
 use std::borrow::Cow;

@@ -60,17 +60,25 @@ pub(super) fn aborts(
             aborted.marker + 1 >= fetched.next
         })
     };
+    let (is_fixed, mut has_jumped) = (setting.rules.tiering.reads_within_epochs, false);
     while let Some(segment) = current.map(|id| view.segment(id)) {
         let (mut index, mut next) = (segment.aborts, segment.next());
-        if setting.rules.tiering.reads_within_epochs {
-            // The index has found the segment under the epoch of its first offset, so the search advances.
-            next = shared_end(log, &segment.records, from.max(segment.base) + 1);
+        if is_fixed {
+            // After a jump, a segment can be foreign from its base on.
+            next = shared_end(log, &segment.records, (from + 1).max(segment.base));
             index.retain(|aborted| aborted.marker < next);
         }
         if search(&index) {
+            // The offsets that the search has jumped over may be local.
+            if is_fixed && has_jumped {
+                break;
+            }
             return found;
         }
-        (current, from) = (next_with_aborts(log, view, next), next);
+        // Kafka jumps to the next segment with aborts. It can pass this log's marker on the way, through a foreign segment.
+        let following = if is_fixed { log.epochs.at(next).and_then(|epoch| view.lookup(epoch, next)) } else { None };
+        has_jumped |= following.is_none();
+        (current, from) = (following.or_else(|| next_with_aborts(log, view, next)), next);
     }
     search(&log.aborts);
     found

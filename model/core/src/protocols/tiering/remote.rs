@@ -169,6 +169,10 @@ impl Remote {
     /// Appends a record. A task that writes one waits until its own broker has read it.
     pub(super) fn write(&mut self, update: Update, writer: Option<Broker>, context: &mut Context<'_>) {
         let Bounds { brokers, late_metadata, .. } = context.setting.bounds;
+        if late_metadata && update.state == State::CopyFinished {
+            // The shared index takes the record only after the slowest broker, but its labels belong to this step.
+            self.latest(context.setting).index.to_mut().apply(&self.segments, update, context);
+        }
         self.recent.push(update);
         for (broker, lag) in (0..brokers).zip(&mut self.lags) {
             *lag = if late_metadata && Some(broker) != writer { *lag + 1 } else { 0 };

@@ -1,0 +1,39 @@
+//! What an unclean election takes from the history. The brokers do nothing special: they cannot tell that it was unclean.
+//!
+//! The earlier leaders have changed the remote tier by their own epochs and log start offsets, and the winner may have others.
+//! No rule undoes that, so each way in which the two can disagree has a label, and is a known limit.
+
+use super::cluster::{Broker, Cluster};
+use super::epochs::Offset;
+use super::labels::Label;
+use super::log::{Log, replay};
+use super::read::read;
+use super::setting::Context;
+
+impl Cluster {
+    pub(super) fn note_unclean_election(&mut self, winner: Broker, context: &mut Context<'_>) {
+        let (log, setting) = (&self.replicas[usize::from(winner)].log, context.setting);
+        let view = self.remote.latest(setting);
+        let lacks = |log: &Log, offset: Offset| read(log, &view, offset, setting).is_none();
+        let last_lacked = |log: &Log| (log.start..log.base()).rfind(|offset| lacks(log, *offset));
+
+        let lacked = last_lacked(log);
+        context.mark_if(lacked.is_some(), Label::WinnerLacksRemoteRecords);
+        let lacks_more = self.replicas.iter().any(|replica| last_lacked(&replica.log) > lacked);
+        context.mark_if(lacks_more, Label::FollowerLacksRemoteRecords);
+
+        // The earlier records of the transaction can be in an overlapping segment, or be uploaded again.
+        let is_in_transaction = |at: Offset| replay(&log.records[..at.into()], log.start, None).is_some();
+        let lacks_end = (log.start..log.base()).any(|at| lacks(log, at) && is_in_transaction(at));
+        context.mark_if(lacks_end, Label::WinnerLacksTransactionEnd);
+
+        // A segment's checkpoint begins at its uploader's log start offset.
+        let starts_below = view.all().map(|id| view.segment(id)).any(|segment| {
+            let mut pairs = segment.records.iter().zip(&*log.records).skip(segment.base.max(log.start).into());
+            segment.checkpoint.at(log.start).is_none() && pairs.any(|(uploaded, own)| uploaded == own)
+        });
+        context.mark_if(starts_below, Label::WinnerStartsBelowUploader);
+
+        self.history.elect_uncleanly(log, lacked.map_or(log.start, |offset| offset + 1));
+    }
+}
