@@ -1,6 +1,8 @@
 smallest: targets=1
 sizes:
+- members=1:partitions=1
 - partitions=1:targets=1:commits=1
+- partitions=1:targets=2:commits=1
 - partitions=2:targets=2:commits=1
 large:
 - partitions=2:targets=3:commits=2
@@ -18,7 +20,7 @@ faults:
   subscription changes: ["other_partitions=1:subscriptions=1", "other_partitions=1:subscriptions=2"]
   the assignment interval: [interval=true]
   leaves: [leaves=1, "leaves=1:returns=1"]
-  static members: ["statics=a:leaves=1", "statics=a:leaves=1:restarts=1", "statics=a,b:leaves=1:returns=1:restarts=1"]
+  static members: ["statics=a:leaves=1:returns=1", "statics=a:leaves=1:restarts=1", "statics=a,b:leaves=1:returns=1:restarts=1"]
   member crashes: ["crashes=1:sessions=1"]
   rebalance timeouts: ["rebalances=1:stuck=true", "rebalances=2:stuck=false"]
   commit responses: ["answers=true:wide_commits=true", "answers=true:commit_give_ups=1"]
