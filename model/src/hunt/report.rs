@@ -89,8 +89,18 @@ fn details(Entry { cause, case, needs_fixes }: &Entry, program: &str) -> String 
     let limit = cause.similar_limit(case);
     sentences.extend(limit.map(|limit| format!("That may only delay a known limit: {}", limit.cause)));
     sentences.extend(needs_fixes.then(|| "It was seen only after other causes were fixed.".to_owned()));
+    // A new cause has no page, so its own path must be visible.
+    let mut own_steps = String::new();
+    if cause.is_new() && !case.shortest {
+        sentences.push(
+            "The command prints a shortest violation, whose cause can differ from that of these steps.".to_owned(),
+        );
+        for (number, step) in (1..).zip(subject.narrate(&case.path).expect("the hunt found this path")) {
+            let _ = writeln!(own_steps, "  {number:>4}  {step}");
+        }
+    }
     format!(
-        "{}  {program} show {} --violates {}\n",
+        "{}{own_steps}  {program} show {} --violates {}\n",
         paragraph(&sentences.join(" ")),
         subject.name(),
         subject.property_name(id)
@@ -233,4 +243,27 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
         "known_limit": entry.cause.limit().map(|limit| &limit.cause),
         "permitted": entry.cause.permitted(),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cause::Lab;
+    use crate::registry::Registry;
+    use crate::registry::custom::Question;
+
+    #[test]
+    fn a_new_cause_lists_its_steps_unless_show_prints_them() {
+        let (registry, name) = (Registry::shipped(), "tiering/kafka-4.4/expiry");
+        let (lab, question) = (Lab::quick(&registry), Question::parse(name).expect("a name"));
+        let subject = registry.resolve(name).expect("a configuration");
+        let case = lab.searched(question, subject.find_property("T5").expect("a property"), &lab.limits);
+        let mut case = case.expect("a violation");
+        let last = subject.narrate(&case.path).expect("a path").pop().expect("a step");
+        for shortest in [true, false] {
+            case.shortest = shortest;
+            let entry = Entry { cause: Cause::Unknown, case: case.clone(), needs_fixes: false };
+            assert_eq!(details(&entry, "fencepost-model").contains(&last), !shortest);
+        }
+    }
 }

@@ -199,6 +199,9 @@ impl Setting {
             Kind::Number if value.starts_with('-') && value == self.defaults[0].1 => Ok(lower),
             Kind::Number => match value.parse::<u64>().map(|number| number.to_string()) {
                 Ok(number) if number == UNLIMITED && self.defaults[0].1.is_empty() => Ok(String::new()),
+                Err(_) if self.defaults[0].1.starts_with('-') => {
+                    Err(format!("a whole number, or {}", self.defaults[0].1))
+                }
                 number => number.map_err(|_| "a whole number".to_owned()),
             },
             Kind::Word(words) => {

@@ -64,7 +64,7 @@ public final class UncleanUploadLimits extends TieringScenario {
         write(topic, 10);
         expireLocally(topic, 20, 2);
         control(read(topic));
-        CompletableFuture<Void> failure = failDeletions(topic);
+        CompletableFuture<Void> failure = fail(topic, Store.Call.DELETE);
         cluster.stop(1);
         handOver(topic, 2, 4);
         Wait.until("the failed deletion", failure::isDone);
@@ -116,7 +116,7 @@ public final class UncleanUploadLimits extends TieringScenario {
                 && topic.log(3).filter(log -> log.endOffset() == logEnd).isPresent());
     }
 
-    /** Broker 2 misses an empty winner's term and its deletions. Kafka trusts the old uploads even without that lag. */
+    /** Broker 2 misses an empty winner's term and its deletions. */
     private void indexLags() throws Exception {
         Topic topic = tiered("lag", 1, 2, 4);
         cluster.stop(4);
@@ -128,6 +128,8 @@ public final class UncleanUploadLimits extends TieringScenario {
         cluster.awaitFencing(2);
         handOver(topic, 1, 4);
         Wait.until("the deletion of the remote segments", () -> Store.segments(topic.name()).isEmpty());
+        // With our fix for tiering-enabled-again, broker 1 would soon upload the records again.
+        fail(topic, Store.Call.COPY);
         handOver(topic, 4, 1);
         fetches.drop();
         heartbeats.drop();

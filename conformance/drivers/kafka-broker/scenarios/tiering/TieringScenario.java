@@ -195,16 +195,16 @@ public abstract class TieringScenario extends Scenario {
 
     /** Lets the first ten of 35 records expire. Returns once the leader has moved its log start offset, and has failed to delete them. */
     protected final void expireFirstSegment(Topic topic) throws Exception {
-        CompletableFuture<Void> failed = failDeletions(topic);
+        CompletableFuture<Void> failed = fail(topic, Store.Call.DELETE);
         topic.set("retention.bytes", 25 * RECORD_BYTES);
         Wait.until("the failed deletion", failed::isDone);
     }
 
-    /** The store fails every deletion from now on. The result completes at the first one. */
-    protected final CompletableFuture<Void> failDeletions(Topic topic) {
+    /** The store fails every call of this kind from now on. The result completes at the first one. */
+    protected final CompletableFuture<Void> fail(Topic topic, Store.Call kind) {
         CompletableFuture<Void> failed = new CompletableFuture<>();
         Store.inject(topic.name(), (broker, call) -> {
-            if (call == Store.Call.DELETE) {
+            if (call == kind) {
                 failed.complete(null);
                 throw new RemoteStorageException("503 Service Unavailable");
             }
