@@ -253,11 +253,8 @@ impl RemoteTier {
                     if manager.expiration.is_none() && self.fixes.rechecks_uploads {
                         manager.cache.read(remote, usize::MAX);
                         let proven = Offset(manager.cache.first_missing(remote, &process.log).0 - 1);
-                        process
-                            .log
-                            .tier
-                            .iter_mut()
-                            .for_each(|tier| tier.highest_remote = tier.highest_remote.min(proven));
+                        let tier = process.log.tier.as_mut().expect("the log is tiered");
+                        tier.highest_remote = tier.highest_remote.min(proven);
                     }
                     manager.expiration.get_or_insert_default();
                     if process.log.tier.is_some_and(|tier| tier.topic.copies()) {

@@ -118,7 +118,7 @@ fn designs(list: &mut List) {
     );
 }
 
-/// Kafka has shorter violations in these bounds, so only the fixed rules run.
+/// Bounds that reach the events of the known limits. Kafka's own bugs would hide those, so only the fixed rules run.
 fn limits(list: &mut List) {
     let mut add = |name, bounds, reason| {
         list.add(Full, name, bounds).about(reason).under(&[FIXED]);

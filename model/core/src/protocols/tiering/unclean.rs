@@ -1,7 +1,7 @@
 //! What an unclean election takes from the history. The brokers do nothing special: they cannot tell that it was unclean.
 //!
 //! The earlier leaders have changed the remote tier by their own epochs and log start offsets, and the winner may have others.
-//! No rule undoes that, so each way in which the two can disagree has a label, and is a known limit.
+//! No rule undoes that, so each known way in which the two can disagree has a label, and is a known limit.
 
 use super::cluster::{Broker, Cluster};
 use super::epochs::Offset;
