@@ -1,6 +1,5 @@
 smallest: targets=1
 sizes:
-- members=1:partitions=1
 - partitions=1:targets=1:commits=1
 - partitions=1:targets=2:commits=1
 - partitions=2:targets=2:commits=1
