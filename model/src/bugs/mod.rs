@@ -12,6 +12,9 @@ mod presence;
 mod runs;
 mod search;
 
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
 use fencepost_fixtures::variants::history::{Bug, history};
 use fencepost_fixtures::variants::{self, KafkaRelease};
 
@@ -83,11 +86,11 @@ impl Known {
 
 /// The first release of each line that some model lists, in order.
 pub(crate) fn lines() -> Vec<KafkaRelease> {
-    let mut lines: Vec<_> =
-        variants::all().flat_map(|variant| variant.kafka).filter_map(|name| KafkaRelease::named(name)).collect();
-    lines.sort_unstable();
-    lines.dedup();
-    lines
+    static LINES: LazyLock<Vec<KafkaRelease>> = LazyLock::new(|| {
+        let names = variants::all().flat_map(|variant| variant.kafka);
+        Vec::from_iter(names.filter_map(|name| KafkaRelease::named(name)).collect::<BTreeSet<_>>())
+    });
+    LINES.clone()
 }
 
 /// Such as "2.8, 3.9 to 4.4".
