@@ -43,8 +43,10 @@ done
   --max-version TxnOffsetCommit=3,Fetch=11,Metadata=10,CreateTopics=3,DescribeTransactions=off | tee output
 grep -q '^fencing: [1-9]' output
 grep -q '^consumer: [1-9]' output
-"$program" replay 'fencing/transaction/*' 'consumer/commit/*' --bootstrap "$BOOTSTRAP" --step-timeout 60 --max-version Metadata=9 |
-  grep 'Metadata has no topic ids'
+# A pattern without a compared trace gives exit code 2.
+"$program" replay 'fencing/transaction/*' 'consumer/commit/*' --bootstrap "$BOOTSTRAP" --step-timeout 60 --max-version Metadata=9 >output || [ $? = 2 ]
+grep 'Metadata has no topic ids' output
+grep -q 'passed + 0 failed' output
 
 # passes_with LIMITS TRACE: no step of the trace needs a newer version.
 passes_with() { "$program" replay "$2" --bootstrap "$BOOTSTRAP" --step-timeout 60 --max-version "$1" | grep '= 1 passed'; }

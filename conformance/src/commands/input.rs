@@ -34,7 +34,7 @@ pub(super) struct Input {
     pub(super) errors: Vec<String>,
     /// The traces that have no step at the broker named by `--at`.
     pub(super) left_out: Vec<TraceId>,
-    /// The user's files. Standard input counts as one.
+    /// The user's arguments and files. Standard input counts as a file.
     pub(super) subjects: Subjects,
     /// The traces whose input has no final newline.
     pub(super) unterminated: BTreeSet<TraceId>,
@@ -50,16 +50,17 @@ impl Input {
         let stored: Vec<String> = arguments.iter().filter(|argument| *argument != STANDARD_INPUT).cloned().collect();
         let streams = stored.len() < arguments.len();
         let protocols = if protocols.is_empty() { &Protocol::ALL } else { protocols };
-        let mut reader = Reader::new();
-        let fixtures = if streams && stored.is_empty() {
-            Vec::new()
+        let (mut reader, mut subjects) = (Reader::new(), Subjects::default());
+        let fixtures = if arguments.is_empty() {
+            select_with(&mut reader, &[], protocols, OPEN_SCHEMA_VERSION)?
         } else {
-            select_with(&mut reader, &stored, protocols, OPEN_SCHEMA_VERSION)?
+            subjects.select(&mut reader, &stored)?
         };
         let mut input = Self {
             only: only.cloned(),
             protocols: protocols.to_vec(),
             unterminated: reader.unterminated().iter().cloned().collect(),
+            subjects,
             ..Self::default()
         };
         if streams {
@@ -75,12 +76,6 @@ impl Input {
                 reader
             }));
         }
-        // `--protocol` and `--at` select among the files of a folder, but a file that is named must be tested.
-        let named: BTreeSet<_> = stored.iter().collect();
-        fixtures
-            .iter()
-            .filter(|fixture| named.contains(&fixture.source))
-            .for_each(|named| input.subjects.add_trace(named));
         let documents = fixtures.into_iter().filter_map(|fixture| input.accept(fixture)).collect();
         Ok((input, documents))
     }

@@ -11,6 +11,7 @@ use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::program::interruption_flag;
 use fencepost_fixtures::program::ledger::Conclusion;
+use fencepost_fixtures::reader::Reader;
 use indicatif::ProgressBar;
 
 use super::reporting::{Outcome, ReportArgs, run_and_report};
@@ -119,8 +120,7 @@ fn play_scenarios(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     bar.tick();
     let served = serve::group::run(&scenarios, &arguments.options(FIXED_VARIANT, &cancelled), plan, &|| bar.inc(1));
     bar.finish_and_clear();
-    let files = scenarios.iter().filter_map(|scenario| Some((scenario.file.clone()?, vec![scenario.id.clone()])));
-    Ok(outcome(served, Subjects { files: files.collect(), ..Subjects::default() }, !arguments.traces.is_empty()))
+    Ok(outcome(served, Subjects::of_scenarios(&arguments.traces, &scenarios), !arguments.traces.is_empty()))
 }
 
 fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
@@ -132,7 +132,10 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
         ([], _) => DEFAULT_TRACES.map(str::to_owned).into(),
         (names, _) => names.to_vec(),
     };
-    let fixtures = select_open(&names).map_err(|errors| {
+    let mut subjects = Subjects::default();
+    let selected =
+        if arguments.traces.is_empty() { select_open(&names) } else { subjects.select(&mut Reader::new(), &names) };
+    let fixtures = selected.map_err(|errors| {
         let hint = arguments.command.is_empty().then(|| "if that is your consumer, put `--` before it".to_owned());
         errors.iter().map(ToString::to_string).chain(hint).collect::<Vec<_>>()
     })?;
@@ -145,7 +148,6 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     bar.tick();
     let served = serve::run(&traces, &options, &|| bar.inc(1));
     bar.finish_and_clear();
-    let mut subjects = Subjects::default();
     for fixture in &fixtures {
         subjects.add_trace(fixture);
     }

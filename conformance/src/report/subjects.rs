@@ -4,13 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::LazyLock;
 
-use fencepost_fixtures::open::{Fixture, corpus};
+use fencepost_fixtures::open::{Fixture, OPEN_SCHEMA_VERSION, corpus};
 use fencepost_fixtures::program::ledger::Ledger;
-use fencepost_fixtures::{Protocol, TraceId};
+use fencepost_fixtures::reader::Reader;
+use fencepost_fixtures::{Protocol, ReadError, TraceId};
 
 use super::Summary;
+use crate::replay::annotation::loss;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
+use crate::replay::selection::select_with;
+use crate::scenarios::{self, Scenario};
 
 /// Each of these needs one compared trace or play.
 #[derive(Debug, Default)]
@@ -19,12 +23,41 @@ pub(crate) struct Subjects {
     pub(crate) named: BTreeSet<Protocol>,
     /// The protocols in a driver's `hello`, if the user selected nothing.
     pub(crate) claimed: BTreeSet<Protocol>,
+    /// Each id, pattern, folder and file on the command line, with what it selects.
+    pub(crate) arguments: BTreeMap<String, Vec<TraceId>>,
     /// The user's files, each with its traces or its scenario.
     pub(crate) files: BTreeMap<String, Vec<TraceId>>,
 }
 
 impl Subjects {
-    pub(super) const NONE: Self = Self { named: BTreeSet::new(), claimed: BTreeSet::new(), files: BTreeMap::new() };
+    pub(super) const NONE: Self =
+        Self { named: BTreeSet::new(), claimed: BTreeSet::new(), arguments: BTreeMap::new(), files: BTreeMap::new() };
+
+    /// Reads the traces that `arguments` name, and adds each argument: an id, a pattern, a folder or a file.
+    pub(crate) fn select(&mut self, reader: &mut Reader, arguments: &[String]) -> Result<Vec<Fixture>, Vec<ReadError>> {
+        let (mut fixtures, mut errors) = (Vec::new(), Vec::new());
+        for argument in arguments {
+            match select_with(reader, std::slice::from_ref(argument), &Protocol::ALL, OPEN_SCHEMA_VERSION) {
+                Ok(selected) => {
+                    self.arguments.insert(argument.clone(), selected.iter().map(|one| one.id().clone()).collect());
+                    fixtures.extend(selected);
+                }
+                Err(more) => errors.extend(more),
+            }
+        }
+        if errors.is_empty() { Ok(fixtures) } else { Err(errors) }
+    }
+
+    /// The arguments of `serve --group`, and the user's files among the `scenarios` that they have selected.
+    pub(crate) fn of_scenarios(arguments: &[String], scenarios: &[Scenario]) -> Self {
+        let own = scenarios.iter().filter_map(|scenario| Some((scenario.file.clone()?, vec![scenario.id.clone()])));
+        let files: BTreeMap<_, _> = own.collect();
+        let others = arguments.iter().filter(|argument| !files.contains_key(*argument)).map(|argument| {
+            let selected = scenarios::select(std::slice::from_ref(argument)).unwrap_or_default();
+            (argument.clone(), selected.into_iter().map(|scenario| scenario.id).collect())
+        });
+        Self { arguments: others.collect(), files, ..Self::default() }
+    }
 
     /// Adds the trace's file, unless the trace is built in. A copy under its built-in path, as in a clone of fencepost or
     /// after `export`, is not the user's own either.
@@ -52,7 +85,7 @@ impl Summary<'_> {
         if !has_evidence {
             return;
         }
-        let Subjects { named, claimed, files } = self.subjects;
+        let Subjects { named, claimed, arguments, files } = self.subjects;
         for &protocol in named.union(claimed) {
             let results = || self.assessment.planned().filter(|result| result.protocol == protocol);
             ledger.require(protocol.name(), results().any(is_evidence), || {
@@ -65,13 +98,19 @@ impl Summary<'_> {
             });
         }
         let by_id: BTreeMap<_, _> = self.assessment.run.results.iter().map(|result| (&result.id, result)).collect();
-        for (file, ids) in files {
+        // For a built-in trace that is lost, broken or newer than the expectation list, that list decides the exit code.
+        let is_accounted_for = |result: &TraceResult| {
+            result.was_compared()
+                || result.is_broken()
+                || self.is_new(result)
+                || loss(self.annotations, &result.id).is_some()
+        };
+        for (file, ids) in files.iter().chain(arguments.iter().filter(|(argument, _)| !files.contains_key(*argument))) {
             let results = || ids.iter().filter_map(|id| by_id.get(id).copied());
-            ledger.require(file, results().any(is_evidence), || {
-                format!(
-                    "Nothing in {file} was compared{}. Fix that, or leave the file out.",
-                    self.main_reason(results())
-                )
+            let has_evidence =
+                results().any(is_evidence) || !files.contains_key(file) && results().any(is_accounted_for);
+            ledger.require(file, has_evidence, || {
+                format!("Nothing in {file} was compared{}. Fix that, or leave it out.", self.main_reason(results()))
             });
         }
     }

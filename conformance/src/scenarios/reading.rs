@@ -65,7 +65,10 @@ fn files(path: &Path, depth: usize) -> io::Result<Vec<PathBuf>> {
         let (name, path) = entry.map(|entry| (entry.file_name(), entry.path()))?;
         if path.is_dir() && !name.as_encoded_bytes().starts_with(b".") {
             found.extend(files(&path, depth)?);
-        } else if path.extension().is_some_and(|extension| extension == "yaml" || extension == "yml") {
+        } else if path
+            .extension()
+            .is_some_and(|extension| extension.eq_ignore_ascii_case("yaml") || extension.eq_ignore_ascii_case("yml"))
+        {
             found.push(path);
         }
     }

@@ -26,6 +26,8 @@ pub(super) struct Play {
     pub(super) outcome: Outcome,
     /// True if the trace's decisive step has happened.
     pub(super) is_decisive: bool,
+    /// True if a wait for a commit timed out, although the client has committed before.
+    pub(super) is_commit_late: bool,
     pub(super) last_phase: Phase,
     pub(super) exchanges: Vec<Exchange>,
     pub(super) history: Vec<PastStep>,
@@ -88,6 +90,7 @@ pub(super) fn play(
     Ok(Play {
         outcome,
         is_decisive,
+        is_commit_late: uncommitted.is_some() && cluster.has_committed && !cluster.experience.is_over(),
         last_phase: cluster.phase.clone(),
         exchanges: cluster.exchanges.clone(),
         history: cluster.history(),

@@ -15,6 +15,7 @@ use crate::protocols::consumer::adapter::rules;
 use crate::protocols::playable::Difference;
 use crate::replay::annotation::Annotation;
 use crate::replay::cause::{Cause, Mismatch};
+use crate::replay::reason::Reason;
 use crate::replay::replayer::{Failure, Verdict};
 use crate::targets::Place;
 
@@ -25,6 +26,16 @@ pub(super) struct Judgement {
     /// The outcome as the report shows it, if there is one.
     pub(super) outcome: Option<String>,
     pub(super) annotation: Annotation,
+}
+
+impl Judgement {
+    /// For a play that a time-out has ended, although the client has what it needs.
+    pub(super) fn lost(why: String) -> Self {
+        let reason = Reason::Lost(why);
+        let mut judgement = Self::from(Verdict::Inconclusive(reason.to_string()));
+        judgement.annotation.reason = Some(reason);
+        judgement
+    }
 }
 
 impl From<Verdict> for Judgement {
@@ -53,6 +64,9 @@ pub(super) fn obstacle(script: &Script, play: &Play, traffic: &Traffic, options:
 pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Option<String>) -> Judgement {
     let outcome = &play.outcome;
     let passed = |remark: &str| {
+        if play.is_commit_late && !play.is_decisive {
+            return Judgement::lost("the client's last commit did not come within --step-timeout".to_owned());
+        }
         let not_reached = || Verdict::Inconclusive("not reached: the play ended before the decisive step".to_owned());
         let verdict = if play.is_decisive { Verdict::Passed } else { not_reached() };
         Judgement { outcome: Some(format!("{outcome}{remark}")), ..verdict.into() }

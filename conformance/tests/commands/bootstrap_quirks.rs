@@ -42,7 +42,7 @@ impl Test {
 fn an_old_broker_with_raft_terms_passes_and_is_cleaned_up() {
     let test = Test::new();
     let declined = "fencing/late-commit-after-second-revocation";
-    let report = test.replay(&format!("{COMPACTION} {COMMIT} {VALIDATION} {declined} {MOVE_LEADER}"), 0);
+    let report = test.replay(&format!("{COMPACTION} {COMMIT} {VALIDATION} {declined} {MOVE_LEADER}"), 2);
     let start: Vec<_> = report.lines().skip(1).take(3).collect();
     assert_eq!(
         start,
@@ -119,7 +119,7 @@ fn a_missing_permission_is_not_a_failure() {
 fn topics_are_created_automatically_if_the_trace_needs_no_settings() {
     let test = Test::new();
     let flags = "--max-version CreateTopics=off,DeleteTopics=off";
-    let report = test.replay(&format!("{COMPACTION} {VALIDATION} {MOVE_LEADER} {flags}"), 0);
+    let report = test.replay(&format!("{COMPACTION} {VALIDATION} {MOVE_LEADER} {flags}"), 2);
     for part in ["consumer: 1 of 1", "the trace needs topic settings", "topics: 1 (--max-version excludes DeleteTopics"]
     {
         assert_contains(&report, part);

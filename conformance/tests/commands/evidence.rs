@@ -20,8 +20,8 @@ fn each_named_protocol_needs_a_compared_trace() {
     let both = format!("{PARTIAL} {PASSING} --protocol fencing,compaction");
     assert_untested(&sandbox, &both, "No compaction trace was compared (the selection has no such trace)");
     assert_untested(&sandbox, &format!("{both} 'compaction/black-box/log-*'"), "does not have compaction");
-    // A built-in trace is no subject of its own.
-    sandbox.run(&format!("{PARTIAL} {PASSING} 'compaction/black-box/log-*'"), 0);
+    let pattern = format!("{PARTIAL} {PASSING} 'compaction/black-box/log-*'");
+    assert_untested(&sandbox, &pattern, "Nothing in compaction/black-box/log-");
 }
 
 #[test]
@@ -64,7 +64,8 @@ fn a_filter_selects_in_a_folder_but_cannot_drop_a_named_file() {
 #[test]
 fn the_built_in_traces_of_a_clone_are_not_the_users_files() {
     let folders = "\"$CRATE\"/../fixtures/written/fencing/epoch-check \"$CRATE\"/../fixtures/written/fencing/leave";
-    Sandbox::new().run(&format!("{PARTIAL} --hold-against right {folders}"), 0);
+    Sandbox::new().run(&format!("{PARTIAL} --hold-against right {folders}"), 2);
+    Sandbox::new().run(&format!("{PARTIAL} --hold-against right \"$CRATE\"/../fixtures/written/fencing"), 0);
 }
 
 #[test]

@@ -52,7 +52,7 @@ fn a_missing_final_newline_is_mentioned_only_on_failure() {
 #[test]
 fn traces_that_at_leaves_out_are_named() {
     let output =
-        Sandbox::new().run(&format!("fencepost-conformance replay 'replication/produce/*' {PASSING} --at A"), 0);
+        Sandbox::new().run(&format!("fencepost-conformance replay 'replication/produce/*' {PASSING} --at A"), 2);
     assert!(output.lines().any(|line| line.contains("no step at A") && line.contains(PASSING)), "{output}");
 }
 

@@ -17,7 +17,8 @@ fn a_correct_member_passes_under_both_protocols() {
     assert_contains(&report, "22 planned = 16 passed + 0 failed + 6 inconclusive");
     assert_contains(&report, "5  applies only to the classic protocol");
     assert_contains(&report, "1  not reached: the program does not use $INSTANCE");
-    assert_contains(&serve(&format!("{scenarios} -- {MEMBER} eager"), 0), "22 planned = 20 passed + 0 failed");
+    // `group/fenced` is named, but applies only to the other protocol.
+    assert_contains(&serve(&format!("{scenarios} -- {MEMBER} eager"), 2), "22 planned = 20 passed + 0 failed");
 }
 
 #[test]
@@ -188,4 +189,21 @@ fn an_expectation_list_allows_exactly_the_recorded_outcome() {
         "failed in 2 of 2 plays",
     );
     assert_contains(&sandbox.run(&format!("{command} -- {MEMBER} eager"), 3), "group/lost-grant passes");
+}
+
+#[test]
+fn a_wait_for_a_request_that_the_client_sends_elsewhere_is_lost() {
+    let sandbox = Sandbox::new();
+    sandbox.run("mkdir mine", 0);
+    let steps = "[{hold_request: {request: offset_fetch}}, {await: {held: offset_fetch}}, {deliver: offset_fetch}]";
+    sandbox.write("mine/a.YAML", &format!("{{id: mine/a, title: A, steps: {steps}}}"));
+    let report =
+        sandbox.run(&format!("fencepost-conformance serve --group mine --step-timeout 3 -- {MEMBER} eager"), 2);
+    assert_contains(&report, "Traces lost: 1, because the client's next");
+}
+
+#[test]
+fn each_argument_needs_a_compared_play() {
+    let report = serve(&format!("group/handover 'group/sync-over*' -- {MEMBER} consumer"), 2);
+    assert_contains(&report, "Nothing in group/sync-over* was compared");
 }

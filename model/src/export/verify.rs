@@ -102,7 +102,9 @@ fn verify_protocol(
             report.faults.push(format!("{id}: recorded as covered by another trace, but there is no such goal"));
         }
         for path in files(&folder(&options.directory, entry))?.difference(&wanted) {
-            if path.extension().is_some_and(|extension| extension == "yaml" || extension == "yml") {
+            if path.extension().is_some_and(|extension| {
+                extension.eq_ignore_ascii_case("yaml") || extension.eq_ignore_ascii_case("yml")
+            }) {
                 report.faults.push(format!("{}: no goal makes it", path.display()));
             }
         }

@@ -279,7 +279,8 @@ fn judge(
         End::Broken(_) => 0,
         End::Failed(_) => 1,
         End::Passed => 2,
-        End::Inconclusive(_) => 3,
+        End::Lost(_) => 3,
+        End::Inconclusive(_) => 4,
     };
     let restarts: usize = plays.iter().map(|play| play.restarts).sum();
     let waste = plays.iter().fold(Waste::default(), |sum, play| sum + play.waste);
@@ -308,6 +309,7 @@ fn describe(
     let Violation { harm, mut detail, .. } = match end {
         End::Failed(violation) => violation,
         End::Passed => return Verdict::Passed.into(),
+        End::Lost(why) => return Judgement::lost(why),
         End::Inconclusive(reason) => return Verdict::Inconclusive(reason).into(),
         End::Broken(fault) => {
             return Verdict::Broken(Box::new(Breakdown { at: Some(Place::step(step)), fault })).into();

@@ -83,6 +83,8 @@ pub(super) enum End {
     Failed(Violation),
     /// The scenario does not apply, or its situation did not arise. The string is the reason.
     Inconclusive(String),
+    /// A wait for a request timed out, although the client sends such requests. The string is the reason.
+    Lost(String),
     Broken(Fault),
 }
 

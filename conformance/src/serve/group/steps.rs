@@ -62,6 +62,8 @@ pub(super) struct Progress {
     step_timeout: Duration,
     /// The first reason why the scenario did not test what it is about.
     missed: Option<String>,
+    /// The request that did not come in time, although nothing kept the client from sending it.
+    overdue: Option<RequestKind>,
     pub(super) has_raced: bool,
     /// Asks the thread that runs the scenario to start the program.
     pub(super) needs_start: bool,
@@ -85,6 +87,7 @@ impl Progress {
             start_timeout: options.start_timeout,
             step_timeout: options.step_timeout,
             missed: None,
+            overdue: None,
             has_raced: false,
             needs_start: true,
         }
@@ -140,6 +143,8 @@ enum Status {
     Due(Option<Partition>, String),
     /// The scenario needs this, but a correct client may never do it. The string is the reason for "not reached".
     Hoped(String),
+    /// The scenario needs this request, and a client that sends such requests at all has reason to send one now.
+    Awaited(RequestKind),
 }
 
 impl Stage {
@@ -152,7 +157,7 @@ impl Stage {
             let next = match self.attempt(&action) {
                 Status::Done => Vec::new(),
                 Status::Becomes(actions) => actions,
-                Status::Due(..) | Status::Hoped(_) if is_starting => {
+                Status::Due(..) | Status::Hoped(_) | Status::Awaited(_) if is_starting => {
                     return self.progress.actions.push_front((step, action));
                 }
                 Status::Due(partition, duty) if self.progress.has_waited(1.0) => {
@@ -167,11 +172,20 @@ impl Stage {
                     self.skip_to_the_end(reason);
                     Vec::new()
                 }
+                Status::Awaited(kind)
+                    if self.progress.has_waited(if self.traps.seen.contains(&kind) { 1.0 } else { HOPE_SHARE }) =>
+                {
+                    self.progress.overdue = Some(kind);
+                    self.skip_to_the_end(never_sent(kind));
+                    Vec::new()
+                }
                 Status::Due(partition, _) => {
                     self.probe(partition);
                     return self.progress.actions.push_front((step, action));
                 }
-                Status::Waits | Status::Hoped(_) => return self.progress.actions.push_front((step, action)),
+                Status::Waits | Status::Hoped(_) | Status::Awaited(_) => {
+                    return self.progress.actions.push_front((step, action));
+                }
             };
             for action in next.into_iter().rev() {
                 self.progress.actions.push_front((step, action));
@@ -194,6 +208,10 @@ impl Stage {
 
     fn conclude(&mut self) {
         self.check_commits();
+        if let Some(kind) = self.progress.overdue.filter(|kind| self.traps.seen.contains(kind)) {
+            return self
+                .finish(End::Lost(format!("the client's next {kind} request did not come within --step-timeout")));
+        }
         let race = if self.progress.has_raced { None } else { self.scenario.reached_if };
         let race = race.map(|race| format!("no {} request got {}", race.request, race.error));
         let unused = self.traps.pending_fault().or(self.traps.unused_hold);
@@ -381,6 +399,15 @@ impl Stage {
         Status::Done
     }
 
+    fn awaiting(&self, kind: RequestKind) -> Status {
+        let has_uncommitted =
+            self.ledgers.values().any(|ledger| !ledger.is_released() && ledger.committed < ledger.next());
+        if self.is_busy() || self.traps.obstruct() || kind == RequestKind::Commit && !has_uncommitted {
+            return Status::Hoped(never_sent(kind));
+        }
+        Status::Awaited(kind)
+    }
+
     fn check(&mut self, condition: Condition) -> Status {
         let (client, target) = (self.group.client(), self.group.target().clone());
         let owns =
@@ -401,10 +428,8 @@ impl Stage {
                 Status::Hoped(format!("the scenario does not move {partition}"))
             }
             Condition::Held(kind) if self.traps.has_caught(kind) => Status::Done,
-            Condition::Held(kind) => Status::Hoped(never_sent(kind)),
-            Condition::Faults => {
-                self.traps.pending_fault().map_or(Status::Done, |kind| Status::Hoped(never_sent(kind)))
-            }
+            Condition::Held(kind) => self.awaiting(kind),
+            Condition::Faults => self.traps.pending_fault().map_or(Status::Done, |kind| self.awaiting(kind)),
             Condition::Left if is_member => Status::Hoped("the client did not leave the group".to_owned()),
             Condition::Left => Status::Done,
             Condition::Exited if self.running().exit_status().is_some() => Status::Done,

@@ -40,6 +40,8 @@ pub(super) struct Traps {
     faults: Vec<(Fault, bool)>,
     /// The request of the first hold that ended without having caught anything.
     pub(super) unused_hold: Option<RequestKind>,
+    /// The kinds of all requests so far.
+    pub(super) seen: Vec<RequestKind>,
 }
 
 impl Traps {
@@ -49,6 +51,8 @@ impl Traps {
 
     /// If the message must wait, returns its ticket and the kind that the scenario calls it.
     pub(super) fn catch(&mut self, traits: &Traits, message: Message) -> Option<(Ticket, RequestKind)> {
+        let new: Vec<_> = traits.kinds.iter().filter(|kind| !self.seen.contains(kind)).collect();
+        self.seen.extend(new);
         let mut free = self.holds.iter_mut().filter(|hold| hold.caught.is_none() && hold.message == message);
         let hold = free.find(|hold| traits.fit(hold.selector))?;
         self.tickets += 1;
