@@ -35,7 +35,7 @@ def require_keys(sample: str | Path, report: Path) -> None:
 def hunts(old: Path, model: Path) -> None:
     finding = "late-commit-after-second-revocation"
     # With two members, the hunt can exhaust every fault that it meets, and its list of sampled faults is then empty.
-    options = ["--set=members=3", "--threads=1", f"--until={finding}", "--report=hunt.json"]
+    options = ["--set=members=3", "--no-stored-paths", "--threads=1", f"--until={finding}", "--report=hunt.json"]
     run(old, model, "hunt", "fencing/kafka-4.4", *options, codes=(1,))
     require_keys("hunt.json", old / "hunt.json")
     # A saved hunt must fail until its cause is fixed.

@@ -11,6 +11,7 @@ sizes:
 large:
 - brokers=5:writes=2
 - brokers=5:down=B,C:writes=2
+- down=C:writes=1:acked_records_survive=true
 - min_isr=1:records=2:writes=2
 - min_isr=3:writes=2
 - elr=false:writes=2
@@ -34,9 +35,11 @@ faults:
   DeleteRecords: [deletions=1, deletions=2]
   topic deletion: [topic_deletion=true]
   resent requests: [resends=1, resends=2]
-fixed: [acked_records_survive]
+remaining: [deleted-records-return, elr-off-strands-partition, elr-on-strands-partition, elr-outlives-the-feature,
+  reassignment-waits-after-election, resent-proposal]
 permits:
   lossy:
     when: after as many replicas as the minimum ISR lose records
     property: leader-has-acked
     with: ["crashes=2:stops=2", "crashes=3:stops=2"]
+prices: {successor_ns: 1200, diagram_ns: 80, step_ns: 2500, question_ns: 400000}

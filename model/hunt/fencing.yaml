@@ -26,6 +26,8 @@ faults:
   slow assignment: [assign_step=true]
   late joins: [outside=1]
   tracked ownership: [grip=true]
+  a full group: ["max_size=2"]
 off:
   other: a fail-over to another release
-  max_size: a full group
+remaining: [late-heartbeat-takes-the-revocation-with-it, late-subscription, static-return]
+prices: {successor_ns: 180, diagram_ns: 80, step_ns: 1000, question_ns: 450000}

@@ -35,11 +35,12 @@ faults:
   eligible leader replicas: [elr=true]
   batches of two: ["pairs=A,B,C,D:writes=2"]
   moves between disks: [moves=B, "moves=A,B", "moves=A,B:outages=1"]
+  fetches in two steps: [split_fetches=true]
 off:
   unclean: unclean elections
   damages: damaged epoch checkpoints
   old_formats: old message formats
-fixed: [offsets, flushed, batch, split_fetches]
+fixed: [offsets, flushed, batch]
 permits:
   unclean:
     when: after an unclean election
@@ -49,3 +50,5 @@ permits:
     when: after a crash that loses records
     property: no-acked-record-lost
     with: ["crashes=1,0,0,0:unfences=1:shrinks=1", "crashes=1:unfences=2:epochs=2", "crashes=1:unfences=2:shrinks=1:epochs=3"]
+remaining: [proposal-taken-back, resent-proposal]
+prices: {successor_ns: 150, diagram_ns: 80, step_ns: 1800, question_ns: 700000}

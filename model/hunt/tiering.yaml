@@ -31,3 +31,4 @@ faults:
 off:
   unclean: unclean elections
 fixed: []
+prices: {successor_ns: 1600, diagram_ns: 80, step_ns: 4000, question_ns: 450000}

@@ -315,6 +315,13 @@ rows:
   vacuous:
   - S2
   - S9
+- configuration: classic/kafka-4.4/starter-2
+  unique: 11033
+  generated: 38650
+  fails: {}
+  vacuous:
+  - S2
+  - S9
 - configuration: classic/kafka-4.4/leave-plain
   unique: 1950
   generated: 3772

@@ -3995,6 +3995,25 @@ rows:
   - L4
   - L6
   - L7
+- configuration: compaction/kafka-4.4/starter-2
+  unique: 264029
+  generated: 903045
+  fails: {}
+  vacuous:
+  - S6
+  - S8
+  - S9
+  - S10
+  - S11
+  - S15
+  - S16
+  - S16'
+  - S18
+  - L2
+  - L3
+  - L4
+  - L6
+  - L7
 - configuration: compaction/delete-horizon-repaired/lagging
   unique: 16215
   generated: 33976

@@ -1419,6 +1419,18 @@ rows:
   - P5-state
   - P5-once
   - P5-blocked
+- configuration: consumer/kip-320/starter-2
+  unique: 54707
+  generated: 209067
+  fails: {}
+  vacuous:
+  - P5-java
+  - P5-range
+  - P5-ALO
+  - P5-exception
+  - P5-state
+  - P5-once
+  - P5-blocked
 labels_beyond_smoke:
 - 7 the offset of a time
 - 7c the walk goes on

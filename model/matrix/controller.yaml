@@ -520,6 +520,14 @@ rows:
   - C3
   - C4
   - C8
+- configuration: controller/kafka-4.4/starter-2
+  unique: 90942
+  generated: 182466
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
 - configuration: controller/fixed/lowered-minimum
   unique: 703
   generated: 1445

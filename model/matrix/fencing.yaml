@@ -1853,6 +1853,16 @@ rows:
   - S10
   - S12
   - L6
+- configuration: fencing/kafka-4.4/starter-2
+  unique: 112430
+  generated: 389085
+  fails: {}
+  vacuous:
+  - S4'
+  - S9
+  - S10
+  - S12
+  - L6
 - configuration: fencing/client-listener/no-answer-lost-without-retry-without-listener
   unique: 930
   generated: 2560

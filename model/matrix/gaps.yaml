@@ -230,6 +230,14 @@ rows:
   - G4
   - G6
   - G7
+- configuration: gaps/kafka-4.4/starter-2
+  unique: 84486
+  generated: 257300
+  fails: {}
+  vacuous:
+  - G4
+  - G6
+  - G7
 - configuration: gaps/gaps-closed/elections
   unique: 305
   generated: 474

@@ -936,6 +936,12 @@ rows:
   vacuous:
   - P7a
   - P7c
+- configuration: replication/kafka-4.4/starter-2
+  unique: 490404
+  generated: 1964928
+  fails: {}
+  vacuous:
+  - P7a
 - configuration: replication/proposal-kept+watermark-at-log-end/one-election
   unique: 210
   generated: 455

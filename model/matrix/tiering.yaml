@@ -530,6 +530,15 @@ rows:
   - T5
   - T7
   - T10
+- configuration: tiering/kafka-4.4/starter-2
+  unique: 4834
+  generated: 15466
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
 - configuration: tiering/kafka-4.4/covered
   unique: 24480
   generated: 67887

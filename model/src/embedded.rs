@@ -15,6 +15,8 @@ pub(crate) struct Model {
     pub(crate) files: Files,
     /// The plan of `hunt`, as YAML.
     pub(crate) plan: &'static str,
+    /// The counterexamples that `hunt` replays besides those of the findings, as YAML.
+    pub(crate) paths: &'static str,
     /// The known violations without a finding, as YAML.
     pub(crate) limits: &'static str,
     /// Its line in `--help`.
@@ -51,6 +53,7 @@ macro_rules! model {
         Model {
             files: files!($name),
             plan: include_str!(concat!("../hunt/", $name, ".yaml")),
+            paths: include_str!(concat!("../hunt/paths/", $name, ".yaml")),
             limits: include_str!(concat!("../causes/", $name, ".yaml")),
             summary: $summary,
             subject: $subject,

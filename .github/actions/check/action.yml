@@ -4,7 +4,7 @@ inputs:
   questions:
     description: Question files, or folders of them, separated by white space. Quotes group words, and nothing is expanded.
   hunts:
-    description: The arguments of one hunt per line, such as `replication/kafka-4.4 --time-limit 120`. Only a new cause fails the job.
+    description: The arguments of one hunt per line, such as `replication/fixed --effort 20`. Only a new cause fails the job, which includes a known one that your rules add.
   out:
     description: The folder for the reports, the question files that the hunts save, and the gallery.
     default: fencepost-results

@@ -21,7 +21,7 @@ report() {
   [ ! -f "$out/$1.md" ] || cat "$out/$1.md" >>"$GITHUB_STEP_SUMMARY"
 }
 
-[ "${#questions[@]}" = 0 ] || report check check "${questions[@]}"
+[ "${#questions[@]}" = 0 ] || report check check --format=summary "${questions[@]}"
 for number in "${!hunts[@]}"; do
   split_words hunts "${hunts[number]}"
   saved=$out/hunt-$((number + 1))

@@ -133,7 +133,7 @@ impl Repair {
             .filter_map(Repair::of)
             .collect();
         let [mut first, mut second, mut third] = [(); 3].map(|()| Vec::new());
-        first.extend(name.mutant.map(|mutant| Repair::Mutant(mutant.to_owned())));
+        first.extend(name.mutant.filter(|_| !super::keeps_mutant()).map(|mutant| Repair::Mutant(mutant.to_owned())));
         // The rules that no variant has are the bugs of a release.
         let (bugs, rules): (Vec<_>, Vec<_>) = custom.rules.iter().partition(|rule| kafka.get(&rule.name).is_none());
         let present = bugs.into_iter().filter(|bug| bug.value != FIXED);

@@ -5,10 +5,12 @@
 //! | [`plan`] | schedules the searches on this process's threads |
 //! | [`spread`] | runs each search across several workers |
 //! | [`verdict`] | compares the results with the matrix |
+//! | `causes` | the causes that a question file expects |
 //! | `scope` | what a run did and did not establish |
 //! | [`report`] | formats the table, the counterexamples and the totals |
 //! | [`progress`] | displays progress during the searches |
 
+pub(crate) mod causes;
 pub(crate) mod outcome;
 pub(crate) mod own;
 pub mod plan;
@@ -107,7 +109,7 @@ pub(crate) fn against(
 ) -> Result<Outcome, CheckError> {
     let start = Instant::now();
     let unfiltered = options.globs.is_empty() && own.is_empty();
-    let none = Registry::default();
+    let (known, none) = (registry, Registry::default());
     let registry = if options.globs.is_empty() && !own.is_empty() { &none } else { registry };
     if options.bless && !unfiltered {
         return Err(CheckError::BlessFiltered);
@@ -192,7 +194,7 @@ pub(crate) fn against(
         let own = own.iter().find(|own| Arc::ptr_eq(&own.custom.subject, &item.subject));
         let named = items.len() == 1 || options.globs.iter().any(|glob| glob == item.subject.name());
         let first = runs.last().map_or(0, |run| run.verdicts.end);
-        runs.push(run_of((item, results, decider), own, named, first, &mut report));
+        runs.push(run_of((item, results, decider), own, named, first, known, &mut report));
     }
     Ok(Outcome { report, runs, not_run, assumptions: Vec::new() })
 }
@@ -203,6 +205,7 @@ fn run_of(
     own: Option<&OwnCheck>,
     named: bool,
     first: usize,
+    registry: &Registry,
     report: &mut Report,
 ) -> Run {
     let counted = results.counted.as_ref().expect("every configuration is counted");
@@ -236,7 +239,7 @@ fn run_of(
         own: own.is_some(),
         bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
         file: own.and_then(|own| own.file.clone()),
-        missing_evidence: own.and_then(|own| own.missing_evidence(results)),
+        missing_evidence: own.and_then(|own| own.missing_evidence(results, registry)),
         named,
         warnings,
         causes: BTreeMap::new(),

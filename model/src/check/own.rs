@@ -4,11 +4,18 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::path::PathBuf;
+use std::sync::Arc;
 
+use super::causes::{Causes, is_among, name};
+use super::outcome::Outcome;
 use super::plan::Results;
-use super::scope::{Standing, Unviolated, idleness};
+use super::scope::{Standing, Unviolated, has_only_faults_to_test, idleness};
 use super::verdict::{Answer, Verdict};
-use crate::registry::custom::Custom;
+use crate::cause::{Case, Cause, Lab};
+use crate::engine::limits::Limits;
+use crate::engine::program;
+use crate::registry::Registry;
+use crate::registry::custom::{Custom, Question};
 
 pub(crate) struct OwnCheck {
     pub(crate) custom: Custom,
@@ -17,11 +24,13 @@ pub(crate) struct OwnCheck {
     pub(crate) file: Option<PathBuf>,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Expected {
     pub(crate) states: Option<u64>,
     /// The result that the user expects for each property, keyed by the property's index.
     pub(crate) verdicts: BTreeMap<usize, ExpectedVerdict>,
+    /// For an expected failure, the names of the only causes that it may have.
+    pub(crate) causes: BTreeMap<usize, Vec<String>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -38,6 +47,10 @@ pub(crate) enum ExpectedVerdict {
 }
 
 impl ExpectedVerdict {
+    pub(crate) fn is_failure(self) -> bool {
+        matches!(self, Self::Fails | Self::FailsIn(_))
+    }
+
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let text = text.to_ascii_lowercase();
         let plain = [Self::Holds, Self::HoldsUnconditionally, Self::NotViolated, Self::NotExercised, Self::Fails];
@@ -81,16 +94,52 @@ impl OwnCheck {
         warnings
     }
 
-    /// Says why the search tested nothing, and what to change. A question that expects `not exercised` states its own coverage.
-    pub(super) fn missing_evidence(&self, results: &Results) -> Option<String> {
-        let (subject, counted) = (self.custom.subject.as_ref(), results.counted.as_ref()?);
-        let states_coverage = self.expected.verdicts.values().any(|one| *one == ExpectedVerdict::NotExercised);
-        if counted.failed != 0 || states_coverage {
+    /// Fails each expected violation that has another cause than the named ones.
+    pub(crate) fn judge_causes(&self, outcome: &mut Outcome, registry: &Registry, limits: &Limits) {
+        let (subject, lab) = (&self.custom.subject, Lab::quick(registry));
+        let Some(run) = outcome.runs.iter().find(|run| Arc::ptr_eq(&run.subject, subject)) else { return };
+        let verdicts = &mut outcome.report.verdicts[run.verdicts.clone()];
+        let (summary, violations) = verdicts.split_first_mut().expect("every run has a summary");
+        for (property, names) in &self.expected.causes {
+            let id = subject.properties()[*property].id;
+            let Some(verdict) = violations.iter().find(|verdict| verdict.property == id) else { continue };
+            let Some(path) = verdict.path.as_ref().and_then(|path| path.parse().ok()) else { continue };
+            let first = Question::parse(subject.name()).ok().zip(subject.internal());
+            let first = first.and_then(|(question, internal)| lab.case(question, *property, &internal.script(&path)));
+            let is_expected = |cause: &Cause, violation: &Case| is_among(names, cause, violation);
+            let problem = match first.map(|first| Causes::behind(first, &lab, limits, &is_expected)) {
+                None => Some("this protocol cannot name causes".to_owned()),
+                Some(Causes { cut: Some(cut), .. }) => {
+                    (outcome.report.cut, summary.found) = (true, Answer::Cut(cut));
+                    Some(format!("the search for other causes was cut short ({cut})"))
+                }
+                Some(Causes { found, .. }) => {
+                    found.iter().find(|(cause, one)| !is_expected(cause, one)).map(other_cause)
+                }
+            };
+            if let Some(problem) = problem {
+                let (title, names) = (subject.property_title(id), names.join(" and "));
+                summary.differences.push(format!("{title} may only fail because of {names}, but {problem}"));
+                summary.as_expected = false;
+            }
+        }
+    }
+
+    /// Says why the search tested nothing, and what to change. The evidence is a violation, the expected properties, or else
+    /// the model's work. A question that expects `not exercised` states its own coverage.
+    pub(super) fn missing_evidence(&self, results: &Results, registry: &Registry) -> Option<String> {
+        let (verdicts, counted) = (&self.expected.verdicts, results.counted.as_ref()?);
+        let states_coverage = verdicts.values().any(|one| *one == ExpectedVerdict::NotExercised);
+        let are_exercised = !verdicts.is_empty() && verdicts.keys().all(|index| counted.applied >> index & 1 == 1);
+        if counted.failed != 0 || states_coverage || are_exercised {
             return None;
         }
-        let idleness = idleness(subject, counted)?;
+        let subject = self.custom.subject.as_ref();
+        let idleness = idleness(subject, counted).filter(|_| !has_only_faults_to_test(&self.custom, registry))?;
         let change = if subject.walks().is_some() { "Take more or longer walks, or set" } else { "Set" };
-        Some(format!("{idleness}. {change} bounds that allow work or a fault; --print-config lists the keys."))
+        Some(format!(
+            "{idleness}. {change} bounds that allow that work, or `expect` the properties that the question is about; --print-config lists the keys."
+        ))
     }
 
     /// Compares the number of states and the unviolated properties with what is expected. Returns the warnings.
@@ -117,4 +166,13 @@ impl OwnCheck {
         }
         warnings
     }
+}
+
+fn other_cause((cause, violation): &(Cause, Case)) -> String {
+    let (subject, steps) = (&violation.custom.subject, violation.path.steps());
+    let is_unknown = matches!(cause, Cause::Several | Cause::Unknown);
+    let cause = if is_unknown { "an unknown cause".to_owned() } else { name(cause, violation) };
+    let show =
+        format!("{} show {} --violates {}", program(), subject.name(), subject.property_name(violation.property_id()));
+    format!("it fails in {steps} steps because of {cause}: {show}")
 }

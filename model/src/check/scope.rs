@@ -5,23 +5,47 @@ use std::fmt;
 use serde::Serialize;
 
 use crate::engine::events::{Fault, Observed};
+use crate::engine::keys::text;
+use crate::engine::limits::{Limits, Silent};
 use crate::engine::runs::Counted;
-use crate::engine::survey::Facts;
-use crate::registry::Subject;
+use crate::engine::survey::{Facts, Request};
+use crate::findings::terms;
+use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
+use crate::registry::{Registry, Subject};
 
 const LEAN: &str = "by the lean search";
+/// The bounds in which a group rebalances, and no member is meant to commit.
+const MEMBERSHIP: [(&str, &str); 2] = [
+    ("fencing", "!commits !transactions targets|subscriptions|leaves|outside"),
+    ("classic", "!commits !transactions joins"),
+];
 
-/// Says what is missing if a search had neither its model's work nor a fault. Without a violation, it then tested nothing.
-pub(crate) fn idleness(subject: &dyn Subject, counted: &Counted) -> Option<String> {
+/// Says what is missing if a search did not have its model's work. Without a violation, it then tested little.
+pub(crate) fn idleness(subject: &dyn Subject, counted: &Counted) -> Option<&'static str> {
     // A model that records no events must at least take a step.
     let Some(seen) = subject.observed() else {
-        return (counted.progress.unique <= 1).then(|| "No step was possible".to_owned());
+        return (counted.progress.unique <= 1).then_some("No step was possible");
     };
-    if seen.faults.iter().any(|fault| seen.has(fault)) {
-        return None;
+    seen.missing_work()
+}
+
+/// True if a fault occurred in bounds in which the model has no work to do. Either they are about a group's membership, or
+/// the question starts from built-in bounds in which a search of the fixed variant has faults but no work.
+pub(crate) fn has_only_faults_to_test(custom: &Custom, registry: &Registry) -> bool {
+    let (subject, value_of) = (custom.subject.as_ref(), |key: &str| custom.bound(key).as_ref().map(text));
+    let has_fault =
+        |one: &dyn Subject| one.observed().is_some_and(|seen| seen.faults.iter().any(|fault| seen.has(fault)));
+    if MEMBERSHIP.iter().any(|(model, bounds)| *model == custom.protocol && terms::meet(bounds, &value_of)) {
+        return has_fault(subject);
     }
-    let missing = seen.missing_work()?;
-    Some(format!("{missing}, and no fault occurred"))
+    let name = Name::of(subject.name().split(':').next().unwrap_or_default());
+    let question = Question { base: Name { variant: "fixed", ..name }.to_string(), ..Question::default() };
+    let Ok(Custom { subject: built_in, .. }) = registry.customize(&question) else { return false };
+    let Some(space) = built_in.state_space().filter(|_| has_fault(subject)) else { return false };
+    let has_work = || built_in.observed().is_some_and(|seen| seen.missing_work().is_none());
+    let survey = space.survey(&Request { enough: &|_| has_work(), ..Request::new(&Limits::default(), &Silent) });
+    survey.cut.is_none() && !has_work() && has_fault(built_in.as_ref())
 }
 
 /// The result of a property that no state violated.

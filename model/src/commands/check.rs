@@ -254,7 +254,8 @@ fn check(
     }
     if flags.print_config {
         let [check] = own.as_slice() else { return Err(CliError::Usage("--print-config takes one configuration")) };
-        print(config_file::print(&check.custom, &check.expected))?;
+        let expected = super::expectations::with_causes(check, registry, &args.limits.without_signals());
+        print(config_file::print(&check.custom, &expected))?;
         return Ok(None);
     }
     if args.all && globs.is_empty() && !own.is_empty() {
@@ -292,6 +293,9 @@ fn check(
     // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
     drop(watchdog);
     outcome.attribute(registry);
+    for check in &own {
+        check.judge_causes(&mut outcome, registry, &options.limits);
+    }
     outcome.assumptions = assumptions;
     Ok(Some(outcome))
 }

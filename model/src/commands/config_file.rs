@@ -10,16 +10,18 @@ use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value, json};
 
 use super::CliError;
+use crate::check::causes;
 use crate::check::own::{Expected, ExpectedVerdict};
 use crate::embedded::Starter;
 use crate::engine::keys::{About, text};
 use crate::engine::protocol::Walks;
+use crate::registry::Registry;
 use crate::registry::custom::{Custom, MAX_WALK_STEPS, Question, QuestionError};
 use crate::registry::names::Name;
-use crate::registry::{Registry, Subject};
 
 const MAX_BYTES: u64 = 1 << 20;
 const VERDICTS: &str = "holds, holds unconditionally, not violated, not exercised, fails, or fails in N";
+const BECAUSE: &str = " because ";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, expecting = "a mapping with the key `configuration`")]
@@ -144,7 +146,7 @@ impl ConfigFile {
         warnings
     }
 
-    pub(super) fn expected(&self, subject: &dyn Subject) -> Result<Expected, QuestionError> {
+    pub(super) fn expected(&self, custom: &Custom, registry: &Registry) -> Result<Expected, QuestionError> {
         let mut expected = Expected::default();
         for (key, value) in self.expect.iter().flat_map(|entries| &entries.pairs) {
             let invalid = |wanted| QuestionError::Invalid(format!("expect.{key}: `{value}` is not {wanted}"));
@@ -152,8 +154,22 @@ impl ConfigFile {
                 expected.states = Some(value.parse().map_err(|_| invalid("a number"))?);
                 continue;
             }
-            let verdict = ExpectedVerdict::parse(value).ok_or_else(|| invalid(VERDICTS))?;
-            if expected.verdicts.insert(subject.find_property(key)?, verdict).is_some() {
+            let start = value.to_ascii_lowercase().find(BECAUSE);
+            let verdict = ExpectedVerdict::parse(value[..start.unwrap_or(value.len())].trim_end());
+            let (verdict, property) = (verdict.ok_or_else(|| invalid(VERDICTS))?, custom.subject.find_property(key)?);
+            if let Some(start) = start {
+                if !verdict.is_failure() {
+                    return Err(invalid("a failure, so it cannot have a cause"));
+                }
+                let names = value[start + BECAUSE.len()..].split([',', ' ']).filter(|word| !["", "and"].contains(word));
+                let names: Vec<_> =
+                    names.map(|name| causes::resolve(name, custom, registry)).collect::<Result<_, _>>()?;
+                if names.is_empty() {
+                    return Err(invalid("followed by a cause"));
+                }
+                expected.causes.insert(property, names);
+            }
+            if expected.verdicts.insert(property, verdict).is_some() {
                 return Err(QuestionError::Invalid(format!("expect.{key}: this property already has a verdict")));
             }
         }
@@ -166,7 +182,7 @@ pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
     let subject = custom.subject.as_ref();
     let base = subject.name().split(':').next().unwrap_or("");
     let starter = Starter::of(custom);
-    let mut out = starter.map(Starter::introduction).unwrap_or_default();
+    let mut out = starter.map(|starter| starter.introduction(Name::of(base))).unwrap_or_default();
     out.push_str("# PROTOCOL/VARIANT[+MUTANT]/BOUNDS. It supplies every key that is left out below.\n");
     let _ = writeln!(out, "configuration: {base}");
     for (section, keys) in [("set", &custom.bounds), ("rules", &custom.rules)] {
@@ -187,12 +203,15 @@ pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
     out.push_str("\n# Check every property in every state, even after an event that it excludes.\n");
     out.push_str("# With false, a setting that permits a loss switches the property off, and the check passes.\n");
     let _ = writeln!(out, "unconditional: {unconditional}\n\n# A property's verdict: {VERDICTS}.");
+    out.push_str("# `fails because CAUSE and CAUSE` accepts a failure only for those causes.\n");
     out.push_str("# `states: N` pins the number of states. Any other violation fails the check.\nexpect:\n");
     if let Some(states) = expected.states {
         let _ = writeln!(out, "  states: {states}");
     }
     for (property, verdict) in &expected.verdicts {
-        let _ = writeln!(out, "  {}: {verdict}", subject.property_name(subject.properties()[*property].id));
+        let causes =
+            expected.causes.get(property).map(|names| format!("{BECAUSE}{}", names.join(" and "))).unwrap_or_default();
+        let _ = writeln!(out, "  {}: {verdict}{causes}", subject.property_name(subject.properties()[*property].id));
     }
     if expected.verdicts.is_empty()
         && let Some(starter) = starter
@@ -212,7 +231,7 @@ fn flow(value: &Value) -> String {
 
 /// The file's JSON Schema. The configuration's name selects the keys.
 pub(super) fn schema(registry: &Registry) -> Result<Value, CliError> {
-    let verdict = json!({"type": "string", "pattern": "^(holds|holds unconditionally|not violated|fails|fails in [0-9]+|not exercised)$"});
+    let verdict = json!({"type": "string", "pattern": "^(holds|holds unconditionally|not violated|fails( in [0-9]+)?( because .+)?|not exercised)$"});
     let count = json!({"type": "integer", "minimum": 0});
     let steps = json!({"type": "integer", "minimum": 0, "maximum": MAX_WALK_STEPS});
     let mapping = |keys: Map<String, Value>| json!({"type": ["object", "null"], "properties": keys, "additionalProperties": false});

@@ -1,6 +1,5 @@
 //! `fencepost-model hunt`.
 
-use std::collections::BTreeMap;
 use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
@@ -13,6 +12,7 @@ use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::reports::Reports;
 use super::{CliError, config_file, print, warn};
 use crate::cause::{Case, Lab};
+use crate::check::causes::permitted_name;
 use crate::check::own::{Expected, ExpectedVerdict};
 use crate::engine::limits::Limits;
 use crate::engine::program;
@@ -31,7 +31,7 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 Examples:
   fencepost-model hunt replication/4.4 --set min.insync.replicas=3
   fencepost-model hunt fencing/fixed --rule unrevoked_exit=epoch-bumped --until new
-  fencepost-model hunt replication/fixed --fail-on new --junit hunt.xml
+  fencepost-model hunt replication/fixed --effort 60 --fail-on new --junit hunt.xml
   fencepost-model hunt compaction/kafka-4.4 --save questions")]
 pub(super) struct Arguments {
     /// The variant to check
@@ -49,6 +49,9 @@ pub(super) struct Arguments {
     /// The seed of the random bounds and walks
     #[arg(long, value_name = "S", default_value_t = 0, help_heading = "Question")]
     seed: u64,
+    /// Do not replay the stored counterexamples, to measure what the searches find by themselves
+    #[arg(long, help_heading = "Question")]
+    no_stored_paths: bool,
     /// The causes for which the hunt exits with 1
     #[arg(long, value_enum, value_name = "CAUSES", default_value_t, help_heading = "Reports")]
     fail_on: FailOn,
@@ -64,9 +67,12 @@ pub(super) struct Arguments {
     /// Write a Markdown summary to this file
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
     markdown: Option<PathBuf>,
-    /// Stop after this many seconds
-    #[arg(long, value_name = "SECONDS", default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..), help_heading = "Limits")]
-    time_limit: u64,
+    /// Stop after about N CPU-seconds of counted work; one seed then gives the same report on any machine
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..), help_heading = "Limits")]
+    effort: Option<u32>,
+    /// Stop after this many seconds; with --effort, that exits with 4 [default: 60, or 600 plus 20 times the effort]
+    #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..), help_heading = "Limits")]
+    time_limit: Option<u64>,
     /// Stop as soon as this cause is found: `new` for any new one, or the name of a finding or mutant
     #[arg(long, value_name = "CAUSE", help_heading = "Limits")]
     until: Option<String>,
@@ -104,13 +110,16 @@ impl Arguments {
         question.bounds.extend_from_slice(&self.set);
         question.rules.extend_from_slice(&self.rule);
         question.unconditional |= self.unconditional;
+        let effort = self.effort.map(u64::from);
+        let time_limit = self.time_limit.unwrap_or(effort.map_or(60, |effort| 600 + 20 * effort));
         let limits =
-            LimitArgs { time_limit: Some(self.time_limit), state_limit: None, memory_limit: self.memory_limit }
-                .limits();
+            LimitArgs { time_limit: Some(time_limit), state_limit: None, memory_limit: self.memory_limit }.limits();
         let options = Options {
             seed: self.seed,
             threads: threads(self.threads),
             limits: limits.clone(),
+            effort: effort.map(Duration::from_secs),
+            replays_stored: !self.no_stored_paths,
             until: self.until.clone(),
             fail_on: self.fail_on,
         };
@@ -148,10 +157,10 @@ fn save(outcome: &Outcome, mut folder: OutputFolder<'_>, root: &Path, registry: 
     let written = outcome.entries.iter().try_for_each(|entry| {
         let file = root.join(format!("{}.yaml", entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-")));
         // A loss that the settings permit is no failure of `check` either.
-        let mut expected = Expected::default();
-        if entry.cause.permitted().is_some() {
-            expected.verdicts = permitted_violations(&entry.case, registry);
-        }
+        let is_permitted = entry.cause.permitted().is_some() && !entry.is_new();
+        let mut expected = if is_permitted { permitted_violations(&entry.case, registry) } else { Expected::default() };
+        // After the fix, this property is the file's evidence. Its least bounds may have none of the model's work.
+        expected.verdicts.entry(entry.case.property).or_insert(ExpectedVerdict::NotViolated);
         let change = folder.write(&file, &config_file::print(&entry.case.custom, &expected))?;
         change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
         Ok(print(format!("Saved {}\n", file.display()))?)
@@ -161,10 +170,16 @@ fn save(outcome: &Outcome, mut folder: OutputFolder<'_>, root: &Path, registry: 
 }
 
 /// The properties that are violated within the case's bounds, and only where they are not claimed.
-fn permitted_violations(case: &Case, registry: &Registry) -> BTreeMap<usize, ExpectedVerdict> {
+fn permitted_violations(case: &Case, registry: &Registry) -> Expected {
     let lab = Lab::quick(registry);
     let limits = Limits { states: None, deadline: Some(Instant::now() + SHRINKING / 6), ..Limits::default() };
     let violations = lab.violations(&case.question, &limits);
-    let permitted = violations.iter().filter(|other| lab.permitted(other).is_some()).chain([case]);
-    permitted.map(|case| (case.property, ExpectedVerdict::Fails)).collect()
+    let mut expected = Expected::default();
+    for violation in std::iter::once(case).chain(&violations) {
+        if let Some(when) = lab.permitted(violation) {
+            expected.verdicts.insert(violation.property, ExpectedVerdict::Fails);
+            expected.causes.insert(violation.property, vec![permitted_name(when)]);
+        }
+    }
+    expected
 }

@@ -5,6 +5,7 @@ mod audit;
 pub(crate) mod check;
 mod config_file;
 pub(crate) mod error;
+mod expectations;
 pub(crate) mod explore;
 pub(crate) mod export;
 mod findings;

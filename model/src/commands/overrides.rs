@@ -66,7 +66,7 @@ impl Overrides {
         for path in self.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.iter().flatten() {
             let file = ConfigFile::read(path)?;
             let custom = file.question().and_then(customize).map_err(|error| CliError::in_file(path, error))?;
-            let expected = file.expected(custom.subject.as_ref()).map_err(|error| CliError::in_file(path, error))?;
+            let expected = file.expected(&custom, registry).map_err(|error| CliError::in_file(path, error))?;
             for warning in file.warnings(&custom) {
                 warn(&format!("{}: {warning}", path.display()));
             }

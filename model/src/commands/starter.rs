@@ -1,7 +1,18 @@
-//! What the question file of a model's `starter` bounds guards, and one change that makes it fail.
+//! What the question file of a model's starter bounds guards, what it misses, and one change that makes it fail.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+
+use fencepost_fixtures::yaml;
 
 use crate::embedded::{Model, Starter};
+use crate::registry::STARTERS;
 use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
+
+/// For each `MODEL/BOUNDS`, the bugs of Kafka's history with which the question passes. `.ci/checks/starters.py` writes it.
+const MISSES: &str = include_str!("../../starters.yaml");
+const MISSES_PER_LINE: usize = 6;
 
 impl Starter {
     /// Returns `None` if the configuration has other bounds.
@@ -10,13 +21,25 @@ impl Starter {
         Model::named(custom.protocol).map(|model| &model.starter)
     }
 
-    /// The comment at the top of the file.
-    pub(super) fn introduction(&self) -> String {
-        format!(
+    /// The comment at the top of the file of the configuration `name`.
+    pub(super) fn introduction(&self, name: Name<'_>) -> String {
+        let mut out = format!(
             "# With the starter bounds and Kafka 4.4's rules, this question passes. One unsafe change violates {}:\n\
              #   fencepost-model check --config FILE {}\n\
-             # After you edit the file, try such a change again. If the question still passes, it guards nothing.\n\n",
+             # After you edit the file, try such a change again. If the question still passes, it guards nothing.\n",
             self.property, self.unsafe_change
-        )
+        );
+        let table: BTreeMap<String, Vec<String>> = yaml::from_checked_str(MISSES).expect("the built-in table is valid");
+        let misses_of = |bounds: &str| table.get(&format!("{}/{bounds}", name.protocol)).map_or(&[][..], Vec::as_slice);
+        let (misses, [.., latest]) = (misses_of(name.bounds), STARTERS);
+        out.push_str("# It misses the findings in Kafka 4.4, so run `hunt` too.");
+        out.push_str(if misses.is_empty() { "\n" } else { " It also misses these bugs of earlier releases:\n" });
+        for line in misses.chunks(MISSES_PER_LINE) {
+            let _ = writeln!(out, "#   {}", line.join(", "));
+        }
+        if misses_of(latest).len() < misses.len() {
+            let _ = writeln!(out, "# The bounds `{latest}` miss fewer.");
+        }
+        out + "\n"
     }
 }

@@ -1,18 +1,22 @@
-//! What a hunt exhausted, only sampled, and never enabled.
+//! What a hunt exhausted, only sampled, and never enabled, varied or checked.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
 
+use indexmap::IndexMap;
 use serde::Serialize;
+use serde_json::Value;
 
 use super::Hunt;
 use super::ladder::Ladder;
 use super::plan::Change;
+use super::searches::Searched;
+use crate::cause::Case;
 use crate::check::scope::{Unviolated, idleness};
 use crate::engine::events::Observed;
-use crate::engine::runs::Counted;
-use crate::engine::survey::Facts;
+use crate::engine::keys::text;
+use crate::engine::survey::{Facts, ones};
 use crate::registry::custom::Custom;
 use crate::render::check::scope;
 use crate::render::check::table::grouped;
@@ -22,7 +26,7 @@ use crate::render::check::table::grouped;
 pub(super) struct Tally {
     /// The states and the time of each exhausted configuration.
     exhausted: BTreeMap<String, (u64, Duration)>,
-    /// True if one of them had work or a fault.
+    /// True if one of them had the model's work.
     has_evidence: bool,
     samples: u64,
     walks: u64,
@@ -30,6 +34,13 @@ pub(super) struct Tally {
     enabled: BTreeSet<usize>,
     /// The violations, preconditions and left conditions of all searches.
     facts: Facts,
+    /// The number of properties in the design, whose bits `facts` has. Other bounds can add an optional one.
+    properties: usize,
+    /// The ids of the properties that some search exercised.
+    checked: BTreeSet<&'static str>,
+    /// The keys that had the same value in all searches. `None` before the first search.
+    constant: Option<IndexMap<String, Value>>,
+    pub(super) stored: StoredPaths,
     /// The properties that a lean search left out, one bit each.
     skipped: u64,
     /// The faults and the work of all searches, and of the exhausted ones.
@@ -39,16 +50,48 @@ pub(super) struct Tally {
     impossible: Option<Vec<&'static str>>,
 }
 
+/// What became of the stored counterexamples.
+#[derive(Clone, Copy, Default, Serialize)]
+pub(super) struct StoredPaths {
+    /// The paths whose bounds are valid with the pins.
+    pub(super) replayed: usize,
+    pub(super) violating: usize,
+    /// The searches in the bounds of the other paths.
+    pub(super) searched: usize,
+}
+
+/// Converts the bits of [`Facts`] between two numbers of properties. The conditions follow the properties.
+fn converted(bits: u64, from: usize, to: usize) -> u64 {
+    bits & ((1 << from.min(to)) - 1) | bits >> from << to
+}
+
 fn observed(custom: &Custom) -> Observed {
     custom.subject.observed().unwrap_or_default()
 }
 
 impl Tally {
-    /// Adds a search or a sample that has just ended.
-    pub(super) fn note(&mut self, custom: &Custom, levels: &[usize], facts: Facts) {
+    pub(super) fn new(design: &Custom) -> Self {
+        Self { properties: design.subject.properties().len(), ..Self::default() }
+    }
+
+    pub(super) fn enable(&mut self, levels: &[usize]) {
         self.enabled.extend((0..levels.len()).filter(|fault| levels[*fault] > 0));
-        self.facts.failed |= facts.failed;
-        self.facts.applied |= facts.applied;
+    }
+
+    /// Adds a stored path that still leads to its violation.
+    pub(super) fn note_stored(&mut self, case: &Case) {
+        self.stored.violating += 1;
+        self.note(&case.custom, Facts { failed: 1 << case.property, applied: 0 });
+    }
+
+    /// Adds a search or a sample that has just ended.
+    pub(super) fn note(&mut self, custom: &Custom, facts: Facts) {
+        let properties = custom.subject.properties();
+        self.facts.failed |= converted(facts.failed, properties.len(), self.properties);
+        self.facts.applied |= converted(facts.applied, properties.len(), self.properties);
+        self.checked.extend(ones(facts.failed | facts.applied).filter_map(|index| Some(properties.get(index)?.id)));
+        let first = || custom.bounds.iter().map(|key| (key.name.clone(), key.value.clone())).collect();
+        self.constant.get_or_insert_with(first).retain(|key, value| custom.bound(key).as_ref() == Some(value));
         let seen = observed(custom);
         if seen.faults.is_empty() {
             let impossible = custom.subject.impossible_faults();
@@ -59,21 +102,20 @@ impl Tally {
 
     /// Adds the search for a loss after `when`. It ran without the conditions that `design` has.
     pub(super) fn note_permitted(&mut self, searched: &Custom, design: &Custom, when: &str) {
-        let bits = (design.subject.properties().len()..).zip(design.subject.conditions());
+        let bits = (searched.subject.properties().len()..).zip(design.subject.conditions());
         let applied = bits.filter(|(_, condition)| condition.outside == when).map(|(bit, _)| 1 << bit).sum();
-        self.note(searched, &[], Facts { failed: 0, applied });
+        self.note(searched, Facts { failed: 0, applied });
     }
 
     /// The preconditions that no state has met yet, and the conditions that none has left.
-    pub(super) fn unmet(&self) -> u64 {
-        !self.facts.applied
+    pub(super) fn unmet(&self, custom: &Custom) -> u64 {
+        !converted(self.facts.applied, self.properties, custom.subject.properties().len())
     }
 
-    /// `skipped` has the properties that the search left out because it was lean.
-    pub(super) fn exhaust(&mut self, custom: &Custom, counted: &Counted, time: Duration, skipped: u64) {
+    pub(super) fn exhaust(&mut self, custom: &Custom, Searched { counted, time, skipped, .. }: &Searched) {
         self.skipped |= skipped;
         self.has_evidence |= idleness(custom.subject.as_ref(), counted).is_none();
-        self.exhausted.insert(custom.subject.name().to_owned(), (counted.progress.unique, time));
+        self.exhausted.insert(custom.subject.name().to_owned(), (counted.progress.unique, *time));
         self.in_exhausted.merge(observed(custom));
     }
 
@@ -108,10 +150,15 @@ pub(crate) struct Coverage {
     pub(super) never_enabled: Vec<String>,
     /// The faults that some search enabled, but in which they did not occur.
     pub(super) never_occurred: Vec<&'static str>,
+    /// The keys that had one value in all searches, as `KEY=VALUE`.
+    pub(super) never_varied: Vec<String>,
+    /// The names of the model's properties that no search exercised.
+    pub(super) never_checked: Vec<&'static str>,
+    pub(super) stored_paths: StoredPaths,
     occurred: Vec<&'static str>,
     not_checked: Vec<&'static str>,
     not_exercised: Vec<&'static str>,
-    /// True if an exhausted configuration had work or a fault.
+    /// True if an exhausted configuration had the model's work.
     #[serde(skip)]
     pub(super) has_evidence: bool,
     #[serde(skip)]
@@ -157,7 +204,10 @@ impl Coverage {
                 .map(|(_, name)| name.clone())
                 .collect::<Vec<_>>()
         };
-        let mut never = faults(&|fault| !tally.enabled.contains(&fault));
+        // The bounds of a stored path can also have a fault's keys.
+        let is_varied = |(key, _): &(String, String)| tally.constant.as_ref().is_some_and(|all| !all.contains_key(key));
+        let is_in_stored = |fault: usize| tally.stored.replayed > 0 && plan.faults[fault][0].0.iter().all(is_varied);
+        let mut never = faults(&|fault| !tally.enabled.contains(&fault) && !is_in_stored(fault));
         let off = rest.absent(&|fault| !fault.enabled).into_iter().chain(tally.impossible.iter().flatten().copied());
         for fault in plan.off.values().map(String::as_str).chain(off.map(|fault| -> &str { fault })) {
             never.extend((!never.iter().any(|known| known == fault)).then(|| fault.to_owned()));
@@ -171,7 +221,19 @@ impl Coverage {
         // A size that the pinned keys make invalid has neither exhausted nor open combinations.
         let sizes =
             plan.sizes.iter().enumerate().map(size).filter(|size| !size.combinations.is_empty() || !size.complete);
+        let constant = hunt.design.bounds.iter().filter_map(|key| {
+            let value = tally.constant.as_ref().map_or(Some(&key.value), |constant| constant.get(&key.name))?;
+            Some(format!("{}={}", key.name, text(value)))
+        });
+        // Only some configurations have an optional property.
+        let of_model = hunt.lab.registry.protocols.iter().filter(|entry| entry.name == hunt.design.protocol);
+        let all = of_model.flat_map(|entry| &entry.subjects).map(|one| &**one).chain([subject]);
+        let fullest = all.max_by_key(|one| one.properties().len()).unwrap_or(subject);
+        let unchecked = fullest.properties().into_iter().filter(|property| !tally.checked.contains(property.id));
         Self {
+            never_varied: constant.collect(),
+            never_checked: unchecked.map(|property| fullest.property_name(property.id)).collect(),
+            stored_paths: tally.stored,
             sizes: sizes.collect(),
             possible: [kinds, kinds * kinds.saturating_sub(1) / 2 + repeatable],
             exhausted: tally.exhausted.iter().map(|(name, (states, _))| (name.clone(), *states)).collect(),

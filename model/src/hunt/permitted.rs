@@ -2,12 +2,13 @@
 //!
 //! The property is switched off after such an event, so the other searches cannot find the loss. These walks check it anyway.
 
+use super::Hunt;
 use super::plan::Permit;
-use super::{Hunt, SAMPLE_STEPS};
-use crate::cause::repaired;
+use super::searches::{SAMPLE_STEPS, Task, internal};
+use super::triage::Care;
 use crate::engine::path::Indices;
 use crate::engine::simulate::Random;
-use crate::registry::custom::Question;
+use crate::registry::custom::{Custom, Question};
 
 impl Hunt<'_> {
     /// A setting whose loss has no entry yet.
@@ -18,20 +19,31 @@ impl Hunt<'_> {
         random.choose(open.len()).map(|index| open[index])
     }
 
-    pub(super) fn seek_permitted(&self, permit: &Permit, question: &Question, levels: &[usize], random: &mut Random) {
+    pub(super) fn seek_permitted<'h>(
+        &'h self,
+        permit: &'h Permit,
+        question: &Question,
+        mut random: Random,
+    ) -> Task<'h> {
         let fixes = self.fixes(&|_, _| false);
-        self.sample(question, &fixes, None, levels, random);
-        let own = Question { unconditional: true, ..question.clone() };
-        let custom = self.lab.registry.customize(&repaired(&own, &fixes)).expect("the conditions can be dropped");
-        let Some(internal) = custom.subject.internal() else { return };
-        let property = custom.subject.find_property(&permit.property).expect("the plan names a property");
-        let sample = internal.sample(&Indices(vec![0]), random, SAMPLE_STEPS, 0, &self.options.limits);
-        let case =
-            sample.violations.get(&property).and_then(|path| self.lab.case(own, property, &internal.script(path)));
-        let entry = case.filter(|case| self.lab.permitted(case).is_some()).and_then(|case| self.examine(case, &[]));
-        if let Some(entry) = entry.filter(|entry| entry.cause.permitted() == Some(&permit.when)) {
-            self.work().tally.note_permitted(&entry.case.custom, &self.design, &permit.when);
-            self.record(entry);
+        // The same faults can also violate the properties that stay on.
+        if random.choose(2) == Some(0) {
+            return self.sample(question, fixes, None, Vec::new(), random);
         }
+        let own = Question { unconditional: true, ..question.clone() };
+        let (_, custom) = self.with_fixes(&own, &fixes);
+        let property = custom.subject.find_property(&permit.property).expect("the plan names a property");
+        let search = move |custom: &Custom| {
+            let sample = internal(custom).sample(&Indices(vec![0]), &mut random, SAMPLE_STEPS, 0, &self.limits);
+            self.lab.case(own, property, &internal(custom).script(sample.violations.get(&property)?))
+        };
+        Task::new(custom, self.sample_time(), search, move |_, case| {
+            let permitted = case.filter(|case| self.lab.permitted(case).is_some());
+            let entry = permitted.and_then(|case| self.examine(case, &[], Care::Full));
+            if let Some(entry) = entry.filter(|entry| entry.cause.permitted() == Some(&permit.when)) {
+                self.work().tally.note_permitted(&entry.case.custom, &self.design, &permit.when);
+                self.record(entry);
+            }
+        })
     }
 }

@@ -6,12 +6,15 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use crate::embedded::Model;
+use crate::engine::effort::Prices;
 use crate::engine::keys::{About, text};
 use crate::engine::simulate::Random;
 use crate::registry::custom::{Custom, Question, key_and_value};
 
 /// No model has more brokers or members.
 const MOST_NODES: u8 = 5;
+/// For a protocol without a file.
+const USUAL_PRICES: Prices = Prices { successor_ns: 400, diagram_ns: 80, step_ns: 1000, question_ns: 100_000 };
 
 /// Keys and their new values.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize)]
@@ -70,6 +73,9 @@ pub(super) struct Plan {
     /// The keys that permit a loss. After [`Plan::new`], only those that the user has switched on.
     pub(super) permits: IndexMap<String, Permit>,
     fixed: Vec<String>,
+    /// The findings that the fixed variant has, although a rule removes them.
+    pub(super) remaining: Vec<String>,
+    prices: Option<Prices>,
 }
 
 /// The loss that a setting permits.
@@ -116,7 +122,7 @@ impl Plan {
 
     /// Raises a size as far as the pins need: by their entries in `raises`, and then by more brokers or members until it is
     /// valid. If that fails, it stays as it is.
-    fn raised(
+    pub(super) fn raised(
         &self,
         size: &Change,
         general: &Custom,
@@ -138,6 +144,10 @@ impl Plan {
             .flat_map(|key| (2..=MOST_NODES).map(|count| (key.clone(), count.to_string())));
         let larger = nodes.map(|nodes| raise(effective.clone(), &nodes));
         std::iter::once(effective.clone()).chain(larger).find(is_valid).unwrap_or_else(|| size.clone())
+    }
+
+    pub(super) fn prices(&self) -> Prices {
+        self.prices.unwrap_or(USUAL_PRICES)
     }
 
     fn stored(protocol: &str) -> Option<Self> {

@@ -5,7 +5,8 @@ use std::fmt::Write;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 use serde_json::{Value, json};
 
-use super::coverage::{Coverage, Size};
+use super::base::Regression;
+use super::coverage::{Coverage, Size, StoredPaths};
 use super::{Entry, Outcome};
 use crate::cause::{Case, Cause};
 use crate::check::verdict::Answer;
@@ -42,7 +43,7 @@ pub(crate) fn found(entry: &Entry) -> (String, Value) {
 
 fn headline(outcome: &Outcome) -> String {
     let new = outcome.entries.iter().filter(|entry| entry.is_new()).count();
-    let permitted = outcome.entries.iter().filter(|entry| entry.cause.permitted().is_some()).count();
+    let permitted = outcome.entries.iter().filter(|entry| entry.cause.permitted().is_some() && !entry.is_new()).count();
     let mut found = match outcome.entries.len() - permitted {
         0 => "no violation".to_owned(),
         1 => format!("1 cause ({new} new)"),
@@ -56,21 +57,26 @@ fn headline(outcome: &Outcome) -> String {
     let cut = outcome.cut.as_ref().map(|cut| format!(" Cut short: {cut}."));
     let untested = outcome.conclusion().untested(&outcome.design).map(|advice| format!(" NOTHING TESTED: {advice}"));
     let problem = cut.or(untested).unwrap_or_default();
-    format!("{}: {found} in {:.0} s, with seed {}.{problem}", outcome.design, outcome.seconds, outcome.seed)
+    let length = match outcome.effort {
+        Some(effort) => format!("with effort {} and", effort.as_secs()),
+        None => format!("in {:.0} s, with", outcome.seconds),
+    };
+    format!("{}: {found} {length} seed {}.{problem}", outcome.design, outcome.seed)
 }
 
-fn title(Entry { cause, case, .. }: &Entry) -> String {
+fn title(Entry { cause, case, regression, .. }: &Entry) -> String {
     let property = case.custom.subject.property_name(case.property_id());
-    match cause {
+    let title = match cause {
         Cause::Finding(finding) => format!("Known finding {}: {}", finding.name, finding.title),
         Cause::FixedInKafka(bug, _) => format!("Kafka bug {}: {}", bug.label(), bug.title),
         Cause::Limit(limit) => limit.title(),
         Cause::Permitted(when) => format!("Permitted by the settings: {property} is violated {when}"),
         Cause::Design(_) | Cause::Several | Cause::Unknown => format!("NEW: {property} is violated"),
-    }
+    };
+    if regression.is_some() && !cause.is_new() { format!("NEW in this design: {title}") } else { title }
 }
 
-fn details(Entry { cause, case, needs_fixes }: &Entry, program: &str) -> String {
+fn details(Entry { cause, case, needs_fixes, regression, .. }: &Entry, program: &str) -> String {
     let (subject, id, steps) = (&case.custom.subject, case.property_id(), case.path.steps());
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };
     let mut sentences = vec![format!("{} fails in {steps} steps{length}.", subject.property_title(id))];
@@ -83,15 +89,21 @@ fn details(Entry { cause, case, needs_fixes }: &Entry, program: &str) -> String 
     sentences.extend(match cause {
         Cause::Several => Some("It disappears only if several rules change.".to_owned()),
         Cause::Permitted(_) => Some("The protocol does not promise the property there.".to_owned()),
-        Cause::Unknown if !case.custom.rules.is_empty() => Some("The fixed variant has it too.".to_owned()),
+        Cause::Unknown if regression.is_none() && !case.custom.rules.is_empty() => {
+            Some("The fixed variant has it too.".to_owned())
+        }
         _ => cause.repair().map(|repair| format!("It disappears {repair}.")),
     });
+    sentences.extend(regression.map(|regression| match regression {
+        Regression::NotInBase => "Without your rules and mutant, these steps do not violate the property.".to_owned(),
+        Regression::ClaimedFixed => "The fixed variant is meant to remove this cause.".to_owned(),
+    }));
     let limit = cause.similar_limit(case);
     sentences.extend(limit.map(|limit| format!("That may only delay a known limit: {}", limit.cause)));
     sentences.extend(needs_fixes.then(|| "It was seen only after other causes were fixed.".to_owned()));
     // A new cause has no page, so its own path must be visible.
     let mut own_steps = String::new();
-    if cause.is_new() && !case.shortest {
+    if (cause.is_new() || regression.is_some()) && !case.shortest {
         sentences.push(
             "The command prints a shortest violation, whose cause can differ from that of these steps.".to_owned(),
         );
@@ -117,13 +129,24 @@ fn coverage(outcome: &Outcome) -> String {
         only_sampled,
         never_enabled,
         never_occurred,
+        never_varied,
+        never_checked,
+        stored_paths: StoredPaths { replayed, violating, searched },
         warnings,
         gaps,
         ..
     } = &outcome.coverage;
     let fixes = outcome.entries.iter().any(|entry| entry.cause.repair().is_some());
-    let mut out = format!(
-        "Exhausted {} configurations with {} states{}:\n",
+    let mut out = String::new();
+    if *replayed > 0 {
+        let _ = writeln!(
+            out,
+            "Stored counterexamples: {replayed} replayed, {violating} still failing; {searched} brief searches in the others' bounds."
+        );
+    }
+    let _ = writeln!(
+        out,
+        "Exhausted {} configurations with {} states{}:",
         grouped(exhausted.len() as u64),
         grouped(exhausted.values().fold(0, |sum, states| states.saturating_add(sum))),
         if fixes { ", mostly with the fixes above" } else { "" },
@@ -157,6 +180,12 @@ fn coverage(outcome: &Outcome) -> String {
     if !never_occurred.is_empty() {
         out += &wrapped("Enabled, but never occurred:", 2, never_occurred.iter().map(ToString::to_string));
     }
+    if !never_varied.is_empty() {
+        out += &wrapped("Never varied:", 2, never_varied.iter().cloned());
+    }
+    if !never_checked.is_empty() {
+        out += &wrapped("Never checked:", 2, never_checked.iter().map(ToString::to_string));
+    }
     if !gaps.is_empty() {
         let _ = write!(out, "Properties:\n{gaps}");
     }
@@ -177,6 +206,7 @@ pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
         "cut_by": outcome.cut,
         "untested": conclusion.untested(&outcome.design),
         "seconds": outcome.seconds,
+        "effort": outcome.effort.map(|effort| effort.as_secs()),
         "seed": outcome.seed,
         "exit_code": conclusion.exit_code(),
     });
@@ -238,6 +268,8 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
         "shortest": shortest,
         "cause": entry.name(),
         "new": entry.is_new(),
+        "regression": entry.regression.is_some(),
+        "stored": entry.is_stored,
         "finding": entry.cause.reported_finding().map(|finding| finding.name),
         "kafka_bug": entry.cause.kafka_bug().map(|bug| &bug.id),
         "known_limit": entry.cause.limit().map(|limit| &limit.cause),
@@ -262,7 +294,13 @@ mod tests {
         let last = subject.narrate(&case.path).expect("a path").pop().expect("a step");
         for shortest in [true, false] {
             case.shortest = shortest;
-            let entry = Entry { cause: Cause::Unknown, case: case.clone(), needs_fixes: false };
+            let entry = Entry {
+                cause: Cause::Unknown,
+                case: case.clone(),
+                needs_fixes: false,
+                regression: None,
+                is_stored: false,
+            };
             assert_eq!(details(&entry, "fencepost-model").contains(&last), !shortest);
         }
     }

@@ -5,11 +5,14 @@
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
 use std::collections::HashMap;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use super::Hunt;
+use super::base::Regression;
 use super::plan::Change;
 use crate::cause::{Case, Cause, Limit, Repair, harm_rank, repaired, trigger_of};
+use crate::check::causes::{name, repair_name};
+use crate::engine::effort;
 use crate::engine::events::Observed;
 use crate::engine::limits::Limits;
 use crate::findings::{FINDINGS, Finding};
@@ -19,7 +22,16 @@ use crate::registry::names::Name;
 
 /// The time for the search that proves a counterexample shortest, if that needs the symbolic engine.
 const PROOF_TIME: Duration = Duration::from_secs(3);
+const BRIEF_TIME: Duration = Duration::from_millis(30);
 const FOLLOW_UPS: u32 = 150;
+
+/// How long to search for a smaller violation with the same cause.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Care {
+    Full,
+    /// For a stored path, which is short already.
+    Brief,
+}
 
 /// A cause, with the most harmful violation that was found for it.
 #[derive(Clone)]
@@ -28,6 +40,9 @@ pub(crate) struct Entry {
     pub(crate) case: Case,
     /// True if the violation was seen only with the fixes of other causes, and not in the user's design.
     pub(crate) needs_fixes: bool,
+    pub(crate) regression: Option<Regression>,
+    /// True if a stored path led to the violation.
+    pub(crate) is_stored: bool,
 }
 
 impl Entry {
@@ -46,7 +61,7 @@ impl Entry {
     }
 
     pub(crate) fn is_new(&self) -> bool {
-        self.cause.is_new()
+        self.cause.is_new() || self.regression.is_some()
     }
 
     /// The bounds that differ from the least ones.
@@ -67,25 +82,6 @@ impl Entry {
         let property = custom.subject.find_property(worst.properties[0]).ok()?;
         let is_worst = property == self.case.property;
         (!(is_worst && self.case.shortest) && self.cause.repair().is_some()).then_some(property)
-    }
-}
-
-fn name(cause: &Cause, case: &Case) -> String {
-    let property = case.custom.subject.property_name(case.property_id());
-    match cause {
-        Cause::Finding(finding) => finding.name.to_owned(),
-        Cause::FixedInKafka(bug, _) => bug.id.clone(),
-        Cause::Design(repair) => repair_name(repair),
-        Cause::Limit(limit) => limit.name(),
-        Cause::Permitted(when) => format!("permitted-{}", when.replace(|c: char| !c.is_alphanumeric(), "-")),
-        Cause::Several | Cause::Unknown => property.to_owned(),
-    }
-}
-
-fn repair_name(repair: &Repair) -> String {
-    match repair {
-        Repair::Mutant(mutant) => mutant.clone(),
-        Repair::Rule { key, .. } => format!("rule-{key}"),
     }
 }
 
@@ -180,9 +176,14 @@ impl Found {
         let name = name(guess, case);
         let known = self.entry(&name).is_some_and(|entry| entry.harm() <= (harm(guess, case), false));
         let certain = guess.repair().is_some_and(|repair| !self.hides_cause(&repair, &case.custom));
+        self.is_due(name, case) && !(known && certain)
+    }
+
+    /// Counts a violation. Returns true at ever longer intervals.
+    fn is_due(&mut self, name: String, case: &Case) -> bool {
         let repeats = self.repeats.entry((name, case.property)).or_default();
         *repeats += 1;
-        repeats.is_power_of_two() && !(known && certain)
+        repeats.is_power_of_two()
     }
 }
 
@@ -195,19 +196,61 @@ impl Hunt<'_> {
         self.repairs.iter().filter(|repair| is_found(repair) && !leave_out(&found, repair)).cloned().collect()
     }
 
-    /// Handles a violation that was found with the repairs in `applied`. Returns true if another known repair removes it.
-    pub(super) fn triage(&self, case: Case, applied: &[Repair]) -> bool {
-        let stops = |repair: &&Repair| !applied.contains(repair) && !self.lab.survives(&case, [*repair]);
-        let guess = match self.repairs.iter().find(stops) {
-            Some(repair) => Cause::of_repair(repair, &case),
-            None if self.lab.survives(&case, &self.repairs) => {
-                self.lab.permitted(&case).map_or_else(|| Cause::without_repair(&case), Cause::Permitted)
+    /// The likely cause of a violation that was found with the repairs in `applied`. It takes no search.
+    fn guess(&self, case: &Case, applied: &[Repair]) -> Cause {
+        let stops = |repair: &&Repair| !applied.contains(repair) && !self.lab.survives(case, [*repair]);
+        match self.repairs.iter().find(stops) {
+            Some(repair) => Cause::of_repair(repair, case),
+            None if self.lab.survives(case, &self.repairs) => {
+                self.lab.permitted(case).map_or_else(|| Cause::without_repair(case), Cause::Permitted)
             }
             None => Cause::Several,
-        };
+        }
+    }
+
+    /// Handles a violation on a stored path. `about` is the path's subject, if this is the path's own property.
+    pub(super) fn triage_stored(&self, case: Case, about: Option<&str>) {
+        // Several repairs can stop a finding's path, so its own goes first.
+        let fix = about.and_then(Finding::named).and_then(Repair::of);
+        let fix = fix.filter(|fix| self.repairs.contains(fix) && !self.lab.survives(&case, [fix]));
+        let guess = fix.map_or_else(|| self.guess(&case, &[]), |fix| Cause::of_repair(&fix, &case));
+        let guessed = name(&guess, &case);
+        if self.found().entry(&guessed).is_some_and(Entry::is_new) {
+            return;
+        }
+        if let Some(own) = self.beyond_base(&case) {
+            // The path of a rejected rule is the record of its harm, even if the base has a similar violation.
+            let is_rejected = about.is_some_and(|about| self.base.has_changed_to(about));
+            let added = if is_rejected { Some((self.lab.cause(&own), own)) } else { self.missing_in_base(&own) };
+            if let Some((cause, case)) = added {
+                return self.record_added(cause, case);
+            }
+        }
+        if about == Some(&guessed) {
+            self.record(self.entry(guess, case, &[], Care::Brief));
+        } else if self.found().entry(&guessed).is_none()
+            && (about.is_some() || self.found().is_due(format!("{guessed} on a stored path"), &case))
+            && let Some(entry) = self.examine(case, &[], Care::Brief)
+        {
+            self.record(entry);
+        }
+    }
+
+    /// Handles a violation that was found with the repairs in `applied`. Returns true if another known repair removes it.
+    pub(super) fn triage(&self, case: Case, applied: &[Repair]) -> bool {
+        let guess = self.guess(&case, applied);
+        let guessed = name(&guess, &case);
+        if !self.found().entry(&guessed).is_some_and(Entry::is_new)
+            && let Some(own) = self.beyond_base(&case)
+            && self.found().is_due(format!("{guessed} beyond the base"), &case)
+            && let Some((cause, case)) = self.missing_in_base(&own)
+            && !cause.is_new()
+        {
+            self.record_added(cause, case);
+        }
         let mut repair = guess.repair();
         if self.found().is_news(&guess, &case)
-            && let Some(entry) = self.examine(case, applied)
+            && let Some(entry) = self.examine(case, applied, Care::Full)
         {
             repair = entry.cause.repair();
             self.record(entry);
@@ -216,46 +259,68 @@ impl Hunt<'_> {
     }
 
     /// Shrinks and attributes a violation. Returns `None` if it adds nothing to the entries.
-    pub(super) fn examine(&self, case: Case, applied: &[Repair]) -> Option<Entry> {
+    pub(super) fn examine(&self, case: Case, applied: &[Repair], care: Care) -> Option<Entry> {
         let is_known = |cause: &Cause, case: &Case| {
             self.found().entry(&name(cause, case)).is_some_and(|entry| entry.harm() <= (harm(cause, case), false))
         };
         let lowered = self.lab.lowered(case);
         let cause = self.lab.cause(&lowered);
-        if is_known(&cause, &lowered) {
-            return None;
-        }
+        (!is_known(&cause, &lowered)).then(|| self.entry(cause, lowered, applied, care))
+    }
+
+    /// Searches for the smallest violation with this cause.
+    fn entry(&self, cause: Cause, lowered: Case, applied: &[Repair], care: Care) -> Entry {
         // The search may find a shorter violation with another cause. Then the original one is kept.
-        let same_cause = |other: &Case| name(&self.lab.cause(other), other) == name(&cause, other);
-        let mut case = Some(self.lab.shrunk(lowered.clone())).filter(same_cause).unwrap_or(lowered);
-        let time = if matches!(cause, Cause::Limit(Limit { fix: None, .. })) { PROOF_TIME / 10 } else { PROOF_TIME };
-        let limits = || Limits { states: None, deadline: Some(Instant::now() + time), ..self.lab.limits.clone() };
+        let same_cause = |other: &Case| {
+            let found = if care == Care::Full { self.lab.cause(other) } else { self.guess(other, &[]) };
+            name(&found, other) == name(&cause, other)
+        };
+        let proving = match (care, &cause) {
+            (Care::Brief, _) => BRIEF_TIME,
+            (Care::Full, Cause::Limit(Limit { fix: None, .. })) => PROOF_TIME / 10,
+            (Care::Full, _) => PROOF_TIME,
+        };
+        let (property, shrunk) = (lowered.property, (care == Care::Full).then(|| self.lab.shrunk(lowered.clone())));
+        let mut case = shrunk.filter(same_cause).unwrap_or(lowered);
+        let limits = Limits { states: None, ..self.lab.limits.clone() };
+        let searched = |question| effort::within(proving, || self.lab.searched(question, property, &limits));
         // The configuration should name the user's own design, and not the repairs of other causes. They stay only if
         // another cause has a shorter violation in these bounds, which `show` would print instead.
-        let own =
-            Question { base: self.question.base.clone(), rules: self.question.rules.clone(), ..case.question.clone() };
+        let own = self.own(&case.question);
         let mut needs_fixes = false;
         if !(case.shortest && applied.is_empty()) {
-            case = match self.lab.searched(own.clone(), case.property, &limits()) {
+            case = match searched(own.clone()) {
                 Some(shortest) if same_cause(&shortest) => shortest,
-                Some(_) if case.shortest => case,
-                Some(_) => self
-                    .lab
-                    .searched(repaired(&own, applied), case.property, &limits())
-                    .filter(same_cause)
-                    .unwrap_or(case),
+                Some(_) if case.shortest || applied.is_empty() => case,
+                None if applied.is_empty() => case,
+                Some(_) => searched(repaired(&own, applied)).filter(same_cause).unwrap_or(case),
                 None => self.lab.moved(&case, own).filter(same_cause).unwrap_or_else(|| {
                     needs_fixes = true;
                     case
                 }),
             };
         }
-        Some(Entry { cause, case, needs_fixes })
+        let regression = (!needs_fixes && self.is_claimed_fixed(&cause)).then_some(Regression::ClaimedFixed);
+        Entry { cause, case, needs_fixes, regression, is_stored: false }
+    }
+
+    /// Enters a violation that the base does not have.
+    fn record_added(&self, cause: Cause, case: Case) {
+        let smaller = self.entry(cause.clone(), case.clone(), &[], Care::Brief).case;
+        let case = if self.beyond_base(&smaller).is_some() { smaller } else { case };
+        self.record(Entry {
+            cause,
+            case,
+            needs_fixes: false,
+            regression: Some(Regression::NotInBase),
+            is_stored: false,
+        });
     }
 
     pub(super) fn record(&self, entry: Entry) {
         let (mut found, name) = (self.found(), entry.name());
-        if found.entry(&name).is_some_and(|known| known.harm() <= entry.harm()) {
+        let rank = |entry: &Entry| (!entry.is_new(), entry.harm());
+        if found.entry(&name).is_some_and(|known| rank(known) <= rank(&entry)) {
             return;
         }
         found.entries.retain(|known| known.name() != name);

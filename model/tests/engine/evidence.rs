@@ -26,7 +26,7 @@ fn a_question_without_work_or_a_fault_fails_in_every_model() {
     for model in ["replication", "controller", "gaps", "tiering", "compaction", "fencing", "classic", "consumer"] {
         write(&folder, "idle.yaml", &format!("configuration: {model}/4.4/general"));
         expect(&folder, &format!("check --config idle.yaml {REPORTS}"), 2, &["NOTHING TESTED", "--print-config"]);
-        assert_red(&folder, 2, "no fault occurred");
+        assert_red(&folder, 2, "bounds that allow that work");
     }
 }
 
@@ -48,11 +48,16 @@ fn a_sample_needs_evidence_in_its_own_steps() {
 }
 
 #[test]
-fn work_a_fault_a_violation_or_a_stated_coverage_is_evidence() {
+fn work_a_violation_or_a_decided_expectation_is_evidence() {
     let folder = Folder::new();
     for (question, code) in [
         (BUSY, 0),
-        ("replication/fixed/general:crashes=1,0", 0),
+        ("replication/fixed/general:crashes=1,0", 2),
+        ("fencing/no-fencing/general:sessions=1", 2),
+        ("fencing/fixed/general:leaves=1", 0),
+        ("tiering/fixed/empty-tier", 0),
+        ("tiering/fixed/empty-tier:deletions=0", 2),
+        ("fencing/fixed/general:targets=1\nexpect: {one-owner-per-partition: holds unconditionally}", 0),
         ("fencing/fixed/general:outside=1:max_size=1", 1),
         ("fencing/fixed/general\nexpect: {no-zombie-commit: not exercised}", 0),
         ("fencing/fixed/general\nexpect: {no-zombie-commit: not violated}", 2),
@@ -66,17 +71,17 @@ fn work_a_fault_a_violation_or_a_stated_coverage_is_evidence() {
 }
 
 #[test]
-fn a_hunt_without_a_violation_must_exhaust_a_search_with_work_or_a_fault() {
+fn a_hunt_without_a_violation_must_exhaust_a_search_with_work() {
     let folder = Folder::new();
     let keys = expect(&folder, "check classic/fixed/general --print-config", 0, &[]);
     let bounds = keys.split("\nset:\n").nth(1).expect("bounds").lines().take_while(|line| !line.starts_with("rules"));
     let pinned = bounds.filter_map(|line| line.split('#').next()?.trim().split_once(": "));
     let pinned: String = pinned.flat_map(|(key, value)| [" --set ", key, "=", value.trim()]).collect();
     let hunt = format!("hunt classic/fixed{pinned} --threads 1 {REPORTS}");
-    expect(&folder, &format!("{hunt} --time-limit 1"), 2, &["Raise --time-limit"]);
-    assert_red(&folder, 2, "No search with work or a fault was exhausted");
+    expect(&folder, &format!("{hunt} --set sessions=1 --time-limit 1"), 2, &["Raise --time-limit"]);
+    assert_red(&folder, 2, "No search with the model");
     // The hunt's own time limit loses nothing.
-    expect(&folder, &format!("{hunt} --set commits=1 --time-limit 2"), 0, &["no violation"]);
+    expect(&folder, &format!("{hunt} --set commits=1 --no-stored-paths --time-limit 2"), 0, &["no violation"]);
 }
 
 #[test]

@@ -5,15 +5,15 @@ use serde_json::Value;
 use crate::program::Folder;
 use crate::questions::{expect, read};
 
-fn entry(folder: &Folder, cause: &str) -> Value {
+pub(crate) fn entry(folder: &Folder, cause: &str) -> Value {
     let report = folder.report();
     let found = report["verdicts"].as_array().expect("a list").iter().find(|entry| entry["cause"] == cause);
     found.unwrap_or_else(|| panic!("no entry for {cause} in {report}")).clone()
 }
 
-/// Hunts for one second without a violation. On a busy machine, that may exhaust no search with work or a fault.
+/// Hunts briefly without a violation. That may exhaust no search with the model's work.
 pub(crate) fn hunt_briefly(folder: &Folder, arguments: &str) -> String {
-    let (code, text) = folder.run(&format!("{arguments} --time-limit 1"));
+    let (code, text) = folder.run(&format!("{arguments} --effort 1"));
     assert_eq!(code, if text.contains("NOTHING TESTED") { 2 } else { 0 }, "{text}");
     text
 }
@@ -21,7 +21,7 @@ pub(crate) fn hunt_briefly(folder: &Folder, arguments: &str) -> String {
 #[test]
 fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     let folder = Folder::new();
-    let flags = "--time-limit 600 --report r.json --junit j --markdown m --save saved";
+    let flags = "--no-stored-paths --time-limit 600 --report r.json --junit j --markdown m --save saved";
     let hunt = format!("hunt fencing/fixed+revoked-at-once --until revoked-at-once {flags}");
     let text = expect(&folder, &hunt, 1, &["NEW", "without the mutant revoked-at-once", "Never enabled"]);
     // Besides the numbered entry of the result, the cause is printed as soon as it is found.
@@ -92,7 +92,7 @@ fn a_hunt_starts_with_the_smallest_size_that_its_pins_allow() {
     let folder = Folder::new();
     let mutant = "full-truncation-keeps-high-watermark";
     let hunt = format!("hunt gaps/fixed+{mutant} --set min.insync.replicas=2 --until {mutant} --time-limit 600");
-    expect(&folder, &format!("{hunt} --threads 1 --report r.json"), 1, &[]);
+    expect(&folder, &format!("{hunt} --no-stored-paths --report r.json"), 1, &[]);
     let coverage = folder.report()["coverage"].take();
     let exhausted = coverage["exhausted"].as_object().expect("a map");
     assert!(!exhausted.is_empty() && exhausted.keys().all(|name| !name.contains("brokers=")), "{coverage}");
@@ -161,7 +161,7 @@ fn a_seek_that_cancels_the_validation_after_a_restart_is_a_known_limit() {
 #[test]
 fn a_mutant_is_found_although_the_fix_of_another_cause_disables_it() {
     let hunt = "hunt consumer/list-offsets-epoch+lists-current-epoch --until lists-current-epoch --time-limit 600";
-    expect(&Folder::new(), &format!("{hunt} --threads 1"), 1, &["lists-current-epoch."]);
+    expect(&Folder::new(), &format!("{hunt} --no-stored-paths"), 1, &["lists-current-epoch."]);
 }
 
 #[test]

@@ -14,6 +14,7 @@ mod evidence;
 mod export;
 mod faults;
 mod findings;
+mod guard;
 mod hunt;
 mod lean;
 mod listing;

@@ -1,5 +1,7 @@
 //! The question file that a new user starts from guards something.
 
+use fencepost_model::engine::limits::{Limits, Silent};
+use fencepost_model::registry::Registry;
 use serde_json::{Value, json};
 
 use crate::program::Folder;
@@ -8,7 +10,7 @@ use crate::questions::{expect, read};
 /// Checks the printed file, and returns the unsafe change that it names.
 fn guards_its_property(protocol: &str) -> String {
     let folder = Folder::new();
-    expect(&folder, &format!("check {protocol}/kafka-4.4/starter --print-config > q.yaml"), 0, &[]);
+    expect(&folder, &format!("check {protocol}/kafka-4.4/starter-2 --print-config > q.yaml"), 0, &[]);
     let file = read(&folder, "q.yaml");
     assert!(file.contains("\nunconditional: true\n"), "{file}");
     let (_, change) = file.lines().find_map(|line| line.split_once("--config FILE ")).expect("an unsafe change");
@@ -51,4 +53,26 @@ fn only_the_starter_bounds_are_unconditional_unless_the_name_says_otherwise() {
     expect(&folder, &format!("check {lenient} --print-config"), 0, &["\nunconditional: false\n"]);
     let general = expect(&folder, "check consumer/kip-320/general --print-config", 0, &["\nunconditional: false\n"]);
     assert!(general.ends_with("expect:\n"), "{general}");
+}
+
+#[test]
+fn the_starters_reject_the_designs_before_the_five_kips() {
+    let registry = Registry::shipped();
+    for (design, property) in [
+        ("replication/high-watermark", "isr-has-committed"),
+        ("replication/kip-101", "isr-has-committed"),
+        ("replication/kip-279", "isr-has-committed"),
+        ("consumer/no-epoch", "no-zombie-read"),
+        ("compaction/segment-mtime", "delete-retention-honoured"),
+        ("fencing/kafka-4.2", "owner-commit-accepted"),
+    ] {
+        let subject = registry.resolve(&format!("{design}/starter-2")).expect("a configuration");
+        let found = subject.shortest(subject.find_property(property).expect("a property"), &Limits::default(), &Silent);
+        assert!(found.path.is_some(), "{design}");
+    }
+}
+
+#[test]
+fn the_first_starter_names_what_it_misses() {
+    expect(&Folder::new(), "check replication/4.4/starter --print-config", 0, &["KIP-279", "`starter-2` miss fewer"]);
 }

@@ -72,14 +72,14 @@ impl Limits {
         })
     }
 
-    /// Checks only the signal and the clock, which is cheap.
+    /// Checks only the signal, the clock and the counted work, which is cheap.
     #[doc(hidden)]
     #[must_use]
     pub fn stopped(&self) -> Option<Cut> {
         if self.interrupted.load(Ordering::Relaxed) {
             return Some(Cut::Interrupted);
         }
-        self.deadline.filter(|deadline| Instant::now() >= *deadline).map(|_| Cut::Time)
+        self.deadline.filter(|deadline| Instant::now() >= *deadline).map(|_| Cut::Time).or_else(super::effort::used_up)
     }
 
     /// Checks only the state limit.

@@ -7,6 +7,8 @@ pub mod comparison;
 pub mod condition;
 pub mod distributed;
 #[doc(hidden)]
+pub mod effort;
+#[doc(hidden)]
 pub mod events;
 pub mod goals;
 pub mod keys;

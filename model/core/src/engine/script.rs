@@ -63,6 +63,7 @@ fn follow<P: Exported>(
     let (mut state, mut taken, mut path, mut enabled) = (world.initial(), Vec::new(), Indices(vec![0]), Vec::new());
     let mut actions = actions.iter();
     while holds(world, &state) {
+        super::effort::spend(1, |prices| prices.step_ns);
         enabled.clear();
         world.actions(&state, &mut enabled);
         let index = actions.find_map(|action| {

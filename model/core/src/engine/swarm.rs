@@ -148,5 +148,6 @@ pub(crate) fn sample<P: Protocol>(
         taken += path.0.len() - kept;
         sample.walks += 1;
     }
+    super::effort::spend(taken as u64, |prices| prices.step_ns);
     sample
 }

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use super::tunable::Tunable;
-use super::{GENERAL, STARTER};
+use super::{GENERAL, STARTERS};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 
 /// Scenarios in the order of the report. The default value of `Mutant` means none.
@@ -57,8 +57,9 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
     }
 
     /// Adds bounds with work and faults in which `kafka`, the variant of the latest release, violates nothing.
-    pub(super) fn with_starter(mut self, kafka: &'static str, bounds: B) -> Self {
-        self.add(Tier::Full, STARTER, bounds).about("work and faults; start a question file here").under(&[kafka]);
+    pub(super) fn with_starters(mut self, kafka: &'static str, [first, latest]: [B; 2]) -> Self {
+        self.add(Tier::Full, STARTERS[0], first).about("work and faults, for stored question files").under(&[kafka]);
+        self.add(Tier::Full, STARTERS[1], latest).about("work and faults; start a question file here").under(&[kafka]);
         self
     }
 
@@ -83,7 +84,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
             let name = format!("{}/{name}", P::NAME);
             P::validate(&protocol.bounds(), P::Mutant::from(mutant))
                 .unwrap_or_else(|problem| panic!("{name}: {problem}"));
-            let protocol = if scenario.name == STARTER { protocol.without_conditions() } else { protocol };
+            let protocol = if STARTERS.contains(&scenario.name) { protocol.without_conditions() } else { protocol };
             Configuration { name, tier, reason, walks: scenario.walks, protocol }
         };
         let mut configurations = Vec::new();

@@ -14,7 +14,7 @@ use super::release::{self, Release, Returned};
 use super::shipped::Shipped;
 use super::tables::Tables;
 use super::typed::Typed;
-use super::{Entry, GENERAL, Registry, STARTER, Subject, UnknownName};
+use super::{Entry, GENERAL, Registry, STARTERS, Subject, UnknownName};
 use crate::engine::keys::{ANY_NAME, About, Key, text};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::engine::survey::StateSpace;
@@ -101,7 +101,7 @@ impl Question {
     /// A name with these bounds is unconditional unless it says otherwise.
     #[must_use]
     pub fn has_starter_bounds(&self) -> bool {
-        Name::of(&self.base).bounds == STARTER
+        STARTERS.contains(&Name::of(&self.base).bounds)
     }
 }
 
@@ -123,6 +123,7 @@ impl Registry {
         if let Some(Walks { steps, .. }) = question.walks.filter(|walks| walks.steps > MAX_WALK_STEPS) {
             return Err(QuestionError::Invalid(format!("a walk has at most {MAX_WALK_STEPS} steps, not {steps}")));
         }
+        crate::engine::effort::spend(1, |prices| prices.question_ns);
         let mut custom = self.with_changes(question)?;
         if question.unconditional && !custom.subject.conditions().is_empty() {
             let suffix = if question.has_starter_bounds() { "" } else { ":unconditional=true" };

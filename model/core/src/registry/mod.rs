@@ -19,6 +19,8 @@ use std::sync::Arc;
 
 use fencepost_fixtures::KafkaError;
 
+#[doc(hidden)]
+pub use self::internal::Internal;
 pub use self::names::{UnknownName, matches};
 #[doc(hidden)]
 pub use self::shorthand::variant_of_release;
@@ -27,7 +29,7 @@ use self::typed::Typed;
 use crate::engine::protocol::{Exported, Goal};
 use crate::engine::survey::{Reads, StateSpace};
 #[doc(hidden)]
-pub use crate::protocols::{GENERAL, STARTER};
+pub use crate::protocols::{GENERAL, STARTER, STARTERS};
 
 /// A registered protocol.
 #[expect(clippy::exhaustive_structs, reason = "released")]

@@ -16,6 +16,7 @@ use super::space::{Expand, Facts, Key, LabelSets, StepAt, Successors, narrow};
 use super::tree::{Branches, ones};
 use super::visited::{Mixed, SHARDS, Shard};
 use super::{Request, Survey};
+use crate::engine::effort;
 use crate::engine::limits::{Cut, Progress};
 
 /// States per task: few enough for their successors to stay in the processor's cache.
@@ -87,7 +88,9 @@ pub(super) fn run<'a, N: Clone + Send>(
             worker.labels.wanted = survey.tree.states() < request.label_states;
         }
         let batch = take_batch(&mut level, &mut tasks, &mut expanded, threads);
-        survey.progress.generated += process(batch, &mut workers[..threads], &mut shards);
+        let generated = process(batch, &mut workers[..threads], &mut shards);
+        survey.progress.generated += generated;
+        effort::spend(generated, |prices| prices.successor_ns);
         if let Some(spare) = spare {
             spare.fetch_add(borrowed, Ordering::Relaxed);
         }

@@ -1,6 +1,7 @@
 //! What the search does between units of work: it enforces the limits, and gives the breadth-first search its turns.
 
 use super::{Search, Stop};
+use crate::engine::effort;
 use crate::engine::limits::{Cut, resident_bytes};
 
 /// The work between two checks of the limits. It takes about two milliseconds.
@@ -28,6 +29,7 @@ impl Search<'_> {
     #[cold]
     fn watch(&mut self) -> Result<(), Stop> {
         self.observer.progress(self.progress);
+        effort::spend(WATCH_WORK, |prices| prices.diagram_ns);
         let cut = self.limits.stopped().or(self.limits.exceeded(self.progress.unique));
         cut.map_or(Ok(()), |cut| Err(Stop::Cut(cut)))?;
         self.make_room()?;

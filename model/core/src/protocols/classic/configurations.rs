@@ -96,7 +96,9 @@ fn planted(list: &mut List) {
 }
 
 pub(super) fn scenarios() -> List {
-    List::of(KAFKA, &[designs, planted]).with_general(Bounds::IDLE).with_starter(KAFKA, Bounds { sessions: 1, ..EAGER })
+    List::of(KAFKA, &[designs, planted])
+        .with_general(Bounds::IDLE)
+        .with_starters(KAFKA, [Bounds { sessions: 1, ..EAGER }; 2])
 }
 
 impl Catalogue for Classic {

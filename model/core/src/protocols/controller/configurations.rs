@@ -118,7 +118,7 @@ fn planted(list: &mut List) {
 
 pub(super) fn scenarios() -> List {
     let starter = with("down=C:writes=1:crashes=1:lossy=true:stops=1");
-    List::of(FIXED, &[designs, planted]).with_general(Bounds::idle()).with_starter(KAFKA, starter)
+    List::of(FIXED, &[designs, planted]).with_general(Bounds::idle()).with_starters(KAFKA, [starter; 2])
 }
 
 impl Catalogue for Controller {

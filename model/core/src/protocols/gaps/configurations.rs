@@ -108,7 +108,7 @@ fn planted(list: &mut List) {
 }
 
 pub(super) fn scenarios() -> List {
-    List::of(FIXED, &[designs, planted]).with_general(Bounds::IDLE).with_starter(KAFKA, STARTER)
+    List::of(FIXED, &[designs, planted]).with_general(Bounds::IDLE).with_starters(KAFKA, [STARTER; 2])
 }
 
 impl Catalogue for Gaps {

@@ -175,7 +175,7 @@ fn planted(list: &mut List) {
 }
 
 pub(super) fn scenarios() -> List {
-    List::of(FIXED, &[designs, limits, planted]).with_general(Bounds::IDLE).with_starter(KAFKA, STARTER)
+    List::of(FIXED, &[designs, limits, planted]).with_general(Bounds::IDLE).with_starters(KAFKA, [STARTER; 2])
 }
 
 fn bugs(mutants: &[Mutant]) -> Bugs {

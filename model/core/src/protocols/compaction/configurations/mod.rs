@@ -58,6 +58,8 @@ const STARTER: Bounds = Bounds {
     replays: true,
     ..Bounds::BASE
 };
+/// With a third roll, a tombstone can first be cleaned in an old segment (KIP-534). The high watermark also lags.
+const STARTER_2: Bounds = Bounds { rolls: 3, lagging: true, unkeyed: true, clock: 2, retention: 1, ..STARTER };
 
 impl Catalogue for Compaction {
     fn configurations() -> Vec<Configuration<Self>> {
@@ -71,7 +73,7 @@ impl Catalogue for Compaction {
             scenarios::larger,
             mutant::scenarios,
         ];
-        let list = List::of(ORACLE, &groups).with_general(GENERAL).with_starter("kafka-4.4", STARTER);
+        let list = List::of(ORACLE, &groups).with_general(GENERAL).with_starters("kafka-4.4", [STARTER, STARTER_2]);
         let mut configurations = list.configurations(model);
         let added = AddedList::of(ORACLE, &[scenarios::snapshots, scenarios::round_events, added::scenarios]);
         configurations.extend(added.configurations(added_model));

@@ -39,6 +39,8 @@ const STARTER: Bounds = Bounds {
     fails: 1,
     ..Bounds::BASE
 };
+/// Stale metadata can send the consumer back to the old leader, which only a leader epoch prevents (KIP-320).
+const STARTER_2: Bounds = Bounds { stale: 1, late_hearing: true, ..STARTER };
 
 impl Catalogue for Consumer {
     fn configurations() -> Vec<Configuration<Self>> {
@@ -50,7 +52,10 @@ impl Catalogue for Consumer {
             scenarios::late_error,
             mutant::scenarios,
         ];
-        List::of(ORACLE, &groups).with_general(GENERAL).with_starter(KIP_320, STARTER).configurations(model)
+        List::of(ORACLE, &groups)
+            .with_general(GENERAL)
+            .with_starters(KIP_320, [STARTER, STARTER_2])
+            .configurations(model)
     }
 
     fn goals() -> Vec<Goal> {

@@ -37,7 +37,7 @@ const STARTER: Bounds = Bounds { targets: 1, sessions: 1, ..Bounds::BASE };
 impl Catalogue for Fencing {
     fn configurations() -> Vec<Configuration<Self>> {
         let groups = [scenarios::base, scenarios::larger, mutant::scenarios];
-        List::of(ORACLE, &groups).with_general(GENERAL).with_starter("kafka-4.4", STARTER).configurations(model)
+        List::of(ORACLE, &groups).with_general(GENERAL).with_starters("kafka-4.4", [STARTER; 2]).configurations(model)
     }
 
     fn goals() -> Vec<Goal> {

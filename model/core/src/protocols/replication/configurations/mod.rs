@@ -42,6 +42,17 @@ fn model<M: Into<AnyMutant<Mutant, AddedMutant>>>(
 const GENERAL: Bounds = Bounds { writes: [0; MAX_BROKERS], fenced: 0, ..Bounds::BASE };
 /// Both ISR members can be fenced while the third replica is still behind.
 const STARTER: Bounds = Bounds { elr: true, start: led_by(0, 0, 0b11), fences: 2, fenced: 0b11, ..Bounds::THREE };
+/// Both brokers write while the leader changes three times, so their logs diverge (KIP-101, KIP-279 and KIP-320). The first
+/// leader can be fenced before the other broker has joined the ISR.
+const STARTER_2: Bounds = Bounds {
+    start: led_by(0, 0, 0b1),
+    writes: [2, 1, 0, 0],
+    chosen: 3,
+    epochs: 3,
+    fences: 1,
+    fenced: 0b1,
+    ..Bounds::BASE
+};
 
 /// The configurations that [`Detailed`](super::Detailed) runs.
 pub(super) fn detailed() -> Vec<Configuration<Replication>> {
@@ -68,7 +79,7 @@ impl Catalogue for Replication {
             simulated::simulated,
             mutant::scenarios,
         ];
-        let list = List::of(ORACLE, &groups).with_general(GENERAL).with_starter(KAFKA, STARTER);
+        let list = List::of(ORACLE, &groups).with_general(GENERAL).with_starters(KAFKA, [STARTER, STARTER_2]);
         let mut configurations = list.configurations(model);
         configurations.extend(Scenarios::of(ORACLE, &[added::scenarios]).configurations(model));
         configurations

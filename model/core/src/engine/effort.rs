@@ -1,0 +1,59 @@
+//! Counts the work of the current thread, so that a hunt can share out its time without reading a clock.
+//!
+//! Each kind of work has a price, which is its usual duration. The sum is therefore a time, but it is the same on every
+//! machine. A thread that has set no prices counts nothing.
+
+use std::cell::Cell;
+use std::time::Duration;
+
+use serde::Deserialize;
+
+use super::limits::Cut;
+
+/// The usual duration of each kind of work.
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[expect(clippy::exhaustive_structs, reason = "hidden")]
+pub struct Prices {
+    /// A successor that the explicit search generates.
+    pub successor_ns: u64,
+    /// An operation on a decision diagram.
+    pub diagram_ns: u64,
+    /// A step of a walk, or of a path that is repeated.
+    pub step_ns: u64,
+    /// Building a configuration from a question.
+    pub question_ns: u64,
+}
+
+thread_local! {
+    static PRICES: Cell<Prices> = Cell::default();
+    static SPENT: Cell<Duration> = const { Cell::new(Duration::ZERO) };
+    static LIMIT: Cell<Duration> = const { Cell::new(Duration::MAX) };
+}
+
+/// Starts to count on this thread.
+pub fn set_prices(prices: Prices) {
+    PRICES.set(prices);
+}
+
+pub(crate) fn spend(count: u64, price: fn(Prices) -> u64) {
+    SPENT.set(SPENT.get() + Duration::from_nanos(count * price(PRICES.get())));
+}
+
+/// Returns the result of `work`, and its cost.
+pub fn measured<T>(work: impl FnOnce() -> T) -> (T, Duration) {
+    let (before, result) = (SPENT.get(), work());
+    (result, SPENT.get().saturating_sub(before))
+}
+
+/// Runs `work`. Its searches end with [`Cut::Time`] once it has cost `budget`.
+pub fn within<T>(budget: Duration, work: impl FnOnce() -> T) -> T {
+    let outer = LIMIT.replace(LIMIT.get().min(SPENT.get().saturating_add(budget)));
+    let result = work();
+    LIMIT.set(outer);
+    result
+}
+
+pub(crate) fn used_up() -> Option<Cut> {
+    (SPENT.get() >= LIMIT.get()).then_some(Cut::Time)
+}

@@ -1,0 +1,117 @@
+//! The causes that a question file expects, as in `fails because lost-ack`.
+//!
+//! A search finds only a property's shortest violation. If a rule removes its cause, the search therefore runs again with
+//! that rule, until no violation is left or a cause has no rule.
+
+#![expect(clippy::similar_names, reason = "a case has a cause")]
+
+use crate::bugs::Known;
+use crate::cause::{Case, Cause, Lab, Repair, repaired};
+use crate::engine::limits::{Cut, Limits, Silent};
+use crate::engine::runs::Shortest;
+use crate::engine::survey::{Request, Strategy, Survey};
+use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
+use crate::registry::{Registry, UnknownName};
+
+const SYMBOLIC_BEYOND_STATES: u64 = 1_000_000;
+
+/// The cause's name in a hunt and in a question file.
+pub(crate) fn name(cause: &Cause, case: &Case) -> String {
+    match cause {
+        Cause::Finding(finding) => finding.name.to_owned(),
+        Cause::FixedInKafka(bug, _) => bug.id.clone(),
+        Cause::Design(repair) => repair_name(repair),
+        Cause::Limit(limit) => limit.name(),
+        Cause::Permitted(when) => permitted_name(when),
+        Cause::Several | Cause::Unknown => case.custom.subject.property_name(case.property_id()).to_owned(),
+    }
+}
+
+pub(crate) fn permitted_name(when: &str) -> String {
+    format!("permitted-{}", when.replace(|c: char| !c.is_alphanumeric(), "-"))
+}
+
+pub(crate) fn repair_name(repair: &Repair) -> String {
+    match repair {
+        Repair::Mutant(mutant) => mutant.clone(),
+        Repair::Rule { key, .. } => format!("rule-{key}"),
+    }
+}
+
+/// Checks a name that a user has written, and returns its usual spelling. The design need not have that cause.
+pub(crate) fn resolve(given: &str, custom: &Custom, registry: &Registry) -> Result<String, UnknownName> {
+    let mut names: Vec<_> = Known::all().map(Known::name).collect();
+    names.extend(custom.rules.iter().map(|rule| format!("rule-{}", rule.name)));
+    names.extend(Repair::all(custom).iter().map(repair_name));
+    for subject in registry.subjects().filter(|subject| Name::of(subject.name()).protocol == custom.protocol) {
+        names.extend(Name::of(subject.name()).mutant.map(str::to_owned));
+        names.extend(subject.conditions().iter().map(|condition| permitted_name(condition.outside)));
+    }
+    let exact = names.iter().find(|name| name.eq_ignore_ascii_case(given)).cloned();
+    exact
+        .or_else(|| Known::named(given).map(Known::name))
+        .ok_or_else(|| UnknownName::new("cause", given, names.into_iter()))
+}
+
+/// The shortest violation of a property, or of its walks if the question has some. An error means that it is undecided.
+pub(crate) fn shortest(
+    lab: &Lab<'_>,
+    question: &Question,
+    property: usize,
+    limits: &Limits,
+) -> Result<Option<Case>, Cut> {
+    let Ok(Custom { subject, .. }) = lab.registry.customize(question) else { return Ok(None) };
+    let Shortest { path, cut, .. } = match subject.state_space() {
+        Some(space) => {
+            let request = Request {
+                properties: 1 << property,
+                enough: &|survey: &Survey| survey.violation(property).is_some(),
+                strategy: Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
+                lean: space.has_lean_paths(),
+                ..Request::new(limits, &Silent)
+            };
+            space.survey(&request).shortest(property)
+        }
+        None => subject.shortest(property, limits, &Silent),
+    };
+    match path.zip(subject.internal()) {
+        Some((path, internal)) => Ok(lab.case(question.clone(), property, &internal.script(&path))),
+        None => cut.map_or(Ok(None), Err),
+    }
+}
+
+/// The causes of one property's violations.
+pub(crate) struct Causes {
+    /// Each cause with its violation, which has the rules of the causes before it.
+    pub(crate) found: Vec<(Cause, Case)>,
+    /// The limit that ended the search for a further cause.
+    pub(crate) cut: Option<Cut>,
+}
+
+impl Causes {
+    /// Starts from the shortest violation, and stops after a cause for which `goes_on` is false.
+    pub(crate) fn behind(first: Case, lab: &Lab<'_>, limits: &Limits, goes_on: &dyn Fn(&Cause, &Case) -> bool) -> Self {
+        let (own, property) = (first.question.clone(), first.property);
+        let (mut found, mut applied, mut next) = (Vec::new(), Vec::new(), Ok(Some(first)));
+        while let Ok(Some(case)) = next {
+            let cause = lab.cause(&case);
+            // A known limit that appears only with a fix belongs to that fix.
+            let is_own = cause.limit().is_none() || lab.moved(&case, own.clone()).is_some();
+            let repair =
+                cause.repair().filter(|repair| !applied.contains(repair) && (!is_own || goes_on(&cause, &case)));
+            found.extend(is_own.then_some((cause, case)));
+            next = repair.map_or(Ok(None), |repair| {
+                applied.push(repair);
+                shortest(lab, &repaired(&own, &applied), property, limits)
+            });
+        }
+        Self { found, cut: next.err() }
+    }
+}
+
+/// True if `names` has the cause, or the finding that it stands for.
+pub(crate) fn is_among(names: &[String], cause: &Cause, case: &Case) -> bool {
+    let (own, finding) = (name(cause, case), cause.reported_finding().map(|finding| finding.name));
+    names.iter().any(|expected| *expected == own || finding == Some(expected))
+}

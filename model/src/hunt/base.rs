@@ -1,0 +1,147 @@
+//! Decides whether a known cause is new in the user's design.
+//!
+//! The *base* is the design without the user's rules and mutant. It has a violation if the same steps violate the property
+//! there, or if a search in the violation's least bounds finds the same cause. The catalogue only supplies the name.
+
+#![expect(clippy::similar_names, reason = "a case has a cause")]
+
+use super::Hunt;
+use super::searches::internal;
+use crate::cause::{Case, Cause, Repair, keeps_mutant, repaired};
+use crate::check::causes::{name, shortest};
+use crate::engine::keys::text;
+use crate::findings::Finding;
+use crate::registry::Registry;
+use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
+use crate::registry::shipped::Shipped;
+
+/// Why a known cause counts as new.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Regression {
+    /// The base does not have it.
+    NotInBase,
+    /// The base is the fixed variant, and the cause is not recorded as remaining there.
+    ClaimedFixed,
+}
+
+pub(super) struct Base {
+    /// Its name, with the general bounds.
+    name: String,
+    has_no_mutant: bool,
+    /// The rules in which the design differs, with the design's values.
+    changes: Vec<(String, String)>,
+    /// Those of `changes` that fix a known cause of the base.
+    fixes: Vec<(String, String)>,
+    is_fixed_variant: bool,
+}
+
+impl Base {
+    /// `design` has the rules of `question`.
+    pub(super) fn new(registry: &Registry, question: &Question, design: &Custom) -> Self {
+        let own = Name::of(&question.base);
+        let name = Name { mutant: own.mutant.filter(|_| keeps_mutant()), ..own }.to_string();
+        let plain = Question { base: name.clone(), ..Question::default() };
+        // A protocol of another crate may have a mutant without its control.
+        let base = registry.customize(&plain).unwrap_or_else(|_| design.clone());
+        let changed = design
+            .rules
+            .iter()
+            .filter(|rule| base.rules.iter().any(|other| other.name == rule.name && other.value != rule.value));
+        let changes: Vec<_> = changed.map(|rule| (rule.name.clone(), text(&rule.value))).collect();
+        let mut fixes = repaired(&plain, &Repair::all(&base)).rules;
+        fixes.retain(|fix| changes.contains(fix));
+        let is_fixed_variant =
+            Shipped::named(design.protocol).is_some_and(|shipped| ["fixed", shipped.fixed].contains(&own.variant));
+        Self { has_no_mutant: name == question.base, name, changes, fixes, is_fixed_variant }
+    }
+
+    pub(super) fn has_changed(&self, rule: &str) -> bool {
+        self.changes.iter().any(|(key, _)| key == rule)
+    }
+
+    /// `rule` is `KEY=VALUE`.
+    pub(super) fn has_changed_to(&self, rule: &str) -> bool {
+        self.changes.iter().any(|(key, value)| rule.split_once('=') == Some((key, value)))
+    }
+
+    /// The base within the bounds of `question`.
+    fn within(&self, question: &Question) -> Question {
+        Question { base: self.name.clone(), rules: Vec::new(), ..question.clone() }
+    }
+}
+
+impl Hunt<'_> {
+    /// The user's design, without the fixes that the hunt has applied, within the bounds of `question`.
+    pub(super) fn own(&self, question: &Question) -> Question {
+        Question { base: self.question.base.clone(), rules: self.question.rules.clone(), ..question.clone() }
+    }
+
+    /// If the steps violate the property in the user's design, but not in its base, returns them in that design.
+    pub(super) fn beyond_base(&self, case: &Case) -> Option<Case> {
+        let is_unchanged = self.base.has_no_mutant && self.base.changes.is_empty();
+        if is_unchanged || self.lab.moved(case, self.base.within(&case.question)).is_some() {
+            return None;
+        }
+        self.lab.moved(case, self.own(&case.question))
+    }
+
+    /// Shrinks a result of [`Self::beyond_base`], and returns it with its cause unless the base has that.
+    pub(super) fn missing_in_base(&self, case: &Case) -> Option<(Cause, Case)> {
+        // A long walk can fail to repeat because of steps that have nothing to do with its violation.
+        let model = internal(&case.custom);
+        let script = model.shortened(&model.script(&case.path), case.property);
+        let short = self.beyond_base(&self.lab.case(case.question.clone(), case.property, &script)?)?;
+        let least = self.beyond_base(&self.lab.lowered(short))?;
+        let cause = self.lab.cause(&least);
+        (cause.is_new() || !self.base_has(&cause, &least)).then_some((cause, least))
+    }
+
+    fn base_has(&self, cause: &Cause, case: &Case) -> bool {
+        let mut question = self.base.within(&case.question);
+        // A fix changes the steps and the bounds that other causes need, so the base may have them in any bounds.
+        if self.lab.moved(case, Question { rules: self.base.fixes.clone(), ..question.clone() }).is_some()
+            && self.base_has_stored(cause, case)
+        {
+            return true;
+        }
+        let mut applied = Vec::new();
+        loop {
+            let other = match shortest(&self.lab, &question, case.property, &self.lab.limits) {
+                Ok(Some(other)) => other,
+                Ok(None) => return false,
+                Err(_) => return self.base_has_stored(cause, case),
+            };
+            let found = self.lab.cause(&other);
+            if name(&found, &other) == name(cause, case) {
+                return true;
+            }
+            // A shorter violation with another cause can hide this one.
+            let Some(repair) = found.repair().filter(|repair| !applied.contains(repair)) else {
+                return self.base_has_stored(cause, case);
+            };
+            question = repaired(&question, [&repair]);
+            applied.push(repair);
+        }
+    }
+
+    /// True if a stored path of the cause, or of the finding that it stands for, violates its property in the base.
+    fn base_has_stored(&self, cause: &Cause, case: &Case) -> bool {
+        let (own, finding) = (name(cause, case), cause.reported_finding().map(|finding| finding.name));
+        let mut paths = self.stored.iter().filter(|stored| stored.about == own || finding == Some(&stored.about));
+        // A permitted loss follows from the pins, which the base shares.
+        cause.permitted().is_some()
+            || paths.any(|stored| {
+                let question = Question { bounds: stored.bounds.0.clone(), ..self.base.within(&case.question) };
+                self.lab.case(question, stored.property, &stored.script).is_some()
+            })
+    }
+
+    /// True if the base claims to have the fix of this cause. A known limit without a fix is a record of what remains.
+    pub(super) fn is_claimed_fixed(&self, cause: &Cause) -> bool {
+        let Some(repair) = cause.repair() else { return false };
+        let mut remaining = self.plan.remaining.iter().filter_map(|name| Finding::named(name));
+        let remains = remaining.any(|finding| Repair::of(finding).as_ref() == Some(&repair));
+        self.base.is_fixed_variant && !cause.is_new() && !remains
+    }
+}

@@ -1,0 +1,224 @@
+//! Decides which search comes next, and runs the searches on several threads.
+//!
+//! The result must depend neither on the number of threads nor on their speed. So one thread draws all tasks, and
+//! handles their results in the same order. It draws up to [`AHEAD`] tasks in advance, which other threads can run
+//! meanwhile. Every duration here is counted work (see [`effort`]).
+
+use std::collections::VecDeque;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::atomic::Ordering;
+use std::sync::{Mutex, mpsc};
+use std::time::{Duration, Instant};
+
+use super::plan::Change;
+use super::searches::{Handler, Task};
+use super::stored::Misfit;
+use super::{Entry, Hunt};
+use crate::engine::effort;
+use crate::engine::limits::Cut;
+use crate::engine::simulate::Random;
+use crate::registry::custom::{Custom, Question};
+
+/// No more threads than this can be busy. Another number gives other reports.
+const AHEAD: usize = 16;
+/// The opening gets at most one part in this many of the hunt.
+const OPENING_SHARE: u32 = 3;
+/// The same for the bounds of the stored paths.
+const STORED_SHARE: u32 = 4;
+
+/// The kinds of task among which the work is shared.
+#[derive(Clone, Copy)]
+enum Kind {
+    Stored,
+    Opening,
+    Exhausting,
+    Sampling,
+    FollowingUp,
+    Permitting,
+}
+
+enum Draw<'h> {
+    Task(Task<'h>),
+    /// The drawn bounds are invalid, or were searched before.
+    Blank,
+    /// The next task depends on those that are running.
+    Wait,
+}
+
+/// A search's handler and its cost. `None` if the model panicked.
+type Finished<'h> = Option<(Handler<'h>, Duration)>;
+type Job<'h> = Box<dyn FnOnce() + Send + 'h>;
+
+struct Running<'h> {
+    kind: Kind,
+    configuration: String,
+    reserved: Duration,
+    result: mpsc::Receiver<Finished<'h>>,
+}
+
+struct Schedule<'h> {
+    hunt: &'h Hunt<'h>,
+    /// The work of all tasks together. Without `--effort`, it only sizes the shares.
+    budget: Duration,
+    /// The work of each [`Kind`]. A running task counts with what it has reserved.
+    spent: [Duration; 6],
+    draws: u64,
+    misfits: VecDeque<Misfit>,
+    running: VecDeque<Running<'h>>,
+    /// Without `--effort`, the times at which the stored bounds and the opening lose their precedence.
+    ends: Option<[Instant; 2]>,
+}
+
+impl Hunt<'_> {
+    pub(super) fn search(&self) {
+        effort::set_prices(self.plan.prices());
+        let Ok((misfits, replaying)) = catch_unwind(AssertUnwindSafe(|| effort::measured(|| self.replay_stored())))
+        else {
+            return self.panicked("a stored counterexample");
+        };
+        let mut schedule = Schedule::new(self, misfits, replaying);
+        let (jobs, queue) = mpsc::channel::<Job<'_>>();
+        let queue = Mutex::new(queue);
+        let next_job = || queue.lock().expect("taking a job does not panic").recv().ok();
+        let workers = if self.options.threads > 1 { self.options.threads.min(AHEAD) } else { 0 };
+        std::thread::scope(|scope| {
+            for _ in 0..workers {
+                scope.spawn(|| {
+                    effort::set_prices(self.plan.prices());
+                    std::iter::from_fn(next_job).for_each(|job| job());
+                });
+            }
+            // After a limit, the running searches stop at once, and their violations are still reported.
+            while !self.has_found_wanted() {
+                schedule.fill(&jobs);
+                let Some(oldest) = schedule.running.pop_front() else { break };
+                if workers == 0 {
+                    next_job().expect("each running task has a job")();
+                }
+                schedule.finish(&oldest);
+            }
+            if self.options.effort.is_some() && self.limits.stopped() == Some(Cut::Time) {
+                self.cut_short(format!("{} before the effort was spent; raise --time-limit", Cut::Time));
+            }
+            self.limits.interrupted.store(true, Ordering::Relaxed);
+            self.work().spent = replaying + schedule.spent.iter().sum();
+            drop(jobs);
+        });
+    }
+
+    /// The user's design within these bounds. The pins replace their values. `None` if the result is invalid.
+    pub(super) fn within(&self, Change(mut bounds): Change) -> Option<(Question, Custom)> {
+        bounds.retain(|(key, _)| !self.lab.pinned.contains(key));
+        let question = Question { bounds: [bounds, self.question.bounds.clone()].concat(), ..self.question.clone() };
+        let custom = self.lab.registry.customize(&question).ok()?;
+        Some((question, custom))
+    }
+}
+
+impl<'h> Schedule<'h> {
+    fn new(hunt: &'h Hunt<'h>, misfits: Vec<Misfit>, replaying: Duration) -> Self {
+        let now = Instant::now();
+        let time = hunt.limits.deadline.map(|end| end.saturating_duration_since(now));
+        let (budget, ends) = match hunt.options.effort {
+            // Every stored path is replayed, whatever that costs, but the searches keep half of the effort.
+            Some(effort) => (effort.saturating_sub(replaying).max(effort / 2), None),
+            None => (
+                time.unwrap_or(Duration::MAX),
+                time.map(|time| [now + time / STORED_SHARE, now + time / STORED_SHARE + time / OPENING_SHARE]),
+            ),
+        };
+        Self {
+            hunt,
+            budget,
+            spent: Default::default(),
+            draws: 0,
+            misfits: misfits.into(),
+            running: VecDeque::new(),
+            ends,
+        }
+    }
+
+    /// The work that is neither spent nor reserved.
+    fn left(&self) -> Duration {
+        self.hunt.options.effort.map_or(Duration::MAX, |_| self.budget.saturating_sub(self.spent.iter().sum()))
+    }
+
+    fn is_over(&self) -> bool {
+        self.left().is_zero()
+            || self.hunt.limits.stopped().is_some()
+            || self.hunt.plan.large.is_empty() && self.hunt.work().ladder.is_done()
+    }
+
+    fn fill(&mut self, jobs: &mpsc::Sender<Job<'h>>) {
+        while self.running.len() < AHEAD && !self.is_over() {
+            let ((kind, draw), cost) = effort::measured(|| self.draw());
+            self.spent[kind as usize] += cost;
+            let Task { configuration, reserved, search } = match draw {
+                Draw::Task(task) => task,
+                Draw::Blank => continue,
+                Draw::Wait => return,
+            };
+            let (sender, result) = mpsc::channel();
+            let job = move || drop(sender.send(catch_unwind(AssertUnwindSafe(|| effort::measured(search))).ok()));
+            jobs.send(Box::new(job)).expect("the queue outlives the schedule");
+            self.spent[kind as usize] += reserved;
+            self.running.push_back(Running { kind, configuration, reserved, result });
+        }
+    }
+
+    fn finish(&mut self, task: &Running<'h>) {
+        let cost = task.result.recv().expect("each job sends its result").and_then(|(handler, searching)| {
+            let ((), handling) = catch_unwind(AssertUnwindSafe(|| effort::measured(handler))).ok()?;
+            Some(searching + handling)
+        });
+        let Some(cost) = cost else { return self.hunt.panicked(&task.configuration) };
+        let spent = &mut self.spent[task.kind as usize];
+        *spent = spent.saturating_sub(task.reserved) + cost;
+    }
+
+    fn draw(&mut self) -> (Kind, Draw<'h>) {
+        self.draws += 1;
+        let (hunt, mut random) = (self.hunt, Random::new(self.hunt.options.seed, self.draws));
+        let [stored, opening, exhausting, sampling, following, permitting] = self.spent;
+        let drawn = |kind, task: Option<Task<'h>>| (kind, task.map_or(Draw::Blank, Draw::Task));
+
+        let share = (self.budget / STORED_SHARE).saturating_sub(stored);
+        if !share.is_zero()
+            && self.ends.is_none_or(|[end, _]| Instant::now() < end)
+            && let Some(misfit) = self.misfits.pop_front()
+        {
+            let time = misfit.time(share, self.misfits.len());
+            return drawn(Kind::Stored, Some(hunt.search_stored(&misfit, time)));
+        }
+        if permitting <= (sampling + opening) / 2
+            && let Some(permit) = hunt.open_permit(&mut random)
+        {
+            let size = hunt.plan.draw(&mut random, None).0.with(random.pick(&permit.with));
+            let task = hunt.within(size).map(|(question, _)| hunt.seek_permitted(permit, &question, random));
+            return drawn(Kind::Permitting, task);
+        }
+        let may_open = self.ends.map_or(opening < self.budget / OPENING_SHARE, |[_, end]| Instant::now() < end);
+        if may_open && !hunt.work().ladder.has_finished_opening() {
+            let Some(rung) = hunt.work().ladder.take_opening() else { return (Kind::Opening, Draw::Wait) };
+            return drawn(Kind::Opening, hunt.exhaust(rung, self.left()));
+        }
+        let entry = if 2 * following < sampling { hunt.found().next_to_follow_up() } else { None };
+        let rung = if entry.is_none() && exhausting <= sampling { hunt.work().ladder.take() } else { None };
+        if let Some(rung) = rung {
+            return drawn(Kind::Exhausting, hunt.exhaust(rung, self.left()));
+        }
+        let near = entry.as_ref().filter(|entry| entry.case.shortest).map(Entry::bounds);
+        let (size, levels) = hunt.plan.draw(&mut random, near);
+        let kind = if entry.is_some() { Kind::FollowingUp } else { Kind::Sampling };
+        let task = hunt.within(hunt.plan.combine(size, &levels)).map(|(question, custom)| {
+            if let Some(entry) = entry {
+                return hunt.follow_up(&entry, &question, levels, random);
+            }
+            // Some walks keep a cause, to find another one with the same fix.
+            let keeps = random.choose(2) == Some(0);
+            let fixes = hunt.fixes(&|found, repair| keeps && found.hides_cause(repair, &custom));
+            hunt.sample(&question, fixes, None, levels, random)
+        });
+        drawn(kind, task)
+    }
+}

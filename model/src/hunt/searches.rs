@@ -1,0 +1,197 @@
+//! The searches of a hunt. Each is prepared from what the hunt knows, runs on any thread, and returns a handler that
+//! enters its result. Only the preparation and the handler may use the hunt's entries, ladder and tally.
+
+use std::time::Duration;
+
+use super::ladder::Rung;
+use super::{Entry, Hunt};
+use crate::cause::{Case, Repair, harm_rank, repaired};
+use crate::engine::effort;
+use crate::engine::limits::{Cut, Silent};
+use crate::engine::path::Indices;
+use crate::engine::runs::Counted;
+use crate::engine::simulate::Random;
+use crate::engine::survey::{Facts, Request, Strategy, Survey, ones};
+use crate::registry::Internal;
+use crate::registry::custom::{Custom, Question};
+
+/// The steps of the walks on one set of bounds.
+pub(super) const SAMPLE_STEPS: usize = 10_000;
+const FOLLOW_UP_TIME: Duration = Duration::from_millis(150);
+const SYMBOLIC_BEYOND_STATES: u64 = 30_000;
+
+pub(super) type Handler<'h> = Box<dyn FnOnce() + Send + 'h>;
+
+pub(super) struct Task<'h> {
+    pub(super) configuration: String,
+    /// The most that the search is expected to cost.
+    pub(super) reserved: Duration,
+    pub(super) search: Box<dyn FnOnce() -> Handler<'h> + Send + 'h>,
+}
+
+impl<'h> Task<'h> {
+    pub(super) fn new<R: Send + 'h>(
+        custom: Custom,
+        reserved: Duration,
+        search: impl FnOnce(&Custom) -> R + Send + 'h,
+        handle: impl FnOnce(&Custom, R) + Send + 'h,
+    ) -> Self {
+        let configuration = custom.subject.name().to_owned();
+        let search = move || -> Handler<'h> {
+            let result = search(&custom);
+            Box::new(move || handle(&custom, result))
+        };
+        Self { configuration, reserved, search: Box::new(search) }
+    }
+}
+
+/// The result of an exhaustive search.
+pub(super) struct Searched {
+    pub(super) counted: Counted,
+    pub(super) time: Duration,
+    /// The properties that the search left out because it was lean, one bit each.
+    pub(super) skipped: u64,
+    paths: Vec<(usize, Indices)>,
+}
+
+impl Hunt<'_> {
+    pub(super) fn with_fixes(&self, question: &Question, fixes: &[Repair]) -> (Question, Custom) {
+        let question = repaired(question, fixes);
+        let custom = self.lab.registry.customize(&question).expect("a repair keeps the bounds valid");
+        (question, custom)
+    }
+
+    /// Searches for at most `time`, or until one of the `wanted` properties is violated.
+    pub(super) fn survey(&self, custom: &Custom, wanted: u64, time: Duration) -> Searched {
+        let space = custom.subject.state_space().expect("a hunt's questions take no walks");
+        let enough = |survey: &Survey| survey.counted().failed & wanted != 0;
+        let strategy = Strategy::Beyond(SYMBOLIC_BEYOND_STATES);
+        let request = Request { strategy, enough: &enough, lean: true, ..Request::new(&self.limits, &Silent) };
+        let (survey, time) = effort::measured(|| effort::within(time, || space.survey(&request)));
+        let counted = survey.counted();
+        let paths = ones(counted.failed).filter_map(|index| Some((index, survey.violation(index)?))).collect();
+        let skipped = survey.symbolic.as_ref().and_then(|findings| findings.lean).unwrap_or(0);
+        Searched { counted, time, skipped, paths }
+    }
+
+    /// Enters a search's facts and violations. Returns the result of [`Self::report`].
+    pub(super) fn enter(
+        &self,
+        (question, custom): (&Question, &Custom),
+        searched: &Searched,
+        fixes: &[Repair],
+    ) -> bool {
+        let Counted { failed, applied, cut, .. } = searched.counted;
+        self.work().tally.note(custom, Facts { failed, applied });
+        match cut {
+            Some(Cut::Panicked) => self.panicked(custom.subject.name()),
+            Some(Cut::Memory) => self.out_of_memory(),
+            _ => {}
+        }
+        self.report(question, custom, searched.paths.clone(), fixes)
+    }
+
+    /// Returns `None` if the bounds are invalid, or were exhausted before.
+    pub(super) fn exhaust(&self, mut rung: Rung, most: Duration) -> Option<Task<'_>> {
+        let (size, levels) = &rung.point;
+        let Some((question, custom)) = self.within(self.plan.combine(self.plan.sizes[*size].clone(), levels)) else {
+            self.work().ladder.skip(&rung);
+            return None;
+        };
+        let fixes = self.fixes(&|found, repair| !rung.all_fixes && found.hides_cause(repair, &custom));
+        let (question, custom) = self.with_fixes(&question, &fixes);
+        let same_bounds = self.work().tally.time_of(&custom);
+        if let Some(time) = same_bounds {
+            self.work().ladder.finish(&rung, time);
+            return None;
+        }
+        // The first search stops at a violation, because the fix of its cause changes the states anyway.
+        let wanted = if rung.all_fixes { 0 } else { !self.found().unrepairable(self.question.unconditional) };
+        let (known, time) = (self.fixes(&|_, _| false).len(), rung.time().min(most));
+        let handle = move |custom: &Custom, searched: Searched| {
+            let fixable = self.enter((&question, custom), &searched, &fixes);
+            let has_new_fix = self.fixes(&|_, _| false).len() != known;
+            let mut work = self.work();
+            work.ladder.charge(&rung, searched.time);
+            work.tally.enable(&rung.point.1);
+            if fixable || searched.counted.failed & wanted != 0 {
+                // The fix may uncover another cause.
+                rung.all_fixes |= !has_new_fix;
+                work.ladder.add(rung);
+            } else if searched.counted.cut.is_some() {
+                work.ladder.add(Rung { estimate: time.max(rung.estimate), late: true, ..rung });
+            } else {
+                work.tally.exhaust(custom, &searched);
+                work.ladder.finish(&rung, searched.time);
+            }
+        };
+        Some(Task::new(custom, time, move |custom| self.survey(custom, wanted, time), handle))
+    }
+
+    pub(super) fn sample_time(&self) -> Duration {
+        Duration::from_nanos(self.plan.prices().step_ns * SAMPLE_STEPS as u64)
+    }
+
+    /// The walks continue the violation `from`, if it also occurs in these bounds.
+    pub(super) fn sample(
+        &self,
+        question: &Question,
+        fixes: Vec<Repair>,
+        from: Option<&Case>,
+        levels: Vec<usize>,
+        mut random: Random,
+    ) -> Task<'_> {
+        let (question, custom) = self.with_fixes(question, &fixes);
+        let start =
+            from.and_then(|case| self.lab.moved(case, question.clone())).map_or(Indices(vec![0]), |case| case.path);
+        let unmet = self.work().tally.unmet(&custom);
+        let search =
+            move |custom: &Custom| internal(custom).sample(&start, &mut random, SAMPLE_STEPS, unmet, &self.limits);
+        Task::new(custom, self.sample_time(), search, move |custom, sample| {
+            let failed = sample.violations.keys().map(|property| 1 << property).sum();
+            let mut work = self.work();
+            work.tally.note(custom, Facts { failed, applied: sample.applied });
+            work.tally.enable(&levels);
+            work.tally.sample(sample.walks);
+            drop(work);
+            self.report(&question, custom, sample.violations.into_iter().collect(), &fixes);
+        })
+    }
+
+    pub(super) fn follow_up(
+        &self,
+        entry: &Entry,
+        question: &Question,
+        levels: Vec<usize>,
+        mut random: Random,
+    ) -> Task<'_> {
+        let fixes = self.fixes(&|_, repair| Some(repair) == entry.cause.repair().as_ref());
+        let property = match entry.worse_property() {
+            Some(property) if random.choose(8) == Some(0) => property,
+            _ => return self.sample(question, fixes, Some(&entry.case), levels, random),
+        };
+        let (question, custom) = self.with_fixes(question, &fixes);
+        let search =
+            move |_: &Custom| effort::within(FOLLOW_UP_TIME, || self.lab.searched(question, property, &self.limits));
+        Task::new(custom, FOLLOW_UP_TIME, search, move |_, case| {
+            if let Some(case) = case {
+                self.triage(case, &fixes);
+            }
+        })
+    }
+
+    /// Handles the violations of one search, the most harmful first. Returns true if a known repair that the search did
+    /// not apply removes one, and leaves the others to a search that applies it.
+    fn report(&self, question: &Question, custom: &Custom, mut paths: Vec<(usize, Indices)>, fixes: &[Repair]) -> bool {
+        let properties = custom.subject.properties();
+        paths.sort_by_key(|(property, _)| harm_rank(custom.protocol, properties[*property].id));
+        let mut cases = paths
+            .iter()
+            .filter_map(|(property, path)| self.lab.case(question.clone(), *property, &internal(custom).script(path)));
+        cases.any(|case| self.triage(case, fixes))
+    }
+}
+
+pub(super) fn internal(custom: &Custom) -> &dyn Internal {
+    custom.subject.internal().expect("`Hunt::new` has refused the other protocols")
+}

@@ -1,0 +1,176 @@
+//! Replays the stored counterexamples under the user's rules and pins: those of the findings, and those in `model/hunt/paths`.
+
+use std::time::{Duration, Instant};
+
+use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::yaml;
+use indexmap::IndexMap;
+use serde::Deserialize;
+
+use super::Hunt;
+use super::plan::Change;
+use super::searches::{Task, internal};
+use crate::cause::Repair;
+use crate::embedded::Model;
+use crate::engine::keys::text;
+use crate::engine::script::Script;
+use crate::findings::{FINDINGS, Finding};
+use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
+use crate::registry::{GENERAL, Registry};
+
+/// The longest search in the bounds of one path, if the design is expected to have its cause, and otherwise.
+const LIKELY_TIME: Duration = Duration::from_secs(3);
+const UNLIKELY_TIME: Duration = Duration::from_millis(150);
+
+/// An entry of a file in `model/hunt/paths`.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Record {
+    about: String,
+    configuration: String,
+    property: String,
+    path: String,
+}
+
+fn records(model: &Model) -> Vec<Record> {
+    yaml::from_checked_str(model.paths).expect("the built-in paths are valid")
+}
+
+/// A counterexample in a form that fits any design of its model.
+pub(super) struct Stored {
+    /// The name of its cause, or a rejected rule as `KEY=VALUE`.
+    pub(super) about: String,
+    /// The keys in which it differs from the general bounds.
+    pub(super) bounds: Change,
+    pub(super) property: usize,
+    pub(super) script: Script,
+}
+
+impl Stored {
+    pub(super) fn all(registry: &Registry, protocol: &str) -> Vec<Self> {
+        let Some(model) = Model::named(protocol) else { return Vec::new() };
+        let build = |name: &str| {
+            Question::parse(name).and_then(|question| registry.customize(&question)).expect("a built-in name is valid")
+        };
+        let general = build(&format!("{protocol}/fixed/{GENERAL}"));
+        let load = |about: &str, configuration: &str, property: &str, path: &str| {
+            let custom = build(configuration);
+            let raised = custom.bounds.iter().zip(&general.bounds).filter(|(own, least)| own.value != least.value);
+            Self {
+                about: about.to_owned(),
+                bounds: Change(raised.map(|(key, _)| (key.name.clone(), text(&key.value))).collect()),
+                property: custom.subject.find_property(property).expect("a stored path names its property"),
+                script: internal(&custom).script(&path.parse().expect("a stored path is valid")),
+            }
+        };
+        let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == protocol);
+        let findings = findings.map(|one| load(one.name, one.configuration, one.properties[0], one.path));
+        let others =
+            records(model).into_iter().map(|one| load(&one.about, &one.configuration, &one.property, &one.path));
+        findings.chain(others).collect()
+    }
+}
+
+/// The bounds of stored paths that no longer lead to their violation.
+pub(super) struct Misfit {
+    question: Question,
+    /// The properties of those paths, one bit each.
+    properties: u64,
+    /// True if the design is expected to have the cause of one of them.
+    is_likely: bool,
+}
+
+impl Misfit {
+    /// Its part of the time that is `left` for it and for `others` more.
+    pub(super) fn time(&self, left: Duration, others: usize) -> Duration {
+        if self.is_likely {
+            return (left / 2).min(LIKELY_TIME);
+        }
+        (left / u32::try_from(others + 1).expect("there are few paths")).min(UNLIKELY_TIME)
+    }
+}
+
+impl Hunt<'_> {
+    /// Enters the violations to which the paths still lead. Returns the bounds of the others, the likeliest first.
+    pub(super) fn replay_stored(&self) -> Vec<Misfit> {
+        let mut paths: Vec<_> = self.stored.iter().filter(|_| self.options.replays_stored).collect();
+        paths.sort_by_key(|stored| !self.is_asked_for(stored));
+        let (mut misfits, mut others) = (IndexMap::<String, Misfit>::new(), Vec::new());
+        // A short time limit must leave room for the searches that give the hunt its evidence.
+        let (now, deadline) = (Instant::now(), self.limits.deadline.filter(|_| self.options.effort.is_none()));
+        let half_time = deadline.map(|end| now + end.saturating_duration_since(now) / 2);
+        let goes_on = || {
+            half_time.is_none_or(|end| Instant::now() < end)
+                && !self.has_found_wanted()
+                && self.limits.stopped().is_none()
+        };
+        for stored in paths.into_iter().take_while(|_| goes_on()) {
+            let Some((question, custom)) = self.bounds_of(stored) else { continue };
+            self.work().tally.stored.replayed += 1;
+            let violated = (0..custom.subject.properties().len())
+                .filter(|property| *property != stored.property)
+                .filter(|property| internal(&custom).follow(&stored.script, *property).is_some());
+            others.extend(violated.filter_map(|property| self.lab.case(question.clone(), property, &stored.script)));
+            if let Some(case) = self.lab.case(question.clone(), stored.property, &stored.script) {
+                self.work().tally.note_stored(&case);
+                self.triage_stored(case, Some(&stored.about));
+            } else {
+                let new = Misfit { question, properties: 0, is_likely: false };
+                let misfit = misfits.entry(custom.subject.name().to_owned()).or_insert(new);
+                misfit.properties |= 1 << stored.property;
+                misfit.is_likely |= self.is_asked_for(stored) || self.lacks_fix(stored);
+            }
+        }
+        // Most of these have a cause that a path of its own has already named.
+        others.into_iter().take_while(|_| goes_on()).for_each(|case| self.triage_stored(case, None));
+        self.found().entries.iter_mut().for_each(|entry| entry.is_stored = true);
+        let mut misfits: Vec<_> = misfits.into_values().collect();
+        misfits.sort_by_key(|misfit| !misfit.is_likely);
+        misfits
+    }
+
+    pub(super) fn search_stored(&self, misfit: &Misfit, time: Duration) -> Task<'_> {
+        let (_, own) = self.with_fixes(&misfit.question, &[]);
+        let fixes = self.fixes(&|found, repair| found.hides_cause(repair, &own));
+        let (question, custom) = self.with_fixes(&misfit.question, &fixes);
+        let wanted = misfit.properties;
+        let search = move |custom: &Custom| self.survey(custom, wanted, time);
+        Task::new(custom, time, search, move |custom, searched| {
+            self.enter((&question, custom), &searched, &fixes);
+            let tally = &mut self.work().tally;
+            tally.stored.searched += 1;
+            if searched.counted.cut.is_none() && searched.counted.failed == 0 {
+                tally.exhaust(custom, &searched);
+            }
+        })
+    }
+
+    /// The user's design in the path's bounds, raised as far as the pins need, and without the events that are off.
+    fn bounds_of(&self, stored: &Stored) -> Option<(Question, Custom)> {
+        let mut bounds = stored.bounds.clone();
+        bounds.0.retain(|(key, _)| !self.plan.off.contains_key(key));
+        let is_valid = |bounds: &Change| self.within(bounds.clone()).is_some();
+        self.within(self.plan.raised(&bounds, &self.general, &self.question.bounds, &is_valid))
+    }
+
+    /// True if the path is about the cause of `--until`, the user's mutant or one of the user's rules.
+    fn is_asked_for(&self, stored: &Stored) -> bool {
+        let about = Some(stored.about.as_str());
+        let fix = Finding::named(&stored.about).and_then(|finding| finding.notes.rule);
+        let mutant = Name::of(&self.question.base).mutant;
+        let is_undone = |bug: &Bug| {
+            mutant.is_some() && bug.mutant.as_deref() == mutant
+                || bug.rules.iter().any(|[key, ..]| self.base.has_changed(key))
+        };
+        self.options.until.as_deref() == about
+            || mutant == about
+            || history().bugs.iter().any(|bug| bug.id == stored.about && is_undone(bug))
+            || self.base.has_changed_to(&stored.about)
+            || fix.is_some_and(|(key, _)| self.base.has_changed(key)) && self.lacks_fix(stored)
+    }
+
+    fn lacks_fix(&self, stored: &Stored) -> bool {
+        Finding::named(&stored.about).and_then(Repair::of).is_some_and(|fix| self.repairs.contains(&fix))
+    }
+}

@@ -1,0 +1,137 @@
+//! A hunt can be repeated, and a hunt or a question notices what the user's change adds. `.ci/checks/recipe.py` tries every change.
+
+use std::fs;
+
+use fencepost_fixtures::yaml;
+use fencepost_model::engine::limits::{Limits, Silent};
+use fencepost_model::registry::Registry;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use crate::hunt::entry;
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+fn write(folder: &Folder, text: &str) {
+    fs::write(folder.0.path().join("q.yaml"), text).expect("written");
+}
+
+#[derive(Deserialize, Serialize)]
+struct StoredPath {
+    about: String,
+    configuration: String,
+    property: String,
+    #[serde(default)]
+    path: String,
+}
+
+#[test]
+fn each_stored_path_violates_its_property() {
+    let registry = Registry::shipped();
+    for file in fs::read_dir("hunt/paths").expect("a folder").map(|file| file.expect("a file").path()) {
+        let mut all: Vec<StoredPath> = yaml::from_str(&fs::read_to_string(&file).expect("text")).expect("a list");
+        let mut has_changed = false;
+        for StoredPath { about, configuration, property, path } in &mut all {
+            let subject = registry.resolve(configuration).expect("a configuration");
+            let index = subject.find_property(property).expect("a property");
+            let violated = path.parse().ok().and_then(|path| subject.violated(&path).ok()).unwrap_or_default();
+            if violated.iter().all(|one| one.id != subject.properties()[index].id) {
+                assert!(std::env::var_os("FENCEPOST_BLESS").is_some(), "{about} is stale; set FENCEPOST_BLESS=1");
+                let found = subject.shortest(index, &Limits::default(), &Silent).path;
+                *path = found.unwrap_or_else(|| panic!("{configuration} satisfies {property}")).to_string();
+                has_changed = true;
+            }
+        }
+        if has_changed {
+            fs::write(file, yaml::to_string(&all).expect("plain data")).expect("written");
+        }
+    }
+}
+
+#[test]
+fn one_seed_and_effort_give_one_report_on_any_number_of_threads() {
+    let folder = Folder::new();
+    let [one, three] = [1, 3].map(|threads| {
+        let flags = format!("--effort 1 --seed 5 --threads {threads} --json r.json --markdown m");
+        expect(&folder, &format!("hunt classic/4.4 {flags}"), 1, &["with effort 1 and seed 5"]);
+        (folder.report(), read(&folder, "m"))
+    });
+    assert_ne!(one.0["coverage"]["walks"], 0);
+    assert_eq!(one, three);
+}
+
+#[test]
+fn the_time_limit_cuts_an_effort_short() {
+    expect(&Folder::new(), "hunt gaps/fixed --effort 100000 --time-limit 1 --threads 1", 4, &["raise --time-limit"]);
+}
+
+#[test]
+fn a_finding_is_new_only_if_the_base_lacks_it() {
+    let (folder, cause) = (Folder::new(), "interrupted-bootstrap");
+    for (design, code) in
+        [("fixed --rule downloads_first=false", 1), ("4.4", 0), ("4.4 --rule skips_empty_tier=true", 0)]
+    {
+        expect(
+            &folder,
+            &format!("hunt tiering/{design} --effort 1 --fail-on new --until {cause} --json r.json"),
+            code,
+            &[],
+        );
+        let found = entry(&folder, cause);
+        assert!(found["new"] == (code == 1) && found["finding"] == cause && found["stored"] == true, "{found}");
+    }
+}
+
+#[test]
+fn a_stored_path_has_unclean_elections_only_if_the_user_sets_them() {
+    let folder = Folder::new();
+    let hunt = "hunt tiering/fixed --rule reads_within_epochs=false --effort 1 --fail-on new --until new";
+    expect(&folder, hunt, 0, &["Never varied", "unclean=false"]);
+    expect(
+        &folder,
+        &format!("{hunt} --set unclean=true"),
+        1,
+        &["NEW in this design: Known finding unclean-remote-read"],
+    );
+}
+
+#[test]
+fn a_hunt_lists_what_its_own_run_left_out() {
+    let folder = Folder::new();
+    expect(&folder, "hunt controller/4.4 --until deleted-topic-blocks-heartbeat --effort 1 --json r.json", 1, &[]);
+    let coverage = folder.report()["coverage"].take();
+    let has = |list: &str, item: &str| coverage[list].as_array().expect("a list").contains(&json!(item));
+    assert!(has("never_varied", "resends=0") && has("never_checked", "acked-records-survive"), "{coverage}");
+    assert!(!has("never_checked", "no-controller-exception"), "{coverage}");
+}
+
+#[test]
+fn an_expected_cause_does_not_hide_another() {
+    let folder = Folder::new();
+    let known = "committed-record-readable: fails because interrupted-bootstrap";
+    let printed = expect(&folder, "check tiering/kafka-4.4/bootstrap --print-config", 0, &[known]);
+    write(&folder, &printed);
+    expect(&folder, "check --config q.yaml", 0, &[]);
+    let planted = printed.replace("tiering/kafka-4.4", "tiering/kafka-4.4+bootstrap-skips-epochs");
+    write(&folder, &planted);
+    expect(&folder, "check --config q.yaml", 1, &["may only fail"]);
+    // Plain `fails` accepts any cause, and `--print-config` adds them.
+    write(&folder, &planted.replace(" because ", " # "));
+    expect(&folder, "check --config q.yaml", 0, &[]);
+    write(&folder, &printed.replace(" because ", " # "));
+    expect(&folder, "check --config q.yaml --print-config", 0, &[known]);
+}
+
+#[test]
+fn an_expected_cause_must_exist_and_belong_to_a_failure() {
+    let folder = Folder::new();
+    for (verdict, code, words) in [
+        ("Fails in 9 because kip-1251", 0, "as expected"),
+        ("fails because lost-ack", 1, "KIP-1251"),
+        ("fails because lost-acks", 2, "did you mean lost-ack"),
+        ("holds because lost-ack", 2, "cannot have a cause"),
+    ] {
+        write(&folder, &format!("configuration: fencing/kafka-4.2/starter:sessions=0\nexpect: {{S4: {verdict}}}"));
+        expect(&folder, "check --config q.yaml", code, &[words]);
+    }
+}
