@@ -3,8 +3,10 @@
 import os
 import select
 import sys
+import tempfile
+from pathlib import Path
 
-from consumer_wire import Position, Record
+from consumer_wire import TOPIC, Position, Record
 from flaws import AHEAD, SKIP
 from member import Member
 
@@ -100,3 +102,29 @@ class PoolLosesARecord(Pool):
         super().poll()
         self.running += [record for record in self.buffer if (record.partition, record.offset) == (0, 2)]
         self.buffer = [record for record in self.buffer if record not in self.running]
+
+
+class PoolAwaitsARemovedRecord(Pool):
+    """Remembers its slow record across a restart, and commits nothing beyond it until it comes again."""
+
+    case = "cooperative", "log-fetched-record-compacted", "stalled"
+
+    def __init__(self, protocol: str) -> None:
+        super().__init__(protocol)
+        self.file = Path(tempfile.gettempdir(), f"{TOPIC}.unfinished")
+        self.awaited = set(self.file.read_text().split()) if self.file.exists() else set()
+        self.file.unlink(missing_ok=True)
+
+    def starting_offset(self, partition: int) -> int:
+        start = super().starting_offset(partition)
+        self.awaited -= {f"{partition}:{offset}" for offset in range(start)}
+        return start
+
+    def store(self, record: Record) -> None:
+        self.awaited.discard(f"{record.partition}:{record.offset}")
+        if not self.awaited:
+            super().store(record)
+        if self.running and not self.awaited:
+            self.file.write_text(" ".join(f"{it.partition}:{it.offset}" for it in self.running))
+        else:
+            self.file.unlink(missing_ok=True)

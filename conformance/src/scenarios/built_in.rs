@@ -23,6 +23,7 @@ const WRITTEN: &[&str] = files!(
     "records-during-the-last-commit" "commit-overtakes-a-retry" "batch-handover" "batch-restart"
     "close-with-a-buffer" "out-of-order" "commit-behind-a-join"
     "log-missing-offsets" "log-batch-without-its-tail" "log-empty-batch" "log-empty-marker" "log-marker-at-the-end"
+    "log-fetched-record-compacted"
 );
 
 /// Each request of a handover: the half that it belongs to, its kind, and its name in a title.

@@ -126,6 +126,8 @@ pub(crate) enum Step {
     Produce(Produce),
     /// Keeps the application in the first record of this partition's latest `produce`.
     Busy(Partition),
+    /// The cleaner removes the record that the application is busy with. The next step must be `restart`.
+    Compact,
     /// Lets the application finish its record.
     Resume,
     /// Lets the application finish its record, and tells it to close the consumer.

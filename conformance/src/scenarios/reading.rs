@@ -97,6 +97,11 @@ pub(super) fn parse(text: &str) -> Result<Scenario, String> {
     if checker.steps.is_empty() {
         return Err("the scenario has no steps; the file may be truncated".to_owned());
     }
+    // A process that lives on could still deliver the removed record from its buffer.
+    let mut after_compact = checker.steps.split(|step| matches!(step, Step::Compact)).skip(1);
+    if !after_compact.all(|steps| matches!(steps.first(), Some(Step::Restart))) {
+        return Err("the step after `compact` must be `restart`".to_owned());
+    }
     scenario.steps = checker.steps;
     Ok(scenario)
 }
@@ -131,6 +136,7 @@ impl Checker {
                 require(recent.any(is_fed), "`busy` must follow a `produce` for its partition, with no wait between")?;
                 self.is_busy = true;
             }
+            Step::Compact => require(self.is_busy, "`compact` needs an earlier `busy`")?,
             Step::Resume | Step::Close => {
                 require(std::mem::take(&mut self.is_busy), "`resume` and `close` need an earlier `busy`")?;
                 self.is_closed = matches!(step, Step::Close);
@@ -203,6 +209,8 @@ mod tests {
             ("remove, resume", "step 2: `resume` and `close` need an earlier `busy`"),
             ("{produce: {partition: 1, records: 1}}, {pause: 1}, {busy: 1}", "must follow a `produce`"),
             ("{produce: {partition: 1, records: 2, compacted: [2]}}", "records from 0 to 1"),
+            ("compact, restart", "`compact` needs an earlier `busy`"),
+            ("{produce: {partition: 1, records: 1}}, {busy: 1}, compact", "must be `restart`"),
             ("{deliver: commit}", "no earlier step holds `commit`"),
             ("{hold_request: {request: fetch}}", "only `hold_response`"),
             ("{hold_request: {request: join, partition: 0}}", "does not accept a `partition`"),

@@ -10,7 +10,7 @@ use fencepost_fixtures::consumer::{Configure, ResetPolicy};
 use super::Options;
 use super::clock::Moment;
 use super::cluster::Cluster;
-use super::coordinator::{GROUP, TOPIC};
+use super::coordinator::TOPIC;
 use super::experience::{Experience, Read};
 use super::player::{Application, lock};
 use super::server::Server;
@@ -21,7 +21,8 @@ use crate::targets::{Fault, FaultKind};
 /// The most characters that are kept of a line.
 const LINE_LIMIT: usize = 1000;
 
-fn environment(server: &Server, configure: &Configure) -> [(&'static str, String); 5] {
+/// `name` is that of both the topic and the group.
+fn environment(server: &Server, name: &str, configure: &Configure) -> [(&'static str, String); 5] {
     let reset = match configure.reset {
         ResetPolicy::Earliest => "earliest",
         ResetPolicy::Latest => "latest",
@@ -29,7 +30,7 @@ fn environment(server: &Server, configure: &Configure) -> [(&'static str, String
     };
     let isolation = if configure.read_committed { "read_committed" } else { "read_uncommitted" };
     let bootstrap = server.bootstrap().to_string();
-    [("BOOTSTRAP", bootstrap.as_str()), ("TOPIC", TOPIC), ("GROUP", GROUP), ("RESET", reset), ("ISOLATION", isolation)]
+    [("BOOTSTRAP", bootstrap.as_str()), ("TOPIC", name), ("GROUP", name), ("RESET", reset), ("ISOLATION", isolation)]
         .map(|(name, value)| (name, value.to_owned()))
 }
 
@@ -93,7 +94,7 @@ impl Application for Program<'_> {
     fn start(&mut self) -> Result<(), Fault> {
         let (program, arguments) = self.options.command.split_first().expect("there is a command");
         let mut command = Command::new(program);
-        command.args(arguments).envs(environment(self.server, self.configure));
+        command.args(arguments).envs(environment(self.server, self.server.name(), self.configure));
         let process = Process::spawn(command, Arc::clone(self.options.cancelled));
         self.process = Some(process.map_err(|error| not_started(program, &error))?);
 
@@ -185,7 +186,8 @@ impl<'a> Visitor<'a> {
 
 impl Application for Visitor<'_> {
     fn start(&mut self) -> Result<(), Fault> {
-        let settings = environment(self.server, self.configure).map(|(name, value)| format!("{name}={value}"));
+        // The fixed name lets the user repeat one command for every trace.
+        let settings = environment(self.server, TOPIC, self.configure).map(|(name, value)| format!("{name}={value}"));
         tell(&format!("Waiting for a consumer with these settings:\n{}", settings.join(" ")));
         self.wait(|server| server.traffic().has_client)
     }

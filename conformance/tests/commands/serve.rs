@@ -140,3 +140,14 @@ fn a_programs_control_characters_are_escaped() {
     let report = sandbox.run(&format!("fencepost-conformance serve {CONTROL} -- sh loud.sh"), 1);
     assert!(report.contains("note      printed `error \\u{1b}[2J") && !report.contains('\x1b'), "{report}");
 }
+
+#[test]
+fn each_trace_has_its_own_names_and_the_fixed_ones_still_work() {
+    let sandbox = Sandbox::new();
+    let consumer = format!("sh -c 'echo $TOPIC $GROUP >> names; TOPIC=fencepost GROUP=fencepost exec {CONSUMER}'");
+    assert_contains(
+        &sandbox.run(&format!("fencepost-conformance serve {CONTROL} {RESTART} -- {consumer}"), 0),
+        "2 passed",
+    );
+    assert_eq!(sandbox.run("sort -u names", 0).lines().count(), 2);
+}

@@ -207,3 +207,25 @@ fn each_argument_needs_a_compared_play() {
     let report = serve(&format!("group/handover 'group/sync-over*' -- {MEMBER} consumer"), 2);
     assert_contains(&report, "Nothing in group/sync-over* was compared");
 }
+
+#[test]
+fn each_play_has_its_own_names_and_keeps_them_across_a_restart() {
+    let sandbox = Sandbox::new();
+    let member = format!("sh -c 'echo $TOPIC >> topics; echo $GROUP >> groups; exec {MEMBER} eager'");
+    let scenarios = "group/handover group/log-fetched-record-compacted";
+    assert_contains(
+        &sandbox.run(&format!("fencepost-conformance serve --group {scenarios} -- {member}"), 0),
+        "2 passed",
+    );
+    for names in ["topics", "groups"].map(|file| sandbox.read(file)) {
+        let names: Vec<_> = names.lines().collect();
+        assert!(matches!(names[..], [first, second, restarted] if first != second && second == restarted), "{names:?}");
+    }
+}
+
+#[test]
+fn a_member_with_the_fixed_names_still_passes() {
+    for (names, protocol) in [("TOPIC=fencepost GROUP=fencepost", "consumer"), ("TOPIC=fencepost", "eager")] {
+        assert_contains(&serve(&format!("group/handover -- env {names} {MEMBER} {protocol}"), 0), "1 passed");
+    }
+}

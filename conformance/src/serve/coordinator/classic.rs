@@ -127,7 +127,7 @@ impl Group {
             None => Default::default(),
         };
         self.other.owned = &(&self.partitions - &round.assigned) - &round.pending;
-        let assignments = client.map(|id| (id, encode_assignment(&round.assigned))).into_iter().collect();
+        let assignments = client.map(|id| (id, encode_assignment(TOPIC, &round.assigned))).into_iter().collect();
         let sync = Sync { member_id: OTHER.into(), generation: self.other.epoch, assignments, ..Sync::default() };
         self.coordinator.classic_sync(&self.id, sync);
     }
@@ -150,7 +150,8 @@ pub(super) fn owned_in(join: &Join) -> Partitions {
     // Version 1 added the owned partitions. Some clients claim that version without the field.
     let subscription = protocol.and_then(|protocol| decode::<ConsumerProtocolSubscription>(&protocol.metadata, 1));
     let topics = subscription.into_iter().flat_map(|subscription| subscription.owned_partitions);
-    known(topics.filter(|topic| topic.topic.as_str() == TOPIC).flat_map(|topic| topic.partitions))
+    // The play's own name for the topic starts with the fixed one.
+    known(topics.filter(|topic| topic.topic.starts_with(TOPIC)).flat_map(|topic| topic.partitions))
 }
 
 pub(super) fn assigned_in(bytes: &[u8]) -> Partitions {
@@ -165,9 +166,14 @@ fn decode<M: Decodable>(bytes: &[u8], newest: i16) -> Option<M> {
     codec::decode(&mut bytes, version.min(newest)).ok()
 }
 
-fn encode_assignment(partitions: &Partitions) -> Vec<u8> {
+/// The same assignment, with the client's name for the topic.
+pub(in crate::serve) fn rename_assignment(bytes: &[u8], topic: &str) -> Vec<u8> {
+    if bytes.is_empty() { Vec::new() } else { encode_assignment(topic, &assigned_in(bytes)) }
+}
+
+fn encode_assignment(topic: &str, partitions: &Partitions) -> Vec<u8> {
     let indices = partitions.iter().map(|partition| partition.index()).collect();
-    let topic = TopicPartition::default().with_topic(TopicName(TOPIC.into())).with_partitions(indices);
+    let topic = TopicPartition::default().with_topic(TopicName(topic.to_owned().into())).with_partitions(indices);
     let assignment = ConsumerProtocolAssignment::default()
         .with_assigned_partitions(if partitions.is_empty() { Vec::new() } else { vec![topic] })
         .with_user_data(Some(Bytes::new()));

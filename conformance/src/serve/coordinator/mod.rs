@@ -17,6 +17,7 @@ use fencepost_reference::coordinator::{
 };
 
 pub(super) use self::call::{Call, Reply};
+pub(super) use self::classic::rename_assignment;
 use crate::scenarios::{GroupProtocol, Partition, Partitions};
 
 /// The only topic.

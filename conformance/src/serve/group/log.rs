@@ -97,6 +97,14 @@ impl Log {
         }
     }
 
+    /// Appends a record that supersedes the one at `offset`, which the cleaner then removes.
+    pub(super) fn remove(&mut self, offset: i64) {
+        self.append(1);
+        self.data.remove(&offset);
+        let batch = self.batches.iter_mut().find(|batch| batch.offsets().contains(&offset));
+        batch.expect("the record was fetched").removed.insert(offset);
+    }
+
     /// The offsets in `range` whose records the application must get.
     pub(super) fn records(&self, range: Range<i64>) -> impl DoubleEndedIterator<Item = i64> {
         let data = self.data.range(range.start..range.end.max(range.start)).copied();

@@ -33,7 +33,6 @@ use self::rules::{End, Harm, Violation};
 use self::stage::Stage;
 use self::waste::Waste;
 use super::clock::Moment;
-use super::coordinator::{GROUP, TOPIC};
 use super::player::lock;
 use super::server::Server;
 use super::verdict::Judgement;
@@ -257,7 +256,11 @@ fn supervise(server: &Server<Brokers>, scenario: &Scenario, options: &Options<'_
 }
 
 fn environment(server: &Server<Brokers>, scenario: &Scenario) -> Vec<(&'static str, String)> {
-    let mut all = vec![("BOOTSTRAP", server.bootstrap().to_string()), ("TOPIC", TOPIC.into()), ("GROUP", GROUP.into())];
+    let mut all = vec![
+        ("BOOTSTRAP", server.bootstrap().to_string()),
+        ("TOPIC", server.name().into()),
+        ("GROUP", server.name().into()),
+    ];
     all.extend(scenario.static_member.then(|| ("INSTANCE", "instance-1".to_owned())));
     all.extend(scenario.max_poll_ms.map(|interval_ms| ("MAX_POLL_MS", interval_ms.to_string())));
     all

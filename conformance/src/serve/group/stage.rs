@@ -156,6 +156,14 @@ impl Stage {
         self.hand_over();
     }
 
+    /// The cleaner removes the record that the application is busy with.
+    pub(super) fn compact(&mut self) {
+        if let Some(&(partition, offset)) = self.application.as_ref().and_then(|it| it.busy_with.first()) {
+            self.history.add([partition], "the cleaner", format!("removes {partition} offset {offset}"));
+            self.ledger(partition).compact(offset);
+        }
+    }
+
     pub(super) fn move_coordinator(&mut self) {
         (self.coordinator, self.is_disturbed, self.may_exit) = (3 - self.coordinator, true, true);
         self.history.add([], "the coordinator", format!("moves to broker {}", self.coordinator));

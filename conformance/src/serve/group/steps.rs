@@ -361,6 +361,7 @@ impl Stage {
                 self.history.add([], "the controller", "raises the leader epoch".to_owned());
                 self.ledgers.values_mut().for_each(|ledger| ledger.log.elect());
             }
+            Step::Compact => self.compact(),
             Step::MoveCoordinator => self.move_coordinator(),
             Step::HoldRequest(selector) => self.traps.hold(selector, Message::Request),
             Step::HoldResponse(selector) => self.traps.hold(selector, Message::Response),

@@ -8,7 +8,7 @@ use kafka_protocol::messages::{
 
 use super::Node;
 use super::group::text;
-use crate::serve::coordinator::TOPIC;
+use super::names::Names;
 use crate::serve::player::lock;
 
 pub(super) const NO_TRANSACTIONS: &str = "the program has a transactional producer; transactions are not supported";
@@ -27,14 +27,14 @@ const TOPIC_SETTINGS: [(&str, &str); 6] = [
 ];
 
 /// Only the topic has settings.
-pub(super) fn describe_configs(request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
+pub(super) fn describe_configs(names: &Names, request: &DescribeConfigsRequest) -> DescribeConfigsResponse {
     let results = request.resources.iter().map(|resource| {
         let result = DescribeConfigsResult::default()
             .with_resource_type(resource.resource_type)
             .with_resource_name(resource.resource_name.clone());
         if resource.resource_type != TOPIC_RESOURCE {
             return result;
-        } else if resource.resource_name.as_str() != TOPIC {
+        } else if names.by_name(&resource.resource_name).is_none() {
             return result.with_error_code(ResponseError::UnknownTopicOrPartition.code());
         }
         let keys = resource.configuration_keys.as_deref().unwrap_or_default();

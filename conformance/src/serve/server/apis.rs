@@ -14,9 +14,9 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::Request;
 
-use super::{Node, Shared, WIRE_TOPIC_ID, admin, sessions};
+use super::names::Topic;
+use super::{Node, Shared, admin, sessions};
 use crate::codec::{self, CodecError};
-use crate::serve::coordinator::TOPIC;
 use crate::serve::phase::node_id;
 use crate::serve::player::lock;
 
@@ -78,7 +78,9 @@ pub(super) fn respond(shared: &Shared, broker: usize, mut frame: Bytes) -> Resul
         (ApiKey::LeaveGroup, true) => handle(&header, frame, |request| node.leave(request)),
         (ApiKey::OffsetCommit, true) => handle(&header, frame, |request| node.commit(request)),
         (ApiKey::OffsetFetch, true) => handle(&header, frame, |request| node.fetch_offsets(request)),
-        (ApiKey::DescribeConfigs, true) => handle(&header, frame, |request| Some(admin::describe_configs(request))),
+        (ApiKey::DescribeConfigs, true) => {
+            handle(&header, frame, |request| Some(admin::describe_configs(&shared.names, request)))
+        }
         (ApiKey::InitProducerId, true) => handle(&header, frame, |request| Some(node.init_producer_id(request))),
         _ => Err(unserved(CodecError::Malformed(format!("{api:?} version {version} is not served")))),
     }
@@ -111,22 +113,27 @@ fn metadata(shared: &Shared, request: &MetadataRequest, version: i16) -> Metadat
             .with_host(address.ip().to_string().into())
             .with_port(address.port().into())
     });
+    let named = |described: MetadataResponseTopic, topic: &Topic| {
+        described.with_name(Some(TopicName(topic.name.clone().into()))).with_topic_id(topic.id)
+    };
     let describe = |topic: &MetadataRequestTopic| {
         let name = topic.name.clone().unwrap_or_default();
-        if name.as_str() == TOPIC || topic.topic_id == WIRE_TOPIC_ID {
-            return describe_topic(shared);
+        if let Some(topic) = shared.names.by_name(&name).or(shared.names.by_id(topic.topic_id)) {
+            return named(describe_topic(shared), topic);
         }
         lock(&shared.traffic).rejected = Some(format!("requested the topic `{}` instead of $TOPIC", name.as_str()));
         let unknown = ResponseError::UnknownTopicOrPartition.code();
         MetadataResponseTopic::default().with_name(Some(name)).with_error_code(unknown)
     };
     // Version 0 requests all topics with an empty list, and later versions with null.
-    let topics = match request.topics.as_ref().filter(|topics| version > 0 || !topics.is_empty()) {
-        Some(topics) => topics.iter().map(describe).collect(),
-        None => vec![describe_topic(shared)],
+    let topics = if let Some(topics) = request.topics.as_ref().filter(|topics| version > 0 || !topics.is_empty()) {
+        topics.iter().map(describe).collect()
+    } else {
+        let described = describe_topic(shared);
+        shared.names.topics().iter().map(|topic| named(described.clone(), topic)).collect()
     };
     MetadataResponse::default()
-        .with_cluster_id(Some("fencepost".into()))
+        .with_cluster_id(Some(shared.names.own().to_owned().into()))
         .with_controller_id(BrokerId(0))
         .with_brokers(brokers.collect())
         .with_topics(topics)
@@ -140,10 +147,7 @@ fn describe_topic(shared: &Shared) -> MetadataResponseTopic {
         .with_leader_epoch(leader.epoch.map_or(-1, |epoch| epoch.0))
         .with_isr_nodes(replicas.clone())
         .with_replica_nodes(replicas);
-    MetadataResponseTopic::default()
-        .with_name(Some(TopicName(TOPIC.into())))
-        .with_topic_id(WIRE_TOPIC_ID)
-        .with_partitions(
-            (0..shared.backend.partitions()).map(|index| partition.clone().with_partition_index(index)).collect(),
-        )
+    MetadataResponseTopic::default().with_partitions(
+        (0..shared.backend.partitions()).map(|index| partition.clone().with_partition_index(index)).collect(),
+    )
 }

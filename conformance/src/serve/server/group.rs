@@ -13,9 +13,9 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::StrBytes;
 
+use super::Node;
 use super::admin::NO_TRANSACTIONS;
-use super::{Node, WIRE_TOPIC_ID};
-use crate::serve::coordinator::{Call, GROUP, Reply, TOPIC};
+use crate::serve::coordinator::{Call, GROUP, Reply, TOPIC, TOPIC_ID, rename_assignment};
 use crate::serve::phase::node_id;
 use crate::serve::player::lock;
 
@@ -44,7 +44,7 @@ impl Node<'_> {
     }
 
     pub(super) fn note_group(&self, id: &str) {
-        if id != GROUP {
+        if self.shared.names.group(id) != GROUP {
             lock(&self.shared.traffic).other_group = Some(id.to_owned());
         }
     }
@@ -75,11 +75,18 @@ impl Node<'_> {
         request: &ConsumerGroupHeartbeatRequest,
     ) -> Option<ConsumerGroupHeartbeatResponse> {
         self.note_group(&request.group_id);
-        let names = request.subscribed_topic_names.as_ref().map(|names| names.iter().map(|name| name.as_str().into()));
+        let known = &self.shared.names;
+        for name in
+            request.subscribed_topic_names.iter().flatten().map(|name| &name.0).chain(&request.subscribed_topic_regex)
+        {
+            known.note_subscription(name.as_bytes());
+        }
+        let names = request.subscribed_topic_names.as_ref().map(|all| all.iter().map(|name| known.topic(name).into()));
+        let topic_id = |id: uuid::Uuid| known.by_id(id).map_or(Uuid(id.into_bytes()), |_| TOPIC_ID);
         // Every pattern is taken to match the only topic.
         let has_pattern = request.subscribed_topic_regex.as_ref().is_some_and(|pattern| !pattern.is_empty());
         let owned = request.topic_partitions.as_ref().map(|topics| {
-            let ids = topics.iter().map(|topic| (Uuid(topic.topic_id.into_bytes()), &topic.partitions));
+            let ids = topics.iter().map(|topic| (topic_id(topic.topic_id), &topic.partitions));
             ids.flat_map(|(topic_id, all)| all.iter().map(move |&partition| TopicPartition { topic_id, partition }))
         });
         let reply = self.call(&Call::Heartbeat(request::HeartbeatRequest {
@@ -100,7 +107,7 @@ impl Node<'_> {
         let Reply::Heartbeat(accepted) = &reply else { return Some(response) };
         let assignment = reply.assignment().map(|assigned| {
             let indices = assigned.iter().map(|partition| partition.index()).collect();
-            let topic = TopicPartitions::default().with_topic_id(WIRE_TOPIC_ID).with_partitions(indices);
+            let topic = TopicPartitions::default().with_topic_id(known.subscribed().id).with_partitions(indices);
             Assignment::default().with_topic_partitions(if assigned.is_empty() { Vec::new() } else { vec![topic] })
         });
         Some(
@@ -117,6 +124,9 @@ impl Node<'_> {
             lock(&self.shared.traffic).unsupported = Some("the program uses Kafka Streams, which is not supported");
         }
         self.note_group(&request.group_id);
+        for protocol in &request.protocols {
+            self.shared.names.note_subscription(&protocol.metadata);
+        }
         let protocols = request.protocols.iter();
         let protocols =
             protocols.map(|one| ClassicProtocol { name: one.name.to_string(), metadata: one.metadata.to_vec() });
@@ -165,7 +175,7 @@ impl Node<'_> {
             response
                 .with_protocol_type(Some(synced.protocol_type.into()))
                 .with_protocol_name(Some(synced.protocol_name.into()))
-                .with_assignment(synced.assignment.into()),
+                .with_assignment(rename_assignment(&synced.assignment, &self.shared.names.subscribed().name).into()),
         )
     }
 

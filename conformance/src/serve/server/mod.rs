@@ -3,6 +3,7 @@
 mod admin;
 mod apis;
 mod group;
+mod names;
 mod offsets;
 mod partition;
 mod scripted;
@@ -20,19 +21,17 @@ use std::time::Duration;
 
 use fencepost_reference::client::message::{Answer, Question};
 use fencepost_reference::client::names::Offset;
-use uuid::Uuid;
 
 pub(super) use self::scripted::Scripted;
 use super::batch::Response;
 use super::cluster::Cluster;
-use super::coordinator::{Call, Reply, TOPIC_ID};
+use super::coordinator::{Call, Reply};
 use super::phase::Leader;
 use super::player::lock;
 use crate::codec::{self, CodecError};
 use crate::scenarios::Partition;
 use crate::targets::Fault;
 
-const WIRE_TOPIC_ID: Uuid = Uuid::from_bytes(TOPIC_ID.0);
 /// The largest request frame in bytes. A consumer's requests are far smaller.
 const FRAME_LIMIT: usize = 1 << 20;
 const CONNECTIONS_LIMIT: usize = 200;
@@ -66,6 +65,7 @@ struct Shared {
     backend: Arc<dyn Backend>,
     /// The brokers' addresses, indexed by node id.
     addresses: Vec<SocketAddr>,
+    names: names::Names,
     traffic: Mutex<Traffic>,
     sessions: Mutex<sessions::Sessions>,
     connections: Mutex<Vec<Connection>>,
@@ -146,6 +146,7 @@ impl<B: Backend> Server<B> {
         let shared = Arc::new(Shared {
             backend: backend.clone(),
             addresses: listeners.iter().map(TcpListener::local_addr).collect::<io::Result<_>>()?,
+            names: names::Names::new(),
             traffic: Mutex::default(),
             sessions: Mutex::default(),
             connections: Mutex::default(),
@@ -162,6 +163,11 @@ impl<B: Backend> Server<B> {
 impl<B> Server<B> {
     pub(super) fn bootstrap(&self) -> SocketAddr {
         self.shared.addresses[0]
+    }
+
+    /// The value of `$TOPIC` and `$GROUP` in this play.
+    pub(super) fn name(&self) -> &str {
+        self.shared.names.own()
     }
 
     pub(super) fn backend(&self) -> &B {

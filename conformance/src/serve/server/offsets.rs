@@ -13,7 +13,7 @@ use kafka_protocol::messages::{
 
 use super::Node;
 use super::group::{code, instance, text};
-use crate::serve::coordinator::{Call, Reply};
+use crate::serve::coordinator::{Call, Reply, TOPIC};
 
 const FETCH_WITH_GROUP_ERROR: i16 = 2;
 const BATCHED_FETCH: i16 = 8;
@@ -44,11 +44,12 @@ fn named<'a>(topics: impl Iterator<Item = (&'a TopicName, &'a Vec<i32>)>) -> Vec
 
 impl Node<'_> {
     pub(super) fn commit(&self, request: &OffsetCommitRequest) -> Option<OffsetCommitResponse> {
+        let names = &self.shared.names;
         let partitions = request.topics.iter().flat_map(|topic| {
             topic.partitions.iter().map(|partition| CommitPartition {
                 leader_epoch: partition.committed_leader_epoch,
                 metadata: partition.committed_metadata.as_ref().map(ToString::to_string),
-                ..CommitPartition::new(&topic.name, partition.partition_index, partition.committed_offset)
+                ..CommitPartition::new(names.topic(&topic.name), partition.partition_index, partition.committed_offset)
             })
         });
         self.note_group(&request.group_id);
@@ -56,7 +57,12 @@ impl Node<'_> {
         let reply = self.call(&Call::Commit(request::OffsetCommitRequest {
             api_version: self.version,
             instance_id: instance(request.group_instance_id.as_ref()),
-            ..request::OffsetCommitRequest::new(&request.group_id, &request.member_id, epoch, partitions.collect())
+            ..request::OffsetCommitRequest::new(
+                names.group(&request.group_id),
+                &request.member_id,
+                epoch,
+                partitions.collect(),
+            )
         }))?;
         let results = if let Reply::Committed(response) = &reply { response.partitions.as_slice() } else { &[] };
         let mut codes = results.iter().map(|(.., error)| error.code());
@@ -74,7 +80,7 @@ impl Node<'_> {
     pub(super) fn fetch_offsets(&self, request: &OffsetFetchRequest) -> Option<OffsetFetchResponse> {
         let anonymous = |group: &str, partitions| request::OffsetFetchRequest {
             require_stable: request.require_stable,
-            ..request::OffsetFetchRequest::anonymous(group, partitions)
+            ..request::OffsetFetchRequest::anonymous(self.shared.names.group(group), partitions)
         };
         let response = OffsetFetchResponse::default();
         if self.version < BATCHED_FETCH {
@@ -103,10 +109,21 @@ impl Node<'_> {
 
     /// Returns the group's error code and the offsets. Since version 2, Kafka sends a group's error without partitions
     /// (`OffsetFetchRequest#getErrorResponse`).
-    fn offsets(&self, request: request::OffsetFetchRequest) -> Option<(i16, Vec<FetchedOffset>)> {
+    fn offsets(&self, mut request: request::OffsetFetchRequest) -> Option<(i16, Vec<FetchedOffset>)> {
         let requested = request.partitions.clone().unwrap_or_default();
+        let names = &self.shared.names;
+        let used = requested.iter().find_map(|one| names.by_name(one.topic.as_str())).unwrap_or(names.subscribed());
+        for partition in request.partitions.iter_mut().flatten() {
+            names.note_subscription(partition.topic.as_str().as_bytes());
+            partition.topic = names.topic(partition.topic.as_str()).into();
+        }
         Some(match self.call(&Call::OffsetFetch(request))? {
-            Reply::Offsets(response) => (0, response.partitions),
+            Reply::Offsets(mut response) => {
+                for offset in response.partitions.iter_mut().filter(|it| it.partition.topic.as_str() == TOPIC) {
+                    offset.partition.topic = used.name.as_str().into();
+                }
+                (0, response.partitions)
+            }
             refused if self.version >= FETCH_WITH_GROUP_ERROR => (code(&refused), Vec::new()),
             refused => {
                 let error = refused.error().unwrap_or(ErrorCode::UnknownServerError);

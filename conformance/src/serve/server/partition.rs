@@ -18,11 +18,10 @@ use kafka_protocol::messages::{
     OffsetForLeaderEpochResponse,
 };
 
-use super::{Node, WIRE_TOPIC_ID};
+use super::Node;
 use crate::protocols::consumer::adapter::convert::known;
 use crate::scenarios::Partition;
 use crate::serve::batch::{Batch, Response};
-use crate::serve::coordinator::TOPIC;
 use crate::serve::exchange::{error_of, refusal};
 use crate::serve::player::lock;
 
@@ -37,7 +36,8 @@ const LIST_OFFSETS_WITH_EPOCH: i16 = 4;
 
 impl Node<'_> {
     fn find(&self, topic: &str, index: i32) -> Option<Partition> {
-        if topic == TOPIC && index < self.shared.backend.partitions() { index.try_into().ok() } else { None }
+        self.shared.names.by_name(topic)?;
+        if index < self.shared.backend.partitions() { index.try_into().ok() } else { None }
     }
 
     fn respond(&self, partition: Option<Partition>, request: &Question) -> Response {
@@ -47,7 +47,7 @@ impl Node<'_> {
     }
 
     fn find_fetched(&self, topic: &FetchTopic, index: i32) -> Option<Partition> {
-        self.find(if topic.topic_id == WIRE_TOPIC_ID { TOPIC } else { &topic.topic }, index)
+        self.find(self.shared.names.by_id(topic.topic_id).map_or(topic.topic.as_str(), |known| &known.name), index)
     }
 
     fn wait_for_records(&self, request: &FetchRequest) {
@@ -68,7 +68,7 @@ impl Node<'_> {
 
     fn fetch_partition(&self, topic: &FetchTopic, wanted: &FetchPartition) -> PartitionData {
         let refused = |code| PartitionData::default().with_error_code(code).with_high_watermark(-1);
-        if self.version >= FETCH_WITH_TOPIC_ID && topic.topic_id != WIRE_TOPIC_ID {
+        if self.version >= FETCH_WITH_TOPIC_ID && self.shared.names.by_id(topic.topic_id).is_none() {
             return refused(ErrorCode::UnknownTopicId.code());
         }
         let partition = self.find_fetched(topic, wanted.partition);

@@ -270,6 +270,12 @@ impl Ledger {
         self.received.clear();
     }
 
+    /// The cleaner removes a record. The other member leaves the partition alone, so that the client resumes before the gap.
+    pub(super) fn compact(&mut self, offset: i64) {
+        self.log.remove(offset);
+        self.is_due_to_other = false;
+    }
+
     pub(super) fn is_due_to_other(&self) -> bool {
         self.is_due_to_other && self.is_released()
     }
