@@ -31,9 +31,9 @@ impl Cleaner {
     }
 
     /// Waits until the cleaner has passed the current log end. Adds the offsets that it writes to `sentinels`.
-    pub(super) fn clean(&self, partition: &Partition, sentinels: &mut Vec<i64>) -> Result<()> {
-        let superseded = write_sentinel(partition, "sentinel")?;
-        sentinels.extend([superseded, write_sentinel(partition, "sentinel")?]);
+    pub(super) fn clean(&self, partition: &Partition, lead_ms: i64, sentinels: &mut Vec<i64>) -> Result<()> {
+        let superseded = write_sentinel(partition, lead_ms, "sentinel")?;
+        sentinels.extend([superseded, write_sentinel(partition, lead_ms, "sentinel")?]);
         let (start, mut pause, mut called) = (Instant::now(), FIRST_POLL, None);
         while start.elapsed() < self.timeout && self.works.get() != Some(&false) {
             partition.client.wait(pause)?;
@@ -47,7 +47,7 @@ impl Cleaner {
                 called.into_iter().for_each(Hook::confirm);
                 return Ok(());
             }
-            sentinels.push(write_sentinel(partition, "roll")?);
+            sentinels.push(write_sentinel(partition, lead_ms, "roll")?);
             self.run_command(partition)?;
             called = self.command.as_ref();
         }
@@ -60,9 +60,9 @@ impl Cleaner {
     }
 
     /// Ends the active segment and starts a compaction, without waiting for it. Returns the offset that it writes.
-    pub(super) fn roll(&self, partition: &Partition) -> Result<i64> {
+    pub(super) fn roll(&self, partition: &Partition, lead_ms: i64) -> Result<i64> {
         partition.client.wait(FIRST_POLL)?;
-        let offset = write_sentinel(partition, "roll")?;
+        let offset = write_sentinel(partition, lead_ms, "roll")?;
         self.run_command(partition).map(|()| offset)
     }
 
@@ -71,9 +71,15 @@ impl Cleaner {
     }
 }
 
-fn write_sentinel(partition: &Partition, key: &str) -> Result<i64> {
+/// A segment rolls by its records' timestamps, so a sentinel must be as far ahead of the clock as they are: `lead_ms`.
+fn write_sentinel(partition: &Partition, lead_ms: i64, key: &str) -> Result<i64> {
     // No key of a trace contains a space.
-    let record = Record::new(Offset(0), Millis(now_ms()), Some(format!("fencepost {key}").as_bytes()), Some(b"-"));
+    let record = Record::new(
+        Offset(0),
+        Millis(now_ms().saturating_add(lead_ms)),
+        Some(format!("fencepost {key}").as_bytes()),
+        Some(b"-"),
+    );
     let response = partition.produce(vec![record], None)?;
     check(response.error_code).map(|()| response.base_offset)
 }

@@ -23,12 +23,15 @@ use super::admin::Replicas;
 use super::cleaner::{Cleaner, SEGMENT_MS};
 use super::client::error::{Error, Result, compared, until};
 use super::partition::{MAX_TIMESTAMP, Partition, Reader, consume, now_ms, record_name};
+use super::produced::{self, Produced};
 use super::resources::{Namespace, Resources};
 use super::target::Session;
 use crate::targets::{Action, Answered, Input, Reply};
 
 /// The longest step of a trace's clock, which the run waits out.
 const CLOCK_STEP_LIMIT: Duration = Duration::from_secs(10);
+/// A timestamp that is further ahead than this is in the future by the trace's choice.
+const FUTURE_MS: i64 = 1000;
 const VERIFICATION_RETRIES: usize = 3;
 
 /// True if the trace expects no internal state. Such a trace must hold whenever and however often the cleaner runs.
@@ -76,6 +79,11 @@ pub(super) struct CompactedTopic<'a> {
     clock_offset_ms: i64,
     /// The offsets of the records whose timestamp the trace chose.
     dated: Vec<i64>,
+    produced: Produced,
+    /// True if a batch's size matters, so that its records cannot get headers.
+    has_size_limit: bool,
+    /// The furthest that a record's timestamp was ahead of the real clock.
+    lead_ms: i64,
     /// The offsets of the sentinels, in ascending order.
     sentinels: Vec<i64>,
     /// True if the trace has written records that its high watermark has not reached. The broker's has.
@@ -118,6 +126,9 @@ impl<'a> CompactedTopic<'a> {
             clock_ms,
             clock_offset_ms,
             dated: Vec::new(),
+            produced: Produced::default(),
+            has_size_limit: configure.max_message_bytes.is_some(),
+            lead_ms: 0,
             sentinels: Vec::new(),
         })
     }
@@ -137,18 +148,23 @@ impl<'a> CompactedTopic<'a> {
             ));
         }
         let now = now_ms();
-        let records = append.records.iter().map(|record| {
-            let timestamp = record.timestamp_ms.map_or(now, |timestamp| timestamp.saturating_add(self.clock_offset_ms));
+        let records = append.records.iter().zip(0..).map(|(record, index)| {
+            let chosen = record.timestamp_ms.map(|timestamp| timestamp.saturating_add(self.clock_offset_ms));
+            let timestamp = chosen.unwrap_or(now + produced::delay_ms(index));
+            let identity = format!("{}.{index}", self.produced.len());
+            let headers = if self.has_size_limit { Vec::new() } else { produced::headers(identity.as_bytes()) };
             let [key, value] =
                 [&record.key, &record.value].map(|name| name.as_ref().map(RecordName::as_str).map(str::as_bytes));
-            Record::new(Offset(0), Millis(timestamp), key, value)
+            Record { headers, ..Record::new(Offset(0), Millis(timestamp), key, value) }
         });
         let records: Vec<_> = records.collect();
         let response = match &append.producer {
             Some(name) => self.produce_for(name, append, &records)?,
-            None => self.partition.produce(records, None)?,
+            None => self.partition.produce(records.clone(), None)?,
         };
         compared(response.error_code)?;
+        self.lead_ms = records.iter().map(|record| record.timestamp.0.saturating_sub(now)).fold(self.lead_ms, i64::max);
+        self.produced.add(&response, records);
         let offsets = (response.base_offset..=i64::MAX).zip(&append.records);
         self.dated.extend(offsets.filter_map(|(offset, record)| record.timestamp_ms.map(|_| offset)));
         let first = self.trace_offset(response.base_offset);
@@ -223,6 +239,7 @@ impl<'a> CompactedTopic<'a> {
             compared(response.error_code)?;
             let fetched = consume(&response, position, reader)?;
             for record in fetched.records.iter().filter(|record| !self.sentinels.contains(&record.offset.0)) {
+                self.produced.check(record, self.trace_offset(record.offset.0))?;
                 let [key, value] =
                     [&record.key, &record.value].map(|bytes| bytes.as_deref().map(record_name).transpose());
                 records.push(LogRecord(self.trace_offset(record.offset.0), key?, value?));
@@ -261,14 +278,23 @@ impl<'a> CompactedTopic<'a> {
 
     fn clean(&mut self) -> Result<()> {
         if !self.resources.producers.values().any(|producer| producer.in_transaction) {
-            return self.cleaner.clean(&self.partition, &mut self.sentinels);
+            // A cleaner that works on another topic, but not on this one, is blocked by the future timestamp. The trace's
+            // next read then shows that.
+            let has_future = self.lead_ms > FUTURE_MS;
+            if has_future {
+                self.cleaner.clean(&self.witness()?, 0, &mut Vec::new())?;
+            }
+            return match self.cleaner.clean(&self.partition, self.lead_ms, &mut self.sentinels) {
+                Err(Error::Lost(_)) if has_future => Ok(()),
+                result => result,
+            };
         }
         // The cleaner stops at an open transaction, so it would never compact a sentinel record written now. Instead,
         // roll the segment and wait until the same broker has cleaned another topic twice. It has then had time for
         // this topic too.
-        self.sentinels.push(self.cleaner.roll(&self.partition)?);
+        self.sentinels.push(self.cleaner.roll(&self.partition, self.lead_ms)?);
         let witness = self.witness()?;
-        (0..2).try_for_each(|_| self.cleaner.clean(&witness, &mut Vec::new()))
+        (0..2).try_for_each(|_| self.cleaner.clean(&witness, 0, &mut Vec::new()))
     }
 
     /// Another compacted topic, with the same leader if the broker lets a client choose one.

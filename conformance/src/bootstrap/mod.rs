@@ -12,6 +12,7 @@ mod hook;
 mod leader_epochs;
 mod offset_fetch;
 mod partition;
+mod produced;
 mod producer;
 mod resources;
 mod target;

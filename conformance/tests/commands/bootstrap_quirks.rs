@@ -314,3 +314,15 @@ fn an_invalid_version_cap_is_a_usage_error() {
         assert_contains(&test.replay(&format!("--max-version {cap}"), 2), expected);
     }
 }
+
+#[test]
+fn a_record_must_keep_the_fields_that_the_trace_does_not_name() {
+    let replay = |alter, exit| {
+        let broker = MockBroker::start(State { always_compacts: true, alters: Some(alter), ..State::default() });
+        let trace = "compaction/black-box/latest-value-survives";
+        Sandbox::new().run(&format!("fencepost-conformance replay {trace} --bootstrap {}", broker.address), exit)
+    };
+    replay(|_| {}, 0);
+    assert_contains(&replay(|record| record.timestamp.0 += 1, 1), "changed the timestamp of the record at offset");
+    assert_contains(&replay(|record| record.headers.reverse(), 1), "changed the headers");
+}

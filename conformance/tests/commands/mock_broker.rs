@@ -9,7 +9,9 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread;
 
 use bytes::Bytes;
+use fencepost_reference::storage::batch_builder::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};
+use fencepost_reference::storage::record::Record;
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::{self as m, ApiKey, RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Decodable, Encodable};
@@ -50,6 +52,8 @@ pub(crate) struct State {
     /// A file `moved-TOPIC` here has one byte per leader change. A file `compact-TOPIC` turns the cleaner on.
     pub(crate) directory: PathBuf,
     pub(crate) always_compacts: bool,
+    /// Changes each record before it is stored.
+    pub(crate) alters: Option<fn(&mut Record)>,
     pub(crate) loses_committed_epochs: bool,
     /// A commit beyond the log end is always rejected. This accepts all others.
     pub(crate) never_fences: bool,
@@ -306,6 +310,10 @@ impl State {
         let Some(Ok(LogBatch::V2(batch))) = BatchReader::new(&bytes).next() else { panic!("an invalid batch") };
         let mut records = batch.records().unwrap();
         *self.records.entry(topic.name.to_string()).or_default() += i64::try_from(records.len()).unwrap();
+        if let Some(alter) = self.alters {
+            records.iter_mut().for_each(alter);
+            bytes = BatchBuilder::new(BatchHeader::plain(records[0].offset)).records(records.clone()).build().unwrap();
+        }
         let key = records.remove(0).key;
         let mut result = PartitionProduceResponse::default().with_error_code(exchange.error_code());
         if result.error_code == 0 {

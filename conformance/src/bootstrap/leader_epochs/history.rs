@@ -16,6 +16,7 @@ use crate::bootstrap::client::error::{Error, Result, check, check_except, single
 use crate::bootstrap::client::text;
 use crate::bootstrap::hook::Hook;
 use crate::bootstrap::partition::{Partition, now_ms};
+use crate::bootstrap::produced;
 use crate::bootstrap::resources::{Namespace, Resources};
 use crate::replay::runner::lock;
 use crate::targets::FaultKind;
@@ -122,7 +123,9 @@ impl Histories {
                 }
                 producer => {
                     let timestamp = Millis(time_origin_ms + EPOCH_MS * i64::from(entry.epoch) + offset);
-                    let record = Record::new(Offset(0), timestamp, None, Some(id.as_bytes()));
+                    let mut record =
+                        Record::new(Offset(0), timestamp, Some(&produced::key(offset)), Some(id.as_bytes()));
+                    record.headers = produced::headers(id.as_bytes());
                     check(partition.produce(vec![record], producer)?.error_code)?;
                 }
             }

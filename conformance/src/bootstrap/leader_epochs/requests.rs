@@ -5,6 +5,7 @@ use fencepost_fixtures::consumer::messages::{Aborted, EpochReply, EpochRequest, 
 use fencepost_fixtures::consumer::{Content, Fetch, LogRecord, OffsetSpec};
 use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};
 use fencepost_reference::storage::control::ControlType;
+use fencepost_reference::storage::record::Record;
 use kafka_protocol::messages::offset_for_leader_epoch_request::{OffsetForLeaderPartition, OffsetForLeaderTopic};
 use kafka_protocol::messages::offset_for_leader_epoch_response::EpochEndOffset;
 use kafka_protocol::messages::{FetchRequest, ListOffsetsRequest, OffsetForLeaderEpochRequest};
@@ -15,6 +16,7 @@ use crate::bootstrap::client::error::{Error, Result, single, trace_error};
 use crate::bootstrap::client::response::Exchange;
 use crate::bootstrap::client::text;
 use crate::bootstrap::partition::{CONSUMER_ID, EARLIEST, LATEST, Partition, Reader, record_name};
+use crate::bootstrap::produced;
 use crate::bootstrap::resources::Resources;
 
 pub(super) fn fetch(
@@ -46,7 +48,7 @@ pub(super) fn fetch(
             let id = match batch.is_control().then(|| ControlType::of(&record)).transpose().map_err(Error::malformed)? {
                 Some(ControlType::Abort) => ABORT.as_bytes(),
                 Some(_) => COMMIT.as_bytes(),
-                None => record.value.as_deref().unwrap_or_default(),
+                None => checked_value(&record)?,
             };
             records.push(LogRecord {
                 offset: record.offset.0,
@@ -126,4 +128,13 @@ pub(super) fn list_offsets(
 
 fn unless_error<T>(code: i16, value: T) -> Result<std::result::Result<T, KafkaError>> {
     Ok(trace_error(code)?.map_or(Ok(value), Err))
+}
+
+/// The value of a record that still has the key and the headers with which it was produced.
+fn checked_value(record: &Record) -> Result<&[u8]> {
+    let (offset, value) = (record.offset.0, record.value.as_deref().unwrap_or_default());
+    if record.key != Some(produced::key(offset)) {
+        return Err(produced::changed("key", offset));
+    }
+    if record.headers == produced::headers(value) { Ok(value) } else { Err(produced::changed("headers", offset)) }
 }
