@@ -26,17 +26,6 @@ impl Exit {
         all.into_iter().find(|exit| exit.number() == conclusion.exit_code()).expect("the ledger has these codes")
     }
 
-    /// What the exit code means for `replay`.
-    pub(crate) fn meaning(self) -> &'static str {
-        match self {
-            Self::AsExpected => "as expected",
-            Self::NotAsExpected => "a trace failed",
-            Self::Broken => "a target or file error, or something was not tested",
-            Self::Stale => "the expectation list is stale",
-            Self::CutShort => "cut short",
-        }
-    }
-
     /// The numeric exit code.
     #[must_use]
     pub fn number(self) -> u8 {

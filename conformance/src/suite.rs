@@ -95,7 +95,7 @@ fn test(document: &Document, target: &mut dyn Implementation) -> Result<Completi
     match replay.verdict {
         Verdict::Passed => Ok(Completion::Completed),
         Verdict::Inconclusive(reason) => Ok(Completion::ignored_with(reason)),
-        Verdict::Failed(failure) => Err(terminal::failure(&document.header().id, &failure).into()),
+        Verdict::Failed(failure) => Err(terminal::abridged_failure(&document.header().id, &failure).into()),
         Verdict::Broken(breakdown) => Err(breakdown.fault.to_string().into()),
     }
 }

@@ -1,4 +1,4 @@
-//! Replays every built-in trace on the reference, as two tests per trace id. A trace must pass under the variant that it
+//! Replays every built-in trace on the reference, as tests named by its id. A trace must pass under the variant that it
 //! was recorded with. Under each other variant, it must pass if and only if `holds_for` lists that variant.
 //!
 //! A trace that was recorded with a mutant is replayed with the reference's mutant of the same name.
@@ -15,16 +15,16 @@ use fencepost_conformance::implementation::{Implementation, Reference};
 use fencepost_conformance::open::{Hello, replay_document};
 use fencepost_conformance::replayer::Verdict;
 use fencepost_conformance::report::terminal;
-use fencepost_conformance::target::{self, Fault, Settings, Target};
+use fencepost_conformance::target::{self, Fault, Kind, Settings, Target, Unseen};
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::fencing::Fencing;
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::{Document, OPEN_SCHEMA_VERSION, Released as _, corpus};
 use fencepost_fixtures::replication::{CONTROLLER, Replication};
 use fencepost_fixtures::trace::{Body, Trace};
-use fencepost_fixtures::variants;
-use fencepost_fixtures::{Protocol, TraceId};
+use fencepost_fixtures::{Protocol, TraceId, variants, yaml};
 use libtest_mimic::{Arguments, Failed, Trial};
+use serde_json::Value;
 
 fn main() {
     let mut broken = Vec::new();
@@ -33,19 +33,100 @@ fn main() {
     let mut tests = vec![Trial::test("every_embedded_fixture_can_be_read", move || {
         if broken.is_empty() { Ok(()) } else { Err(broken.join("\n").into()) }
     })];
-    for document in documents.into_iter().map(Arc::new) {
+    let documents: Vec<_> = documents.into_iter().map(Arc::new).collect();
+    let (all, mut generated) = (documents.clone(), Vec::new());
+    tests.push(Trial::test("no_target_passes_both_a_bug_and_its_fix", move || pairs_are_told_apart(&all)));
+    for document in documents {
         let (id, other) = (document.header().id.to_string(), Arc::clone(&document));
-        // `export` writes the `holds_for` of a generated trace, so comparing it can wait for the regression run.
-        let is_generated = written_file(&document).is_none();
-        let variants = Trial::test(format!("{id} holds_for"), move || holds_exactly_where_it_says(&other));
-        tests.extend([Trial::test(id, move || reproduces(&document)), variants.with_ignored_flag(is_generated)]);
+        if written_file(&document).is_some() {
+            tests.push(Trial::test(format!("{id} holds_for"), move || holds_exactly_where_it_says(&other)));
+        } else {
+            generated.push(other);
+        }
+        tests.push(Trial::test(id, move || reproduces(&document)));
     }
+    // `export` writes the `holds_for` of a generated trace, so comparing it can wait for the regression run.
+    let slow = Trial::test("every_generated_trace_has_the_right_holds_for", move || {
+        check_each(&generated, holds_exactly_where_it_says)
+    });
+    tests.push(slow.with_ignored_flag(true));
     libtest_mimic::run(&Arguments::from_args(), tests).exit();
 }
 
+/// Reports every trace that fails the check.
+fn check_each(documents: &[Arc<Document>], check: impl Fn(&Document) -> Result<(), Failed>) -> Result<(), Failed> {
+    let failures = documents.iter().filter_map(|document| {
+        Some(format!("{}: {}", document.header().id, check(document).err()?.message().unwrap_or_default()))
+    });
+    let failures: Vec<_> = failures.collect();
+    if failures.is_empty() { Ok(()) } else { Err(failures.join("\n").into()) }
+}
+
+static HELLO: LazyLock<Hello> = LazyLock::new(|| Reference::default().open_hello().expect("the reference starts"));
+
 fn replay(document: &Document, settings: Settings<'_>) -> Verdict {
-    static HELLO: LazyLock<Hello> = LazyLock::new(|| Reference::default().open_hello().expect("the reference starts"));
     replay_document(document, &HELLO, &mut Reference::default(), settings).verdict
+}
+
+/// The reference as targets that hide nothing, all state, all responses, or parts of the state.
+fn views(protocol: Protocol) -> Vec<Hello> {
+    let parts: &[Unseen] = match protocol {
+        Protocol::Fencing => {
+            &[Unseen::AssignmentEpochs, Unseen::MemberStates, Unseen::Group, Unseen::Offsets, Unseen::Staged]
+        }
+        Protocol::Compaction => {
+            &[Unseen::Segments, Unseen::TransactionIndex, Unseen::Producers, Unseen::FirstDirty, Unseen::LastStable]
+        }
+        Protocol::Replication => &[Unseen::Epochs, Unseen::Remote, Unseen::PendingIsr, Unseen::Failed],
+        Protocol::Consumer => &[],
+    };
+    let view = |kinds: &[Kind], unseen: &[Unseen]| Hello {
+        kinds: kinds.iter().copied().chain([Kind::Function]).collect(),
+        unseen: unseen.iter().copied().collect(),
+        ..HELLO.clone()
+    };
+    vec![
+        HELLO.clone(),
+        view(&[Kind::Wire], &[]),
+        view(&[Kind::State], &[]),
+        view(&[Kind::State], parts),
+        view(&[Kind::Wire, Kind::State], parts),
+    ]
+}
+
+/// True if two traces have the same inputs and different expectations.
+fn differ_only_in_results(bug: &Document, fix: &Document) -> bool {
+    let [bug, fix] = [bug, fix].map(|it| yaml::from_str::<Value>(&it.to_yaml().expect("a trace")).expect("YAML"));
+    let parts = |trace: &Value, keys: &[&str]| -> Vec<Value> {
+        let mappings = std::iter::once(trace).chain(trace["steps"].as_array().into_iter().flatten());
+        mappings.flat_map(|mapping| keys.iter().map(|key| mapping[key].clone())).collect()
+    };
+    let agree = |keys: &[&str]| parts(&bug, keys) == parts(&fix, keys);
+    agree(&["configure", "setup", "given", "call", "at", "do"])
+        && !agree(&["answer", "error", "sends", "completes", "state"])
+}
+
+/// Checks that neither the buggy nor the fixed implementation passes both traces of a pair.
+fn pairs_are_told_apart(documents: &[Arc<Document>]) -> Result<(), Failed> {
+    check_each(documents, |bug| {
+        let Some(twin) = &bug.header().twin else { return Ok(()) };
+        let fix = documents.iter().find(|it| it.header().id == *twin).ok_or("its twin does not exist")?;
+        for (own, other) in [(bug, &**fix), (fix, bug)] {
+            let header = own.header();
+            let settings = Settings { variant: Some(&header.variant), slip: header.mutant.as_deref(), only: None };
+            let passes = |document, hello: &Hello| {
+                replay_document(document, hello, &mut Reference::default(), settings).verdict == Verdict::Passed
+            };
+            // One implementation can rightly pass two traces with different inputs. Hiding must never be the reason.
+            if let Some(view) = views(header.protocol).into_iter().find(|view| passes(other, view) && passes(own, view))
+                && (differ_only_in_results(bug, fix) || !passes(other, &HELLO))
+            {
+                let (variant, Hello { kinds, unseen, .. }) = (&header.variant, view);
+                return Err(format!("{variant} passes it and its twin, with {kinds:?} and without {unseen:?}").into());
+            }
+        }
+        Ok(())
+    })
 }
 
 /// The reference, as an implementation that was written for the public API and so has only format version 0.

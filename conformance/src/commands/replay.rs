@@ -227,10 +227,13 @@ fn run_target(
             let mut play = |document: &Document, settings: Settings<'_>| {
                 replay_annotated(document, hello, implementation, settings)
             };
-            match arguments.release() {
-                Some(release) => release.judge(document, hello, settings, &mut play),
-                None => play(document, settings),
+            if let Some(release) = arguments.release() {
+                return release.judge(document, hello, settings, &mut play);
             }
+            let mut played = play(document, settings);
+            played.annotation.kafka_fails_too =
+                hello.variants.is_empty() && Release::baseline().fails_alike(document, hello, settings, &played);
+            played
         };
     let (run, annotations) =
         match runner::run_with_stream(&traces, &mut || input.poll(&cancelled), launcher, &judge, &options) {

@@ -40,7 +40,7 @@ pub(super) struct ReportArgs {
     /// Also write the results as JSON
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
     json: Option<PathBuf>,
-    /// Also list passed, inconclusive and expected results
+    /// Also list passed, inconclusive and expected results, known bugs, and whole states
     #[arg(long, short, help_heading = "Reports")]
     verbose: bool,
 }
@@ -229,25 +229,33 @@ fn try_run(
     // Traces newer than the expectation list normally cannot fail the run. With `--update-expect` they can, so that a
     // refused update does not exit with 0.
     let ids = assessment.run.results.iter().map(|result| &result.id);
-    let new_traces: BTreeSet<_> = if arguments.update_expect { BTreeSet::new() } else { list.new_among(ids) };
-    if !new_traces.is_empty() {
-        let ids = some_ids(new_traces.iter().copied(), IDS_SHOWN);
-        notes.push(format!("New traces do not fail the run until you add them with --update-expect: {ids}."));
+    let new_traces: BTreeSet<_> = if arguments.update_expect { BTreeSet::new() } else { list.new_among(ids.clone()) };
+    let mut summary = Summary {
+        assessment: &assessment,
+        new_traces,
+        annotations: &annotations,
+        subjects: &subjects,
+        target_noun,
+        errors,
+        notes,
+        unfinished: false,
+    };
+    // An update would also accept the new failures.
+    let may_update = summary.new_failures().next().is_none();
+    if !summary.new_traces.is_empty() {
+        let ids = some_ids(summary.new_traces.iter().copied(), IDS_SHOWN);
+        let until = if may_update { "you add them with --update-expect" } else { "the list knows them" };
+        summary.notes.push(format!("New traces do not fail the run until {until}: {ids}."));
     }
-    Ok(report(
-        arguments,
-        files,
-        Summary {
-            assessment: &assessment,
-            new_traces,
-            annotations: &annotations,
-            subjects: &subjects,
-            target_noun,
-            errors,
-            notes,
-            unfinished: false,
-        },
-    ))
+    let outdated = some_ids(ids.filter(|id| list.has_outdated_pin(id, &annotations)), IDS_SHOWN);
+    if !outdated.is_empty() {
+        let advice = if may_update { " Unpin them with --update-expect." } else { "" };
+        summary.notes.push(format!(
+            "warning: These pinned traces are now inconclusive, because the target cannot show what they are about: \
+             {outdated}.{advice}"
+        ));
+    }
+    Ok(report(arguments, files, summary))
 }
 
 fn check_arguments(arguments: &ReportArgs, traces: &[String]) -> Result<(), String> {

@@ -166,7 +166,9 @@ impl Fuzzer<'_> {
         let mut hello = self.hello.clone();
         // The controller's steps need no brokers, and a target would start them to show their state.
         hello.kinds.retain(|kind| self.subject != Subject::Controller || *kind != Kind::State);
-        let replay = replay_annotated(&trace, &hello, self.target.as_mut(), settings).replay;
+        let played = replay_annotated(&trace, &hello, self.target.as_mut(), settings);
+        // A random sequence is about all of its steps, and not about the state after the last one.
+        let replay = if played.agrees() { Replay { verdict: Verdict::Passed, ..played.replay } } else { played.replay };
         if matches!(&replay.verdict, Verdict::Broken(broken) if broken.fault.kind != FaultKind::Interrupted)
             && let Ok(mut restarted) = self.launcher.launch()
             && restarted.hello().is_ok()

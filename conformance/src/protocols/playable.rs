@@ -37,6 +37,16 @@ pub trait Playable: Terms {
 
     fn differences(expected: &Self::State, got: &Self::State, unseen: &BTreeSet<Unseen>) -> Vec<Difference>;
 
+    /// The configuration that a target with these features receives.
+    fn configure_for(behaviour: &Behaviour<Self>, _has: &BTreeSet<Feature>) -> Self::Configure {
+        behaviour.configure.clone()
+    }
+
+    /// True if the step tests its `state`, and its response does not show the result.
+    fn is_about_state(_step: &Step<Self>) -> bool {
+        false
+    }
+
     fn visible_outcome(outcome: &Self::Outcome, _unseen: &BTreeSet<Unseen>) -> Self::Outcome {
         outcome.clone()
     }

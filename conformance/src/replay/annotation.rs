@@ -32,6 +32,8 @@ pub(crate) struct Annotation {
     pub(crate) has_known_bug: bool,
     /// True if the trace's title describes the Kafka bug that `has_known_bug` refers to.
     pub(crate) names_known_bug: bool,
+    /// The newest Kafka release fails the trace in the same way as the target.
+    pub(crate) kafka_fails_too: bool,
     /// The sources of the rule that a failed trace tests.
     pub(crate) rests_on: Vec<String>,
     /// The trace failed at the step that its title describes.
@@ -61,6 +63,11 @@ impl From<Replay> for Annotated {
 }
 
 impl Annotated {
+    /// True if the target agreed with the trace up to its decisive step, even if it hid what the trace is about.
+    pub(crate) fn agrees(&self) -> bool {
+        self.replay.verdict == Verdict::Passed || self.annotation.hides_subject()
+    }
+
     /// Makes the trace inconclusive for this reason.
     pub(crate) fn set_inconclusive(&mut self, reason: Reason) {
         self.replay.verdict = Verdict::Inconclusive(reason.to_string());
@@ -98,6 +105,10 @@ impl Annotation {
             let is_enough = with_trace!(document, |trace| reaches_decisive_step(trace, &features));
             self.unlocked_by = is_enough.then(|| feature.to_string());
         }
+    }
+
+    pub(crate) fn hides_subject(&self) -> bool {
+        matches!(self.reason, Some(Reason::HiddenSubject(_)))
     }
 
     pub(crate) fn severity(&self) -> Severity {

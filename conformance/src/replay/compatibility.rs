@@ -74,6 +74,29 @@ impl Release {
         })
     }
 
+    /// True if this release fails the trace at the same step as the target did in `played`, and with the same cause.
+    pub(crate) fn fails_alike(
+        self,
+        document: &Document,
+        hello: &Hello,
+        settings: Settings<'_>,
+        played: &Annotated,
+    ) -> bool {
+        let (Verdict::Failed(failure), Some(variant)) =
+            (&played.replay.verdict, self.variant(document.header().protocol))
+        else {
+            return false;
+        };
+        if document.header().holds_for.iter().any(|name| name == variant) {
+            return false;
+        }
+        let hello = Hello { variants: vec![variant.to_owned()], ..hello.clone() };
+        let settings = Settings { variant: Some(variant), ..settings };
+        let kafka = replay_annotated(document, &hello, &mut Reference::default(), settings);
+        kafka.annotation.cause == played.annotation.cause
+            && matches!(kafka.replay.verdict, Verdict::Failed(it) if it.at == failure.at)
+    }
+
     /// Judges one trace. `play` replays a trace on the target that `hello` describes.
     pub(crate) fn judge(
         self,
@@ -155,7 +178,7 @@ fn meets(document: &Document, hello: &Hello, settings: Settings<'_>) -> bool {
     document.header().holds_for.iter().any(|name| Some(name.as_str()) == settings.variant) || {
         let variants = settings.variant.map(str::to_owned).into_iter().collect();
         let hello = Hello { variants, ..hello.clone() };
-        replay_annotated(document, &hello, &mut Reference::default(), settings).replay.verdict == Verdict::Passed
+        replay_annotated(document, &hello, &mut Reference::default(), settings).agrees()
     }
 }
 

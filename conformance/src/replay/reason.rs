@@ -19,6 +19,8 @@ pub(crate) enum Reason {
     Skipped(Part, String),
     /// The target cannot show the result of the decisive step, which has this number.
     HiddenResult(usize),
+    /// The target agrees with the decisive step, but hides the result that the trace is about, at this step.
+    HiddenSubject(usize),
     /// A time-out or a limit ended the trace, although the target has what it needs.
     Lost(String),
     /// A reason that needs no special treatment in reports.
@@ -41,6 +43,7 @@ impl Reason {
             Self::MissingFeature(feature, _) => format!("the target lacks the feature `{feature}`"),
             Self::Skipped(_, why) => format!("skipped: {why}"),
             Self::HiddenResult(_) => "the target cannot show the result of the decisive step".to_owned(),
+            Self::HiddenSubject(_) => "the target cannot show what the trace is about".to_owned(),
             Self::Lost(why) => format!("{LOST}{why}"),
             Self::Other(text) => text.clone(),
         }
@@ -58,7 +61,9 @@ impl fmt::Display for Reason {
             }
             Self::Skipped(Part::Configuration, why) => write!(formatter, "the target can't be reset to this: {why}"),
             Self::Skipped(input, why) => write!(formatter, "the target skipped {input}: {why}"),
-            Self::HiddenResult(step) => write!(formatter, "{}, step {step}", self.heading()),
+            Self::HiddenResult(step) | Self::HiddenSubject(step) => {
+                write!(formatter, "{}, step {step}", self.heading())
+            }
             Self::Lost(_) => formatter.write_str(&self.heading()),
             Self::Other(text) => formatter.write_str(text),
         }

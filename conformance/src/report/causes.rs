@@ -8,6 +8,7 @@ use fencepost_fixtures::TraceId;
 use super::Summary;
 use crate::replay::annotation::Annotation;
 use crate::replay::cause::{self, Severity};
+use crate::replay::compatibility::Release;
 use crate::replay::reason::Reason;
 use crate::replay::replayer::{Failure, Verdict};
 use crate::replay::runner::TraceResult;
@@ -125,6 +126,17 @@ impl<'a> Summary<'a> {
         let typed = self.annotation(result).and_then(|annotation| annotation.reason.as_ref());
         let heading = typed.map_or_else(|| reason.clone(), Reason::heading);
         Some(heading.lines().next().unwrap_or_default().to_owned())
+    }
+
+    /// Suggests `--compatible-with` if Kafka has one of the new failures too.
+    pub(super) fn compatibility_advice(&self) -> Option<String> {
+        let shared = self.new_failures().filter(|result| self.annotation(result).is_some_and(|it| it.kafka_fails_too));
+        let (count, release) = (shared.count(), Release::baseline());
+        (count > 0).then(|| {
+            format!(
+                "Kafka has {count} of these failures too. To accept its behaviour, use --compatible-with {release}."
+            )
+        })
     }
 
     /// Names the missing feature that alone blocks the most traces.

@@ -34,7 +34,7 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
     writeln!(out, "### {}\n", cell(&assessment.run.hello.title()))?;
     match summary.exit() {
         Exit::AsExpected => writeln!(out, "**Passed** (exit 0)")?,
-        exit => writeln!(out, "**Failed** (exit {}): {}", exit.number(), exit.meaning())?,
+        exit => writeln!(out, "**Failed** (exit {}): {}", exit.number(), summary.reasons_for_exit())?,
     }
     section(out, "", summary.problems().iter().map(|problem| format!("- {}", cell(problem))))?;
     section(out, "", summary.coverage().iter().map(|sentence| format!("- {}", cell(sentence))))?;
@@ -58,7 +58,8 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         writeln!(out, "\n{sentence}")?;
         section(out, "", traces.iter().map(|result| format!("- `{}`: {}", result.id, cell(&result.title))))?;
     }
-    section(out, "", summary.notes.iter().chain(&summary.next_feature()).map(|note| format!("- {}", cell(note))))?;
+    let advice = [summary.next_feature(), summary.compatibility_advice()];
+    section(out, "", summary.notes.iter().chain(advice.iter().flatten()).map(|note| format!("- {}", cell(note))))?;
     let groups = summary.inconclusive().into_iter().map(|(reason, ids)| {
         format!("| {} | {} | {} |", ids.len(), cell(&reason), cell(&some_ids(ids.iter().copied(), 2)))
     });

@@ -7,6 +7,7 @@
 //! | [`markdown`] | Markdown, for the summary of a CI job |
 //! | [`json`] | JSON with all details, for other programs |
 
+mod abridge;
 mod causes;
 pub mod json;
 pub mod junit;

@@ -114,7 +114,10 @@ impl<'a> Summary<'a> {
         self.require_evidence(&mut ledger);
         for (reason, ids) in self.inconclusive_among(|result| self.is_lost(result)) {
             let (count, reason) = (ids.len(), reason.trim_start_matches(LOST));
-            let advice = "Fix that, raise the limit, or accept them with --expect and --update-expect.";
+            let advice = match self.new_failures().next() {
+                None => "Fix that, raise the limit, or accept them with --expect and --update-expect.",
+                Some(_) => "Fix that, or raise the limit.",
+            };
             ledger.add(Cause::Lost, format!("Traces lost: {count}, because {reason}. {advice}"));
         }
         assessment.checked.iter().flat_map(|checked| &checked.stale).for_each(|stale| ledger.add(Cause::Stale, stale));
@@ -122,6 +125,30 @@ impl<'a> Summary<'a> {
             ledger.mark(if result.is_broken() { Cause::Broken } else { Cause::Unexpected });
         }
         ledger.close()
+    }
+
+    /// The traces with a wrong response or state that the expectation list does not allow.
+    pub(crate) fn new_failures(&self) -> impl Iterator<Item = &'a TraceResult> {
+        self.reported().filter(|result| result.failure().is_some() && self.fails_the_run(result))
+    }
+
+    /// Every reason why the run is red, the worst first. The exit code shows only one of them.
+    pub(super) fn reasons_for_exit(&self) -> String {
+        let adjective = if self.assessment.checked.is_some() { "new " } else { "" };
+        let failures = match self.new_failures().count() {
+            0 => None,
+            1 => Some(format!("1 {adjective}failure")),
+            count => Some(format!("{count} {adjective}failures")),
+        };
+        let conclusion = self.conclusion();
+        let has = |cause| conclusion.problems().iter().any(|problem| problem.cause == cause);
+        let others = [
+            (self.exit() == Exit::Broken, "a target or file error, or something was not tested"),
+            (has(Cause::CutShort) || has(Cause::Lost), "cut short"),
+            (has(Cause::Stale), "the expectation list is stale"),
+        ];
+        let others = others.into_iter().filter(|(applies, _)| *applies).map(|(_, reason)| reason.to_owned());
+        failures.into_iter().chain(others).collect::<Vec<_>>().join("; ")
     }
 
     /// The messages of [`Self::conclusion`].

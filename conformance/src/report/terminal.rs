@@ -1,4 +1,4 @@
-//! A run as plain text: the first wrong step of each failure, then the totals, then the fingerprints.
+//! A run as plain text: the first wrong step of each failure, the totals, the fingerprints, and last the new failures.
 
 use std::fmt::{self, Write as _};
 
@@ -6,6 +6,7 @@ use fencepost_fixtures::TraceId;
 use fencepost_fixtures::program::ledger::Cause;
 use fencepost_fixtures::program::printable;
 
+use super::abridge::abridged;
 use super::{Assessment, Summary, printable_lines, some_ids};
 use crate::exit::Exit;
 use crate::replay::replayer::{Breakdown, Failure, Verdict};
@@ -15,6 +16,8 @@ use crate::replay::runner::TraceResult;
 const STEPS_BEFORE: usize = 4;
 /// How many reasons for inconclusive traces are shown without `--verbose`.
 const REASONS_SHOWN: usize = 10;
+/// How many causes the list of new failures names.
+const CAUSES_SHOWN: usize = 10;
 
 /// The options of the text report.
 #[derive(Clone, Copy, Debug, Default)]
@@ -66,6 +69,11 @@ pub fn failure(id: &TraceId, failure: &Failure) -> String {
     text
 }
 
+/// As [`failure`], with only what differs.
+pub(crate) fn abridged_failure(id: &TraceId, whole: &Failure) -> String {
+    failure(id, &abridged(whole))
+}
+
 fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
     let assessment = summary.assessment;
     let run = &assessment.run;
@@ -96,12 +104,10 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
     if let Some(sentence) = summary.next_feature() {
         writeln!(out, "{sentence}")?;
     }
-    write_faults(out, assessment)?;
+    write_faults(out, assessment, style)?;
     if let Some((sentence, traces)) = summary.describe_known_bugs() {
-        writeln!(out, "{sentence}")?;
-        for result in traces {
-            writeln!(out, "    {}   {}", result.id, printable(&result.title))?;
-        }
+        write!(out, "{sentence}")?;
+        write_known_bugs(out, &traces, style)?;
     }
     for fingerprint in assessment.fingerprints.iter().filter(|found| found.distinguishes()) {
         writeln!(out, "{}", fingerprint.sentence())?;
@@ -113,10 +119,38 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
         let label = if problem.cause == Cause::Stale { "stale" } else { "error" };
         writeln!(out, "{} {}", style.bad(label), printable(&problem.message.replace("\n  ", ". ")))?;
     }
+    write_new_failures(out, summary, style)?;
     match summary.exit() {
         Exit::AsExpected => writeln!(out, "exit 0"),
-        exit => writeln!(out, "exit {}  {}", exit.number(), exit.meaning()),
+        exit => writeln!(out, "exit {}  {}", exit.number(), summary.reasons_for_exit()),
     }
+}
+
+/// Ends the current line. Only `--verbose` lists the traces.
+fn write_known_bugs(out: &mut String, traces: &[&TraceResult], style: Style) -> fmt::Result {
+    if !style.verbose && !traces.is_empty() {
+        return writeln!(out, " --verbose names the bugs.");
+    }
+    writeln!(out)?;
+    traces.iter().try_for_each(|result| writeln!(out, "    {}   {}", result.id, printable(&result.title)))
+}
+
+/// Repeats the shortest trace of each cause, because the end of a CI log is the part that people read.
+fn write_new_failures(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
+    let mut causes = summary.causes();
+    causes.retain(|cause| summary.fails_the_run(cause.shortest));
+    if causes.is_empty() {
+        return Ok(());
+    }
+    let heading = if summary.assessment.checked.is_some() { "New failures:" } else { "Failures:" };
+    writeln!(out, "\n{}", style.bad(heading))?;
+    for cause in causes.iter().take(CAUSES_SHOWN) {
+        writeln!(out, "    {}   {}", some_ids(cause.traces.iter().copied(), 1), printable(&cause.shortest.title))?;
+    }
+    if causes.len() > CAUSES_SHOWN {
+        writeln!(out, "    Further causes, shown above: {}.", causes.len() - CAUSES_SHOWN)?;
+    }
+    summary.compatibility_advice().map_or(Ok(()), |advice| writeln!(out, "{advice}"))
 }
 
 fn write_causes(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
@@ -129,7 +163,9 @@ fn write_causes(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::R
         writeln!(out, "    rule      {}", printable(&cause.rule))?;
         if cause.traces.len() > 1 {
             let others = some_ids(cause.traces[1..].iter().copied(), if style.verbose { usize::MAX } else { 2 });
-            writeln!(out, "    count     {} traces have this cause; also {others}", cause.traces.len())?;
+            // Different bugs of a client can have the same outcome.
+            let shared = if summary.target_noun == "client" { "outcome" } else { "cause" };
+            writeln!(out, "    count     {} traces have this {shared}; also {others}", cause.traces.len())?;
         }
     }
     Ok(())
@@ -157,6 +193,7 @@ fn write_result(out: &mut String, summary: &Summary<'_>, result: &TraceResult, s
         Some(Verdict::Passed | Verdict::Inconclusive(_)) | None => Ok(()),
         Some(Verdict::Failed(failure)) => {
             let shown = summary.annotation(result).and_then(|annotation| annotation.steps_shown);
+            let failure = if style.verbose { failure } else { &abridged(failure) };
             write_failure(out, &result.id, failure, shown.unwrap_or(STEPS_BEFORE), style)?;
             for remark in summary.remarks(result) {
                 writeln!(out, "    note      {}", printable(&remark))?;
@@ -278,26 +315,20 @@ fn write_totals(out: &mut String, assessment: &Assessment, noun: &str) -> fmt::R
 }
 
 /// Counts the traces that record a known bug, and lists those that the target reproduces.
-fn write_faults(out: &mut String, assessment: &Assessment) -> fmt::Result {
+fn write_faults(out: &mut String, assessment: &Assessment, style: Style) -> fmt::Result {
     let faults: Vec<&TraceResult> = assessment.faults().collect();
     if faults.is_empty() {
         return Ok(());
     }
-    let shown: Vec<&&TraceResult> =
-        faults.iter().filter(|result| matches!(result.verdict, Some(Verdict::Passed))).collect();
+    let shown: Vec<_> = faults.iter().copied().filter(|result| result.verdict == Some(Verdict::Passed)).collect();
     write!(out, "{} more traces record known bugs. ", faults.len())?;
     match (shown.len(), faults.iter().filter(|result| result.was_compared()).count()) {
-        (_, 0) => writeln!(out, "None of them could be compared.")?,
-        (0, compared) if compared < faults.len() => {
-            writeln!(out, "The target reproduces none (compared: {compared}).")?;
-        }
-        (0, _) => writeln!(out, "The target reproduces none.")?,
-        (count, _) => writeln!(out, "The target reproduces {count}:")?,
+        (_, 0) => write!(out, "None of them could be compared.")?,
+        (0, compared) if compared < faults.len() => write!(out, "The target reproduces none (compared: {compared}).")?,
+        (0, _) => write!(out, "The target reproduces none.")?,
+        (count, _) => write!(out, "The target reproduces {count}.")?,
     }
-    for result in shown {
-        writeln!(out, "    {}   {}", result.id, printable(&result.title))?;
-    }
-    Ok(())
+    write_known_bugs(out, &shown, style)
 }
 
 /// Formats a number with thousands separators, as in `1,234`.

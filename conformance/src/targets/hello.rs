@@ -44,6 +44,14 @@ released::extend_feature! {
     Reassignments,
     /// The brokers share a remote tier, and run the tasks of tiered storage step by step. The target runs all brokers.
     TieredStorage,
+    /// The target can vary the headers and timestamps of a compacted log's records, and checks that they never change.
+    VariedRecords,
+    /// The group coordinator's clock can advance by a given time.
+    GroupClock,
+    /// A consumer's fetch can wait for records.
+    WaitingFetches,
+    /// A request to the controller can be outdated, and an election can report why it changed nothing.
+    ControllerChecks,
 }
 released::extend_hello! {}
 unchanged!(Kind, Unseen);

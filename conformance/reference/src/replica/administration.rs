@@ -63,12 +63,25 @@ pub struct Books {
 #[expect(missing_docs, reason = "the trace format describes them")]
 pub enum Request {
     AlterIsr(BrokerId, AlterPartitionRequest),
-    Heartbeat { broker: BrokerId, failed_directory: Option<u8> },
+    Heartbeat {
+        broker: BrokerId,
+        failed_directory: Option<u8>,
+    },
+    /// The heartbeat of a broker that has not read its own registration yet, or that asks to be fenced.
+    UnreadyHeartbeat {
+        broker: BrokerId,
+        failed_directory: Option<u8>,
+        wants_fence: bool,
+    },
     AssignDirectory(BrokerId, u8),
     ExpireSession(BrokerId),
     Fence(BrokerId),
     Stop(BrokerId),
-    Register { broker: BrokerId, unclean: bool, directories: BTreeSet<u8> },
+    Register {
+        broker: BrokerId,
+        unclean: bool,
+        directories: BTreeSet<u8>,
+    },
     Elect(ElectionKind),
     Reassign(Vec<BrokerId>),
     CancelReassignment,
@@ -117,6 +130,22 @@ impl Controller {
         result
     }
 
+    /// Only a broker's registered process may speak for it (`ClusterControlManager#checkBrokerEpoch`).
+    #[doc(hidden)]
+    pub fn check_broker_epoch(&self, broker: BrokerId, epoch: BrokerEpoch) -> Result<(), ErrorCode> {
+        let is_current = self.brokers.get(broker).is_some_and(|known| known.broker_epoch == epoch);
+        if is_current { Ok(()) } else { Err(ErrorCode::StaleBrokerEpoch) }
+    }
+
+    /// False if the partition already has the leader that an operator's election asks for.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn needs_election(&self, kind: ElectionKind) -> bool {
+        self.state
+            .leader
+            .is_none_or(|leader| kind != ElectionKind::Unclean && self.state.replicas.first() != Some(&leader))
+    }
+
     fn dispatch(&mut self, request: &Request) -> Result<(), ErrorCode> {
         match (request, self.books.is_deleted) {
             (Request::AlterIsr(..) | Request::AssignDirectory(..) | Request::DeleteTopic, true) => {
@@ -126,7 +155,13 @@ impl Controller {
                 return Err(ErrorCode::UnknownTopicOrPartition);
             }
             (Request::AlterIsr(from, request), _) => drop(self.alter_partition(*from, request, &mut Vec::new())?),
-            (&Request::Heartbeat { broker, failed_directory }, _) => self.heartbeat(broker, failed_directory)?,
+            (&Request::Heartbeat { broker, failed_directory }, _) => self.heartbeat(broker, failed_directory, true)?,
+            (&Request::UnreadyHeartbeat { broker, failed_directory, wants_fence }, _) => {
+                if wants_fence && self.brokers.is_active(broker) {
+                    self.leave(broker, |known| known.fenced = true)?;
+                }
+                self.heartbeat(broker, failed_directory, false)?;
+            }
             (&Request::AssignDirectory(broker, directory), _) => self.assign_directory(broker, directory)?,
             (&Request::ExpireSession(broker), _) => drop(self.books.lapsed.insert(broker)),
             (&Request::Fence(broker), _) => drop(self.leave(broker, |known| known.fenced = true)?),
@@ -146,12 +181,7 @@ impl Controller {
                 }
             }
             (&Request::Elect(kind), _) => {
-                let wanted = if kind == ElectionKind::Unclean {
-                    self.state.leader
-                } else {
-                    self.state.replicas.first().copied()
-                };
-                if self.state.leader.is_none() || self.state.leader != wanted {
+                if self.needs_election(kind) {
                     self.commit(&[Change { election: Some(kind), ..Change::default() }])?;
                 }
             }
@@ -172,11 +202,11 @@ impl Controller {
     }
 
     /// `ReplicationControlManager#processBrokerHeartbeat`.
-    fn heartbeat(&mut self, broker: BrokerId, failed: Option<u8>) -> Result<(), ErrorCode> {
+    fn heartbeat(&mut self, broker: BrokerId, failed: Option<u8>, is_ready: bool) -> Result<(), ErrorCode> {
         let online = self.books.online.get(&broker).cloned().unwrap_or_default();
         let failed = failed.filter(|directory| online.contains(directory));
         let is_delayed = failed.is_some() && self.books.fixes.disk_failure_delays_unfencing;
-        let unfences = self.brokers.get(broker).is_some_and(|known| known.fenced) && !is_delayed;
+        let unfences = self.brokers.get(broker).is_some_and(|known| known.fenced) && is_ready && !is_delayed;
         let mut changes = Vec::new();
         if unfences && self.state.leader.is_none() {
             changes.push(Change { returning: Some(broker), ..Change::default() });

@@ -194,7 +194,8 @@ impl Log {
     fn is_deletable(&self, oldest: &Segment, now: Millis) -> Result<bool, LogError> {
         let end = self.end_of(oldest.base());
         let is_large = |limit: u64| self.size().saturating_sub(oldest.size()) >= limit;
-        Ok(match self.config.retention_ms {
+        // A negative retention means no limit.
+        Ok(match self.config.retention_ms.filter(|retention| retention.0 >= 0) {
             // The log start offset must not pass the high watermark.
             _ if end > self.high_watermark => false,
             // Kafka compares the next segment's base with the log start, so this never deletes the active segment.

@@ -206,6 +206,7 @@ impl<'a> Group<'a> {
             Operation::FailOver(_) => return Err(Error::unsupported("--bootstrap cannot move a coordinator")),
             Operation::LeaveGroup(_) => return Err(Error::unsupported("`leave_group` needs `group_type: classic`")),
             Operation::Topics(_)
+            | Operation::AdvanceMs(_)
             | Operation::Replicate(_)
             | Operation::JoinGroup(_)
             | Operation::SyncGroup(_)

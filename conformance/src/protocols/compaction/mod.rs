@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::compaction::{Call, CleanupPolicy, Compaction, Configure, Operation, State};
-use fencepost_fixtures::trace::{Function, Never};
+use fencepost_fixtures::trace::{Behaviour, Function, Never, Step};
 
 use crate::protocols::playable::{Difference, Playable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
@@ -19,6 +19,7 @@ impl Playable for Compaction {
             (configure.replicas.as_ref().is_some_and(|replicas| replicas.len() > 1), Feature::Followers),
             (deletes, Feature::SegmentDeletion),
             (configure.max_message_bytes.is_some(), Feature::MaxMessageBytes),
+            (configure.varied_records, Feature::VariedRecords),
         ];
         first_lacking(&needs, has)
     }
@@ -125,6 +126,25 @@ impl Playable for Compaction {
         found.into_iter().flatten().collect()
     }
 
+    fn configure_for(behaviour: &Behaviour<Self>, has: &BTreeSet<Feature>) -> Configure {
+        let mut configure = behaviour.configure.clone();
+        configure.varied_records |= has.contains(&Feature::VariedRecords) && !depends_on_encoding(behaviour);
+        configure
+    }
+
+    fn is_about_state(step: &Step<Self>) -> bool {
+        let Some(state) = &step.state else { return false };
+        let shows_result = match &step.operation {
+            Operation::Read(_) | Operation::LookUp(_) | Operation::LookUpMs(_) | Operation::LookUpMaxTimestamp(_) => {
+                true
+            }
+            Operation::Append(_) => *state == State { log_end: state.log_end, ..State::default() },
+            // The cleaner's counters, for example, say nothing about the records that it has kept.
+            _ => false,
+        };
+        !shows_result && step.error.is_none() && step.refuse.is_empty()
+    }
+
     fn receiver(message: &Never) -> &BrokerName {
         match *message {}
     }
@@ -159,6 +179,22 @@ impl Playable for Compaction {
     }
 
     worded_by_phrases!();
+}
+
+/// True if an expected result may depend on the size of a batch, or on a timestamp other than a batch's largest.
+fn depends_on_encoding(behaviour: &Behaviour<Compaction>) -> bool {
+    let Behaviour { configure, setup, start, steps } = behaviour;
+    let mut states = steps.iter().filter_map(|step| step.state.as_ref()).chain([start]);
+    let mut operations = setup.iter().chain(steps.iter().map(|step| &step.operation));
+    configure.segment_bytes.is_some()
+        || configure.max_message_bytes.is_some()
+        || configure.min_cleanable_dirty_percent.is_some()
+        || states.any(|state| state.bytes.is_some() || state.offset_index.is_some() || state.time_index.is_some())
+        || operations.any(|operation| match operation {
+            Operation::Alter(alter) => alter.max_message_bytes.is_some(),
+            Operation::LookUp(_) | Operation::LookUpMs(_) | Operation::LookUpMaxTimestamp(_) => true,
+            _ => false,
+        })
 }
 
 #[cfg(test)]

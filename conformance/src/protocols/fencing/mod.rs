@@ -72,6 +72,7 @@ impl Playable for Fencing {
             ],
             Operation::EndTransaction(_) => &[(true, Feature::Transactions)],
             Operation::Fetch(_) => &[],
+            Operation::AdvanceMs(_) => &[(true, Feature::GroupClock)],
             Operation::Expire(expire) => &[
                 (true, Feature::Timers),
                 (expire.timer == Timer::AssignmentInterval, Feature::AssignmentInterval),
@@ -175,6 +176,7 @@ impl Playable for Fencing {
             Operation::Target(_)
             | Operation::Topics(_)
             | Operation::Expire(_)
+            | Operation::AdvanceMs(_)
             | Operation::Replicate(_)
             | Operation::FailOver(_) => None,
         }

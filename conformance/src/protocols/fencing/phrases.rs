@@ -157,6 +157,7 @@ pub(crate) fn operation(operation: &Operation) -> String {
         }
         Operation::SyncGroup(asked) => classic("SyncGroup", asked),
         Operation::ClassicHeartbeat(asked) => classic("classic heartbeat", asked),
+        Operation::AdvanceMs(time_ms) => format!("{time_ms} ms pass"),
         Operation::LeaveGroup(leave) => {
             format!("LeaveGroup from {}{}", member(&leave.member), instance(leave.instance.as_ref()))
         }

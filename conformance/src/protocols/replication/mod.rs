@@ -45,7 +45,10 @@ impl Playable for Replication {
                 (start.rules.is_some(), Feature::MixedVersions),
             ],
             Operation::Metadata(records) => &[(records.iter().any(|it| it.replicas.is_some()), Feature::Reassignments)],
-            Operation::Control(_) => &[(true, Feature::ControllerRequests)],
+            Operation::Control(request) => {
+                &[(true, Feature::ControllerRequests), (request.tests_a_check(), Feature::ControllerChecks)]
+            }
+            Operation::AwaitRecords(_) => &[(true, Feature::WaitingFetches)],
             Operation::DeleteRecords(_) => &[(true, Feature::SegmentDeletion)],
             Operation::CheckIsr(_) => &[(true, Feature::EarlyLagCheck)],
             Operation::Gaps(_) => &[(true, Feature::LogGaps)],
@@ -158,7 +161,9 @@ impl Playable for Replication {
     fn sender(operation: &Operation) -> Option<String> {
         match operation {
             Operation::Produce(_) => Some("producer".to_owned()),
-            Operation::Consume(_) | Operation::OffsetForLeaderEpoch(_) => Some("consumer".to_owned()),
+            Operation::Consume(_) | Operation::AwaitRecords(_) | Operation::OffsetForLeaderEpoch(_) => {
+                Some("consumer".to_owned())
+            }
             Operation::ListOffsets(asked) => {
                 Some(asked.replica.as_ref().map_or_else(|| "consumer".to_owned(), ToString::to_string))
             }

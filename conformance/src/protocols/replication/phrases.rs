@@ -123,6 +123,9 @@ pub(crate) fn operation(operation: &Operation) -> String {
         Operation::Fail(name) => format!("request {name} fails"),
         Operation::Expire(name) => format!("request {name} times out"),
         Operation::ShrinkIsr(_) => "checks the ISR for lagging replicas".to_owned(),
+        Operation::AwaitRecords(waiting) => {
+            format!("{}, which may wait as {}", self::operation(&Operation::Consume(waiting.fetch.clone())), waiting.id)
+        }
         Operation::CheckIsr(_) => "checks the ISR for lagging replicas, without waiting".to_owned(),
         Operation::Gaps(operation) => gap_operation(operation),
         Operation::Tiering(operation) => tiering_phrases::operation(operation),
@@ -165,10 +168,15 @@ fn control(request: &Control) -> String {
             change.partition_epoch
         ),
         Control::Heartbeat(beat) => {
-            format!("heartbeat from {}{}", beat.broker, option(", failed directory ", beat.failed_directory))
+            let epoch = option(", broker epoch ", beat.broker_epoch);
+            let behind = if beat.behind { ", behind its registration" } else { "" };
+            let fence = if beat.wants_fence { ", wants to be fenced" } else { "" };
+            let failed = option(", failed directory ", beat.failed_directory);
+            format!("heartbeat from {}{epoch}{behind}{fence}{failed}", beat.broker)
         }
         Control::AssignDirectory(placement) => {
-            format!("{} reports its replica in directory {}", placement.broker, placement.directory)
+            let epoch = option(", broker epoch ", placement.broker_epoch);
+            format!("{} reports its replica in directory {}{epoch}", placement.broker, placement.directory)
         }
         Control::ExpireSession(broker) => format!("the session of {broker} expires"),
         Control::Fence(broker) => format!("the session of {broker} expires, and it is fenced"),

@@ -21,7 +21,7 @@ use fencepost_fixtures::TraceId;
 use fencepost_fixtures::program::write_file;
 use serde::{Deserialize, Serialize};
 
-use crate::replay::annotation::{Annotations, loss};
+use crate::replay::annotation::{Annotation, Annotations, loss};
 use crate::replay::pattern;
 use crate::replay::reason::LOST;
 use crate::replay::replayer::{Breakdown, Verdict, without_numbers};
@@ -219,6 +219,12 @@ impl Expectations {
         self.pins().next_back().is_some_and(|(pins, _)| pins.requires(id.as_str()))
     }
 
+    /// True if the list pins this trace only because an earlier release let a target pass it without showing its subject.
+    pub(crate) fn has_outdated_pin(&self, id: &TraceId, annotations: &Annotations) -> bool {
+        annotations.get(id).is_some_and(Annotation::hides_subject)
+            && self.pins().any(|(pins, _)| !pins.subjects_shown && pins.requires(id.as_str()))
+    }
+
     /// The entries of which `updated` has nothing left.
     pub(crate) fn entries_removed_by(&self, updated: &Self) -> Vec<&Entry> {
         let kept: BTreeSet<&str> = updated.entries().map(|(entry, _)| entry.trace.as_str()).collect();
@@ -288,6 +294,7 @@ impl Expectations {
                 if let Some(Verdict::Inconclusive(reason)) = &result.verdict
                     && pins.requires(result.id.as_str())
                     && entries.get(&result.id).is_none()
+                    && !self.has_outdated_pin(&result.id, annotations)
                 {
                     let place = self.place(line);
                     checked.stale.push(format!("{place}: {} is pinned but was not compared: {reason}", result.id));

@@ -18,6 +18,9 @@ pub(super) struct Pins {
     /// The number of hashes in `known`. It comes first, so that a list that is cut short still has it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     count: Option<usize>,
+    /// True if each pinned trace showed what it is about. The lists of earlier releases also pin traces that did not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) subjects_shown: bool,
     /// Ids or patterns of the traces that must be compared.
     compared: Vec<String>,
     /// Exceptions to `compared`.
@@ -70,7 +73,8 @@ impl Pins {
             let is_compared = run.get(id).copied().unwrap_or_else(|| self.requires(id));
             if is_compared { compared } else { others }.insert(id);
         }
-        let mut pins = Self::default();
+        let subjects_shown = self.subjects_shown || built_in_ids().all(|id| run.contains_key(id) || !self.requires(id));
+        let mut pins = Self { subjects_shown, ..Self::default() };
         for (protocol, (compared, others)) in protocols.iter().filter(|(_, (compared, _))| !compared.is_empty()) {
             let (included, excluded) = (patterns(compared, others), patterns(others, compared));
             if included.len() <= excluded.len() {

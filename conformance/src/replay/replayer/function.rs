@@ -2,7 +2,7 @@
 
 use fencepost_fixtures::trace::Function;
 
-use super::{End, Failure, Run, lacks, skipped};
+use super::{End, Failure, Run, lacks, skipped, take_exception};
 use crate::protocols::playable::{Difference, Playable};
 use crate::replay::cause::{Cause, Mismatch};
 use crate::replay::reason::Part;
@@ -19,8 +19,11 @@ impl<V: Playable> Run<'_, V> {
         let question =
             Question { trace: self.id, given: &function.given, call: &function.call, settings: self.settings };
         let at = Place::step(1);
-        let decision = self.target.call(&question).map_err(|fault| End::broken(at, fault))?;
+        let mut decision = self.target.call(&question).map_err(|fault| End::broken(at, fault))?;
         self.operations += 1;
+        if let Decision::Error(error) = &mut decision {
+            self.exception = take_exception(error);
+        }
         let visible = |outcome| V::visible_outcome(outcome, &self.unseen);
         let (got, got_phrase) = match &decision {
             Decision::Skipped(reason) => return Err(skipped(Part::Call, reason.clone())),

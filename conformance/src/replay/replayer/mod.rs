@@ -7,20 +7,22 @@
 //! state must not change. The first wrong step ends the trace (docs/fixture-format.md).
 //!
 //! Expectations that the target cannot show are counted as not compared. A trace *passes* if all compared results match
-//! and they include its decisive step. It is *inconclusive* if that step could not be compared.
+//! and they include its decisive step. It is *inconclusive* if that step could not be compared, or if the target hides
+//! what the trace is about.
 //!
 //! | Subject | File |
 //! |---|---|
 //! | the result types | `verdict` |
 //! | comparing one step's output | `comparing` |
 //! | requests that must be rejected | `refusals` |
-//! | deciding if the target showed enough to pass | `evidence` |
+//! | deciding if the target showed enough to pass | `evidence`, `subject` |
 //! | function traces | `function` |
 
 mod comparing;
 mod evidence;
 mod function;
 mod refusals;
+mod subject;
 mod verdict;
 
 use std::collections::BTreeSet;
@@ -45,6 +47,10 @@ pub(crate) use comparing::expected_phrase;
 use evidence::{Evidence, Observation};
 pub(crate) use verdict::without_numbers;
 pub use verdict::{Breakdown, Counts, Failure, PastStep, Replay, Verdict};
+
+/// The error that a Kafka broker returns for an unexpected exception.
+const SERVER_ERROR: &str = "UNKNOWN_SERVER_ERROR";
+const EXCEPTION_LINES: usize = 12;
 
 /// Replays `trace` on `target` with `settings`. `hello` is the target's description of itself.
 pub fn replay<V: Playable>(
@@ -78,6 +84,8 @@ pub(crate) fn replay_without<V: Playable>(
         unseen: unseen(hello),
         compared: Counts::default(),
         operations: 0,
+        reached: 0,
+        exception: Vec::new(),
     };
     let end = if hello.protocols.contains(&V::PROTOCOL) {
         match &trace.body {
@@ -97,10 +105,12 @@ pub(crate) fn replay_without<V: Playable>(
     } else {
         Err(End::other(format!("the target does not have {}", V::PROTOCOL)))
     };
-    let verdict = match end {
+    let hidden = |step| Err(End::Inconclusive(Reason::HiddenSubject(step)));
+    let verdict = match end.and_then(|()| run.hidden_subject(trace).map_or(Ok(()), hidden)) {
         Ok(()) => Verdict::Passed,
         Err(End::Wrong(failure, cause)) => {
             annotation.cause = Some(cause);
+            annotation.explanation = run.exception;
             Verdict::Failed(failure)
         }
         Err(End::Inconclusive(reason)) => Verdict::Inconclusive(annotation.reason.insert(reason).to_string()),
@@ -192,6 +202,10 @@ struct Run<'a, V: Playable> {
     unseen: BTreeSet<Unseen>,
     compared: Counts,
     operations: usize,
+    /// The last step that the target has run.
+    reached: usize,
+    /// The message and frames of the exception in the target's last reply.
+    exception: Vec<String>,
 }
 
 impl<V: Playable> Run<'_, V> {
@@ -227,7 +241,8 @@ impl<V: Playable> Run<'_, V> {
         if brokers > 1 && self.settings.only.is_none() && !self.has_feature(Feature::Cluster) {
             return Err(End::other("the target runs only one broker; select it with --at"));
         }
-        let reset = Reset { trace: self.id, configure: &behaviour.configure, settings: self.settings };
+        let configure = V::configure_for(behaviour, &self.hello.features);
+        let reset = Reset { trace: self.id, configure: &configure, settings: self.settings };
         match self.target.reset(&reset).map_err(|fault| End::Broken(Box::new(Breakdown { at: None, fault })))? {
             Ready::Ok(Prepared { first_epoch, unseen }) => {
                 self.unseen.extend(unseen);
@@ -266,6 +281,7 @@ impl<V: Playable> Run<'_, V> {
                     return Err(skipped(Part::At(Place::step(number)), reason));
                 }
             }
+            self.reached = number;
         }
         if evidence.is_sufficient(trace, self.hello) {
             Ok(())
@@ -320,7 +336,7 @@ impl<V: Playable> Run<'_, V> {
             return Ok(None);
         }
         let reply = self.ask(Place::START, None, Action::Observe, true)?;
-        let state = reply.state.ok_or_else(|| no_state(Place::START))?;
+        let state = reply.state.ok_or_else(|| self.no_state(behaviour, Place::START))?;
         self.compared.states += 1;
         let expected = V::state_at(&behaviour.start, &|place| self.drives(place));
         let differences = V::differences(&expected, &state, &self.unseen);
@@ -352,14 +368,17 @@ impl<V: Playable> Run<'_, V> {
         };
         let action = Action::Operation(&step.operation);
         let input = Input { trace: self.id, at, broker: step.at.as_ref(), action, message, observe };
-        let reply = self.target.step(&input).map_err(|fault| End::broken(at, fault))?;
+        let mut reply = self.target.step(&input).map_err(|fault| End::broken(at, fault))?;
+        self.exception = exception_in(&mut reply.answered);
         self.operations += 1;
         if let Answered::Skipped(reason) = reply.answered {
             return Ok(Stepped::Skipped(reason));
         }
         let (mut differences, mut mismatch) = (Vec::new(), None);
         let mut observation = Observation::NotCompared;
-        if wire {
+        // An exception fails the step even if the target's responses are not compared.
+        let has_thrown = !self.exception.is_empty();
+        if wire || has_thrown {
             self.compared.answers += 1;
             let is_silent = reply.sends.is_empty()
                 && reply.completes.is_empty()
@@ -372,8 +391,8 @@ impl<V: Playable> Run<'_, V> {
             };
             mismatch = compare_wire(step, &reply, &self.hello.features, &mut differences);
         }
-        if observe {
-            let got = reply.state.as_ref().ok_or_else(|| no_state(at))?;
+        if observe && !(has_thrown && mismatch.is_some()) {
+            let got = reply.state.as_ref().ok_or_else(|| self.no_state(behaviour, at))?;
             if let Some(expected) = &step.state {
                 self.compared.states += 1;
                 let expected = V::state_at(expected, &|place| self.drives(place));
@@ -413,6 +432,22 @@ impl<V: Playable> Run<'_, V> {
         Ok(Stepped::Matched(observation))
     }
 
+    /// The end of a trace whose target has not returned its state.
+    fn no_state(&self, behaviour: &Behaviour<V>, at: Place) -> End {
+        if self.exception.is_empty() {
+            let message = format!(
+                "the response to {at} has no state; return `state` whenever `observe` is true, or remove `state` \
+                 from the kinds in hello"
+            );
+            return End::broken(at, Fault::broken(message));
+        }
+        let (expected, got) = ("the state".to_owned(), format!("error {SERVER_ERROR}"));
+        let differences = vec![Difference { part: "answer".to_owned(), expected, got }];
+        let mismatch = Mismatch::Error { expected: None, got: Some(SERVER_ERROR.to_owned()) };
+        let found = (differences, Cause { operation: None, mismatch });
+        End::wrong(behaviour, at, at.step, "read the state".to_owned(), found, None)
+    }
+
     fn ask(
         &mut self,
         at: Place,
@@ -421,7 +456,8 @@ impl<V: Playable> Run<'_, V> {
         observe: bool,
     ) -> Result<Reply<V>, End> {
         let input = Input { trace: self.id, at, broker, action, message: None, observe };
-        let reply = self.target.step(&input).map_err(|fault| End::broken(at, fault))?;
+        let mut reply = self.target.step(&input).map_err(|fault| End::broken(at, fault))?;
+        self.exception = exception_in(&mut reply.answered);
         self.operations += usize::from(!matches!(input.action, Action::Observe));
         Ok(reply)
     }
@@ -440,10 +476,14 @@ fn skipped(part: Part, reason: String) -> End {
     End::Inconclusive(Reason::Skipped(part, reason))
 }
 
-fn no_state(at: Place) -> End {
-    let message = format!(
-        "the response to {at} has no state; return `state` whenever `observe` is true, or remove `state` \
-         from the kinds in hello"
-    );
-    End::broken(at, Fault::broken(message))
+fn exception_in<V: Playable>(answered: &mut Answered<V>) -> Vec<String> {
+    if let Answered::Error(error) = answered { take_exception(error) } else { Vec::new() }
+}
+
+/// Removes and returns the lines after [`SERVER_ERROR`], which describe an exception and are not compared.
+fn take_exception(error: &mut String) -> Vec<String> {
+    let Some((SERVER_ERROR, details)) = error.split_once('\n') else { return Vec::new() };
+    let lines = details.lines().take(EXCEPTION_LINES).map(|line| line.trim().to_owned()).collect();
+    error.truncate(SERVER_ERROR.len());
+    lines
 }

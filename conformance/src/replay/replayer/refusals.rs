@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::trace::{Behaviour, Refusal, Step};
 
 use super::comparing::{answered_phrase, compare_named, error_phrase, result_of};
-use super::{End, Run, no_state};
+use super::{End, Run};
 use crate::protocols::playable::{Difference, Playable};
 use crate::replay::cause::{Cause, Mismatch};
 use crate::replay::relay::compare_sends;
@@ -59,7 +59,7 @@ impl<V: Playable> Run<'_, V> {
         };
         let at = Place::step(number);
         let reply = self.ask(at, step.at.as_ref(), Action::Observe, true)?;
-        let after = reply.state.ok_or_else(|| no_state(at))?;
+        let after = reply.state.ok_or_else(|| self.no_state(behaviour, at))?;
         self.compared.states += 1;
         if *before == after {
             return Ok(true);

@@ -49,6 +49,10 @@ impl Clients {
                 let members = [(id(&leave.member), instance(leave.instance.as_ref()))];
                 (plain(coordinator.classic_leave(&group_id, &members).and_then(|results| results[0])), None)
             }
+            Operation::AdvanceMs(time_ms) => {
+                coordinator.advance(coordinator.now_ms() + i64::from(*time_ms));
+                (Answered::Nothing, None)
+            }
             Operation::Expire(expire) => {
                 let Some(timer) = timer(expire) else {
                     let timers = "a classic group has the timers `session` of a member, `rebalance` and `sync`";

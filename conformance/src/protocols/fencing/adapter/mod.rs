@@ -154,6 +154,10 @@ impl System {
             Operation::LeaveGroup(_) | Operation::SyncGroup(ClassicRequest { assignment: Some(_), .. }) => {
                 Err(Fault::broken("the operation needs `group_type: classic`"))
             }
+            Operation::AdvanceMs(time_ms) => {
+                self.coordinator.advance(self.coordinator.now_ms() + i64::from(*time_ms));
+                Ok(Reply::new(Answered::Nothing))
+            }
             Operation::Expire(expire) => Ok(Reply::new(self.expire(expire))),
             Operation::Replicate(replicate) => {
                 let through = match &replicate.through {

@@ -112,6 +112,7 @@ impl System {
             | Operation::Expire(_)
             | Operation::Replicate(_)
             | Operation::LeaveGroup(_)
+            | Operation::AdvanceMs(_)
             | Operation::FailOver(_) => return None,
         })
     }

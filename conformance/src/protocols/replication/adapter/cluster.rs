@@ -27,6 +27,7 @@ use fencepost_reference::storage::log_read::Isolation;
 use fencepost_reference::storage::memory_fs::MemoryFs;
 
 use super::convert::{self, Brokers};
+use super::waiting::Waiting;
 use super::{functions, gaps, rules, tiering};
 use crate::protocols::adapter::{Adapter, Unavailable};
 use crate::targets::{self, Answered, Decision, Delivery, Fault, Prepared, Question, Reply, Settings};
@@ -53,6 +54,7 @@ pub(crate) struct Cluster {
     arrived: BTreeMap<(Node, Correlation), MessageName>,
     /// The trace's names for the produce requests, indexed by `ProduceId`.
     produced: Vec<MessageName>,
+    pub(super) waiting: Waiting,
     scripted: u64,
 }
 
@@ -99,6 +101,7 @@ impl Adapter<Replication> for Cluster {
             sent: BTreeMap::new(),
             arrived: BTreeMap::new(),
             produced: Vec::new(),
+            waiting: Waiting::new(),
             scripted: SCRIPTED,
         };
         Ok((cluster, Prepared::default()))
@@ -128,7 +131,7 @@ impl Adapter<Replication> for Cluster {
         input: &targets::Input<'_, Replication>,
     ) -> Result<Reply<Replication>, Fault> {
         let at = input.broker.ok_or_else(|| Fault::broken("a step has no `broker`"))?;
-        let reply = self.apply(at, operation, input.message.as_ref())?;
+        let reply = self.apply_and_complete(at, operation, input.message.as_ref())?;
         self.settle_tier()?;
         self.brokers.values().for_each(Broker::validate);
         Ok(reply)
@@ -237,7 +240,7 @@ impl Cluster {
         self.brokers.get_mut(&id).ok_or_else(|| Fault::broken(format!("there is no broker {id}")))
     }
 
-    fn apply(
+    pub(super) fn apply(
         &mut self,
         at: &BrokerName,
         operation: &Operation,
@@ -279,6 +282,7 @@ impl Cluster {
                 epoch: LeaderEpoch(asked.epoch),
                 current_leader_epoch: asked.current_leader_epoch.and_then(convert::known),
             },
+            Operation::AwaitRecords(request) => return self.await_records(at, request),
             Operation::Poll(_) => Input::Poll,
             Operation::Deliver(name) => {
                 let message = self.message(Node::Broker(id), delivery)?;

@@ -1,7 +1,8 @@
 //! Runs the operation `control` on the reference's controller.
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::open::control::{Control, Metadata};
+use fencepost_fixtures::open::KafkaError;
+use fencepost_fixtures::open::control::{Control, Heartbeat, Metadata, Placement};
 use fencepost_fixtures::open::replication::{Answer, Replication};
 use fencepost_reference::replica::administration::Request;
 use fencepost_reference::replica::controller::Controller;
@@ -18,6 +19,12 @@ pub(super) fn apply(
     control: &Control,
 ) -> Result<Answered<Replication>, Fault> {
     let id = |name: &BrokerName| names.id(name);
+    if let Control::Heartbeat(Heartbeat { broker, broker_epoch: Some(epoch), .. })
+    | Control::AssignDirectory(Placement { broker, broker_epoch: Some(epoch), .. }) = control
+        && let Err(error) = controller.check_broker_epoch(id(broker)?, BrokerEpoch(*epoch))
+    {
+        return Ok(Answered::Error(error.name().to_owned()));
+    }
     let request = match control {
         Control::AlterIsr(change) => {
             let from = id(&change.from)?;
@@ -29,6 +36,10 @@ pub(super) fn apply(
                 recovered: true,
             };
             Request::AlterIsr(from, request)
+        }
+        Control::Heartbeat(beat) if beat.behind || beat.wants_fence => {
+            let Heartbeat { failed_directory, wants_fence, .. } = *beat;
+            Request::UnreadyHeartbeat { broker: id(&beat.broker)?, failed_directory, wants_fence }
         }
         Control::Heartbeat(beat) => {
             Request::Heartbeat { broker: id(&beat.broker)?, failed_directory: beat.failed_directory }
@@ -50,10 +61,28 @@ pub(super) fn apply(
         Control::SetElr(enabled) => Request::SetElr(*enabled),
         Control::DeleteTopic(_) => Request::DeleteTopic,
     };
-    Ok(match controller.request(&request) {
+    let (partition_epoch, if_unchanged) = (controller.state().partition_epoch, election_error(controller, control));
+    let result = controller.request(&request);
+    if result.is_ok()
+        && controller.state().partition_epoch == partition_epoch
+        && let Some(error) = if_unchanged
+    {
+        return Ok(Answered::Error(error.to_string()));
+    }
+    Ok(match result {
         Ok(()) => Answered::Answer(Answer { metadata: Some(metadata(controller, names)?), ..Answer::default() }),
         Err(error) => Answered::Error(error.name().to_owned()),
     })
+}
+
+/// The error of a `strict` election if it writes no record (`ReplicationControlManager#electLeader`).
+fn election_error(controller: &Controller, control: &Control) -> Option<KafkaError> {
+    let (kind, unavailable) = match control {
+        Control::ElectPreferred(it) if it.strict => (ElectionKind::Preferred, KafkaError::PreferredLeaderNotAvailable),
+        Control::ElectUnclean(it) if it.strict => (ElectionKind::Unclean, KafkaError::EligibleLeadersNotAvailable),
+        _ => return None,
+    };
+    Some(if controller.needs_election(kind) { unavailable } else { KafkaError::ElectionNotNeeded })
 }
 
 fn metadata(controller: &Controller, names: &Brokers) -> Result<Metadata, Fault> {

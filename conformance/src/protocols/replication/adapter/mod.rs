@@ -8,5 +8,6 @@ mod functions;
 mod gaps;
 mod rules;
 mod tiering;
+mod waiting;
 
 pub(crate) use self::cluster::Cluster;

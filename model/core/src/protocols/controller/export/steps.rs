@@ -3,7 +3,7 @@
 use std::num::{NonZeroU8, NonZeroU16};
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::open::control::{Control, Heartbeat, IsrChange, Metadata, Placement, Restart};
+use fencepost_fixtures::open::control::{Control, ElectLeaders, Heartbeat, IsrChange, Metadata, Placement, Restart};
 use fencepost_fixtures::open::replication::{
     Answer, CONTROLLER, Configure, ControllerState, NoFields, Operation, Replication, State,
 };
@@ -29,7 +29,7 @@ fn names<C: FromIterator<BrokerName>>(brokers: Set) -> C {
 pub(super) fn behaviour(setting: &Setting, requests: &[Step]) -> Behaviour<Replication> {
     let (bounds, mut quorum) = (&setting.bounds, Quorum::new(setting));
     // A trace's partition has no leader until its first election.
-    let mut steps = vec![step(Control::ElectPreferred(NoFields {}), &quorum.image, None)];
+    let mut steps = vec![step(Control::ElectPreferred(ElectLeaders::default()), &quorum.image, None)];
     for request in prelude(setting).chain(requests.iter().copied()) {
         let Some(request) = arriving(&quorum.image, request).filter(|request| fits(&quorum.image, *request)) else {
             continue;
@@ -104,14 +104,12 @@ fn control(request: Step, after: &Image) -> Control {
                 isr: proposal.isr.iter().map(|member| (name(member), epoch(member))).collect(),
             })
         }
-        Step::Heartbeat { broker, failed } => {
-            Control::Heartbeat(Heartbeat { broker: name(broker), failed_directory: failed })
-        }
+        Step::Heartbeat { broker, failed } => Control::Heartbeat(Heartbeat::ready(name(broker), failed)),
         Step::AssignDisk { broker, disk } => {
-            Control::AssignDirectory(Placement { broker: name(broker), directory: disk })
+            Control::AssignDirectory(Placement { broker: name(broker), directory: disk, broker_epoch: None })
         }
         Step::Expire(broker) | Step::Fence(broker) => Control::Fence(name(broker)),
-        Step::ElectMissing | Step::ElectPreferred => Control::ElectPreferred(NoFields {}),
+        Step::ElectMissing | Step::ElectPreferred => Control::ElectPreferred(ElectLeaders::default()),
         Step::Register { broker, clean, disks } => {
             let listed = if disks == Set::one(0) { Set::EMPTY } else { disks };
             Control::Register(Restart { broker: name(broker), unclean: !clean, directories: listed.iter().collect() })

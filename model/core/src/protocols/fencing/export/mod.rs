@@ -178,6 +178,12 @@ impl Exporter for Fencing {
         if rendering.behaviour.steps.is_empty() {
             return Err("no request reaches the coordinator, so there is nothing to replay".to_owned());
         }
+        let Setting { rules, mutant, .. } = world.protocol.setting;
+        if mutant != Mutant::None && !mutant.is_clients() && meets(&rendering.behaviour, rules, mutant)? {
+            // The bug changes a part of the state that the fix leaves alone, so the twin must list that part too.
+            let whole = rendering.seen();
+            rendering.behaviour.steps.last_mut().expect("there is a step").state = Some(whole);
+        }
         let same = meets(&Self::render(Some(goal), world, walk)?.behaviour, fixed_rules(), Mutant::None)?;
         Ok((!same).then(|| Rendered::new(rendering.behaviour)))
     }

@@ -39,6 +39,9 @@ final class Answers {
     }
 
     Reply leave(ConsumerGroupHeartbeatResponseData response) {
+        if (response.errorCode() != Errors.NONE.code()) {
+            return Reply.of(Errors.forCode(response.errorCode()));
+        }
         return Reply.of(JSON.objectNode().put("epoch", response.memberEpoch()));
     }
 

@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
@@ -44,6 +46,10 @@ final class ClassicGroupClients {
             case "sync_group" -> sync(body);
             case "leave_group" -> CompletableFuture.completedFuture(leave(body));
             case "classic_heartbeat" -> CompletableFuture.completedFuture(heartbeat(body));
+            case "advance_ms" -> {
+                coordinator.advance(body.asLong());
+                yield CompletableFuture.completedFuture(null);
+            }
             case "expire" -> expire(body);
             default -> null;
         };
@@ -74,7 +80,19 @@ final class ClassicGroupClients {
             // A trace has no initial rebalance delay.
             coordinator.fire(Timers.classicKey("rebalance", null));
         }
-        return response.thenApply(ClassicRequests::joined);
+        return response.thenApply(this::checked).thenApply(ClassicRequests::joined);
+    }
+
+    /** A trace does not know the leader. It assigns the partitions, so it must receive every member, and the others none. */
+    private JoinGroupResponseData checked(JoinGroupResponseData response) {
+        if (response.errorCode() == Errors.NONE.code()) {
+            Set<String> expected = response.memberId().equals(response.leader()) ? group().orElseThrow().allMemberIds() : Set.of();
+            Set<String> listed = response.members().stream().map(member -> member.memberId()).collect(Collectors.toSet());
+            if (response.leader() == null || response.protocolName() == null || !listed.equals(expected)) {
+                throw new KafkaFailure("a JoinGroup response needs a leader, a protocol and the members " + expected + ": " + response);
+            }
+        }
+        return response;
     }
 
     private CompletableFuture<JoinGroupResponseData> sendJoin(JsonNode body, String memberId) {

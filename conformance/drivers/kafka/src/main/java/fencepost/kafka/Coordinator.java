@@ -126,6 +126,11 @@ final class Coordinator {
         }
     }
 
+    /** Lets time pass, and fires the timers that become due. */
+    void advance(long byMs) {
+        timer.advance(byMs, clock, this::fire);
+    }
+
     /** Lets the offset retention period pass, and runs the periodic cleanup. */
     void expireOffsets() {
         clock.advance(config.offsetsRetentionMs());

@@ -10,8 +10,6 @@ import fencepost.kafka.consumer.ConsumerFunction;
 import fencepost.kafka.consumer.ConsumerTrace;
 import fencepost.kafka.replication.ReplicationFunction;
 import fencepost.kafka.replication.ReplicationTrace;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -25,19 +23,24 @@ import java.util.Map;
  */
 final class DriverProtocol {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int STACK_FRAMES_IN_A_REPORT = 6;
 
     private static final String COMPACTION = "compaction/";
     private static final String REPLICATION = "replication/";
     private static final String CONSUMER = "consumer/";
 
-    private final Path logs;
+    private final Path root;
     private final String groupProtocol;
+    private Path logs;
+    private int abandonedDirectories;
+    /** What Kafka threw during the reset. A reset cannot fail, so the first step reports it. */
+    private Throwable failedReset;
+    private boolean hasThrown;
     private Trace trace;
     private String traceId;
 
     /** A driver that keeps its logs below a directory, and whose consumers are of this group protocol. */
     DriverProtocol(Path logs, String groupProtocol) {
+        this.root = logs;
         this.logs = logs;
         this.groupProtocol = groupProtocol;
     }
@@ -67,17 +70,39 @@ final class DriverProtocol {
         traceId = request.path("trace").asText();
         answer.put("trace", traceId);
         try {
-            if (trace != null) {
-                trace.close();
-            }
-            trace = null;
+            endTrace();
             JsonNode configure = request.path("configure");
             trace = begin(configure);
             answer.putObject("ok");
         } catch (Skipped reason) {
             answer.put("skipped", reason.getMessage());
+        } catch (Exception | AssertionError | StackOverflowError problem) {
+            if (KafkaFailure.isKafkas(problem)) {
+                failedReset = problem;
+                answer.putObject("ok");
+            } else {
+                report(problem, answer);
+            }
+        }
+    }
+
+    /** After an exception, Kafka may be unable to close, and may leave files that the next trace must not find. */
+    void endTrace() {
+        Trace ended = trace;
+        trace = null;
+        failedReset = null;
+        try {
+            if (ended != null) {
+                ended.close();
+            }
         } catch (RuntimeException problem) {
-            answer.put("broken", describe(problem));
+            if (!hasThrown) {
+                throw problem;
+            }
+        }
+        if (hasThrown) {
+            logs = root.resolve("after-exception-" + ++abandonedDirectories);
+            hasThrown = false;
         }
     }
 
@@ -96,6 +121,10 @@ final class DriverProtocol {
         answer.set("at", request.path("at"));
         if (request.has("call")) {
             call(request, answer);
+            return;
+        }
+        if (failedReset != null) {
+            report(failedReset, answer);
             return;
         }
         if (trace == null || !request.path("trace").asText().equals(traceId)) {
@@ -119,8 +148,8 @@ final class DriverProtocol {
             }
         } catch (Skipped reason) {
             answer.put("skipped", reason.getMessage());
-        } catch (RuntimeException problem) {
-            answer.put("broken", describe(problem));
+        } catch (Exception | AssertionError | StackOverflowError problem) {
+            report(problem, answer);
         }
     }
 
@@ -133,6 +162,9 @@ final class DriverProtocol {
     /** A function trace, which needs no reset. */
     private void call(JsonNode request, ObjectNode answer) {
         try {
+            if (hasThrown) {
+                endTrace();
+            }
             Reply reply = decide(request.path("trace").asText(), request.path("given"), request.get("call"));
             if (reply.error() == null) {
                 answer.putObject("ok").set("outcome", reply.answer());
@@ -141,8 +173,8 @@ final class DriverProtocol {
             }
         } catch (Skipped reason) {
             answer.put("skipped", reason.getMessage());
-        } catch (RuntimeException problem) {
-            answer.put("broken", describe(problem));
+        } catch (Exception | AssertionError | StackOverflowError problem) {
+            report(problem, answer);
         }
     }
 
@@ -156,11 +188,12 @@ final class DriverProtocol {
         return id.startsWith(REPLICATION) ? ReplicationFunction.decide(given, call, logs) : FunctionCall.decide(given, call);
     }
 
-    /** The problem with the few frames of its stack that tell Kafka's fault from the driver's. */
-    private static String describe(RuntimeException problem) {
-        StringWriter text = new StringWriter();
-        problem.printStackTrace(new PrintWriter(text));
-        return text.toString().lines().limit(STACK_FRAMES_IN_A_REPORT).map(String::strip).reduce((a, b) -> a + " | " + b)
-            .orElse(problem.toString());
+    private void report(Throwable problem, ObjectNode answer) {
+        hasThrown = true;
+        if (KafkaFailure.isKafkas(problem)) {
+            answer.put("error", KafkaFailure.error(problem));
+        } else {
+            answer.put("broken", KafkaFailure.describe(problem, " | "));
+        }
     }
 }

@@ -78,7 +78,7 @@ final class FencingTrace implements Trace {
         }
         Map.Entry<String, JsonNode> only = operation.fields().next();
         JsonNode body = only.getValue();
-        if (!body.isObject()) {
+        if (!body.isObject() && !only.getKey().equals("advance_ms")) {
             throw new IllegalArgumentException("`" + only.getKey() + "` has no fields");
         }
         Outcome classic = classicGroup == null ? null : classicGroup.step(only.getKey(), body);
@@ -98,6 +98,11 @@ final class FencingTrace implements Trace {
             case "join_group" -> now(joinGroup(body));
             case "sync_group" -> now(syncGroup(body));
             case "classic_heartbeat" -> now(classicHeartbeat(body));
+            case "advance_ms" -> {
+                coordinator.advance(body.asLong());
+                keepTargetPending();
+                yield Outcome.NOTHING;
+            }
             case "expire" -> expire(body);
             case "replicate" -> Outcome.completed(coordinator.replicate(Requests.word(body, "through")));
             case "fail_over" -> failOver(body);
@@ -194,12 +199,12 @@ final class FencingTrace implements Trace {
         var response = new CompletableFuture<JoinGroupResponseData>();
         Reply reply = coordinator.write(name(body), CoordinatorLog.NO_PRODUCER_ID,
             () -> KafkaRelease.join(coordinator.shard(), context, request, response),
-            nothing -> ClassicRequests.joined(response.join()));
+            nothing -> ClassicRequests.joined(ready(response)));
         // The assignor did not see the new id where the group needed no new target.
         Observation.memberIds(coordinator.shard()).forEach(members::name);
         if (reply != null && reply.error() == null) {
             // The join may have converted the group to a classic one, whose members the observation does not list.
-            members.name(response.join().memberId());
+            members.name(ready(response).memberId());
         }
         members.givesIdTo(null);
         return noted(reply);
@@ -211,7 +216,15 @@ final class FencingTrace implements Trace {
         var response = new CompletableFuture<SyncGroupResponseData>();
         return coordinator.write(name(body), CoordinatorLog.NO_PRODUCER_ID,
             () -> coordinator.shard().classicGroupSync(context, request, response),
-            nothing -> ClassicRequests.synced(response.join()));
+            nothing -> ClassicRequests.synced(ready(response)));
+    }
+
+    /** No other thread could complete the response, so waiting for it would never end. */
+    private static <T> T ready(CompletableFuture<T> response) {
+        if (!response.isDone()) {
+            throw new KafkaFailure("the coordinator has not responded, although its write is committed");
+        }
+        return response.join();
     }
 
     private Reply classicHeartbeat(JsonNode body) {

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
@@ -22,8 +24,9 @@ final class Batches {
      * A client's batch.
      *
      * @param known what the log knows of producers; epoch and sequence follow it where the trace does not name them
+     * @param isVaried true to give each record headers, and a default timestamp of its own
      */
-    static MemoryRecords append(JsonNode body, long producerId, ProducerStateManager known, long nowMs) {
+    static MemoryRecords append(JsonNode body, long producerId, ProducerStateManager known, long nowMs, boolean isVaried) {
         short epoch = RecordBatch.NO_PRODUCER_EPOCH;
         int sequence = RecordBatch.NO_SEQUENCE;
         if (producerId != RecordBatch.NO_PRODUCER_ID) {
@@ -39,8 +42,14 @@ final class Batches {
         if (!body.path("records").isArray() || body.get("records").isEmpty()) {
             throw new IllegalArgumentException("a batch without records");
         }
+        int undated = 0;
         for (JsonNode added : body.get("records")) {
-            batch.append(added.path("timestamp_ms").asLong(nowMs), bytes(added.path("key")), bytes(added.path("value")));
+            // The first one keeps the clock's time, because retention and lag depend on the batch's largest timestamp.
+            long timestamp = added.has("timestamp_ms") ? added.get("timestamp_ms").asLong()
+                : nowMs - (isVaried ? Math.min(Math.max(0, nowMs), 13L * undated++ % 23) : 0);
+            Header[] headers = !isVaried ? new Header[0] : new Header[] {
+                new RecordHeader("r", new byte[] {(byte) added.hashCode()}), new RecordHeader("f", null), new RecordHeader("r", new byte[0])};
+            batch.append(timestamp, bytes(added.path("key")), bytes(added.path("value")), headers);
         }
         return batch.build();
     }

@@ -43,6 +43,8 @@ public final class CompactionTrace implements Trace {
 
     private final ManualClock clock = new ManualClock();
     private final Producers producers = new Producers();
+    private final ProducedRecords produced = new ProducedRecords();
+    private final boolean variesRecords;
     private final TopicSettings settings;
     private final int transactionProtocol;
     /** The first is the leader. */
@@ -51,6 +53,7 @@ public final class CompactionTrace implements Trace {
     /** A trace whose logs lie below a directory. */
     public CompactionTrace(JsonNode configure, Path logs) {
         clock.set(configure.path("now_ms").asLong());
+        variesRecords = configure.path("varied_records").asBoolean();
         settings = new TopicSettings(configure);
         transactionProtocol = configure.path("transaction_protocol").asInt();
         int expirationMs = Math.toIntExact(configure.path("producer_expiration_ms").asLong(A_DAY_MS));
@@ -67,6 +70,7 @@ public final class CompactionTrace implements Trace {
     @Override
     public ObjectNode observe(String broker) {
         Replica replica = at(broker);
+        replica.log().logSegments().forEach(segment -> segment.log().batches().forEach(produced::check));
         return LogView.of(replica.log(), producers, replica.checkpoint());
     }
 
@@ -176,8 +180,13 @@ public final class CompactionTrace implements Trace {
     private Outcome append(JsonNode body, Replica replica) {
         long producer = body.hasNonNull("producer")
             ? producers.id(body.get("producer").asText()) : RecordBatch.NO_PRODUCER_ID;
-        MemoryRecords batch = Batches.append(body, producer, replica.log().producerStateManager(), clock.milliseconds());
-        return appended(() -> produce(batch, body.path("verification").asText(), replica));
+        MemoryRecords batch = Batches.append(body, producer, replica.log().producerStateManager(), clock.milliseconds(), variesRecords);
+        MemoryRecords sent = MemoryRecords.readableRecords(ByteBuffer.allocate(batch.sizeInBytes()).put(batch.buffer()).flip());
+        return appended(() -> {
+            LogAppendInfo appended = produce(batch, body.path("verification").asText(), replica);
+            produced.add(sent, appended);
+            return appended;
+        });
     }
 
     private Outcome appendBytes(JsonNode body, Replica replica) {
@@ -286,10 +295,10 @@ public final class CompactionTrace implements Trace {
         return first < 0 ? Outcome.NOTHING : answer(answer().put("first", first).put("last", follower.logEndOffset() - 1));
     }
 
-    private static Outcome read(JsonNode body, UnifiedLog log) throws IOException {
+    private Outcome read(JsonNode body, UnifiedLog log) throws IOException {
         ObjectNode answer = answer();
         boolean committedOnly = body.path("isolation").asText().equals("read_committed");
-        Consumer consumer = new Consumer(log, committedOnly, body.path("from").asLong(), answer.putArray("records"));
+        Consumer consumer = new Consumer(log, produced, committedOnly, body.path("from").asLong(), answer.putArray("records"));
         try {
             if (!body.hasNonNull("batches")) {
                 consumer.readAll();

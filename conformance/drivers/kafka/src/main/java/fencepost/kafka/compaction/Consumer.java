@@ -23,13 +23,15 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
  */
 final class Consumer {
     private final UnifiedLog log;
+    private final ProducedRecords produced;
     private final boolean committedOnly;
     private final ArrayNode records;
     private long position;
 
     /** A consumer at an offset, which puts what it reads into {@code records}. */
-    Consumer(UnifiedLog log, boolean committedOnly, long from, ArrayNode records) {
+    Consumer(UnifiedLog log, ProducedRecords produced, boolean committedOnly, long from, ArrayNode records) {
         this.log = log;
+        this.produced = produced;
         this.committedOnly = committedOnly;
         this.position = from;
         this.records = records;
@@ -71,6 +73,7 @@ final class Consumer {
                 }
             }
             if (!isSkipped) {
+                produced.check(batch);
                 for (var read : batch) {
                     if (read.offset() >= position) {
                         LogView.put(records, read.offset(), read.key(), read.value());

@@ -1,12 +1,12 @@
 package fencepost.kafka.replication;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import fencepost.kafka.InlineScheduler;
 import fencepost.kafka.KafkaRelease;
 import fencepost.kafka.ManualClock;
 import fencepost.kafka.Skipped;
 import fencepost.kafka.compaction.LogFiles;
 import fencepost.kafka.compaction.StorageRelease;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,9 +21,11 @@ import kafka.server.*;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.server.common.DirectoryEventHandler;
 import org.apache.kafka.server.config.ReplicationQuotaManagerConfig;
+import org.apache.kafka.server.log.remote.storage.RemoteLogManager;
 import org.apache.kafka.server.purgatory.DelayedOperationPurgatory;
 import org.apache.kafka.server.quota.*;
 import org.apache.kafka.storage.internals.checkpoint.OffsetCheckpointFile;
@@ -194,10 +196,10 @@ final class Broker {
     }
 
     /** Starts to move the replica to the other disk. */
-    void alterLogDirs() {
+    Errors alterLogDirs() {
         String other = disks.get(1 - disks.indexOf(currentDisk())).toString();
-        replicas().alterReplicaLogDirs(CollectionConverters.asScala(Map.of(Topic.PARTITION, other)))
-            .apply(Topic.PARTITION).maybeThrow();
+        return replicas().alterReplicaLogDirs(CollectionConverters.asScala(Map.of(Topic.PARTITION, other)))
+            .apply(Topic.PARTITION);
     }
 
     private Path currentDisk() {
@@ -309,6 +311,10 @@ final class Broker {
         replicas = ReplicaRelease.newReplicaManager(purgatory("Produce", produceTimer), purgatory("Fetch", fetchTimer),
             noPurgatory, () -> brokerEpoch, remoteLogManager, config, metrics, clock, scheduler, logManager, quotas,
             metadataCache, failures, statistics, alterPartition, DirectoryEventHandler.NOOP);
+        if (remoteLogManager != null) {
+            // As in ReplicaManager#startup. The remote reader completes a look-up by time through this purgatory.
+            ((RemoteLogManager) remoteLogManager).setDelayedOperationPurgatory(replicas.delayedRemoteListOffsetsPurgatory());
+        }
         fetchers = new ReplicaFetchers(config, replicas, metrics, clock, quotas.follower(), metadataCache::metadataVersion,
             () -> brokerEpoch);
         ReplicaRelease.replaceFetchers(replicas, "replicaFetcherManager", fetchers);

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.controller.ControllerSteps;
 
 /**
@@ -169,8 +170,8 @@ public final class ReplicationTrace implements Trace {
         }
         sends.putAll(mailbox.takeReplies());
         Map<String, ObjectNode> completes = new LinkedHashMap<>();
-        place.served().takeProduced().forEach((name, produced) -> completes.put(name,
-            produced.error() == null ? produced.answer() : error(produced.error())));
+        place.served().takeClientResponses().forEach((name, response) -> completes.put(name,
+            response.error() == null ? response.answer() : error(response.error())));
         place.served().takeFetched().forEach((name, fetched) -> completes.put(name, mailbox.complete(name, fetched)));
         return new Outcome(reply != null ? reply : truncations(broker), completes, sends);
     }
@@ -205,6 +206,9 @@ public final class ReplicationTrace implements Trace {
             case "consume" -> {
                 return place.served().consume(body);
             }
+            case "await_records" -> {
+                return place.served().awaitRecords(body.get("id").asText(), body.get("fetch"));
+            }
             case "list_offsets" -> {
                 return place.served().listOffsets(body, body.has("replica") ? names.id(body.get("replica").asText()) : A_CLIENT);
             }
@@ -224,7 +228,10 @@ public final class ReplicationTrace implements Trace {
             case "check_isr" -> broker.checkIsr();
             case "shrink_isr" -> broker.shrinkIsr();
             case "checkpoint" -> broker.checkpoint();
-            case "alter_log_dirs" -> broker.alterLogDirs();
+            case "alter_log_dirs" -> {
+                Errors error = broker.alterLogDirs();
+                return error == Errors.NONE ? null : Reply.of(error);
+            }
             case "copy" -> broker.future().copy();
             case "disk_offline" -> broker.future().diskOffline();
             case "disk_online" -> broker.future().diskOnline();

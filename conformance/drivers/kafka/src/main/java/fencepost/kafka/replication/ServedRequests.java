@@ -3,6 +3,7 @@ package fencepost.kafka.replication;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import fencepost.kafka.KafkaFailure;
 import fencepost.kafka.Reply;
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -62,17 +63,17 @@ final class ServedRequests {
     private final Broker broker;
     /** What waits, by the trace's name of it. */
     private final Map<String, TimerTask> waiting = new HashMap<>();
-    private final Map<String, Reply> produced = new LinkedHashMap<>();
+    private final Map<String, Reply> toClients = new LinkedHashMap<>();
     private final Map<String, Fetched> fetched = new LinkedHashMap<>();
 
     ServedRequests(Broker broker) {
         this.broker = broker;
     }
 
-    /** The produce requests that were answered since this was asked last. */
-    Map<String, Reply> takeProduced() {
-        Map<String, Reply> taken = new LinkedHashMap<>(produced);
-        produced.clear();
+    /** The clients' requests that were answered since this was asked last. */
+    Map<String, Reply> takeClientResponses() {
+        Map<String, Reply> taken = new LinkedHashMap<>(toClients);
+        toClients.clear();
         return taken;
     }
 
@@ -86,7 +87,7 @@ final class ServedRequests {
     /** Nobody waits for what was not answered yet. */
     void forget() {
         waiting.clear();
-        produced.clear();
+        toClients.clear();
         fetched.clear();
     }
 
@@ -103,7 +104,7 @@ final class ServedRequests {
     Reply produce(JsonNode body) {
         String name = body.path("id").asText();
         short acks = ACKS.get(body.path("acks").asText());
-        Pending<ProduceResponse.PartitionResponse> pending = new Pending<>(late -> produced.put(name, reply(late)));
+        Pending<ProduceResponse.PartitionResponse> pending = new Pending<>(late -> toClients.put(name, reply(late)));
         broker.produceTimer().takeNewest();
         long first = broker.log().map(UnifiedLog::logEndOffset).orElse(0L);
         ReplicaRelease.append(
@@ -121,17 +122,43 @@ final class ServedRequests {
             ? Reply.of(JsonNodeFactory.instance.objectNode().put("offset", response.baseOffset)) : Reply.of(response.error);
     }
 
-    /** A client's fetch, which does not wait. Of the batch that has the offset, a client drops the records before. */
+    /** A client's fetch, which does not wait for new records. */
     Reply consume(JsonNode body) {
+        return await(consume(body, 0));
+    }
+
+    /** @return null if the fetch waits for records */
+    Reply awaitRecords(String name, JsonNode body) {
+        broker.fetchTimer().takeNewest();
+        CompletableFuture<Reply> response = consume(body, FOREVER_MS);
+        TimerTask timeout = broker.fetchTimer().takeNewest();
+        if (timeout == null) {
+            return await(response);
+        }
+        waiting.put(name, timeout);
+        response.thenAccept(late -> toClients.put(name, late.error() != null ? late
+            : Reply.of(JsonNodeFactory.instance.objectNode().put("to", "consumer").<ObjectNode>set("fetch_reply", late.answer()))));
+        return null;
+    }
+
+    /** Of the batch that has the offset, a client drops the records before. */
+    private CompletableFuture<Reply> consume(JsonNode body, int maxWaitMs) {
         Optional<ClientMetadata> anyReplica = body.path("from_follower").asBoolean() ? ANY_REPLICA : Optional.empty();
-        FetchParams params =
-            new FetchParams(CLIENT, NOT_SAID, 0, 1, MAX_BYTES, FetchIsolation.HIGH_WATERMARK, anyReplica);
-        Pending<FetchPartitionData> pending = new Pending<>(late -> { });
-        fetch(params, body.path("offset").asLong(), said(body, "current_leader_epoch"), Optional.empty(), pending::answer);
-        FetchPartitionData data = pending.takeOrWait();
-        return data.error != Errors.NONE ? Reply.of(data.error) : Reply.of(JsonNodeFactory.instance.objectNode()
-            .put("high_watermark", data.highWatermark)
-            .set("records", TraceRecords.written(data.records, body.path("offset").asLong())));
+        FetchParams params = new FetchParams(CLIENT, NOT_SAID, maxWaitMs, 1, MAX_BYTES, FetchIsolation.HIGH_WATERMARK, anyReplica);
+        CompletableFuture<FetchPartitionData> response = new CompletableFuture<>();
+        fetch(params, body.path("offset").asLong(), said(body, "current_leader_epoch"), Optional.empty(), response::complete);
+        return response.thenApply(data -> data.error != Errors.NONE ? Reply.of(data.error)
+            : Reply.of(JsonNodeFactory.instance.objectNode().put("high_watermark", data.highWatermark)
+                .<ObjectNode>set("records", TraceRecords.written(data.records, body.path("offset").asLong()))));
+    }
+
+    /** One of Kafka's reader threads responds if the request reaches the remote tier. Any other response is immediate. */
+    private <T> T await(CompletableFuture<T> response) {
+        T value = broker.tier() == null ? response.getNow(null) : response.completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        if (value == null) {
+            throw new KafkaFailure("the broker has not responded to a request that must not wait");
+        }
+        return value;
     }
 
     /** A {@code read_committed} consumer's fetch from any replica. One of Kafka's reader threads serves a remote offset. */
@@ -139,7 +166,7 @@ final class ServedRequests {
         FetchParams params = new FetchParams(CLIENT, NOT_SAID, 0, 1, MAX_BYTES, FetchIsolation.TXN_COMMITTED, ANY_REPLICA);
         CompletableFuture<FetchPartitionData> response = new CompletableFuture<>();
         fetch(params, offset, Optional.empty(), Optional.empty(), response::complete);
-        FetchPartitionData data = response.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        FetchPartitionData data = await(response);
         return data.error != Errors.NONE ? Reply.of(data.error) : Reply.of(JsonNodeFactory.instance.objectNode()
             .set("records", TraceRecords.committed(data.records, offset, data.abortedTransactions.orElse(List.of()))));
     }
@@ -248,13 +275,13 @@ final class ServedRequests {
                 default -> body.path("timestamp").asLong();
             });
         var topic = new ListOffsetsRequestData.ListOffsetsTopic().setName(Topic.NAME).setPartitions(List.of(partition));
-        Pending<ListOffsetsResponseData.ListOffsetsPartitionResponse> pending = new Pending<>(late -> { });
+        var response = new CompletableFuture<ListOffsetsResponseData.ListOffsetsPartitionResponse>();
         broker.replicas().fetchOffset(seq(topic), scala.collection.immutable.Set$.MODULE$.empty(),
             IsolationLevel.READ_UNCOMMITTED, replica, "", 0, ApiKeys.LIST_OFFSETS.latestVersion(),
             (error, asked) -> new ListOffsetsResponseData.ListOffsetsPartitionResponse()
                 .setPartitionIndex(asked.partitionIndex()).setErrorCode(error.code()),
-            topics -> pending.answer(List.copyOf(topics).get(0).partitions().get(0)), FOREVER_MS);
-        var found = pending.takeOrWait();
+            topics -> response.complete(List.copyOf(topics).get(0).partitions().get(0)), FOREVER_MS);
+        var found = await(response);
         if (found.errorCode() != Errors.NONE.code()) {
             return Reply.of(Errors.forCode(found.errorCode()));
         }

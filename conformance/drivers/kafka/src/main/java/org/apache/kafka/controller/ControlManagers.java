@@ -1,5 +1,6 @@
 package org.apache.kafka.controller;
 
+import fencepost.kafka.KafkaFailure;
 import fencepost.kafka.KafkaRelease;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -133,7 +134,7 @@ final class ControlManagers {
         image = delta.apply(MetadataProvenance.EMPTY);
         PartitionRegistration atBrokers = image.topics().getPartition(TOPIC_ID, 0);
         if (!Objects.equals(partition(), atBrokers)) {
-            throw new IllegalStateException("the controller has " + partition() + ", but the brokers have " + atBrokers);
+            throw new KafkaFailure("the controller has " + partition() + ", but the brokers have " + atBrokers);
         }
     }
 

@@ -4,6 +4,8 @@ import static org.apache.kafka.controller.ControlManagers.TOPIC;
 import static org.apache.kafka.controller.ControlManagers.TOPIC_ID;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import fencepost.kafka.KafkaFailure;
 import fencepost.kafka.Skipped;
 import fencepost.kafka.replication.BrokerNames;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.metadata.BrokerHeartbeatReply;
+import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.server.common.EligibleLeaderReplicasVersion;
 
 /** Sends the requests of the operation {@code control} to Kafka's control managers. Each method returns the error. */
@@ -57,9 +60,9 @@ final class ControlRequests {
                 int from = id(body.get("from"));
                 return Errors.forCode(alterPartition(from, epoch(from), body).errorCode());
             }
-            case "heartbeat" -> heartbeat(id(body.get("broker")), body.get("failed_directory"), false);
+            case "heartbeat" -> heartbeat(id(body.get("broker")), body, false);
             case "assign_directory" -> {
-                return assignDirectory(id(body.get("broker")), body.get("directory").asInt());
+                return assignDirectory(id(body.get("broker")), body);
             }
             case "expire_session" -> managers.expireSession(id(body));
             case "fence" -> managers.fence(id(body));
@@ -69,7 +72,8 @@ final class ControlRequests {
                 register(broker, epoch(broker) + 1, body);
             }
             case "elect_preferred", "elect_unclean" -> {
-                return elect(kind.equals("elect_unclean") ? ElectionType.UNCLEAN : ElectionType.PREFERRED);
+                return elect(kind.equals("elect_unclean") ? ElectionType.UNCLEAN : ElectionType.PREFERRED,
+                    body.path("strict").asBoolean());
             }
             case "reassign", "cancel_reassignment" -> {
                 return reassign(body.isArray() ? ids(body) : null);
@@ -125,30 +129,56 @@ final class ControlRequests {
         return response.topics().get(0).partitions().get(0);
     }
 
-    BrokerHeartbeatReply heartbeat(int broker, JsonNode failed, boolean wantsShutdown) {
-        var request = new BrokerHeartbeatRequestData()
-            .setBrokerId(broker)
-            .setBrokerEpoch(epoch(broker))
-            .setCurrentMetadataOffset(managers.offset())
-            .setWantShutDown(wantsShutdown)
-            .setOfflineLogDirs(failed == null ? List.of() : List.of(directory(broker, failed.asInt())));
-        managers.renewSession(broker);
-        long registered = managers.cluster.registerBrokerRecordOffset(broker).orElseThrow();
-        return managers.commit(replication.processBrokerHeartbeat(request, registered));
+    BrokerHeartbeatReply heartbeat(int broker, boolean wantsShutdown) {
+        return heartbeat(broker, MissingNode.getInstance(), wantsShutdown);
     }
 
-    /** A leader may stop once all active brokers have seen its leadership move. */
+    /** The trace compares the metadata, and the reply must agree with that. */
+    private BrokerHeartbeatReply heartbeat(int broker, JsonNode body, boolean wantsShutdown) {
+        long registered = managers.cluster.registerBrokerRecordOffset(broker).orElseThrow();
+        boolean isBehind = body.path("behind").asBoolean();
+        JsonNode failed = body.get("failed_directory");
+        // A fenced broker reports the lowest offset that lets it in.
+        long caughtUp = managers.cluster.isUnfenced(broker) ? managers.offset() : registered;
+        var request = new BrokerHeartbeatRequestData()
+            .setBrokerId(broker)
+            .setBrokerEpoch(body.path("broker_epoch").asLong(epoch(broker)))
+            .setCurrentMetadataOffset(isBehind ? registered - 1 : caughtUp)
+            .setWantFence(body.path("wants_fence").asBoolean())
+            .setWantShutDown(wantsShutdown)
+            .setOfflineLogDirs(failed == null ? List.of() : List.of(directory(broker, failed.asInt())));
+        managers.cluster.trackBrokerHeartbeat(broker, request.brokerEpoch());
+        BrokerHeartbeatReply reply = managers.commit(replication.processBrokerHeartbeat(request, registered));
+        BrokerRegistration after = managers.cluster.registration(broker);
+        if (reply.isCaughtUp() == isBehind || reply.isFenced() != after.fenced() || reply.shouldShutDown() && !wantsShutdown) {
+            throw new KafkaFailure("the controller responded with " + reply + " to " + request + ", and now has " + after);
+        }
+        return reply;
+    }
+
+    /** A leader may stop once all active brokers have seen its leadership move, and not before. */
     private void stop(int broker) {
-        if (!heartbeat(broker, null, true).shouldShutDown()) {
+        if (!heartbeat(broker, true).shouldShutDown()) {
             BrokerHeartbeatManager heartbeats = managers.cluster.heartbeatManager();
             heartbeats.maybeUpdateControlledShutdownOffset(broker, managers.offset());
-            managers.cluster.brokerRegistrations().values()
-                .forEach(other -> heartbeats.touch(other.id(), other.fenced(), managers.offset()));
-            if (!heartbeat(broker, null, true).shouldShutDown()) {
-                throw new IllegalStateException("the controller does not let broker " + broker + " stop");
+            if (managers.cluster.brokerRegistrations().keySet().stream().anyMatch(managers.cluster::isActive)) {
+                reportOffset(managers.offset() - 1);
+                if (heartbeat(broker, true).shouldShutDown()) {
+                    throw new KafkaFailure("broker " + broker + " may stop before the others have seen its leadership move");
+                }
+            }
+            reportOffset(managers.offset());
+            if (!heartbeat(broker, true).shouldShutDown()) {
+                throw new KafkaFailure("the controller does not let broker " + broker + " stop");
             }
         }
         managers.expireSession(broker);
+    }
+
+    /** Every broker has read the metadata log up to this offset. */
+    private void reportOffset(long offset) {
+        managers.cluster.brokerRegistrations().values()
+            .forEach(broker -> managers.cluster.heartbeatManager().touch(broker.id(), broker.fenced(), offset));
     }
 
     void register(int broker, long epoch, JsonNode body) {
@@ -160,21 +190,23 @@ final class ControlRequests {
         managers.register(broker, epoch, !body.path("unclean").asBoolean(), directories);
     }
 
-    private Errors assignDirectory(int broker, int number) {
+    private Errors assignDirectory(int broker, JsonNode body) {
+        int number = body.get("directory").asInt();
+        long epoch = body.path("broker_epoch").asLong(epoch(broker));
         var topic = new AssignReplicasToDirsRequestData.TopicData().setTopicId(TOPIC_ID)
             .setPartitions(List.of(new AssignReplicasToDirsRequestData.PartitionData()));
-        var request = new AssignReplicasToDirsRequestData().setBrokerId(broker).setBrokerEpoch(epoch(broker)).setDirectories(
+        var request = new AssignReplicasToDirsRequestData().setBrokerId(broker).setBrokerEpoch(epoch).setDirectories(
             List.of(new AssignReplicasToDirsRequestData.DirectoryData().setId(directory(broker, number)).setTopics(List.of(topic))));
         var response = managers.commit(replication.handleAssignReplicasToDirs(request));
         return Errors.forCode(response.directories().get(0).topics().get(0).partitions().get(0).errorCode());
     }
 
-    Errors elect(ElectionType type) {
+    Errors elect(ElectionType type, boolean isStrict) {
         var request = new ElectLeadersRequestData().setElectionType(type.value);
         request.topicPartitions().add(new ElectLeadersRequestData.TopicPartitions().setTopic(TOPIC).setPartitions(List.of(0)));
         var response = managers.commit(replication.electLeaders(request));
         Errors error = Errors.forCode(response.replicaElectionResults().get(0).partitionResult().get(0).errorCode());
-        return NO_ELECTION.contains(error) ? Errors.NONE : error;
+        return !isStrict && NO_ELECTION.contains(error) ? Errors.NONE : error;
     }
 
     /** Null cancels the reassignment. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import fencepost.kafka.KafkaFailure;
 import fencepost.kafka.Reply;
 import fencepost.kafka.Skipped;
 import fencepost.kafka.replication.BrokerNames;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Uuid;
@@ -36,7 +36,6 @@ import org.apache.kafka.metadata.LeaderRecoveryState;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.common.MetadataVersion;
-import org.slf4j.LoggerFactory;
 
 /** Runs the steps of a replication trace that are at the controller, one after the other on the same control managers. */
 public final class ControllerSteps {
@@ -48,6 +47,8 @@ public final class ControllerSteps {
     private final ControlManagers managers = new ControlManagers();
     private final BrokerNames names;
     private final ControlRequests requests;
+    /** What the last request threw, if anything. */
+    private RuntimeException thrown;
 
     /** All brokers are registered and unfenced. The partition has a full ISR, but no leader yet. */
     public ControllerSteps(JsonNode configure) {
@@ -59,7 +60,7 @@ public final class ControllerSteps {
         for (int broker : names.ids()) {
             IntStream numbers = IntStream.range(0, configure.path("log_directories").asInt(1));
             managers.register(broker, 1, false, numbers.mapToObj(number -> ControlRequests.directory(broker, number)).toList());
-            requests.heartbeat(broker, null, false);
+            requests.heartbeat(broker, false);
         }
         List<Integer> ids = names.ids().subList(0, replicas);
         managers.append(
@@ -85,7 +86,7 @@ public final class ControllerSteps {
         if (only.getKey().equals("control")) {
             Map.Entry<String, JsonNode> request = body.properties().iterator().next();
             Errors error = guarded(() -> requests.send(request.getKey(), request.getValue()));
-            return error == Errors.NONE ? Reply.of(JSON.objectNode().<ObjectNode>set("metadata", metadata())) : Reply.of(error);
+            return error == Errors.NONE ? Reply.of(JSON.objectNode().<ObjectNode>set("metadata", metadata())) : refusal(error);
         }
         ObjectNode answer = JSON.objectNode();
         ArrayNode appended = answer.putArray("appended");
@@ -96,7 +97,7 @@ public final class ControllerSteps {
             return Reply.of(answer);
         }
         Errors error = guarded(() -> event(only.getKey(), body));
-        return error == Errors.NONE ? Reply.of(answer) : Reply.of(error);
+        return error == Errors.NONE ? Reply.of(answer) : refusal(error);
     }
 
     /** A trace can leave out the controller's steps, so the controller adopts a broker's records that are newer than its own. */
@@ -140,8 +141,13 @@ public final class ControllerSteps {
         }
     }
 
+    private Reply refusal(Errors error) {
+        return thrown == null ? Reply.of(error) : new Reply(null, KafkaFailure.error(thrown));
+    }
+
     /** A client would receive UNKNOWN_SERVER_ERROR for an unexpected exception. That fails a trace that does not expect it. */
     private Errors guarded(Supplier<Errors> request) {
+        thrown = null;
         try {
             return request.get();
         } catch (Skipped reason) {
@@ -149,7 +155,7 @@ public final class ControllerSteps {
         } catch (ApiException refusal) {
             return Errors.forException(refusal);
         } catch (RuntimeException problem) {
-            LoggerFactory.getLogger(ControllerSteps.class).error("The controller failed", problem);
+            thrown = problem;
             managers.failOver();
             return Errors.UNKNOWN_SERVER_ERROR;
         }
@@ -169,7 +175,7 @@ public final class ControllerSteps {
                 }
             }
             case "unfence" -> {
-                requests.heartbeat(broker, null, false);
+                requests.heartbeat(broker, false);
                 if (known.inControlledShutdown()) {
                     managers.expireSession(broker);
                 }
@@ -197,7 +203,7 @@ public final class ControllerSteps {
                 managers.append(new PartitionChangeRecord().setTopicId(TOPIC_ID).setPartitionId(0).setLeader(leader));
             }
         } else if (!kind.equals("any") || !partition.hasLeader()) {
-            return requests.elect(kind.equals("unclean") ? ElectionType.UNCLEAN : ElectionType.PREFERRED);
+            return requests.elect(kind.equals("unclean") ? ElectionType.UNCLEAN : ElectionType.PREFERRED, false);
         }
         return Errors.NONE;
     }

@@ -1,0 +1,63 @@
+//! Shortens a failure to what differs. `--verbose` and the report files have the whole failure.
+
+use crate::replay::replayer::Failure;
+
+/// A text of up to this many characters is shown whole.
+const WIDTH: usize = 160;
+/// The characters that are kept on each side of a difference.
+const CONTEXT: usize = 30;
+
+pub(super) fn abridged(failure: &Failure) -> Failure {
+    let mut failure = failure.clone();
+    // The state of a function trace is its input.
+    if failure.steps > 0 {
+        failure.state_before.clear();
+    }
+    // The bytes only repeat a difference in the decoded log.
+    if failure.differences.iter().any(|difference| difference.part == "log") {
+        failure.differences.retain(|difference| difference.part != "bytes");
+    }
+    for difference in &mut failure.differences {
+        [difference.expected, difference.got] = differing_parts(&difference.expected, &difference.got);
+    }
+    let earlier = failure.before.iter_mut().flat_map(|step| [&mut step.doing, &mut step.answered]);
+    for text in earlier.chain([&mut failure.doing]) {
+        *text = without_middle(&text.chars().collect::<Vec<_>>());
+    }
+    failure
+}
+
+/// Leaves out the start and the end that two long texts have in common.
+fn differing_parts(expected: &str, got: &str) -> [String; 2] {
+    let [one, other] = [expected, got].map(|text| text.chars().collect::<Vec<_>>());
+    if one.len().max(other.len()) <= WIDTH {
+        return [expected, got].map(str::to_owned);
+    }
+    let start = one.iter().zip(&other).take_while(|(a, b)| a == b).count();
+    let end = one[start..].iter().rev().zip(other[start..].iter().rev()).take_while(|(a, b)| a == b).count();
+    let [start, end] = [start, end].map(|common| common.saturating_sub(CONTEXT));
+    let [before, after] = [start, end].map(|omitted| if omitted > 0 { "..." } else { "" });
+    [one, other].map(|text| format!("{before}{}{after}", without_middle(&text[start..text.len() - end])))
+}
+
+fn without_middle(text: &[char]) -> String {
+    if text.len() <= WIDTH + CONTEXT {
+        return text.iter().collect();
+    }
+    format!("{}...{}", String::from_iter(&text[..WIDTH / 2]), String::from_iter(&text[text.len() - WIDTH / 2..]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_difference_of_two_long_texts_is_kept() {
+        let (long, kept) = ("é".repeat(5000), "é".repeat(CONTEXT));
+        assert_eq!(
+            differing_parts(&format!("{long} k=null {long}"), &format!("{long}{long}")),
+            [format!("...{kept} k=null {kept}..."), format!("...{kept}{kept}...")]
+        );
+        assert_eq!(differing_parts("epoch 1", "epoch 2"), ["epoch 1", "epoch 2"]);
+    }
+}
