@@ -1,4 +1,4 @@
-//! `smoke`: runs twelve basic checks on a new driver.
+//! `smoke`: runs basic checks on a new driver.
 
 use std::fmt::Write as _;
 
@@ -12,9 +12,9 @@ use crate::replay::smoke::{Check, Checked, smoke};
 use crate::report::printable_lines;
 use crate::report::terminal::Style;
 
-/// Run twelve basic checks on a new driver
+/// Run basic checks on a new driver
 ///
-/// The checks go from `hello` to an offset commit, and the first failure comes with advice.
+/// The checks cover each protocol in the driver's `hello`, and the first failure comes with advice.
 /// See docs/writing-a-driver.md.
 ///
 /// Example:
@@ -36,8 +36,9 @@ pub(super) fn run(arguments: &SmokeArgs) -> Conclusion {
         }
     };
     let checks = smoke(launcher.as_ref());
-    let is_decided = |check: &Check| matches!(check.result, Checked::Right | Checked::Wrong(_));
-    ledger.require("the driver", checks.iter().any(is_decided), || "no check could run".to_owned());
+    ledger.require("the driver", checks.iter().any(Check::is_evidence), || {
+        "The driver skipped every check of its protocols. Implement one of them.".to_owned()
+    });
     if cancelled.load(std::sync::atomic::Ordering::Relaxed) {
         ledger.mark(Cause::CutShort);
     }
@@ -76,7 +77,7 @@ fn render(checks: &[Check], style: Style) -> String {
     let right = checks.iter().filter(|check| check.result == Checked::Right).count();
     let left_out = checks.iter().filter(|check| matches!(check.result, Checked::LeftOut(_))).count();
     let _ = writeln!(text, "{right} of {} passed, {left_out} skipped.", checks.len());
-    if right + left_out == checks.len() {
+    if right + left_out == checks.len() && checks.iter().any(Check::is_evidence) {
         let _ = writeln!(text, "Next: fencepost-conformance replay --target '...'");
     }
     text

@@ -14,6 +14,8 @@ mod inputs;
 mod mock_broker;
 mod mock_group;
 mod pinned_lists;
+mod plain_log;
+mod red_runs;
 mod reports;
 mod sandbox;
 mod schema;

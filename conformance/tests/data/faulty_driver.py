@@ -27,6 +27,8 @@ def respond(mode: str) -> dict[str, object]:
         os.kill(os.getppid(), signal.SIGHUP)
     if mode == "skip":
         return {"skipped": "unsupported"}
+    if mode == "accept":
+        return {"ok": {"outcome": {"accepted": ["t-0", "t-9"]}}}
     if mode == "text":
         return {"error": TEXT}
     if mode == "huge":

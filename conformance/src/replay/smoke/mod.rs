@@ -1,7 +1,9 @@
-//! Twelve checks of a new driver, in the order in which an author would implement them. Each has advice for a failure.
+//! Basic checks of a new driver, in the order in which an author would implement them. Each has advice for a failure.
 //!
-//! Each check sends a few commands and needs no trace. It is skipped if the driver's `hello` lacks a kind or feature
-//! that it needs.
+//! Only the protocols in the driver's `hello` are checked. A check of fencing sends a few commands, and those of the other
+//! protocols are in `samples`. A check is skipped if `hello` lacks a kind or feature that it needs.
+
+mod samples;
 
 use std::collections::BTreeMap;
 
@@ -60,13 +62,8 @@ impl From<Fault> for Stop {
 
 type CheckFunction = fn(&mut Conversation) -> Result<(), Stop>;
 
-/// The checks between `hello` and `bye`, as (claim, advice, function).
-const CHECKS: [(&str, &str, CheckFunction); 10] = [
-    (
-        "hello names a protocol and a kind",
-        "add `fencing` to `protocols` and at least one kind to `kinds`: `function` is the easiest, `wire` needs requests, `state` needs `observe`",
-        names_something,
-    ),
+/// The checks of fencing, as (claim, advice, function).
+const FENCING_CHECKS: [(&str, &str, CheckFunction); 9] = [
     (
         "a function call returns its outcome",
         "respond to a step that has `given` and `call` with `{\"trace\":..,\"at\":[1],\"ok\":{\"outcome\":{\"accepted\":[]}}}`: an epoch that equals the member's is accepted (docs/protocols/fencing.md 2.3 row 3)",
@@ -118,35 +115,59 @@ const START: (&str, &str) = (
     "the driver starts and answers hello",
     "read a line of JSON from standard input, write one line to standard output and flush it; everything else belongs on standard error",
 );
+const DECLARES: (&str, &str) = (
+    "hello names a protocol and a kind",
+    "add `fencing`, `compaction`, `replication` or `consumer` to `protocols`, and at least one kind to `kinds`: `function` is the easiest, `wire` needs requests, `state` needs `observe`",
+);
 const END: (&str, &str) = ("the driver exits on bye", "exit with code 0 on `{\"cmd\":\"bye\"}`, without a response");
 
-/// Runs the twelve checks on one instance of the driver.
+/// Runs the checks of each protocol that the driver declares, on one instance of it.
 #[must_use]
 pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
-    let mut results = Vec::new();
-    if let Err(fault) = run_checks(launcher, &mut results) {
-        results.push(Checked::Wrong(fault.with_standard_error()));
+    let started = launcher
+        .launch()
+        .and_then(|mut implementation| Ok(Conversation { hello: implementation.open_hello()?, implementation }));
+    let mut protocols = started.as_ref().map(|it| it.hello.protocols.clone()).unwrap_or_default();
+    if protocols.is_empty() {
+        protocols.insert(Protocol::Fencing);
     }
-    let claims = std::iter::once(START).chain(CHECKS.map(|(claim, to_do, _)| (claim, to_do))).chain([END]);
-    let results = results.into_iter().chain(std::iter::repeat(Checked::NotReached));
-    claims.zip(results).map(|((claim, to_do), result)| Check { claim, to_do, result }).collect()
+    let result = started.as_ref().map_or_else(|fault| Checked::Wrong(fault.with_standard_error()), |_| Checked::Right);
+    let (mut checks, mut conversation) = (vec![Check { claim: START.0, to_do: START.1, result }], started.ok());
+    let mut run = |(claim, to_do), check: &dyn Fn(&mut Conversation) -> Result<(), Stop>| {
+        let result = match conversation.as_mut().map(check) {
+            None => Checked::NotReached,
+            Some(Ok(())) => Checked::Right,
+            Some(Err(Stop::Wrong(reason))) => Checked::Wrong(reason),
+            Some(Err(Stop::LeftOut(reason))) => Checked::LeftOut(reason),
+            Some(Err(Stop::Broken(fault))) => {
+                conversation = None;
+                Checked::Wrong(fault.with_standard_error())
+            }
+        };
+        checks.push(Check { claim, to_do, result });
+    };
+    run(DECLARES, &names_something);
+    if protocols.contains(&Protocol::Fencing) {
+        for (claim, to_do, check) in FENCING_CHECKS {
+            run((claim, to_do), &check);
+        }
+    }
+    for sample in samples::ALL.iter().filter(|sample| protocols.contains(&sample.protocol)) {
+        run((sample.claim, sample.to_do), &|conversation| sample.check(conversation));
+    }
+    run(END, &|conversation| Ok(conversation.implementation.bye()?));
+    checks
 }
 
-fn run_checks(launcher: &dyn Launcher, results: &mut Vec<Checked>) -> Result<(), Fault> {
-    let mut implementation = launcher.launch()?;
-    let mut conversation = Conversation { hello: implementation.open_hello()?, implementation };
-    results.push(Checked::Right);
-    for (_, _, check) in CHECKS {
-        results.push(match check(&mut conversation) {
-            Ok(()) => Checked::Right,
-            Err(Stop::Wrong(reason)) => Checked::Wrong(reason),
-            Err(Stop::LeftOut(reason)) => Checked::LeftOut(reason),
-            Err(Stop::Broken(fault)) => return Err(fault),
-        });
+impl Check {
+    /// True if the check has found a mistake, or has seen the driver do more than start and exit.
+    pub(crate) fn is_evidence(&self) -> bool {
+        match self.result {
+            Checked::Wrong(_) => true,
+            Checked::Right => ![START.0, DECLARES.0, END.0].contains(&self.claim),
+            Checked::LeftOut(_) | Checked::NotReached => false,
+        }
     }
-    conversation.implementation.bye()?;
-    results.push(Checked::Right);
-    Ok(())
 }
 
 struct Conversation {
@@ -257,10 +278,9 @@ fn expects_error(answered: &Answered<Fencing>, error: &str) -> Result<(), Stop> 
 }
 
 fn names_something(conversation: &mut Conversation) -> Result<(), Stop> {
-    conversation.target()?;
     let hello = &conversation.hello;
-    if !hello.protocols.contains(&Protocol::Fencing) {
-        Err(Stop::Wrong("hello does not name the protocol `fencing`".to_owned()))
+    if hello.protocols.is_empty() {
+        Err(Stop::Wrong("hello names no protocol".to_owned()))
     } else if hello.kinds.is_empty() {
         Err(Stop::Wrong("hello names no kind, so nothing can be compared".to_owned()))
     } else {

@@ -1,0 +1,92 @@
+//! The verdicts of a log that shows responses but no state: the example in Rust, and a driver.
+
+#[path = "../../examples/compacting_log/log.rs"]
+mod log;
+#[path = "../../examples/compacting_log/target.rs"]
+mod target;
+
+use fencepost_conformance::replayer::{Verdict, replay};
+use fencepost_conformance::target::{Settings, Target as _};
+use fencepost_fixtures::open::corpus;
+use fencepost_fixtures::{Document, SCHEMA_VERSION};
+
+use self::log::Expiry;
+use crate::sandbox::{Sandbox, assert_contains};
+
+const READ: &str = "compaction/read-back/tombstone-after-one-cleaning";
+/// The same inputs, with the result only in the state.
+const HIDDEN: &str = "compaction/slip/tombstones-dropped-at-once/s7/repaired";
+const CONTROL: &str = "compaction/black-box/latest-value-survives";
+
+fn command(arguments: &str, mode: &str) -> String {
+    format!("fencepost-conformance {arguments} --target \"python3 '$CRATE/tests/data/plain_log.py' {mode}\"")
+}
+
+/// The ids of the fixed variant's traces that the example passes, and of those that it fails.
+fn verdicts_of_example(expiry: Expiry) -> [Vec<String>; 2] {
+    let (mut passed, mut failed, mut target) = (Vec::new(), Vec::new(), target::LogTarget::new(expiry));
+    for fixture in corpus::read_where(SCHEMA_VERSION, |id| id.starts_with("compaction/")) {
+        let Document::Compaction(trace) = fixture.unwrap().into_released().document else { unreachable!() };
+        if trace.header.holds_for.iter().any(|variant| variant == "delete-horizon-repaired") {
+            match replay(&trace, &target.hello().unwrap(), &mut target, Settings::default()).verdict {
+                Verdict::Passed => passed.push(trace.header.id.to_string()),
+                Verdict::Inconclusive(_) => {}
+                Verdict::Failed(_) | Verdict::Broken(_) => failed.push(trace.header.id.to_string()),
+            }
+        }
+    }
+    [passed, failed]
+}
+
+#[test]
+fn the_example_passes_unless_it_has_the_bug_before_kip_534() {
+    let [passed, failed] = verdicts_of_example(Expiry::DeleteHorizon);
+    assert_eq!(failed, [""; 0]);
+    let [_, caught] = verdicts_of_example(Expiry::SegmentAge);
+    for name in ["tombstone-before-a-newer-segment", "tombstone-of-a-merged-segment"] {
+        let id = format!("compaction/read-back/{name}");
+        assert!(passed.contains(&id) && caught.contains(&id), "{id}");
+    }
+}
+
+#[test]
+fn the_cleaners_counters_do_not_show_that_a_tombstone_survives() {
+    let written = "compaction/regression/value-and-deletion-of-one-key-in-one-batch";
+    let arguments = format!("replay {HIDDEN} {written} {READ}");
+    let report = Sandbox::new().run(&command(&arguments, "drops-tombstones"), 1);
+    assert_contains(&report, "0 passed + 1 failed + 2 inconclusive");
+    assert_contains(&report, "2  the target cannot show what the trace is about");
+    assert_contains(&Sandbox::new().run(&command(&arguments, ""), 0), "1 passed + 0 failed + 2 inconclusive");
+}
+
+#[test]
+fn a_pin_from_before_that_rule_gives_a_warning_and_a_later_one_fails() {
+    let (sandbox, line) = (Sandbox::new(), command(&format!("replay {HIDDEN} {CONTROL} --expect list.yaml"), ""));
+    // Release a3898ecd wrote this list for the same command.
+    let old = include_str!("../data/plain_log.a3898ecd.yaml");
+    sandbox.write("list.yaml", old);
+    sandbox.run(&command(&format!("replay {CONTROL} --expect list.yaml --update-expect"), ""), 0);
+    assert_contains(&sandbox.run(&line, 0), &format!("cannot show what they are about: {HIDDEN}."));
+    sandbox.run(&format!("{line} --update-expect"), 0);
+    assert_contains(&sandbox.read("list.yaml"), "subjects_shown: true");
+    assert!(!sandbox.run(&line, 0).contains("warning"));
+    sandbox.write("list.yaml", &old.replace("    compared:", "    subjects_shown: true\n    compared:"));
+    assert_contains(&sandbox.run(&line, 3), "is pinned but was not compared");
+}
+
+#[test]
+fn an_exception_fails_its_step_and_shows_its_frames() {
+    let report = Sandbox::new().run(&command(&format!("replay {READ} {CONTROL}"), "throws"), 1);
+    for part in ["got       error UNKNOWN_SERVER_ERROR\n", "at Cleaner.java:7", "2 traces have this cause"] {
+        assert_contains(&report, part);
+    }
+}
+
+#[test]
+fn smoke_checks_the_declared_protocol_and_needs_a_result() {
+    let sandbox = Sandbox::new();
+    assert_contains(&sandbox.run(&command("smoke", ""), 0), "5 of 7 passed, 2 skipped.");
+    assert_contains(&sandbox.run(&command("smoke", "drops-values"), 1), "FAIL      `clean` keeps the latest value");
+    assert_contains(&sandbox.run(&command("smoke", "idle"), 2), "skipped every check");
+    assert_contains(&sandbox.run("fencepost-conformance smoke", 0), "22 of 22 passed");
+}
