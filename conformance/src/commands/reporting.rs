@@ -199,7 +199,7 @@ fn try_run(
     check_arguments(arguments, traces).map_err(|error| [error])?;
     let list = arguments.expect.as_deref().map(|path| read_list(path, arguments.update_expect));
     let list = list.transpose().map_err(|error| [error])?;
-    let Outcome { mut assessment, annotations, subjects, target_noun, filtered, mut errors, mut notes } = run()?;
+    let Outcome { mut assessment, annotations, mut subjects, target_noun, filtered, mut errors, mut notes } = run()?;
     let Some(mut list) = list else {
         return Ok(report(
             arguments,
@@ -215,6 +215,8 @@ fn try_run(
         ));
     };
 
+    // An outdated pin gives only a warning, even if an argument selects nothing but its trace.
+    subjects.arguments.retain(|_, ids| !ids.iter().any(|id| list.has_outdated_pin(id, &annotations)));
     let planned: Vec<&TraceResult> = assessment.planned().collect();
     let unlisted = Summary { annotations: &annotations, subjects: &subjects, ..Summary::new(&assessment) };
     if arguments.update_expect && unlisted.is_incomplete() {

@@ -53,10 +53,10 @@ fn the_example_passes_unless_it_has_the_bug_before_kip_534() {
 fn the_cleaners_counters_do_not_show_that_a_tombstone_survives() {
     let written = "compaction/regression/value-and-deletion-of-one-key-in-one-batch";
     let arguments = format!("replay {HIDDEN} {written} {READ}");
-    let report = Sandbox::new().run(&command(&arguments, "drops-tombstones"), 1);
+    let report = Sandbox::new().run(&command(&arguments, "drops-tombstones"), 2);
     assert_contains(&report, "0 passed + 1 failed + 2 inconclusive");
     assert_contains(&report, "2  the target cannot show what the trace is about");
-    assert_contains(&Sandbox::new().run(&command(&arguments, ""), 0), "1 passed + 0 failed + 2 inconclusive");
+    assert_contains(&Sandbox::new().run(&command(&arguments, ""), 2), "1 passed + 0 failed + 2 inconclusive");
 }
 
 #[test]
@@ -69,9 +69,9 @@ fn a_pin_from_before_that_rule_gives_a_warning_and_a_later_one_fails() {
     assert_contains(&sandbox.run(&line, 0), &format!("cannot show what they are about: {HIDDEN}."));
     sandbox.run(&format!("{line} --update-expect"), 0);
     assert_contains(&sandbox.read("list.yaml"), "subjects_shown: true");
-    assert!(!sandbox.run(&line, 0).contains("warning"));
+    assert!(!sandbox.run(&line, 2).contains("warning"));
     sandbox.write("list.yaml", &old.replace("    compared:", "    subjects_shown: true\n    compared:"));
-    assert_contains(&sandbox.run(&line, 3), "is pinned but was not compared");
+    assert_contains(&sandbox.run(&line, 2), "is pinned but was not compared");
 }
 
 #[test]
