@@ -44,7 +44,7 @@ pub struct Log {
     pub(super) added: AddedLogRules,
     /// The segments by base offset. The last one is active.
     pub(super) segments: BTreeMap<Offset, Segment>,
-    pub(super) log_start: Offset,
+    pub(crate) log_start: Offset,
     pub(super) high_watermark: Offset,
     pub(super) read_bounds: ReadBounds,
     /// All replicas have the log below this offset. It is `i64::MAX` unless the cleaner waits for replicas.

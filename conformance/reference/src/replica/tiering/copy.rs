@@ -27,9 +27,13 @@ impl Context<'_> {
         let highest_of = |entry: &EpochEntry| {
             // After an unclean election, the uploads of an epoch can go on beyond its end in our log.
             let end = epochs.end_offset_for(entry.epoch, self.log.end_offset()).end_offset;
+            let end = if self.fixes.has(super::TierBug::CursorPassesEpoch) { Offset(i64::MAX) } else { end };
             Some(self.cache.highest(self.remote, entry.epoch)?.min(Offset(end.0 - 1)))
         };
         let highest = epochs.entries().iter().rev().find_map(highest_of).unwrap_or(Offset(-1));
+        if self.fixes.has(super::TierBug::CursorPassesEpoch) {
+            return highest;
+        }
         highest.min(Offset(self.proven_uploads().0 - 1))
     }
 

@@ -6,7 +6,7 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use super::metadata::{Record, Remote, Segment, SegmentId};
-use super::{Context, Retention, SegmentState, TaskFault};
+use super::{Context, Retention, SegmentState, TaskFault, TierBug};
 use crate::storage::epoch_cache::EpochEntry;
 use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
@@ -83,7 +83,7 @@ impl ExpirationTask {
             return Ok(());
         }
         // Since Kafka 4.4, so that retention by size does not count an uploaded segment in both tiers.
-        if context.log.highest_remote().0 < 0 {
+        if context.log.highest_remote().0 < 0 && !context.fixes.has(TierBug::BothTiersCounted) {
             context.log.raise_highest_remote(context.find_highest_remote());
         }
         let mut excess = retention.bytes.map_or(0, |limit| self.excess(context, limit));
@@ -99,7 +99,7 @@ impl ExpirationTask {
                 // It has several epochs.
             } else if is_below_start {
                 doomed.push_back(id);
-            } else if is_on_lineage(segment, log) {
+            } else if is_on_lineage(segment, log) && !context.overlooks(segment) {
                 // Retention removes only a prefix of the log.
                 let is_needed = |limit| context.fixes.counts_offsets_once && context.size_after(segment.last) < limit;
                 if segment.last >= retention.too_old
@@ -108,12 +108,14 @@ impl ExpirationTask {
                     break;
                 }
                 excess = excess.saturating_sub(segment.size);
-                log_start = log_start.max(Some(segment.last.next()));
+                log_start = log_start
+                    .filter(|_| !context.fixes.has(TierBug::LastSegmentSetsStart))
+                    .max(Some(segment.last.next()));
                 doomed.push_back(id);
             }
         }
         // The log start offset rises first, so that no consumer is sent to a deleted segment (KAFKA-15352).
-        if let Some(offset) = log_start
+        if let Some(offset) = log_start.filter(|_| !context.fixes.has(TierBug::DeletesBeforeStartMoves))
             && !context.raise_log_start(offset)?
         {
             return Ok(());
@@ -129,7 +131,7 @@ impl ExpirationTask {
     fn excess(&mut self, context: &Context<'_>, limit: u64) -> u64 {
         let (log, segments) = (&*context.log, &context.remote.segments);
         let only_local = log.segments().filter(|segment| segment.base() > log.highest_remote());
-        let local: u64 = only_local.map(LocalSegment::size).sum();
+        let local = only_local.map(LocalSegment::size).sum::<u64>() + context.miscounted(&context.segments_by_epoch());
         let finished: u64 = context.cache.finished().map(|id| segments[id].size).sum();
         if self.trusts_sizes || local + finished <= limit {
             return (local + finished).saturating_sub(limit);
@@ -154,13 +156,19 @@ impl ExpirationTask {
     }
 
     /// Makes `calls` calls that succeed, and then one with `fault`.
-    pub(super) fn proceed(&mut self, context: &mut Context<'_>, calls: usize, fault: Option<TaskFault>) {
+    pub(super) fn proceed(
+        &mut self,
+        context: &mut Context<'_>,
+        calls: usize,
+        fault: Option<TaskFault>,
+    ) -> Result<(), LogError> {
         for _ in 0..calls {
             if !self.is_announced && !context.may_change_remote() {
-                return;
+                return Ok(());
             }
-            let Some(record) = self.call(context.remote) else { return };
+            let Some(record) = self.call(context.remote) else { return Ok(()) };
             context.cache.write(context.remote, record);
+            context.after_deletion(record)?;
             self.queue_earlier_epochs(context);
         }
         match fault {
@@ -168,6 +176,7 @@ impl ExpirationTask {
             Some(TaskFault::RecordDelayed) => self.abandon(context.remote),
             Some(TaskFault::TimesOut | TaskFault::Rejected) => self.end_run(),
         }
+        Ok(())
     }
 
     /// Does the next piece of work, and returns the record that reports it.

@@ -83,7 +83,7 @@ struct EpochIndex {
 impl EpochIndex {
     fn add_finished(&mut self, id: SegmentId, (first, last): (Offset, Offset), fixes: TierFixes) {
         // A segment that reaches furthest supersedes those that start within it.
-        if self.highest <= Some(last) {
+        if self.highest <= Some(last) && !fixes.has(super::TierBug::OverlapsStayIndexed) {
             self.unreferenced.extend(self.referenced.split_off(&first).into_values());
         }
         // A shorter segment still replaces one with the same first offset, which Kafka then no longer lists for the epoch.

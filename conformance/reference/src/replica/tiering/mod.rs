@@ -8,6 +8,7 @@
 //! | remote retention | `expiration` |
 //! | a follower that starts from the remote tier | `bootstrap` |
 //! | the fixes for a follower that truncates | `truncation` |
+//! | the bugs that Kafka has fixed | `history` |
 //! | consumers | `read` |
 //! | the local log | `storage::log_tier` |
 //!
@@ -18,6 +19,7 @@
 mod bootstrap;
 mod copy;
 mod expiration;
+mod history;
 mod metadata;
 mod read;
 mod truncation;
@@ -27,6 +29,7 @@ use std::collections::BTreeMap;
 pub use self::bootstrap::LeaderOffsets;
 use self::copy::CopyTask;
 use self::expiration::ExpirationTask;
+pub use self::history::TierBug;
 use self::metadata::{Cache, Record, Remote};
 pub(super) use self::truncation::DroppedHistory;
 use super::broker::{Broker, BrokerError};
@@ -42,6 +45,8 @@ use crate::storage::log_tier::TopicTiering;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a rule of its own")]
 pub struct TierFixes {
+    /// A bug that Kafka has fixed, and that this tier has again.
+    pub bug: Option<TierBug>,
     /// A bootstrap changes the log only after both downloads.
     pub downloads_first: bool,
     /// A bootstrap keeps the downloaded producer snapshot.
@@ -240,6 +245,7 @@ impl RemoteTier {
             Err(_) => drop(self.stop(id)),
             // A reassignment may have removed the replica.
             Ok(process) if process.role == Role::None => {
+                self.fixes.after_loading(&mut process.log);
                 process.log.tier.iter_mut().for_each(|tier| tier.highest_remote = Offset(-1));
                 self.stop(id);
             }
@@ -399,7 +405,7 @@ impl RemoteTier {
                 expiration.start(context, retention, copy.as_ref().and_then(CopyTask::uploading))?;
             }
             (TierTask::ContinueExpiration(calls, fault), _, Some(expiration)) => {
-                expiration.proceed(context, calls, fault);
+                expiration.proceed(context, calls, fault)?;
             }
             _ => {}
         }

@@ -89,7 +89,7 @@ impl Adapter<Replication> for Cluster {
         });
         let directories = configure.log_directories.map_or(1, u8::from);
         controller.extend(&spare, directories, rules::of_controller(settings.variant)?);
-        let fixes = rules::of_tier(settings.variant)?;
+        let fixes = rules::of_tier(settings.variant, settings.slip)?;
         let cluster = Self {
             tier: configure
                 .tiered_storage

@@ -16,7 +16,7 @@ use fencepost_reference::replica::gaps::GapFixes;
 use fencepost_reference::replica::message::EpochRequestVersion;
 use fencepost_reference::replica::rules as reference;
 use fencepost_reference::replica::slip::Slip;
-use fencepost_reference::replica::tiering::TierFixes;
+use fencepost_reference::replica::tiering::{TierBug, TierFixes};
 
 use crate::protocols::adapter::{Unavailable, base_name, changed_rules, mutant};
 
@@ -37,8 +37,15 @@ fn find(variant: Option<&str>) -> Result<AllRules<ReplicationRules, Added>, Unav
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
-    let own = ReferenceRules::of(Protocol::Replication, base_name(variant.unwrap_or(DEFAULT)));
-    Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_broker(&find(variant)?.released, own) })
+    let (name, rules) = (variant.unwrap_or(DEFAULT), find(variant)?.released);
+    let mut own = ReferenceRules::of(Protocol::Replication, base_name(name));
+    if name != base_name(name) {
+        // KAFKA-18723 has no rule of its own. It goes with the other fix for late responses under truncation on fetch.
+        own.stops_at_later_epoch =
+            rules.truncation == TruncationRule::OnFetch && rules.late_answer == LateAnswer::ByOffsetAndEpoch;
+    }
+    let slip = slip.filter(|name| name.parse::<TierBug>().is_err());
+    Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_broker(&rules, own) })
 }
 
 /// Gives the broker the rules of `variant` that [`reference::Rules`] cannot hold.
@@ -68,9 +75,10 @@ pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<()
 }
 
 /// The fixes for tiered storage in `variant`. `repeats_bootstrap` needs a crash within a step, which no trace has.
-pub(super) fn of_tier(variant: Option<&str>) -> Result<TierFixes, Unavailable> {
+pub(super) fn of_tier(variant: Option<&str>, slip: Option<&str>) -> Result<TierFixes, Unavailable> {
     let rules = find(variant)?.added.added.added.added;
     Ok(TierFixes {
+        bug: slip.and_then(|name| name.parse().ok()),
         downloads_first: rules.downloads_first,
         restores_producers: rules.restores_producers,
         finds_covering_segment: rules.finds_covering_segment,
