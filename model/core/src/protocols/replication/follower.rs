@@ -41,7 +41,10 @@ impl Handler<'_> {
                     self.mark(Label::FollowHighWatermark);
                     self.truncate(self.broker.high, true);
                 }
-                Entry { offset: self.broker.log.end, last: UNDEFINED, ..entry }
+                // With the same leader the fetcher goes on, so a design that sends the last fetched epoch keeps it.
+                let keeps_last = !new_leader && self.setting.rules(self.me).compares();
+                let last = if keeps_last { self.broker.entry.last } else { UNDEFINED };
+                Entry { offset: self.broker.log.end, last, ..entry }
             }
             Truncation::OnFetch if latest != UNDEFINED => {
                 // The leader checks every fetch for divergence, so fetching can start at once (KIP-595).
@@ -334,6 +337,8 @@ impl Handler<'_> {
         }
         self.broker.entry.phase = Phase::Fetching;
         self.broker.entry.offset = self.broker.log.end;
-        self.broker.entry.last = self.broker.epochs.latest();
+        // A broker without an epoch cache has no last epoch to send.
+        let is_sent = self.setting.rules(self.me).compares();
+        self.broker.entry.last = if is_sent { self.usable(self.broker.epochs) } else { self.broker.epochs }.latest();
     }
 }

@@ -509,14 +509,16 @@ impl Handler<'_> {
     /// Handles an `OffsetsForLeaderEpoch` request (`docs/protocols/replication.md` 3.4).
     pub(super) fn epoch_end(&mut self, from: u8, sent: Sent) {
         let (theirs, ours) = (*self.setting.rules(from), *self.setting.rules(self.me));
-        let epoch = if theirs.asks_fenced && ours.asks_fenced { sent.epoch } else { UNDEFINED };
+        // Version 0 has no field for the current leader epoch.
+        let has_epoch = theirs.asks_fenced && !theirs.asks_v0;
+        let epoch = if has_epoch && ours.asks_fenced { sent.epoch } else { UNDEFINED };
         let old = matches!(ours.truncation, Truncation::AsksOnce | Truncation::HighWatermark);
         // Only the leader may respond, because any other replica's log can diverge.
         // Mutant: `FollowerAnswers` lets any replica respond.
         let required = !self.setting.has(Mutant::FollowerAnswers);
         // Kafka 2.0 added version 1. Kafka 2.1 added version 2, which carries the current leader epoch.
         let knows_fencing = ours.asks_fenced || ours.asks_v0 && !old;
-        let answer = if old && !theirs.asks_v0 || theirs.asks_fenced && !knows_fencing {
+        let answer = if old && !theirs.asks_v0 || has_epoch && !knows_fencing {
             self.mark(Label::EpochEndUnsupported);
             Err(Refusal::UnsupportedVersion)
         } else if let Err(refusal) = self.check_leader_epoch(epoch, required) {
