@@ -1,122 +1,66 @@
-//! Every protocol has the same state counts and the same action order under [`World`] and Stateright's `ActorModel`.
+//! A protocol has the same state counts and the same action order under [`World`] and Stateright's `ActorModel`.
 
-use std::borrow::Cow;
 use std::collections::HashSet;
-use std::time::Duration;
 
-use fencepost_model::engine::protocol::Protocol;
+use fencepost_model::engine::actors::actor_model;
+use fencepost_model::engine::parity::compare_path;
+use fencepost_model::engine::protocol::{Catalogue, Protocol};
 use fencepost_model::engine::simulate::random_path;
-use fencepost_model::engine::world::{Action, ActionOf, Envelope, World};
+use fencepost_model::engine::world::{Envelope, World};
 use fencepost_model::protocols::replication::Replication;
 use fencepost_model::protocols::replication::actors::Actors;
 use fencepost_model::protocols::replication::bounds::{Bounds, Metadata};
 use fencepost_model::protocols::replication::message::Msg;
 use fencepost_model::protocols::replication::rules::KAFKA;
 use fencepost_model::protocols::{compaction, consumer, fencing};
-use stateright::actor::{Actor, ActorModel, ActorModelAction, Command, Id, Network, Out};
+use fencepost_model::registry::Registry;
 use stateright::{Checker, Expectation, Model, Property};
-
-/// Lists an actor's timers from its own state alone.
-type Timers<P> = fn(&<P as Protocol>::Actor, &<P as Protocol>::ActorState, &mut dyn FnMut(<P as Protocol>::Timer));
-
-/// An actor that sets and cancels its timers, as `ActorModel` requires. [`World`] derives them from the state instead.
-#[derive(Clone)]
-struct WithTimers<P: Protocol> {
-    actor: P::Actor,
-    timers: Timers<P>,
-}
-
-impl<P: Protocol> WithTimers<P> {
-    fn timers(&self, state: &P::ActorState) -> Vec<P::Timer> {
-        let mut timers = Vec::new();
-        (self.timers)(&self.actor, state, &mut |timer| timers.push(timer));
-        timers
-    }
-
-    fn forward(&self, before: &[P::Timer], state: &P::ActorState, inner: Out<P::Actor>, out: &mut Out<Self>) {
-        for command in inner {
-            if let Command::Send(dst, msg) = command {
-                out.send(dst, msg);
-            }
-        }
-        let after = self.timers(state);
-        for timer in after.iter().filter(|timer| !before.contains(timer)) {
-            out.set_timer(*timer, Duration::ZERO..Duration::ZERO);
-        }
-        for timer in before.iter().filter(|timer| !after.contains(timer)) {
-            out.cancel_timer(*timer);
-        }
-    }
-}
-
-impl<P: Protocol> Actor for WithTimers<P> {
-    type Msg = P::Msg;
-    type State = P::ActorState;
-    type Timer = P::Timer;
-    type Random = ();
-    type Storage = ();
-
-    fn on_start(&self, id: Id, storage: &Option<()>, out: &mut Out<Self>) -> Self::State {
-        let mut inner = Out::new();
-        let state = self.actor.on_start(id, storage, &mut inner);
-        self.forward(&[], &state, inner, out);
-        state
-    }
-
-    fn on_msg(&self, id: Id, state: &mut Cow<'_, Self::State>, src: Id, msg: P::Msg, out: &mut Out<Self>) {
-        let (before, mut inner) = (self.timers(state), Out::new());
-        self.actor.on_msg(id, state, src, msg, &mut inner);
-        self.forward(&before, state, inner, out);
-    }
-
-    fn on_timeout(&self, id: Id, state: &mut Cow<'_, Self::State>, timer: &P::Timer, out: &mut Out<Self>) {
-        let (mut before, mut inner) = (self.timers(state), Out::new());
-        before.retain(|other| other != timer);
-        self.actor.on_timeout(id, state, timer, &mut inner);
-        self.forward(&before, state, inner, out);
-    }
-}
-
-fn translate<P: Protocol>(action: &ActionOf<P>) -> ActorModelAction<P::Msg, P::Timer, ()> {
-    let id = |index: u8| Id::from(usize::from(index));
-    match *action {
-        Action::Deliver(Envelope { src, dst, msg }) => ActorModelAction::Deliver { src: id(src), dst: id(dst), msg },
-        Action::Timeout(actor, timer) => ActorModelAction::Timeout(id(actor), timer),
-        Action::Drop(_) => panic!("no protocol has a lossy network"),
-    }
-}
 
 fn counts<M: Model>(checker: &impl Checker<M>) -> [usize; 3] {
     [checker.unique_state_count(), checker.state_count(), checker.max_depth()]
 }
 
 /// Exhausts the `small` configurations under both models, and follows random paths of the `large` one in both.
-fn compare<P: Protocol<ActorState: Send + Sync>>(small: &[P], large: &P, timers: Timers<P>) {
-    let models = |protocol: &P| {
-        let theirs = ActorModel::new((), ())
-            .actors(protocol.actors().iter().map(|actor| WithTimers::<P> { actor: actor.clone(), timers }))
-            .init_network(Network::new_unordered_nonduplicating([]))
-            .property(Expectation::Sometimes, "never", |_, _| false);
+fn compare<P: Protocol<ActorState: Send + Sync>>(small: &[P], large: &P) {
+    for protocol in small {
+        let theirs =
+            actor_model(protocol).expect("no shared state").property(Expectation::Sometimes, "never", |_, _| false);
         let properties = vec![Property::sometimes("never", |_, _| false)];
         // `ActorModel` does not record violations of step properties in its states.
-        (World { properties, marks: false, ..World::new(protocol.clone()) }, theirs)
-    };
-    for (ours, theirs) in small.iter().map(models) {
+        let ours = World { properties, marks: false, ..World::new(protocol.clone()) };
         let expected = counts(&theirs.checker().spawn_bfs().join());
         assert_eq!(counts(&ours.checker().spawn_bfs().join()), expected);
         assert!(expected[0] > 100);
     }
-    let (ours, theirs) = models(large);
-    for seed in 0..40 {
-        let (mut state, mut their_state) = (ours.init_states().remove(0), theirs.init_states().remove(0));
-        for &index in &random_path(large, seed, 0, 40).0[1..] {
-            let (mut actions, mut their_actions) = (Vec::new(), Vec::new());
-            ours.actions(&state, &mut actions);
-            theirs.actions(&their_state, &mut their_actions);
-            assert_eq!(actions.iter().map(translate::<P>).collect::<Vec<_>>(), their_actions);
-            state = ours.next_state(&state, actions[index]).expect("a successor");
-            their_state = theirs.next_state(&their_state, their_actions.swap_remove(index)).expect("a successor");
+    compare_walks(large, 40);
+}
+
+fn compare_walks<P: Protocol>(protocol: &P, walks: u64) {
+    for seed in 0..walks {
+        assert_eq!(compare_path(protocol, &random_path(protocol, seed, 0, 40)), Ok(()), "{protocol:?}");
+    }
+}
+
+#[test]
+fn every_configuration_steps_alike_in_an_actor_model_or_is_refused() {
+    for entry in Registry::shipped().protocols {
+        let shares_state = ["replication", "consumer", "controller"].contains(&entry.name);
+        for (subject, seed) in entry.subjects.iter().flat_map(|subject| (0..12).map(move |seed| (subject, seed))) {
+            let model = subject.internal().expect("it is built in");
+            let result = model.compare_with_actor_model(&model.random_path(seed, 0, if shares_state { 1 } else { 40 }));
+            let is_refused = result.as_ref().is_err_and(|error| error.contains("cannot express"));
+            assert!(if shares_state { is_refused } else { result.is_ok() }, "{}: {result:?}", subject.name());
         }
+    }
+}
+
+#[test]
+fn replication_and_consumers_step_alike_if_metadata_travels_in_messages() {
+    for configuration in Replication::configurations() {
+        compare_walks(&configuration.protocol.with_metadata_messages(), 3);
+    }
+    for configuration in consumer::Consumer::configurations() {
+        compare_walks(&configuration.protocol.with_metadata_messages(), 3);
     }
 }
 
@@ -129,7 +73,7 @@ fn fencing_is_the_same_under_both_models() {
         Bounds { targets: 0, commits: 0, sessions: 1, leaves: 1, returns: 1, ..Bounds::BASE },
     ];
     let large = Bounds { give_ups: 1, sessions: 1, ..Bounds::BASE };
-    compare(&small.map(new), &new(large), |actor, state, each| state.timers(&actor.setting, actor.role, each));
+    compare(&small.map(new), &new(large));
 }
 
 #[test]
@@ -152,7 +96,7 @@ fn compaction_is_the_same_under_both_models() {
         reader: Some(Isolation::ReadUncommitted),
         ..Bounds::TRANSACTION
     };
-    compare(&small.map(new), &new(large), |actor, state, each| state.timers(&actor.setting, actor.part, each));
+    compare(&small.map(new), &new(large));
 }
 
 #[test]
@@ -174,7 +118,7 @@ fn consumer_is_the_same_under_both_models() {
     };
     let small = [elects, acts, Bounds { brokers: 3, unclean: 2, ..elects }];
     let large = Bounds { unclean: 3, appends: [2, 2, 0], metadata: 3, stale: 1, ..acts };
-    compare(&small.map(new), &new(large), |actor, state, each| state.timers(&actor.setting, each));
+    compare(&small.map(new), &new(large));
 }
 
 #[test]
@@ -192,7 +136,7 @@ fn replication_is_the_same_under_both_models() {
         unclean: 1,
         ..SMALL
     };
-    compare(&small, &replication(large), |actor, state, each| state.timers(&actor.setting, actor.part, each));
+    compare(&small, &replication(large));
 }
 
 fn replication(bounds: Bounds) -> Replication {

@@ -2,6 +2,7 @@
 //!
 //! Nothing here knows a particular protocol.
 
+pub mod actors;
 #[doc(hidden)]
 pub mod comparison;
 pub mod condition;

@@ -10,15 +10,16 @@ use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Debug;
 
 use stateright::actor::{
-    ActorModel, ActorModelAction, ActorModelState, Envelope as ActorEnvelope, LossyNetwork, Network,
+    Actor, ActorModel, ActorModelAction, ActorModelState, Envelope as ActorEnvelope, LossyNetwork, Network,
 };
 use stateright::{Checker, Expectation, Model, Property};
 
+use crate::engine::actors::actor_model;
+use crate::engine::path::Indices;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState, index_of};
 
 type Reference<P> = ActorModel<<P as Protocol>::Actor, (), ()>;
-type ReferenceState<P> = ActorModelState<<P as Protocol>::Actor, ()>;
 type ReferenceAction<P> = ActorModelAction<<P as Protocol>::Msg, <P as Protocol>::Timer, ()>;
 
 /// The state counts on which both models agree.
@@ -33,7 +34,7 @@ pub struct Counts {
     pub depth: usize,
 }
 
-/// Builds a Stateright `ActorModel` from the protocol's actors.
+/// Builds a Stateright `ActorModel` from [`Protocol::actors`]. For a built-in protocol, use [`actor_model`].
 pub fn reference<P: Protocol>(protocol: &P) -> Reference<P> {
     ActorModel::new((), ())
         .actors(protocol.actors().iter().cloned())
@@ -101,6 +102,23 @@ fn side_by_side<P: Protocol>(world: &World<P>, reference: &Reference<P>) -> Resu
     Ok(())
 }
 
+/// Follows a path in the checker's model and in [`actor_model`]. The error describes the first difference.
+#[doc(hidden)]
+pub fn compare_path<P: Protocol>(protocol: &P, path: &Indices) -> Result<(), String> {
+    let (world, model) = (World::new(protocol.clone()), actor_model(protocol).map_err(|error| error.to_string())?);
+    let (mut ours, mut theirs) = (world.initial(), model.init_states().remove(0));
+    for &index in &path.0[1..] {
+        same_state(&world, &ours, &theirs)?;
+        let (mut our_actions, mut their_actions) = (Vec::new(), Vec::new());
+        world.actions(&ours, &mut our_actions);
+        model.actions(&theirs, &mut their_actions);
+        equal("the actions", &our_actions, &their_actions.iter().filter_map(translate::<P>).collect())?;
+        ours = world.next_state(&ours, our_actions[index]).ok_or("World takes no step")?;
+        theirs = model.next_state(&theirs, their_actions.swap_remove(index)).ok_or("ActorModel takes no step")?;
+    }
+    same_state(&world, &ours, &theirs)
+}
+
 fn equal<T: PartialEq + Debug>(what: &str, ours: &T, theirs: &T) -> Result<(), String> {
     if ours == theirs { Ok(()) } else { Err(format!("{what}: World has {ours:?}, ActorModel {theirs:?}")) }
 }
@@ -120,7 +138,11 @@ fn translate<P: Protocol>(action: &ReferenceAction<P>) -> Option<ActionOf<P>> {
     }
 }
 
-fn same_state<P: Protocol>(world: &World<P>, ours: &WorldState<P>, theirs: &ReferenceState<P>) -> Result<(), String> {
+fn same_state<P, A>(world: &World<P>, ours: &WorldState<P>, theirs: &ActorModelState<A>) -> Result<(), String>
+where
+    P: Protocol,
+    A: Actor<Msg = P::Msg, Timer = P::Timer, State = P::ActorState>,
+{
     equal("the number of actors", &world.protocol.actors().len(), &theirs.actor_states.len())?;
     for (index, their_state) in theirs.actor_states.iter().enumerate() {
         let id = u8::try_from(index).unwrap_or(u8::MAX);

@@ -54,7 +54,15 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     const SHOWS_MESSAGES: bool = true;
 
     /// Returns the actors. An actor's id is its index in this list.
+    ///
+    /// For Stateright's `ActorModel`, use [`ModelActor`](super::actors::ModelActor) instead. The actors of a built-in
+    /// protocol set no timers and lack its newer rules, so by themselves they form another model.
     fn actors(&self) -> &[Self::Actor];
+    /// If an actor's timers depend on the state of another actor, says how.
+    #[doc(hidden)]
+    fn shared_state(&self) -> Option<&'static str> {
+        None
+    }
     /// Packs the local states, which are given in the order of the actors.
     fn pack(&self, states: Vec<Self::ActorState>) -> Self::Actors;
     /// Extracts the local state of the actor `id`.
@@ -198,6 +206,11 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     }
     /// Describes a message for an arrow in a diagram, for example `heartbeat 2 {t-0}`.
     fn describe_message(&self, msg: &Self::Msg) -> String;
+    /// Like [`Self::describe_message`], with only the fields that the rules of the sender `src` put on the wire.
+    #[doc(hidden)]
+    fn describe_sent(&self, _src: u8, msg: &Self::Msg) -> String {
+        self.describe_message(msg)
+    }
     /// Returns the last state of a path as a table of named values. It is used to draw the state and to list what a
     /// step changed.
     fn scene(&self, _walk: &Walk<Self>) -> Scene {

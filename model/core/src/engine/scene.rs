@@ -87,6 +87,8 @@ pub struct Row {
     pub(crate) name: String,
     /// Named values, such as the leader epoch.
     pub(crate) facts: Vec<(&'static str, String)>,
+    /// The names of the facts that only show what a rule reads. Two runs that differ in them have not yet decided differently.
+    inputs: Vec<&'static str>,
     /// Named positions at the left edge of a column, such as the high watermark.
     pub(crate) pointers: Vec<(&'static str, u8)>,
     /// Named groups of columns, such as segments.
@@ -135,6 +137,19 @@ impl Row {
 
     pub(crate) fn fact_if(&mut self, shown: bool, name: &'static str, value: impl Display) -> &mut Self {
         if shown { self.fact(name, value) } else { self }
+    }
+
+    /// Adds a fact that a rule reads.
+    pub(crate) fn input_if(&mut self, shown: bool, name: &'static str, value: impl Display) -> &mut Self {
+        self.inputs.push(name);
+        self.fact_if(shown, name, value)
+    }
+
+    /// The row without those facts, and without the labels of its spans.
+    pub(crate) fn decided(&self) -> Self {
+        let facts = self.facts.iter().filter(|(name, _)| !self.inputs.contains(name)).cloned().collect();
+        let spans = self.spans.iter().map(|(_, columns)| (String::new(), columns.clone())).collect();
+        Self { facts, spans, inputs: Vec::new(), ..self.clone() }
     }
 
     /// Records a value of the actor's metadata, if the controller or the coordinator has another.

@@ -1,7 +1,7 @@
 //! The Stateright [`Model`] that runs the actors of every protocol.
 //!
-//! A protocol is a set of Stateright [`Actor`]s. Stateright's `ActorModel` can also run them, and a test per protocol
-//! checks that both give the same counts and paths at small bounds. But `ActorModel` is about 2.5 times as expensive,
+//! A protocol is a set of Stateright [`Actor`]s. Stateright's `ActorModel` can also run them, unless one reads
+//! another's state; see [`actors`](super::actors). But `ActorModel` is about 2.5 times as expensive,
 //! its states cannot be sent to another process, and it has pitfalls (see `docs/architecture.md`). [`World`] has the
 //! same semantics, and lists actions in the same order:
 //!

@@ -13,6 +13,7 @@ use super::typed::Typed;
 use crate::engine::comparison::{Graph, graph_of};
 use crate::engine::events::Observed;
 use crate::engine::limits::Limits;
+use crate::engine::parity;
 use crate::engine::path::{Indices, PathError, walk};
 use crate::engine::protocol::{Configuration, Exported, Tier};
 use crate::engine::repeat::Repetition;
@@ -50,6 +51,8 @@ pub trait Internal {
     fn serve_with_scope(&self, address: SocketAddr);
     /// See [`random_path`].
     fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices;
+    /// See [`parity::compare_path`].
+    fn compare_with_actor_model(&self, path: &Indices) -> Result<(), String>;
     /// See [`Exported::open_trace`].
     fn open_trace(&self, header: Header, path: &Indices) -> Result<Option<Document>, PathError>;
     /// All states, for a comparison with other rules. `None` if there are more than `most`.
@@ -136,6 +139,10 @@ impl<P: Exported> Internal for Typed<P> {
     fn open_trace(&self, header: Header, path: &Indices) -> Result<Option<Document>, PathError> {
         let world = self.world();
         Ok(P::open_trace(header, &world, &walk(&world, path)?))
+    }
+
+    fn compare_with_actor_model(&self, path: &Indices) -> Result<(), String> {
+        parity::compare_path(&self.0.protocol, path)
     }
 
     fn graph(&self, most: usize) -> Option<Graph> {

@@ -1,7 +1,7 @@
 //! Compares a path with its repetition under a fix, to find where and how the design errs.
 
 use super::{Message, Story};
-use crate::engine::scene::{Cell, Row};
+use crate::engine::scene::{Cell, Event, Row};
 
 impl Story {
     /// The step from which this path and `fixed` differ until this one violates `property`. An earlier difference that
@@ -11,19 +11,32 @@ impl Story {
     pub fn fork(&self, fixed: &Self, property: &str) -> Option<usize> {
         let end = self.verdict(property)?.since;
         let acts_alike = |step: usize| {
-            !fixed.frames[step].is_skipped && self.frames[step].scene.events == fixed.frames[step].scene.events
+            let flying = |story: &Self| story.in_flight(step).map(|(_, one)| one.content.clone()).collect::<Vec<_>>();
+            !fixed.frames[step].is_skipped
+                && self.frames[step].scene.events == fixed.frames[step].scene.events
+                && flying(self) == flying(fixed)
         };
         let agrees = |step: &usize| {
-            let flying = |story: &Self| story.in_flight(*step).map(|(_, one)| one.text.clone()).collect::<Vec<_>>();
-            acts_alike(*step)
-                && self.frames[*step].scene.rows == fixed.frames[*step].scene.rows
-                && flying(self) == flying(fixed)
+            let decided = |story: &Self| story.frames[*step].scene.rows.iter().map(Row::decided).collect::<Vec<_>>();
+            acts_alike(*step) && decided(self) == decided(fixed)
         };
         match (0..=end).rfind(agrees) {
             Some(step) => Some(end.min(step + 1)),
             // The two designs show different values from the start.
             None => (1..=end).find(|step| !acts_alike(*step)).or(Some(end)),
         }
+    }
+
+    /// What `fixed` does differently at `step`, and its next other effect, as sentences.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn instead(&self, fixed: &Self, step: usize) -> Option<String> {
+        let next = (step + 1..fixed.frames.len()).find_map(|later| {
+            let is_new = |event: &&Event| self.frames.iter().all(|frame| !frame.scene.events.contains(event));
+            let event = fixed.frames[later].scene.events.iter().rfind(is_new)?;
+            Some(format!(" Then, at step {later}, {}.", event.text))
+        });
+        Some(self.contrast(fixed, step)? + &next.unwrap_or_default())
     }
 
     /// One sentence on how a step differs in `fixed`.
@@ -41,14 +54,19 @@ impl Story {
             (Some(extra), Some(missing)) => Some(format!("Here {}, but with the fix {}.", extra.text, missing.text)),
             (Some(extra), None) => Some(format!("Here {}, which does not happen with the fix.", extra.text)),
             (None, Some(missing)) => Some(format!("With the fix {}, which does not happen here.", missing.text)),
-            (None, None) => self.other_state(fixed, step).or_else(|| self.other_message(fixed, step)),
+            (None, None) => self
+                .other_state(fixed, step, Row::decided)
+                .or_else(|| self.other_message(fixed, step))
+                .or_else(|| self.other_state(fixed, step, Row::clone))
+                .or_else(|| self.other_flight(fixed, step)),
         }
     }
 
-    fn other_state(&self, fixed: &Self, step: usize) -> Option<String> {
+    /// `view` selects the values to compare.
+    fn other_state(&self, fixed: &Self, step: usize, view: fn(&Row) -> Row) -> Option<String> {
         let (scene, absent) = (&self.frames[step].scene, Row::default());
         scene.rows.iter().find_map(|row| {
-            let other = fixed.frames[step].scene.row(&row.name).unwrap_or(&absent);
+            let (row, other) = (&view(row), &view(fixed.frames[step].scene.row(&row.name).unwrap_or(&absent)));
             let cells = (0..).zip(&scene.columns).map(|(column, name)| {
                 let [own, other] =
                     [row, other].map(|row| row.cell(column).filter(|cell| !cell.removed).map(Cell::words));
@@ -59,6 +77,13 @@ impl Story {
             let (name, own, other) = cells.chain(values).find(|(_, own, other)| own != other)?;
             let [own, other] = [own, other].map(|value| value.unwrap_or_else(|| "none".to_owned()));
             Some(format!("Here {} has \"{name}: {own}\", but with the fix \"{other}\".", row.name))
+        })
+    }
+
+    fn other_flight(&self, fixed: &Self, step: usize) -> Option<String> {
+        self.in_flight(step).find_map(|(_, own)| {
+            let (_, other) = fixed.in_flight(step).find(|(_, one)| one.sent == own.sent && one.text != own.text)?;
+            Some(format!("Here \"{}\" is in flight, but with the fix \"{}\".", own.text, other.text))
         })
     }
 

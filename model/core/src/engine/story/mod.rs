@@ -46,6 +46,8 @@ pub struct Message {
     pub(crate) src: usize,
     pub(crate) dst: usize,
     pub(crate) text: String,
+    /// The text with the fields of every release. A fix that only adds a field leaves it unchanged.
+    content: String,
     /// The number of the step that sent the message.
     pub sent: usize,
     /// The number of the step at which the message arrived or was lost. `None` if it is still in flight.
@@ -145,8 +147,9 @@ impl Story {
             for envelope in shown {
                 let index = take(&mut earlier, envelope).unwrap_or_else(|| {
                     let [src, dst] = [envelope.src, envelope.dst].map(|id| lane(protocol.lane(id, &envelope.msg)));
-                    let text = protocol.describe_message(&envelope.msg);
-                    story.messages.push(Message { src, dst, text, sent: step, ended: None, lost: false });
+                    let text = protocol.describe_sent(envelope.src, &envelope.msg);
+                    let content = protocol.describe_message(&envelope.msg);
+                    story.messages.push(Message { src, dst, text, content, sent: step, ended: None, lost: false });
                     story.messages.len() - 1
                 });
                 in_flight.push((*envelope, index));

@@ -109,6 +109,15 @@ impl Consumer {
         }
     }
 
+    /// Returns this configuration with metadata that travels in messages, as
+    /// [`actor_model`](crate::engine::actors::actor_model) requires. It has more states, because more is in flight.
+    #[must_use]
+    pub fn with_metadata_messages(&self) -> Self {
+        let mut setting = self.setting;
+        setting.bounds.told_by_message = true;
+        Self { unconditional: self.unconditional, ..Self::new(setting) }
+    }
+
     /// Repeats a step on a copy of `before` and returns its result. Returns `None` for a dropped message, which no
     /// actor handles.
     #[must_use]

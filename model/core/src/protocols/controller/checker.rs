@@ -35,6 +35,10 @@ impl Protocol for Controller {
         &self.nodes
     }
 
+    fn shared_state(&self) -> Option<&'static str> {
+        Some("the controller takes the brokers' requests from their state")
+    }
+
     fn pack(&self, states: Vec<State>) -> Self::Actors {
         let [State::Quorum(quorum), State::Brokers(brokers)] = states[..] else { unreachable!("there are two actors") };
         (quorum, brokers)

@@ -145,6 +145,15 @@ impl Replication {
         }
     }
 
+    /// Returns this configuration with metadata that travels in messages, as
+    /// [`actor_model`](crate::engine::actors::actor_model) requires. It has more states, because more is in flight.
+    #[must_use]
+    pub fn with_metadata_messages(&self) -> Self {
+        let mut setting = self.setting;
+        setting.bounds.metadata = bounds::Metadata::Messages;
+        Self { unconditional: self.unconditional, ..Self::with_added(setting, self.added) }
+    }
+
     /// Returns the broker or controller that has the actor index `id`.
     #[must_use]
     pub fn part(&self, id: u8) -> Part {

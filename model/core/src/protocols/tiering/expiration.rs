@@ -116,18 +116,30 @@ fn is_beyond_size(segment: &Segment, excess: u8, log: &Log, view: &View<'_>, con
     segment.size() <= excess && (!context.rules().counts_offsets_once || leaves_enough())
 }
 
+/// The copy task may not have run yet, and then every local segment would count beside its remote copy.
+fn look_up_uploads(log: &mut Log, view: &View<'_>, context: &mut Context<'_>) {
+    if log.uploaded == 0 && !context.has(Mutant::BothTiersCounted) {
+        let next = find_uploaded(log, view, context);
+        log.note_upload(next);
+    }
+}
+
 impl Cluster {
+    /// The size that the next run would compare with `limit`.
+    pub(super) fn counted_size(&self, limit: u8, context: &mut Context<'_>) -> u8 {
+        let (view, mut log) = (self.remote.view(self.leader, context.setting), *self.leader_log());
+        let mut trusts_segments = self.expiration_task.trusts_segments;
+        look_up_uploads(&mut log, &view, context);
+        total_size(&log, &view, limit, &mut trusts_segments, context)
+    }
+
     /// A run up to its first deletion.
     pub(super) fn expire(&mut self, context: &mut Context<'_>) {
         let (view, mut log) = (self.remote.view(self.leader, context.setting), *self.leader_log());
         if view.all().next().is_none() {
             return;
         }
-        // The copy task may not have run yet, and then every local segment would count beside its remote copy.
-        if log.uploaded == 0 && !context.has(Mutant::BothTiersCounted) {
-            let next = find_uploaded(&log, &view, context);
-            log.note_upload(next);
-        }
+        look_up_uploads(&mut log, &view, context);
         let mut task = self.expiration_task.clone();
         let excess = context.setting.bounds.retention_size.map_or(0, |limit| {
             total_size(&log, &view, limit, &mut task.trusts_segments, context).saturating_sub(limit)

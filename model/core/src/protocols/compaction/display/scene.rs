@@ -1,5 +1,6 @@
 //! Each replica's segments and batches, with delete horizons, the clock and the first dirty offset.
 
+use super::inputs;
 use super::text::{self, key, producer, record, snapshots};
 use crate::engine::protocol::{Protocol, Walk};
 use crate::engine::scene::{Harm, Row, Scene, last_step};
@@ -28,6 +29,7 @@ pub(crate) fn scene(protocol: &Compaction, walk: &Walk<Compaction>) -> Scene {
         let row = scene.add_row(name);
         row.fact_if(bounds.replicas > 1, "role", if broker.role == Role::Leader { "leader" } else { "follower" });
         replica(row, broker);
+        inputs::of_broker(row, protocol, broker);
         log_choice(row, protocol, broker);
         producer_state(row, protocol, &broker.log);
         row.pointers.extend(bounds.lagging.then_some(("high watermark", broker.log.high)));
@@ -76,6 +78,8 @@ fn producer_state(row: &mut Row, protocol: &Compaction, log: &Log) {
             format!("{who} in epoch {epoch}")
         });
         let is_lost = epoch != UNKNOWN && (!again.exists || again.epoch == UNKNOWN || again.epoch < epoch);
+        let is_unsequenced = live.last_data != NONE && live.last_data != again.last_data;
+        lost.extend(is_unsequenced.then(|| format!("{who}'s sequence number at offset {}", live.last_data)));
         lost.extend(is_lost.then(|| format!("{who}'s epoch {epoch}")));
     }
     let known = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
@@ -214,7 +218,7 @@ fn events(
     let effect = protocol.effect(before, action);
     let round = effect.as_ref().and_then(|effect| effect.round).filter(Round::is_mapped);
     if let Some((effect, round)) = effect.as_ref().zip(round) {
-        offset_map(scene, old, &round, effect.trail.has(Label::MapStaleEntry));
+        offset_map(scene, old, &round, &effect.trail);
     }
     if new.log.end < old.log.end && (new.log.end + 1..NONE).contains(&new.log.checkpoint) {
         scene.note(format!("the first dirty offset stays at {}, above the log's end", new.log.checkpoint));
@@ -244,6 +248,10 @@ fn events(
     };
     let text = "this log is past max.compaction.lag.ms, but the cleaner prefers the other one";
     scene.note_if(protocol.setting.bounds.max_lag.is_some() && is_passed_over(new) && !is_passed_over(old), text);
+    scene.note_if(new.is_uncleanable() && !old.is_uncleanable(), "the cleaner fails, and stops cleaning this log");
+    if let (Timer::Clean { .. } | Timer::CleanGroup, Some(round)) = (timer, round.or(old.round)) {
+        inputs::of_rewrite(scene, protocol, old, new, &round);
+    }
     transactions(scene, old, new);
     horizons(scene, old, new, round.or(old.round).filter(Round::is_mapped));
     for (offset, text, _) in removed(&old.log, &new.log) {
@@ -343,7 +351,7 @@ fn horizons(scene: &mut Scene, old: &Broker, new: &Broker, round: Option<Round>)
 }
 
 /// Adds the cleaner's offset map to the picture, with the committed records that it should contain but does not.
-fn offset_map(scene: &mut Scene, broker: &Broker, round: &Round, stale_abort: bool) {
+fn offset_map(scene: &mut Scene, broker: &Broker, round: &Round, trail: &Trail) {
     let mapped = (0..UNKEYED).zip(round.map).filter(|(_, offset)| *offset != NONE);
     let mapped: Vec<_> = mapped.map(|(index, offset)| format!("{}: {offset}", key(index))).collect();
     scene.note(format!(
@@ -351,13 +359,13 @@ fn offset_map(scene: &mut Scene, broker: &Broker, round: &Round, stale_abort: bo
         round.from,
         round.cleaned_to,
         mapped.join(", "),
-        if round.cleaned_to < round.bound { ", and is full" } else { "" }
+        if trail.has(Label::MapFull) || trail.has(Label::MapFullKnownKey) { ", and is full" } else { "" }
     ));
     let committed = broker.log.batches.iter().filter(|batch| broker.truth.is_committed(broker.log.stable(), batch));
     for (offset, one) in committed.flat_map(Batch::keyed) {
         let latest = round.map[usize::from(one.key)];
         if (round.from..round.cleaned_to).contains(&offset) && (latest == NONE || latest < offset) {
-            let reason = if stale_abort {
+            let reason = if trail.has(Label::MapStaleEntry) {
                 ": the cleaner started after the ABORT marker, so it treats the record as aborted"
             } else {
                 ""

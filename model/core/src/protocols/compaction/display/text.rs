@@ -227,7 +227,7 @@ fn timer(timer: Timer) -> String {
         Timer::Roll => "the active segment rolls".to_owned(),
         Timer::RaiseHigh => "the high watermark advances to the log end offset".to_owned(),
         Timer::Tick => "the clock advances".to_owned(),
-        Timer::Clean { entries } => format!("the cleaner runs (offset map holds {})", keys(entries)),
+        Timer::Clean { entries } => format!("the cleaner runs (with room for {})", keys(entries)),
         Timer::StartRound => "the cleaner starts a round".to_owned(),
         Timer::BuildMap { entries } => format!("the cleaner builds its offset map (at most {})", keys(entries)),
         Timer::CleanGroup => "the cleaner rewrites the next segment group and swaps it in".to_owned(),

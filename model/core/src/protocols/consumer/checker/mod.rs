@@ -33,6 +33,11 @@ impl Protocol for Consumer {
         &self.actors[..]
     }
 
+    fn shared_state(&self) -> Option<&'static str> {
+        let reason = "the consumer reads the cluster's metadata; use `with_metadata_messages`";
+        (!self.setting.bounds.told_by_message).then_some(reason)
+    }
+
     fn pack(&self, states: Vec<ActorState>) -> Actors {
         let mut packed =
             Actors { cluster: cluster::Cluster::new(&self.setting), client: client::Client::new(&self.setting) };

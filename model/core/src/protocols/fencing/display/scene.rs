@@ -1,5 +1,7 @@
 //! Draws a state as a table of members and partitions, with epochs, committed offsets and commits in flight.
 
+use fencepost_fixtures::variants::CommitCheck;
+
 use super::harm::completed;
 use super::text::{self, client, member, phase};
 use crate::engine::protocol::{Protocol, Walk};
@@ -41,6 +43,8 @@ pub(crate) fn scene(protocol: &Fencing, walk: &Walk<Fencing>) -> Scene {
     for (envelope, commit) in state.network.iter().filter_map(|envelope| Some((envelope, commit_in(envelope)?))) {
         let row = scene.add_row(format!("commit #{}", commit.id));
         row.fact("on arrival", outcome(protocol, state, envelope));
+        let required = required_epoch(protocol, group.member(commit.slot), commit);
+        row.input_if(required.is_some(), "its epoch must be", required.unwrap_or_default());
         let notes = vec![
             format!("from {}", name(protocol, commit.slot)),
             format!("member epoch {}", commit.epoch),
@@ -77,6 +81,21 @@ pub(crate) fn scene(protocol: &Fencing, walk: &Walk<Fencing>) -> Scene {
         }
     }
     scene
+}
+
+/// The epochs with which the coordinator compares a commit's, under Kafka's checks before and after KIP-1251.
+fn required_epoch(protocol: &Fencing, one: &Member, commit: Commit) -> Option<String> {
+    if !one.exists() || one.epoch == AWAY || protocol.setting.bounds.fail_overs > 0 {
+        return None;
+    }
+    let since = commit.partitions.iter().map(|partition| one.since[usize::from(partition)]).max()?;
+    match protocol.setting.rules.commit_check {
+        CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned if commit.partitions.within(one.owned()) => {
+            Some(format!("between assignment epoch {since} and member epoch {}", one.epoch))
+        }
+        CommitCheck::Strict | CommitCheck::AssignmentEpoch => Some(format!("member epoch {}", one.epoch)),
+        _ => None,
+    }
 }
 
 pub(crate) fn lanes(protocol: &Fencing) -> Vec<String> {

@@ -40,6 +40,11 @@ impl Protocol for Replication {
         &self.actors
     }
 
+    fn shared_state(&self) -> Option<&'static str> {
+        let reason = "the brokers read the controller's log; use `with_metadata_messages`";
+        (self.setting.bounds.metadata == super::bounds::Metadata::Log).then_some(reason)
+    }
+
     fn pack(&self, states: Vec<ActorState>) -> Actors {
         let setting = &self.setting;
         let mut packed = Actors {
@@ -168,6 +173,10 @@ impl Protocol for Replication {
 
     fn actor_name(&self, id: u8) -> String {
         display::text::actor(self, id)
+    }
+
+    fn describe_sent(&self, src: u8, msg: &Msg) -> String {
+        display::messages::as_sent(self, src, msg).unwrap_or_else(|| self.describe_message(msg))
     }
 
     fn describe_message(&self, msg: &Msg) -> String {

@@ -107,6 +107,10 @@ impl Protocol for Detailed {
         &self.nodes
     }
 
+    fn shared_state(&self) -> Option<&'static str> {
+        self.model().shared_state()
+    }
+
     fn pack(&self, states: Vec<Local>) -> Packed {
         let (actors, extras) = states.into_iter().map(|local| (local.actor, local.extra)).unzip();
         Packed { actors: self.model().pack(actors), extras }
@@ -205,6 +209,10 @@ impl Protocol for Detailed {
 
     fn actor_name(&self, id: u8) -> String {
         self.model().actor_name(id)
+    }
+
+    fn describe_sent(&self, src: u8, packet: &Packet) -> String {
+        self.model().describe_sent(src, &packet.msg) + &on_connection(packet)
     }
 
     fn describe_message(&self, packet: &Packet) -> String {

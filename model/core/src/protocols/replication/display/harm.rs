@@ -5,12 +5,12 @@ use super::text::{broker, name, set};
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Harm, last_step, when};
 use crate::engine::world::{Action, World, WorldState};
-use crate::protocols::replication::Replication;
 use crate::protocols::replication::broker::Broker;
 use crate::protocols::replication::controller::{bit, members};
 use crate::protocols::replication::log::Record;
 use crate::protocols::replication::properties::{at_rest, has_returned, lies_in, logs_match};
 use crate::protocols::replication::replica_state::Role;
+use crate::protocols::replication::{Done, Replication};
 
 /// Describes how the last step of `walk` violated `property`.
 pub(crate) fn harm(protocol: &Replication, walk: &Walk<Replication>, property: &str) -> Option<Harm> {
@@ -52,7 +52,9 @@ pub(crate) fn harm(protocol: &Replication, walk: &Walk<Replication>, property: &
         "P3'" | "P4e" => {
             let (old, end) = (before.actors.brokers().get(usize::from(actor))?, replica(actor)?.log.end);
             let reason = if property == "P4e" {
-                format!("its high watermark was {}", old.high)
+                // The step itself may have raised it first.
+                let Done::Broker(effect) = protocol.done(before, action)? else { return None };
+                format!("its high watermark was {}", effect.below_high.first().map_or(old.high, |(_, high)| *high))
             } else {
                 format!("it matched {}'s log up to offset {}", broker(peer), old.log.common_end(&replica(peer)?.log))
             };

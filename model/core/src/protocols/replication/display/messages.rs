@@ -1,7 +1,49 @@
 //! Names a message after its Kafka request, for the steps and the diagrams.
 
-use super::text::message;
+use super::text::{broker, epoch, message};
+use crate::protocols::replication::Replication;
+use crate::protocols::replication::controller::members;
+use crate::protocols::replication::log::UNDEFINED;
 use crate::protocols::replication::message::Msg;
+use crate::protocols::replication::mutant::Mutant;
+use crate::protocols::replication::rules::Fence;
+
+/// A request with the fields that the release of the broker `src` sends. `None` if those are the usual ones.
+pub(crate) fn as_sent(protocol: &Replication, src: u8, msg: &Msg) -> Option<String> {
+    let setting = &protocol.setting;
+    let rules = setting.rules.get(usize::from(src))?;
+    Some(match msg {
+        Msg::Fetch { sent, .. } => {
+            let current = (rules.fence == Fence::Current).then(|| epoch(sent.epoch));
+            let last =
+                (rules.compares() && sent.last != UNDEFINED).then(|| format!("last fetched epoch {}", sent.last));
+            let fields = current.into_iter().chain(last).reduce(|current, last| format!("{current}, {last}"));
+            format!("fetch from offset {}{}", sent.offset, fields.map(|all| format!(" ({all})")).unwrap_or_default())
+        }
+        Msg::EpochEndRequest { sent } if rules.asks_v0 || !rules.asks_fenced => {
+            format!("OffsetsForLeaderEpoch for {}", epoch(sent.last))
+        }
+        Msg::ListOffsets { earliest, .. } if rules.fence != Fence::Current => {
+            format!("ListOffsets {}", if *earliest { "earliest" } else { "latest" })
+        }
+        Msg::AlterPartition { isr, broker_epochs, .. }
+            if can_lose_records(protocol) && !protocol.added.has_bug(setting, Mutant::BrokerEpochUnchecked) =>
+        {
+            format!("{}, broker epochs {}", message(msg), of_brokers(*isr, broker_epochs))
+        }
+        _ => return None,
+    })
+}
+
+/// True if a broker can restart without its records. Only then do the pictures show broker epochs.
+pub(super) fn can_lose_records(protocol: &Replication) -> bool {
+    protocol.setting.bounds.lossy != 0
+}
+
+/// The value of each of these brokers, as in `A=1 B=2`.
+pub(super) fn of_brokers(brokers: u8, values: &[u8]) -> String {
+    members(brokers).map(|id| format!("{}={}", broker(id), values[usize::from(id)])).collect::<Vec<_>>().join(" ")
+}
 
 pub(crate) fn named(msg: &Msg) -> String {
     let request = match msg {

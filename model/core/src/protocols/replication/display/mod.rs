@@ -1,6 +1,7 @@
 //! Describes the protocol's states and steps for a reader.
 
 pub(super) mod harm;
+mod inputs;
 pub(super) mod messages;
 pub(super) mod scene;
 pub mod text;

@@ -1,5 +1,7 @@
 //! The replicas' logs, aligned by offset, with the controller's view and the acknowledged records.
 
+use super::inputs;
+use super::messages::{can_lose_records, of_brokers};
 use super::text::{broker, end, epoch, leader, message, name, set};
 use crate::engine::protocol::{Protocol, Walk};
 use crate::engine::scene::{Row, Scene, Status, last_step, when};
@@ -39,13 +41,21 @@ pub(crate) fn scene_after(protocol: &Replication, walk: &Walk<Replication>, done
         .fact("ISR", set(image.isr))
         .fact_if(image.elr != 0, "ELR", set(image.elr))
         .fact_if(image.fenced != 0, "fenced", set(image.fenced))
+        .input_if(
+            can_lose_records(protocol),
+            "broker epochs",
+            of_brokers((1 << state.actors.count) - 1, &image.broker_epochs),
+        )
         .fact("min.insync.replicas", protocol.setting.bounds.min_isr);
     for (id, one) in state.actors.numbered() {
-        replica(scene.add_row(broker(id)), id, one, &state.actors);
+        let row = scene.add_row(broker(id));
+        replica(row, id, one, &state.actors);
+        inputs::of_broker(row, protocol, id, one);
         if one.future.disk != Disk::None {
             let row = scene.add_row(future_row(id));
             row.fact("disk", if one.future.disk == Disk::Away { "offline" } else { "online" });
             row.fact_if(one.future.truncating && one.future.log.end > 0, "truncation", "pending");
+            inputs::epoch_cache(row, one.future.epochs);
             log(row, &one.future.log, one.future.high);
         }
     }
@@ -143,6 +153,7 @@ fn events(
         _ => None,
     };
     scene.note_if(!old.up && matches!(action, Action::Deliver(_)), format!("{who} is down, so the message is lost"));
+    inputs::of_response(scene, action, &effect, old, new);
     if new.log.end < old.log.end {
         scene.note(format!("{who} truncates its log to offset {}", new.log.end));
     }

@@ -4,6 +4,7 @@
 
 use std::fmt::{self, Write as _};
 
+use super::messages::as_sent;
 use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::replication::actors::Part;
 use crate::protocols::replication::broker::{Broker, Effect};
@@ -187,6 +188,8 @@ pub fn message(msg: &Msg) -> String {
         Msg::EpochEndRequest { sent } => {
             format!("OffsetsForLeaderEpoch for {}, in {}", epoch(sent.last), epoch(sent.epoch))
         }
+        Msg::EpochEndReply { answer: Ok(at), .. } if at.end == UNDEFINED => "end offset unknown".to_owned(),
+        Msg::EpochEndReply { answer: Ok(at), .. } if at.epoch == UNDEFINED => format!("end offset {}", at.end),
         Msg::EpochEndReply { answer: Ok(at), .. } => format!("{} ends at {}", epoch(at.epoch), end(at.end)),
         Msg::ListOffsets { sent, earliest } => {
             format!("ListOffsets {}, in {}", if *earliest { "earliest" } else { "latest" }, epoch(sent.epoch))
@@ -248,7 +251,7 @@ pub fn action(protocol: &Replication, action: &ActionOf<Replication>) -> String 
             "{} -> {}: {}",
             actor(protocol, envelope.src),
             actor(protocol, envelope.dst),
-            message(&envelope.msg)
+            as_sent(protocol, envelope.src, &envelope.msg).unwrap_or_else(|| message(&envelope.msg))
         ),
         Action::Drop(envelope) => format!("lost: {}", message(&envelope.msg)),
         Action::Timeout(id, event) => format!("{} {}", actor(protocol, *id), timer(event)),
@@ -293,7 +296,12 @@ pub(crate) fn effects(protocol: &Replication, id: u8, done: Done, after: &WorldS
         let _ = write!(words, "\n  {line}");
     }
     for (to, msg) in &sends {
-        let _ = write!(words, "\n  to {}: {}", actor(protocol, *to), message(msg));
+        let _ = write!(
+            words,
+            "\n  to {}: {}",
+            actor(protocol, *to),
+            as_sent(protocol, id, msg).unwrap_or_else(|| message(msg))
+        );
     }
     let rows: Vec<&str> = trail.iter().map(description).collect();
     if !rows.is_empty() {

@@ -20,7 +20,7 @@ use super::log::MAX_BROKERS;
 use super::message::Timer;
 use super::mutant::Mutant;
 use super::rules::{ORACLE, rules};
-use crate::engine::protocol::{Goal, Walk};
+use crate::engine::protocol::{Aim, Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World};
 use crate::protocols::exporter::{Exporter, Rendered};
@@ -148,8 +148,17 @@ impl Exporter for Replication {
         (ORACLE, Self::with_added(setting, Added { details: self.added.details, ..added }))
     }
 
-    fn render(_: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
-        rendered(world, walk.iter().filter_map(|(_, action)| Some(((*action)?, 0))))
+    fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
+        let mut trace: Rendered<Self> = rendered(world, walk.iter().filter_map(|(_, action)| Some(((*action)?, 0))))?;
+        // The model has no step for a client's `ListOffsets`, and only its response shows this mutant.
+        if world.protocol.setting.has(Mutant::LatestAtOnce)
+            && goal.is_some_and(|goal| goal.aim == Aim::Violation("P4d"))
+            && let Some(step) = walk.last().and_then(|(state, _)| steps::early_latest_offset(state))
+        {
+            trace.behaviour.steps.push(step);
+            trace.holds_for.clear();
+        }
+        Ok(trace)
     }
 
     fn render_twin(

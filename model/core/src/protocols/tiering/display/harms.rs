@@ -58,11 +58,9 @@ pub(in super::super) fn harm(setting: &Setting, cluster: &Cluster, property: &st
         "T4" => {
             let (id, offset) = violations::exposed_abort(cluster, setting)?;
             let who = acts(cluster, id, "returns", "return");
-            Harm::new(format!("{who} the aborted record at offset {offset} to read_committed consumers.")).mark(
-                source(setting, cluster, id, offset),
-                offset,
-                "aborted",
-            )
+            Harm::new(format!("{who} the aborted record at offset {offset} to read_committed consumers."))
+                .mark_fact(broker(id), "abort index")
+                .compare(source(setting, cluster, id, offset), offset, "aborted")
         }
         "T5" => {
             let (id, offset) = violations::unreadable_start(cluster, setting)?;

@@ -1,6 +1,7 @@
 //! States as text and pictures. Each remote segment has a row below the local logs.
 
 mod harms;
+mod prospects;
 mod steps;
 
 use std::fmt;
@@ -130,6 +131,8 @@ fn add_replica(scene: &mut Scene, walk: &Walk<Tiering>, cluster: &Cluster, id: B
     row.fact("role", role(cluster, id)).fact("epoch cache", epochs(&log.epochs));
     row.fact_if(log.uploaded > 0, "believed uploaded", offsets(0, log.uploaded.max(1)));
     row.fact_if(log.open.is_some(), "open transaction", format!("since offset {}", log.open.unwrap_or(0)));
+    let aborts: Vec<_> = log.aborts.iter().map(|abort| offsets(abort.first, abort.marker + 1)).collect();
+    row.fact_if(!aborts.is_empty(), "abort index", aborts.join(", "));
     row.fact_if(lag > 0, "unread metadata records", lag);
     row.removal = Some("removed");
     row.status = if is_fenced(walk, id) { Status::Fenced } else { Status::Running };
@@ -144,7 +147,10 @@ pub(super) fn scene(setting: &Setting, walk: &Walk<Tiering>) -> Scene {
     let cluster = &walk[walk.len() - 1].0.actors;
     let ends = walk.iter().flat_map(|(state, _)| &*state.actors.replicas).map(|replica| replica.log.end());
     let mut scene = Scene::of_offsets(ends.max().unwrap_or(0));
-    cluster.numbered().for_each(|(id, _)| add_replica(&mut scene, walk, cluster, id));
+    for (id, _) in cluster.numbered() {
+        add_replica(&mut scene, walk, cluster, id);
+        prospects::add(&mut scene.rows[usize::from(id)], setting, cluster, id);
+    }
     let view = cluster.remote.latest(setting);
     for (id, stored) in (0..).zip(&cluster.remote.segments) {
         let (row, state) = (scene.add_row(segment(id)), view.state(id));
@@ -152,6 +158,10 @@ pub(super) fn scene(setting: &Setting, walk: &Walk<Tiering>) -> Scene {
         row.fact_if(state == State::CopyFinished && !view.is_referenced(id), "index", "replaced");
         let late = cluster.remote.in_flight.iter().find(|late| late.id == id);
         row.fact_if(late.is_some(), "in flight", late.map_or("", |late| state_name(late.state)));
+        row.input_if(setting.bounds.retention_size.is_some(), "size", stored.size());
+        row.input_if(cluster.history.is_expired(&stored.records), "retention.ms", "passed");
+        let snapshot = stored.snapshot.map(|first| format!("transaction open since offset {first}"));
+        row.input_if(snapshot.is_some(), "producer snapshot", snapshot.unwrap_or_default());
         row.removal = Some("deleted");
         if state != State::DeleteFinished {
             add_records(row, &stored.records, stored.base);
@@ -159,6 +169,9 @@ pub(super) fn scene(setting: &Setting, walk: &Walk<Tiering>) -> Scene {
     }
     let (row, history) = (scene.add_row(COMMITTED), &cluster.history);
     row.fact("tiering", tiering(cluster));
+    if let Some(limit) = setting.bounds.retention_size {
+        row.fact("retention.bytes", limit).fact("size per record", 1);
+    }
     row.fact_if(history.removable > 0, "may be deleted", offsets(0, history.removable.max(1)));
     row.removal = Some("lost");
     add_records(row, &history.committed, 0);

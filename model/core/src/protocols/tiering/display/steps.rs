@@ -5,7 +5,7 @@ use crate::engine::scene::Scene;
 use crate::protocols::tiering::cluster::{Broker, Cluster};
 use crate::protocols::tiering::fetch::{Response, Stage, respond};
 use crate::protocols::tiering::labels::Label;
-use crate::protocols::tiering::setting::Setting;
+use crate::protocols::tiering::setting::{Context, Setting};
 use crate::protocols::tiering::steps::Step;
 
 /// A step without its state.
@@ -136,6 +136,16 @@ fn response(before: &Cluster, follower: Broker) -> String {
     }
 }
 
+/// The sizes that retention compares in this step. Each record has size 1.
+fn sizes(setting: &Setting, before: &Cluster, step: Step) -> Option<String> {
+    let (limit, log) = (setting.bounds.retention_size.filter(|_| step == Step::Expire)?, before.leader_log());
+    let (counted, real) = (before.counted_size(limit, &mut Context::new(setting)), log.end().saturating_sub(log.start));
+    Some(format!(
+        "{} counts a size of {counted} against retention.bytes={limit}; the log's real size is {real}",
+        broker(before.leader)
+    ))
+}
+
 /// The decisions that the state alone does not explain.
 fn effects(setting: &Setting, before: &Cluster, step: Step, after: &Cluster) -> Vec<String> {
     let (id, labels) = (step.broker().unwrap_or(before.leader), before.clone().take(setting, step));
@@ -144,6 +154,7 @@ fn effects(setting: &Setting, before: &Cluster, step: Step, after: &Cluster) -> 
     let interrupted =
         before.numbered().find(|(_, replica)| replica.fetcher.download().is_some()).map_or(id, |(id, _)| id);
     let mut notes = Vec::from_iter(matches!(step, Step::Fetch(_)).then(|| response(before, id)));
+    notes.extend(sizes(setting, before, step));
     let mut note = |applies: bool, text: String| notes.extend(applies.then_some(text));
     note(labels.has(Label::Truncates), "the log is truncated".to_owned());
     note(
@@ -195,7 +206,6 @@ fn effects(setting: &Setting, before: &Cluster, step: Step, after: &Cluster) -> 
         step == Step::Expire && !chosen.is_empty() || labels.has(Label::ExpiresByEpoch),
         format!("{who} chooses {} for deletion", chosen.join(" and ")),
     );
-    note(labels.has(Label::ExpiresBySize), "by its count, the partition exceeds retention.bytes".to_owned());
     note(labels.has(Label::ExpiresByEpoch), "a segment's epochs all precede the leader's earliest one".to_owned());
     note(
         labels.has(Label::StartForgotten),

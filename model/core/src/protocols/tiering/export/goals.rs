@@ -62,9 +62,16 @@ fn correct_behaviour(mutant: Mutant) -> &'static str {
     }
 }
 
+/// The start of the built-in traces' ids.
+const BUILT_IN: &str = "replication/tiering/model/";
+
+pub(super) fn is_built_in(id: &fencepost_fixtures::TraceId) -> bool {
+    id.as_str().starts_with(BUILT_IN)
+}
+
 fn goal(id: &str, configuration: &str, aim: Aim, title: &str) -> Goal {
     Goal {
-        id: parsed(&format!("replication/tiering/model/{id}")),
+        id: parsed(&format!("{BUILT_IN}{id}")),
         twin: None,
         title: format!("Tiered storage: {title}"),
         configuration: format!("tiering/{configuration}"),

@@ -1,7 +1,8 @@
 //! Exports paths as replication traces of format version 1.
 //!
-//! The reference has none of this model's mutants. A mutant's path is therefore written with the responses of the rules that
-//! it was planted in, so that an implementation with that bug fails it. A random path ends before the bug first acts.
+//! A mutant's built-in trace has the responses of the rules that it was planted in, so that an implementation with that bug
+//! fails it. A random path ends before the bug first acts. Any other counterexample has the mutant's own responses, if that
+//! is a bug of Kafka's history, because the reference has those too.
 
 mod goals;
 mod steps;
@@ -9,13 +10,15 @@ mod steps;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
 use fencepost_fixtures::variants::added::ReferenceRules;
+use fencepost_fixtures::variants::history::history;
 use fencepost_fixtures::variants::{self, TruncationRule};
+use strum::VariantArray as _;
 
 pub(super) use self::goals::goals;
 use super::Tiering;
 use super::checker::step_of;
 use super::configurations::{FIXED, KAFKA};
-use super::setting::{Rules, Setting};
+use super::setting::{Mutant, Rules, Setting};
 use super::steps::Step;
 use super::violations::{missing_upload, overdue_segment, settle, stuck_follower};
 use crate::engine::protocol::{Exported, Goal, Walk};
@@ -24,6 +27,12 @@ use crate::protocols::tunable::Bugs;
 
 /// The variant of replication that has the fixes of this model.
 const FIXED_IN_TRACES: &str = "proposal-kept";
+
+/// The name of the only mutant, if it is a bug of Kafka's history.
+fn historic_mutant(setting: &Setting) -> Option<String> {
+    let name = Mutant::VARIANTS.iter().find(|mutant| setting.mutants == Bugs::of([**mutant as u8]))?.to_string();
+    history().bugs.iter().any(|bug| bug.mutant.as_ref() == Some(&name)).then_some(name)
+}
 
 impl Exported for Tiering {
     fn errors() -> &'static [fencepost_fixtures::KafkaError] {
@@ -76,6 +85,10 @@ impl Exported for Tiering {
             }
             // The beginning of a random path is one too, but any other path needs its end.
             _ if is_cut => return None,
+            Origin::Counterexample { .. } if !goals::is_built_in(&header.id) && historic_mutant(searched).is_some() => {
+                (header.mutant, decisive) = (historic_mutant(searched), buggy.steps.len());
+                behaviour = buggy;
+            }
             Origin::Counterexample { property, configuration, path } if shared < decisive => {
                 (header.origin, decisive) = (Origin::Coverage { goal: property, configuration, path }, shared + 1);
             }

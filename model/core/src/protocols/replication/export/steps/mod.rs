@@ -15,8 +15,8 @@ use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::names::{BrokerName, MessageName, RecordName};
 use fencepost_fixtures::replication::observed::TruncatedBelow;
 use fencepost_fixtures::replication::{
-    Acks, Answer, CONTROLLER, Completion, Configure, Content, LogRecord, Message, NoFields, Operation, PartitionChange,
-    Produce, Record, Registers, Replicate, Replication as Vocabulary, Setup, State,
+    Acks, Answer, CONTROLLER, Completion, Configure, Content, ListOffsets, LogRecord, Message, NoFields, OffsetSpec,
+    Operation, PartitionChange, Produce, Record, Registers, Replicate, Replication as Vocabulary, Setup, State,
 };
 use fencepost_fixtures::trace::Step;
 use stateright::Model;
@@ -47,6 +47,16 @@ pub enum Choice {
     Timer(u8, Timer),
     /// The named message is delivered to this actor.
     Deliver(MessageName, u8),
+}
+
+/// The step in which a leader reports its high watermark as the latest offset, if that is below the start of its epoch.
+pub(super) fn early_latest_offset(state: &WorldState<Replication>) -> Option<Step<Vocabulary>> {
+    let id = state.actors.controller.now.leader;
+    let leader = state.actors.brokers().get(usize::from(id)).filter(|one| one.high < one.epoch_start)?;
+    let request = ListOffsets { timestamp: OffsetSpec::Latest, current_leader_epoch: None, replica: None };
+    let answer =
+        Answer { offset: Some(leader.high.into()), epoch: Some(leader.leader_epoch.into()), ..Answer::default() };
+    Some(Step { answer: Some(answer), ..bare_step(Some(name(id)), Operation::ListOffsets(request)) })
 }
 
 /// Builds a trace from a path, one action at a time.

@@ -1,0 +1,55 @@
+//! The values from which a broker decides where to truncate and what to report.
+
+use super::text::broker;
+use crate::engine::scene::{Row, Scene};
+use crate::engine::world::{Action, ActionOf};
+use crate::protocols::replication::Replication;
+use crate::protocols::replication::broker::{Broker, Effect};
+use crate::protocols::replication::epochs::Epochs;
+use crate::protocols::replication::labels::Label;
+use crate::protocols::replication::message::Msg;
+use crate::protocols::replication::mutant::Mutant;
+use crate::protocols::replication::replica_state::{Phase, Role};
+use crate::protocols::replication::rules::Truncation;
+
+pub(super) fn epoch_cache(row: &mut Row, epochs: Epochs) {
+    let entries: Vec<_> = epochs.iter().map(|(epoch, start)| format!("e{epoch}@{start}")).collect();
+    row.input_if(true, "epoch cache", if entries.is_empty() { "empty".to_owned() } else { entries.join(" ") });
+}
+
+pub(super) fn of_broker(row: &mut Row, protocol: &Replication, id: u8, one: &Broker) {
+    if protocol.setting.rules(id).truncation != Truncation::HighWatermark {
+        epoch_cache(row, one.epochs);
+    }
+    row.fact_if(one.up && one.role == Role::Follower && one.entry.phase == Phase::Truncating, "truncation", "pending");
+    let reports = protocol.added.has_bug(&protocol.setting, Mutant::LatestAtOnce);
+    row.input_if(reports && one.leads() && one.high < one.epoch_start, "reported latest offset", one.high);
+}
+
+/// Notes how a follower uses a response, where its new state does not show that.
+pub(super) fn of_response(
+    scene: &mut Scene,
+    action: &ActionOf<Replication>,
+    effect: &Effect,
+    old: &Broker,
+    new: &Broker,
+) {
+    let (who, has) = (broker(action.actor()), |label| effect.trail.has(label));
+    if has(Label::FutureReplaces) && new.epochs.latest() < old.epochs.latest() {
+        scene.note(format!("{who}'s epoch cache loses epoch {}", old.epochs.latest()));
+    }
+    let Action::Deliver(envelope) = action else { return };
+    let (Msg::FetchReply { sent, .. } | Msg::EpochEndReply { sent, .. }) = envelope.msg else { return };
+    let is_used = has(Label::ReplyRecords) || has(Label::Cut);
+    if sent.epoch != old.entry.epoch && (is_used || has(Label::ReplyOtherEpoch) || has(Label::ReplyEpochChanged)) {
+        let verb = if has(Label::ReplyOtherEpoch) || has(Label::ReplyEpochChanged) { "discards" } else { "uses" };
+        scene.note(format!("{who} {verb} the response to its request from epoch {}", sent.epoch));
+    }
+    scene.note_if(has(Label::TargetFallback), format!("{who} falls back to its high watermark"));
+    if has(Label::TargetOffsetOnly) && has(Label::CutNothing) {
+        scene.note(format!("{who}'s log ends at {}, so it truncates nothing", old.log.end));
+    }
+    for (_, high) in effect.below_high.iter().filter(|(_, high)| *high > old.high) {
+        scene.note(format!("{who} first raises its high watermark to {high}, above its diverging records"));
+    }
+}
