@@ -24,6 +24,7 @@ pub mod matrix;
 pub mod measure;
 mod released;
 pub mod render;
+mod route;
 mod settings;
 
 use fencepost_core::drawing;

@@ -65,10 +65,7 @@ impl Limit {
     pub(super) fn fitting(case: &Case) -> impl Iterator<Item = &'static Self> {
         let (property, path) = (case.custom.subject.property_name(case.property_id()), case.events());
         let has = |wanted: &Repair| {
-            case.custom
-                .rules
-                .iter()
-                .any(|rule| *wanted == Repair::Rule { key: rule.name.clone(), value: text(&rule.value) })
+            case.custom.rules.iter().any(|rule| *wanted == Repair::rule(&rule.name, &text(&rule.value)))
         };
         let limits = Limits::of(case.custom.protocol).into_iter().flat_map(|file| file.violating(property));
         limits.filter(move |limit| limit.with.as_ref().is_none_or(has) && limit.trigger().is_on(&path))

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Case, Cause, Lab, Repair, repaired};
+use super::{Case, Cause, Lab, Repair, bug_on_path, repaired};
 use crate::engine::path::Indices;
 use crate::engine::story::Story;
 use crate::engine::survey::Facts;
@@ -17,6 +17,8 @@ pub(crate) struct Mistake {
     lead: &'static str,
     /// One sentence.
     pub(crate) why: String,
+    /// What the fix changes at that step, unless [`Self::why`] says that.
+    pub(crate) instead: Option<String>,
     pub(crate) fix: Option<Fix>,
 }
 
@@ -46,7 +48,7 @@ pub(crate) fn stored_cause(configuration: &str, property: &str) -> Option<Cause>
 }
 
 impl Mistake {
-    /// Without a `cause`, this takes the first change that stops these steps. It runs no search.
+    /// Without a `cause`, this takes the first change that stops these steps.
     pub(crate) fn of(registry: &Registry, told: Told<'_>, cause: Option<Cause>) -> Self {
         let (lab, Told { subject, path, property, story }) = (Lab::quick(registry), told);
         let script = subject.internal().map(|internal| internal.script(path));
@@ -54,11 +56,16 @@ impl Mistake {
             lab.case(Question::parse(subject.name()).ok()?, subject.find_property(property).ok()?, script)
         });
         let cause = cause.or_else(|| case.as_ref().map(|case| first_cause(&lab, case))).unwrap_or(Cause::Unknown);
+        let cause = case.as_ref().and_then(|case| historic(&cause, case)).unwrap_or(cause);
         let with_one_change = || {
             let (repair, script) = (cause.repair()?, script.as_ref()?);
             let subject = registry.customize(&repaired(&case.as_ref()?.question, [&repair])).ok()?.subject;
             let (story, facts) = subject.internal().map(|one| (one.repeated(script), one.facts_after(script)))?;
-            Some(Fix { design: repair.to_string(), story, outcome: Some((subject, facts)) })
+            let design = match (cause.kafka_bug(), &repair) {
+                (Some(bug), Repair::Mutant(_)) => format!("with the fix for {}", bug.id),
+                _ => repair.to_string(),
+            };
+            Some(Fix { design, story, outcome: Some((subject, facts)) })
         };
         let fixed_variant = || {
             let fixed = subject.fixed_story(path)?;
@@ -85,7 +92,8 @@ impl Mistake {
                 ("Kafka errs", marked.unwrap_or(step), finding.notes.mistake.map_or_else(observed, str::to_owned))
             }
             Cause::FixedInKafka(bug, _) => {
-                ("Kafka errs", step, format!("{} ({}).", bug.title.trim_end_matches('.'), bug.label()))
+                let why = bug.mistake.as_ref().unwrap_or(&bug.title);
+                ("Kafka errs", step, format!("{} ({}).", why.trim_end_matches('.'), bug.label()))
             }
             Cause::Limit(limit) => {
                 let events = if fork.is_none() { case.as_ref().map(Case::events) } else { None };
@@ -111,7 +119,8 @@ impl Mistake {
             _ if fork.is_some() => ("The protocol goes wrong", step, observed()),
             _ => ("The first property fails", step, observed()),
         };
-        Self { step, lead, why, fix }
+        let instead = helps.and_then(|fix| story.instead(&fix.story, step)).filter(|text| !text.starts_with(&why));
+        Self { step, lead, why, instead, fix }
     }
 
     /// The words before [`Self::why`].
@@ -124,10 +133,17 @@ fn first_cause(lab: &Lab<'_>, case: &Case) -> Cause {
     let permitted = lab.permitted(case);
     let mut relevant = Repair::all(&case.custom);
     relevant.retain(|repair| permitted.is_none() || repair.undoes_a_change(&case.custom));
-    match relevant.into_iter().find(|repair| !lab.survives(case, [repair])) {
-        Some(repair) => Cause::of_repair(&repair, case),
-        None => permitted.map_or_else(|| Cause::without_repair(case), Cause::Permitted),
-    }
+    relevant.retain(|repair| !lab.survives(case, [repair]));
+    let first = relevant.iter().find_map(|repair| {
+        Some(Cause::of_repair(repair, case)).filter(|cause| !cause.is_new() || !lab.only_stalls(case, repair))
+    });
+    first.unwrap_or_else(|| permitted.map_or_else(|| Cause::without_repair(case), Cause::Permitted))
+}
+
+/// The bug of Kafka's history that a mutant or a changed rule has brought back.
+fn historic(cause: &Cause, case: &Case) -> Option<Cause> {
+    let Cause::Design(repair) = cause else { return None };
+    Some(Cause::FixedInKafka(bug_on_path(repair.historic_bugs(&case.custom), case)?, repair.clone()))
 }
 
 /// The first step after which the property is not claimed.

@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `case` | a violation, and how its bounds and its path are made smaller |
 //! | `repair` | the changes that could remove it |
+//! | `progress` | the changes that only stop the protocol |
 //! | `limits` | the known violations without a finding |
 //! | `mistake` | the step at which the design errs |
 //! | `trigger` | patterns on the events of a path |
@@ -16,6 +17,7 @@
 mod case;
 mod limits;
 mod mistake;
+mod progress;
 mod repair;
 #[cfg(test)]
 mod tests;
@@ -53,6 +55,15 @@ pub(crate) enum Cause {
 
 pub(crate) fn trigger_of(finding: &'static Finding) -> Trigger<'static, &'static str> {
     Trigger(finding.notes.trigger)
+}
+
+/// Of the bugs that one change fixes, the one that has the case's events and violates its property.
+fn bug_on_path(bugs: impl IntoIterator<Item = &'static Bug>, case: &Case) -> Option<&'static Bug> {
+    let fits = |bug: &&Bug| {
+        (!bug.shares_rule || Trigger(&bug.trigger).is_on(&case.events()))
+            && (bug.violates.is_empty() || bug.violates.iter().any(|id| id == case.property_id()))
+    };
+    bugs.into_iter().filter(fits).min_by_key(|bug| bug.violates.is_empty())
 }
 
 impl Cause {
@@ -102,9 +113,8 @@ impl Cause {
         let triggered = || repair.findings(case.custom.protocol).filter(|finding| case.fits(finding, &path));
         let usual = triggered().find(|finding| finding.properties.contains(&case.property_id())).map(Self::Finding);
         let limit = || Limit::fitting(case).find(|limit| limit.fix.as_ref() == Some(repair)).map(Self::Limit);
-        let is_about = |bug: &&Bug| !bug.shares_rule || Trigger(&bug.trigger).is_on(&path);
         let known = usual.or_else(limit).or_else(|| triggered().next().map(Self::Finding));
-        known.unwrap_or_else(|| match repair.kafka_bugs(&case.custom).into_iter().find(is_about) {
+        known.unwrap_or_else(|| match bug_on_path(repair.kafka_bugs(&case.custom), case) {
             Some(bug) => Self::FixedInKafka(bug, repair.clone()),
             None => Self::Design(repair.clone()),
         })
@@ -149,18 +159,30 @@ impl Lab<'_> {
         }
         // In other bounds, a fix can stop steps that it does not stop in the given ones.
         let is_ineffective = cause.repair().is_some_and(|repair| lab.survives(case, [&repair]));
-        is_ineffective.then(|| lab.cause_within_bounds(case)).filter(|given| !given.is_new()).unwrap_or(cause)
+        let given = is_ineffective.then(|| lab.cause_within_bounds(case));
+        given.filter(|given| !given.is_new() || cause.kafka_bug().is_some()).unwrap_or(cause)
     }
 
     fn cause_within_bounds(&self, case: &Case) -> Cause {
         let (repairs, permitted) = (Repair::all(&case.custom), self.permitted(case));
         let relevant = repairs.iter().filter(|repair| permitted.is_none() || repair.undoes_a_change(&case.custom));
-        let (mut accidental, mut unconfirmed) = (Vec::new(), Vec::new());
+        let (mut accidental, mut unconfirmed, mut historic) = (Vec::new(), Vec::new(), None);
         for repair in relevant.filter(|repair| !self.survives(case, [*repair])) {
             let cause = Cause::of_repair(repair, case);
+            if cause.is_new() && self.only_stalls(case, repair) {
+                continue;
+            }
             // A repair may only change the steps that lead to the violation, so a search must confirm it.
             match (self.remaining(case, [repair]), cause.is_expected_of_its_repair(case)) {
+                // A rule of a later release can remove several bugs at once, but this path has the earlier one.
+                (None, true) if cause.is_new() => return historic.unwrap_or(cause),
                 (None, true) => return cause,
+                (Some(other), true) if cause.kafka_bug().is_some() => {
+                    if !self.cause_within_bounds(&other).is_new() {
+                        return cause;
+                    }
+                    historic.get_or_insert(cause);
+                }
                 (None, false) => accidental.push(cause),
                 (Some(other), true) => unconfirmed.push((cause, other)),
                 (Some(_), false) => {}
@@ -186,14 +208,13 @@ impl Lab<'_> {
         known.or_else(|| accidental.first().cloned()).unwrap_or_else(several)
     }
 
-    /// A bug of the release whose events are on the path, and no longer after Kafka's fix. The steps can then still fail
+    /// A bug of the release whose events are on the path, and whose fix stops these steps. Other steps can then still fail
     /// for another reason.
     fn fixed_event(&self, case: &Case, repairs: &[Repair]) -> Option<Cause> {
         repairs.iter().find_map(|repair| {
-            let has_events = |bug: &Bug, case: &Case| Trigger(&bug.trigger).is_on(&case.events());
-            let bug = repair.kafka_bugs(&case.custom).into_iter().find(|bug| has_events(bug, case))?;
-            let fixed = self.moved(case, repaired(&case.question, [repair]));
-            fixed.is_none_or(|fixed| !has_events(bug, &fixed)).then(|| Cause::FixedInKafka(bug, repair.clone()))
+            let has_events = |bug: &&Bug| Trigger(&bug.trigger).is_on(&case.events());
+            let bug = repair.kafka_bugs(&case.custom).into_iter().find(has_events)?;
+            (!self.survives(case, [repair])).then(|| Cause::FixedInKafka(bug, repair.clone()))
         })
     }
 }

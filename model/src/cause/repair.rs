@@ -23,6 +23,8 @@ pub(crate) enum Repair {
     Rule {
         key: String,
         value: String,
+        /// The other rules that one of Kafka's fixes changed together with it.
+        with: Vec<(String, String)>,
     },
 }
 
@@ -30,13 +32,56 @@ impl TryFrom<String> for Repair {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
-        key_and_value(&text).map(|(key, value)| Self::Rule { key, value })
+        key_and_value(&text).map(|(key, value)| Self::rule(&key, &value))
     }
 }
 
 impl Repair {
+    pub(crate) fn rule(key: &str, value: &str) -> Self {
+        Self::Rule { key: key.to_owned(), value: value.to_owned(), with: Vec::new() }
+    }
+
+    fn of_rules<'a>(rules: impl Iterator<Item = (&'a str, &'a str)>) -> Option<Self> {
+        let mut rules = rules.map(|(key, value)| (key.to_owned(), value.to_owned()));
+        let (key, value) = rules.next()?;
+        Some(Self::Rule { key, value, with: rules.collect() })
+    }
+
+    /// The whole change with which Kafka fixed the bug. `None` if no model has the bug.
+    pub(crate) fn of_bug(bug: &Bug) -> Option<Self> {
+        bug.mutant.clone().map(Self::Mutant).or_else(|| Self::of_rules(bug.fixed_rules()))
+    }
+
+    /// The rules of Kafka's fix that the design lacks, if its rules have the bug.
+    fn within(bug: &'static Bug, custom: &Custom) -> Option<Self> {
+        let has =
+            |key: &str, value: &str| custom.rules.iter().any(|rule| rule.name == key && text(&rule.value) == value);
+        if has(&key_of(bug), "present") {
+            return Some(Self::rule(&key_of(bug), FIXED));
+        }
+        if let Some([key, fixed]) = &bug.fixed_by {
+            return (!has(key, fixed)).then(|| Self::rule(key, fixed));
+        }
+        // A rule may still have the value of an earlier bug. A later value must stay.
+        let is_buggy = |key: &str| {
+            fixed_bugs(custom).flat_map(|any| &any.rules).any(|[other, buggy, _]| other == key && has(key, buggy))
+        };
+        let has_bug = bug.rules.iter().any(|[key, buggy, _]| has(key, buggy));
+        let earlier = fixed_bugs(custom).filter(|other| bug.builds_on.as_ref() == Some(&other.id));
+        Self::of_rules(
+            bug.fixed_rules().chain(earlier.flat_map(Bug::fixed_rules)).filter(|(key, _)| has_bug && is_buggy(key)),
+        )
+    }
+
+    /// The bugs of Kafka's history whose fix is exactly this change, even if a user has put them into the design.
+    pub(super) fn historic_bugs(&self, custom: &Custom) -> impl Iterator<Item = &'static Bug> {
+        fixed_bugs(custom).filter(|bug| {
+            Self::of_bug(bug).as_ref() == Some(self) && (bug.mutant.is_some() || Self::within(bug, custom).is_some())
+        })
+    }
+
     pub(crate) fn of(finding: &Finding) -> Option<Self> {
-        finding.notes.rule.map(|(key, value)| Self::Rule { key: key.to_owned(), value: value.to_owned() })
+        finding.notes.rule.map(|(key, value)| Self::rule(key, value))
     }
 
     /// The findings that this change fixes.
@@ -49,7 +94,7 @@ impl Repair {
     /// True if the repair removes a mutant, or changes a rule in which the design follows neither Kafka nor a fix.
     pub(super) fn undoes_a_change(&self, custom: &Custom) -> bool {
         let Some(rule) = custom.rules.iter().find(|rule| self.changes(&rule.name)) else { return true };
-        let own = Self::Rule { key: rule.name.clone(), value: text(&rule.value) };
+        let own = Self::rule(&rule.name, &text(&rule.value));
         let is_standard =
             kafka_and_fixed(custom).is_some_and(|all| all.iter().any(|rules| rules[&rule.name] == rule.value));
         !is_standard && own.findings(custom.protocol).next().is_none()
@@ -57,33 +102,26 @@ impl Repair {
 
     /// The bugs that this change fixes, if the design is a Kafka release that has them.
     pub(crate) fn kafka_bugs(&self, custom: &Custom) -> Vec<&'static Bug> {
-        let Some(rule) = custom.rules.iter().find(|rule| self.changes(&rule.name)) else { return Vec::new() };
+        let bugs: Vec<_> = fixed_bugs(custom).filter(|bug| Self::within(bug, custom).as_ref() == Some(self)).collect();
+        if bugs.is_empty() {
+            return bugs;
+        }
         let (Ok(question), Some(shipped)) = (Question::parse(custom.subject.name()), Shipped::named(custom.protocol))
         else {
             return Vec::new();
         };
         let is_unreleased =
             (shipped.variants)().iter().any(|one| one.name == Name::of(&question.base).variant && one.kafka.is_empty());
-        if is_unreleased || question.rules.iter().any(|(key, _)| *key == rule.name) {
-            return Vec::new();
-        }
-        let own = text(&rule.value);
-        let has_it = |bug: &&Bug| {
-            key_of(bug) == rule.name
-                || bug.rules.iter().any(|[key, buggy, _]| *key == rule.name && *buggy == own)
-                || bug.fixed_by.iter().any(|[key, fixed]| *key == rule.name && *fixed != own)
-        };
-        history()
-            .bugs
-            .iter()
-            .filter(|bug| bug.protocol == custom.protocol && !bug.fixed.is_empty())
-            .filter(has_it)
-            .collect()
+        if is_unreleased || question.rules.iter().any(|(key, _)| self.changes(key)) { Vec::new() } else { bugs }
     }
 
-    fn changes(&self, rule: &str) -> bool {
-        matches!(self, Self::Rule { key, .. } if key == rule)
+    pub(crate) fn changes(&self, rule: &str) -> bool {
+        matches!(self, Self::Rule { key, with, .. } if key == rule || with.iter().any(|(other, _)| other == rule))
     }
+}
+
+fn fixed_bugs(custom: &Custom) -> impl Iterator<Item = &'static Bug> {
+    history().bugs.iter().filter(|bug| bug.protocol == custom.protocol && !bug.fixed.is_empty())
 }
 
 /// Completes "It disappears".
@@ -91,7 +129,10 @@ impl fmt::Display for Repair {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Mutant(name) => write!(formatter, "without the mutant {name}"),
-            Self::Rule { key, value } => write!(formatter, "with --rule {key}={value}"),
+            Self::Rule { key, value, with } => {
+                write!(formatter, "with --rule {key}={value}")?;
+                with.iter().try_for_each(|(key, value)| write!(formatter, " --rule {key}={value}"))
+            }
         }
     }
 }
@@ -102,7 +143,10 @@ pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item 
     for repair in repairs {
         match repair {
             Repair::Mutant(_) => question.base = Name { mutant: None, ..Name::of(&question.base) }.to_string(),
-            Repair::Rule { key, value } => question.rules.push((key.clone(), value.clone())),
+            Repair::Rule { key, value, with } => {
+                question.rules.push((key.clone(), value.clone()));
+                question.rules.extend_from_slice(with);
+            }
         }
     }
     question
@@ -118,8 +162,8 @@ fn kafka_and_fixed(custom: &Custom) -> Option<[serde_json::Value; 2]> {
 }
 
 impl Repair {
-    /// The repairs of a design, in the order in which they are tried: its mutant, its differences from Kafka, the
-    /// findings' fixes, and the fixed variant's other rules.
+    /// The repairs of a design, in the order in which they are tried: its mutant, Kafka's later fixes, its other
+    /// differences from Kafka, the findings' fixes, and the fixed variant's other rules.
     pub(crate) fn all(custom: &Custom) -> Vec<Self> {
         let Some([kafka, fixed]) = kafka_and_fixed(custom) else { return Vec::new() };
         let name = Name::of(custom.subject.name().split(':').next().unwrap_or_default());
@@ -137,12 +181,19 @@ impl Repair {
         // The rules that no variant has are the bugs of a release.
         let (bugs, rules): (Vec<_>, Vec<_>) = custom.rules.iter().partition(|rule| kafka.get(&rule.name).is_none());
         let present = bugs.into_iter().filter(|bug| bug.value != FIXED);
-        first.extend(present.map(|bug| Repair::Rule { key: bug.name.clone(), value: FIXED.to_owned() }));
+        first.extend(present.map(|bug| Repair::rule(&bug.name, FIXED)));
+        for fix in fixed_bugs(custom).filter_map(|bug| Self::within(bug, custom)) {
+            // One rule that a user has changed goes back to today's value instead.
+            let has_several = matches!(&fix, Self::Rule { with, .. } if !with.is_empty());
+            if !first.contains(&fix) && (has_several || !fix.kafka_bugs(custom).is_empty()) {
+                first.push(fix);
+            }
+        }
         for rule in rules {
-            let to = |value| Repair::Rule { key: rule.name.clone(), value: text(value) };
+            let to = |value| Repair::rule(&rule.name, &text(value));
             let [own, kafka, fixed] = [&rule.value, &kafka[&rule.name], &fixed[&rule.name]].map(to);
             let known: Vec<_> = known.iter().filter(|fix| fix.changes(&rule.name)).collect();
-            if own != kafka && own != fixed && !known.contains(&&own) {
+            if own != kafka && own != fixed && !known.contains(&&own) && !first.contains(&kafka) {
                 first.push(kafka.clone());
             }
             // Where several findings change one rule, each fix includes those before it.

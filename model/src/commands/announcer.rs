@@ -1,8 +1,9 @@
 //! Prints each violation of a `check` as soon as it is found, and adds it to the report files.
 
 use std::io::IsTerminal;
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use serde_json::json;
 
@@ -14,6 +15,9 @@ use crate::check::verdict::Answer;
 use crate::engine::limits::Progress;
 use crate::engine::path::Indices;
 
+/// A check that ends sooner than this leaves its violations to the summary.
+const PATIENCE: Duration = Duration::from_secs(5);
+
 enum Display {
     Terminal(Bars),
     Log(Periodic),
@@ -24,16 +28,26 @@ pub(super) struct Announcer {
     display: Display,
     reports: Reports,
     blessing: bool,
+    /// The start of a check that ends with a short summary.
+    brief_since: Option<Instant>,
+    waiting: Mutex<Vec<String>>,
     /// True if only one configuration runs. Otherwise the violations that the matrix expects would hide the others.
     single: AtomicBool,
 }
 
 impl Announcer {
-    pub(super) fn new(reports: Reports, blessing: bool) -> Self {
+    pub(super) fn new(reports: Reports, blessing: bool, is_brief: bool) -> Self {
         let terminal = std::io::stderr().is_terminal();
         let display =
             if terminal { Display::Terminal(Bars::default()) } else { Display::Log(Periodic::since(Instant::now())) };
-        Self { display, reports, blessing, single: AtomicBool::new(false) }
+        Self {
+            display,
+            reports,
+            blessing,
+            brief_since: is_brief.then(Instant::now),
+            waiting: Mutex::default(),
+            single: AtomicBool::new(false),
+        }
     }
 
     fn watcher(&self) -> &dyn Watcher {
@@ -51,6 +65,7 @@ impl Watcher for Announcer {
     }
 
     fn progress(&self, run: usize, item: &Item, progress: Progress) {
+        self.say_waiting();
         self.watcher().progress(run, item, progress);
     }
 
@@ -81,7 +96,8 @@ impl Announcer {
         }
         let (title, configuration) = (subject.property_title(property.id), subject.name());
         let caveat = if is_sampled { PERHAPS_FEWER } else { "" };
-        let sentence = format!("found: {title} fails in {steps} steps{caveat} in {configuration}, path {path}");
+        let brief = format!("found: {title} fails in {steps} steps{caveat} in {configuration}");
+        let sentence = format!("{brief}, path {path}");
         let mut verdict = json!({
             "configuration": configuration,
             "property": property.id,
@@ -95,9 +111,23 @@ impl Announcer {
             verdict["shortest"] = json!(false);
         }
         self.reports.add_violation(sentence.clone(), verdict);
+        if self.brief_since.is_none() {
+            return self.say(&sentence);
+        }
+        self.waiting.lock().expect("no thread panics with the lock").push(brief);
+        self.say_waiting();
+    }
+
+    fn say_waiting(&self) {
+        if self.brief_since.is_some_and(|start| start.elapsed() > PATIENCE) {
+            self.waiting.lock().expect("no thread panics with the lock").drain(..).for_each(|line| self.say(&line));
+        }
+    }
+
+    fn say(&self, sentence: &str) {
         match &self.display {
-            Display::Terminal(bars) => bars.say(&sentence),
-            Display::Log(lines) => lines.say(&sentence),
+            Display::Terminal(bars) => bars.say(sentence),
+            Display::Log(lines) => lines.say(sentence),
         }
     }
 }

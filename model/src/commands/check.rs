@@ -11,6 +11,7 @@ use indexmap::IndexSet;
 
 use super::announcer::Announcer;
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
+use super::named_bugs::NamedBugs;
 use super::overrides::Overrides;
 use super::reports::Reports;
 use super::{CliError, checkout, config_file, print, warn};
@@ -119,9 +120,14 @@ pub(super) struct Flags {
     /// The search to use
     #[arg(long, value_enum, default_value_t, conflicts_with_all = ["workers", "hosts"], help_heading = "Advanced")]
     engine: Engine,
-    /// Output format [default: summary on a terminal, otherwise table]
+    /// Output format [default: summary on a terminal and for a KIP or a Jira id, otherwise table]
     #[arg(long, value_enum, help_heading = "Reports")]
     format: Option<Format>,
+    /// In the summary, also list the bounds, the properties that hold, the faults that did not occur, and the paths
+    #[arg(short, long, help_heading = "Reports")]
+    verbose: bool,
+    #[arg(skip)]
+    bugs: NamedBugs,
     /// Write a report for test dashboards to this file
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
     junit: Option<PathBuf>,
@@ -144,6 +150,7 @@ impl Arguments {
         let is_file = |argument: &mut String| !self.flags.overrides.files.is_empty() && is_question(argument, registry);
         let files: Vec<_> = self.released.globs.extract_if(.., is_file).map(PathBuf::from).collect();
         self.flags.overrides.files.extend(files);
+        self.flags.bugs = NamedBugs::expand(&mut self.released.globs, self.flags.changes_question(), registry)?;
         run(&self.released, &self.flags, registry)
     }
 }
@@ -155,9 +162,18 @@ fn is_question(argument: &str, registry: &Registry) -> bool {
 }
 
 impl Flags {
+    fn changes_question(&self) -> bool {
+        self.overrides.change_keys() || self.walks.is_some() || self.print_config
+    }
+
+    fn prints_summary(&self) -> bool {
+        let usual = std::io::stdout().is_terminal() || !self.bugs.is_empty();
+        self.format.map_or(usual, |format| matches!(format, Format::Summary))
+    }
+
     /// Splits the arguments into globs over the registered configurations and the user's own configurations.
     fn select(&self, args: &CheckArgs, registry: &Registry) -> Result<Selected, CliError> {
-        let changed = self.overrides.change_keys() || self.walks.is_some() || self.print_config;
+        let changed = self.changes_question();
         let (mut globs, mut names) = (Vec::new(), Vec::new());
         let arguments = args.globs.iter().map(|argument| registry.unaliased(argument));
         let is_name = |text: &str| (text.matches('/').count() >= 2 || text.contains(':')) && !text.contains(['*', '?']);
@@ -224,12 +240,14 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     let paths = [&args.report, &flags.junit, &flags.markdown].map(|path| if runs { path.as_deref() } else { None });
     let reports = Reports::claim(paths, &mut outputs)?;
     let outcome = check(args, flags, registry, directory.as_deref(), &reports);
-    let Some(outcome) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))? else {
+    let Some(mut outcome) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))? else {
         return Ok(None);
     };
-    let printed = print(match (flags.format, std::io::stdout().is_terminal()) {
-        (Some(Format::Summary), _) | (None, true) => summary::text(&outcome, program()),
-        _ => table::of_outcome(&outcome, program()),
+    let view = summary::View { verbose: flags.verbose, ..flags.bugs.judge(&mut outcome, registry) };
+    let printed = print(if flags.prints_summary() {
+        summary::text(&outcome, &view, program())
+    } else {
+        table::of_outcome(&outcome, program())
     });
     let saved = reports.write(&outcome);
     if !args.globs.is_empty() && !outcome.not_run.is_empty() {
@@ -282,7 +300,7 @@ fn check(
         limits: args.limits.limits(),
         spread: spread(args)?,
     };
-    let watcher = Announcer::new(reports.clone(), args.bless);
+    let watcher = Announcer::new(reports.clone(), args.bless, flags.prints_summary() && !flags.verbose);
     let reports = reports.clone();
     let watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
     let matrix = |protocol: &str| match directory {

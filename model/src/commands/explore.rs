@@ -45,7 +45,7 @@ pub struct ExploreArgs {
 
 #[derive(Debug, Args)]
 #[command(mut_arg("config", |arg| arg.required_unless_present(Resettable::Reset).value_name("NAME")))]
-#[command(mut_arg("config", |arg| arg.help("A finding, a trace id, a trace file, or a configuration")))]
+#[command(mut_arg("config", |arg| arg.help("A KIP, a Jira id, a finding, a trace id, a trace file, or a configuration")))]
 #[command(after_help = "\
 Examples:
   fencepost-model explore
@@ -70,10 +70,11 @@ pub(super) struct Arguments {
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
-        if let Some(bug) = self.released.config.as_deref().and_then(|name| selection::known(name, registry)) {
-            let (name, property) = selection::steps_of(bug).ok_or_else(|| selection::without_steps(bug))?;
-            self.released.config = Some(name);
-            self.released.violates = self.released.violates.or(property);
+        if let Some(name) = &self.released.config
+            && let [first, others @ ..] = &selection::modelled(name, selection::known(name, registry), registry)?[..]
+        {
+            selection::mention_others(name, others, "explore");
+            self.released.config = Some(first.name());
         }
         if let Some(configuration) = &self.backend {
             // The page can start a search of the whole configuration, which nothing else would limit.
@@ -89,12 +90,19 @@ impl Arguments {
                 return Ok(1);
             }
         }
+        let is_unchanged = args.violates.is_none() && args.trace.is_none() && self.overrides.is_empty();
+        let example = args.config.as_deref().filter(|_| is_unchanged).and_then(selection::example);
+        let historic = example.and_then(|example| Counterexample::historic(&example, registry));
         let own = match &mut view {
+            Some(view) if historic.is_some() => {
+                view.title = historic.as_ref().map(|page| page.title.clone());
+                Vec::new()
+            }
             Some(view) => Vec::from_iter(page_of(view, registry)),
             None => Search::start(&self.limits).counterexamples(&without_stored_results(registry), registry)?,
         };
         let (listener, address) = address::listen(&args.address)?;
-        let page = view.as_ref().zip(own.first()).map(|(view, page)| {
+        let page = view.as_ref().zip(historic.as_ref().or(own.first())).map(|(view, page)| {
             // An unchanged finding has a stored page, which may tell a longer story than the shortest path.
             let finding = args.config.as_deref().and_then(|name| registry.finding(name));
             let stored = finding.filter(|finding| is_stored(finding, view.subject.as_ref(), &view.path));

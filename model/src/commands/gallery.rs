@@ -8,12 +8,14 @@ use fencepost_fixtures::program::OutputFolder;
 
 use super::limits::LimitArgs;
 use super::overrides::Overrides;
-use super::selection::{Search, without_stored_results};
+use super::selection::{Search, example, modelled, without_stored_results};
 use super::{CliError, print, warn};
+use crate::bugs::Known;
 use crate::explorer::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
 use crate::explorer::manual;
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
 use crate::registry::{Registry, UnknownName, matches};
+use crate::route::bugs_named;
 
 #[derive(Debug, Args)]
 #[command(after_help = "\
@@ -24,7 +26,7 @@ pub(super) struct Arguments {
     /// The directory to write; it must be new, empty or an earlier gallery
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     out: PathBuf,
-    /// Only the findings, trace ids or configurations that match; any other configuration is searched [default: all]
+    /// Only the KIPs, Jira ids, findings, trace ids or configurations that match; any other configuration is searched [default: all]
     #[arg(value_name = "GLOB")]
     globs: Vec<String>,
     #[command(flatten, next_help_heading = "Question")]
@@ -48,13 +50,27 @@ impl Arguments {
         Ok(0)
     }
 
+    /// The arguments, with each bug under its own name, or under its configuration's if the flags change that.
+    fn arguments(&self, registry: &Registry) -> Result<Vec<String>, CliError> {
+        let mut all = Vec::new();
+        for argument in &self.globs {
+            let bugs = modelled(argument, bugs_named(argument, registry), registry)?;
+            all.extend(bugs.is_empty().then(|| argument.clone()));
+            for name in bugs.into_iter().map(Known::name) {
+                all.push(example(&name).filter(|_| self.overrides.change_keys()).map_or(name, |one| one.configuration));
+            }
+        }
+        Ok(all)
+    }
+
     fn select(&self, registry: &Registry) -> Result<Vec<Counterexample>, CliError> {
         let mut stored = counterexamples(registry);
         let selects = |entry: &Counterexample, globs: &[String]| {
             globs.iter().any(|glob| matches(glob, &entry.name) || matches(glob, &entry.configuration))
         };
         let (mut globs, mut names) = (Vec::new(), Vec::new());
-        for glob in &self.globs {
+        let arguments = self.arguments(registry)?;
+        for glob in &arguments {
             let expanded = registry.expand(glob);
             if !self.overrides.change_keys() && stored.iter().any(|entry| selects(entry, &expanded)) {
                 globs.extend(expanded);

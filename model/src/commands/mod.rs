@@ -15,6 +15,7 @@ mod hunt;
 pub(crate) mod limits;
 mod listings;
 pub(crate) mod measure;
+mod named_bugs;
 mod overrides;
 pub(crate) mod parser;
 mod reports;

@@ -1,5 +1,6 @@
 //! The program's parser. The public argument structs cannot gain fields, so it wraps them and adds the newer flags.
 
+use std::fmt::Write;
 use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
@@ -16,9 +17,11 @@ use crate::registry::shipped::Shipped;
 
 const EXAMPLES: &str = "\
 Examples:
-  fencepost-model check 'replication/kafka-4.4/*'
+  fencepost-model check KIP-279
   fencepost-model show lost-ack
   fencepost-model findings --release 3.9.1";
+
+const FOR_CONTRIBUTORS: [&str; 3] = ["export", "simulate", "audit"];
 
 const EXIT_CODES: &str = "\
 Exit codes: 0 all as expected, 1 a property or a trace is not as expected,
@@ -41,16 +44,18 @@ enum Command {
     /// Explores every state of each configuration and finds the shortest counterexample of each violated property. Fails
     /// if a state count, a violation or a counterexample's length differs from the matrix of expected verdicts.
     ///
+    /// The name of a KIP or a Jira issue compares the designs with and without its fix.
+    ///
     /// A configuration that is changed, or is not in the list, fails if any property is violated, or if it has
     /// neither a fault nor client activity, such as a write.
     Check(Box<check::Arguments>),
+    /// Print a counterexample or a stored trace as steps, a diagram or YAML
+    Show(show::Arguments),
     /// Browse counterexamples in Stateright's explorer
     ///
     /// Without arguments, serves an index of the known counterexamples. Otherwise prints the URL of the last state of a
     /// finding, a trace or the shortest counterexample. Serves until Ctrl-C.
     Explore(explore::Arguments),
-    /// Print a counterexample or a stored trace as steps, a diagram or YAML
-    Show(show::Arguments),
     /// List the bugs found in Kafka that apply to a release and to your settings
     Findings(findings::Arguments),
     /// Look for violations in a variant, without naming any bounds
@@ -95,7 +100,28 @@ fn protocols() -> String {
 /// The description of all commands and flags.
 #[must_use]
 pub fn command() -> clap::Command {
-    Program::command()
+    grouped(Program::command())
+}
+
+/// Lists the contributors' commands under a heading of their own, which clap does only for flags.
+fn grouped(command: clap::Command) -> clap::Command {
+    let (heading, literal) = (*command.get_styles().get_header(), *command.get_styles().get_literal());
+    let list = |title: &str, for_contributors: bool| {
+        let mut text = format!("{heading}{title}:{heading:#}\n");
+        for one in command.get_subcommands().filter(|one| !one.is_hide_set()) {
+            if FOR_CONTRIBUTORS.contains(&one.get_name()) == for_contributors {
+                let about = one.get_about().expect("every command has a description");
+                let _ = writeln!(text, "  {literal}{:11}{literal:#}  {about}", one.get_name());
+            }
+        }
+        text
+    };
+    let template = format!(
+        "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{}\n{}\n{heading}Options:{heading:#}\n{{options}}{{after-help}}",
+        list("Commands", false),
+        list("For contributors", true)
+    );
+    command.help_template(template)
 }
 
 /// A program without Kafka's protocols gets its own name, and no examples about them.
@@ -107,12 +133,13 @@ fn command_for(registry: &Registry) -> clap::Command {
     OTHER_PROGRAM
         .get_or_init(|| started_as.file_stem().map_or(PROGRAM.into(), |name| name.to_string_lossy()).into_owned());
     let protocols: Vec<_> = registry.protocols.iter().map(|entry| entry.name).collect();
-    command()
+    let own = Program::command()
         .name(program())
         .about(format!("Model-checks {} and shows counterexamples.", protocols.join(", ")))
         .after_help(EXIT_CODES)
         .mut_subcommands(|subcommand| subcommand.after_help(None::<&str>))
-        .mut_subcommand("findings", |findings| findings.hide(true))
+        .mut_subcommand("findings", |findings| findings.hide(true));
+    grouped(own)
 }
 
 /// Runs the process's command line on these protocols, and prints any error.

@@ -5,11 +5,12 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use fencepost_fixtures::open::{Document, corpus};
+use fencepost_fixtures::variants::history::history;
 
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
 use super::{CliError, warn};
-use crate::bugs::{Known, counterexample};
+use crate::bugs::Known;
 use crate::cause::harm_rank;
 use crate::check::progress::Periodic;
 use crate::check::scope::{Standing, Unviolated};
@@ -20,11 +21,13 @@ use crate::engine::protocol::Tier;
 use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::survey::{Request, Strategy, Survey, ones};
 use crate::explorer::catalogue::Counterexample;
-use crate::findings::{FINDINGS, Finding};
+use crate::findings::Finding;
 use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, Subject, UnknownName};
 use crate::render::check::scope;
 use crate::render::show;
+use crate::render::unmodelled::{mentions, without_steps};
+use crate::route::{Example, bugs_named};
 
 /// `show` and `explore` switch to the symbolic (decision diagram) search after this many states. The state-by-state
 /// search finds most counterexamples before that.
@@ -50,6 +53,16 @@ impl Selection {
     ) -> Result<Self, CliError> {
         if let Some(document) = stored(name, violates, overrides, registry)? {
             return Self::of_trace(Path::new(name), &document, None, registry);
+        }
+        if let Some(Example { configuration, property, path, .. }) = example(name) {
+            if path.is_some() && violates.is_none() && overrides.is_empty() {
+                return Ok(Self {
+                    subject: registry.resolve(&configuration)?,
+                    path,
+                    property: Some(property.to_owned()),
+                });
+            }
+            return Self::named(&configuration, violates.or(Some(property)), overrides, search, registry);
         }
         let finding = registry.finding(name.split(':').next().unwrap_or(name));
         let configuration = overrides.name(registry.unaliased(name), registry)?;
@@ -85,27 +98,45 @@ impl Selection {
     }
 }
 
-/// The bug with this name, unless the name already means a configuration, a modelled finding, a file or a trace.
-pub(super) fn known(name: &str, registry: &Registry) -> Option<Known> {
-    let has_findings = FINDINGS.iter().any(|finding| registry.finding(finding.name).is_some());
-    if !has_findings || registry.finding(name).is_some() || Path::new(name).is_file() {
-        return None;
-    }
-    Known::named(name)
+/// The bugs with this name, unless it already means a modelled finding or a file.
+pub(super) fn known(name: &str, registry: &Registry) -> Vec<Known> {
+    if registry.finding(name).is_some() || Path::new(name).is_file() { Vec::new() } else { bugs_named(name, registry) }
 }
 
-/// The name and the property that select the bug's counterexample, if a model has one.
-pub(super) fn steps_of(bug: Known) -> Option<(String, Option<String>)> {
+/// The name under which [`Selection::named`] finds the bug's counterexample, if a model has one.
+pub(super) fn steps_of(bug: Known) -> Option<String> {
     match bug {
-        Known::Finding(finding) if !finding.path.is_empty() => Some((finding.name.to_owned(), None)),
-        Known::Fixed(bug) => counterexample(bug, None).map(|(name, property)| (name, Some(property.to_owned()))),
+        Known::Finding(finding) if !finding.path.is_empty() => Some(bug.name()),
+        Known::Fixed(fixed) => Example::of(fixed).map(|_| bug.name()),
         Known::Finding(_) | Known::Limit(..) => None,
     }
 }
 
-pub(super) fn without_steps(bug: Known) -> CliError {
-    let name = bug.name();
-    CliError::invalid(format!("no model has stored steps for {name}; `{} show {name}` describes it", program()))
+/// Those of the bugs that a model shows, after a warning about each other one. An error if the name means a bug, a KIP or
+/// a Jira issue, and there are none.
+pub(super) fn modelled(name: &str, mut bugs: Vec<Known>, registry: &Registry) -> Result<Vec<Known>, CliError> {
+    let others: Vec<_> = bugs.extract_if(.., |bug| steps_of(*bug).is_none()).collect();
+    if bugs.is_empty()
+        && let Some(message) = others.first().map(|bug| without_steps(*bug)).or_else(|| mentions(name, registry))
+    {
+        return Err(CliError::invalid(message));
+    }
+    for bug in others {
+        warn(&without_steps(bug));
+    }
+    Ok(bugs)
+}
+
+/// The counterexample of the bug in Kafka's history that has this id.
+pub(super) fn example(id: &str) -> Option<Example> {
+    history().bugs.iter().find(|bug| bug.id == id && !Path::new(id).is_file()).and_then(Example::of)
+}
+
+/// Tells the user about the bugs of a name that the command leaves out.
+pub(super) fn mention_others(name: &str, others: &[Known], command: &str) {
+    for bug in others {
+        warn(&format!("{name} has another bug: {}. See `{} {command} {}`", bug.title(), program(), bug.name()));
+    }
 }
 
 /// True for the finding's own shortest path.
@@ -142,7 +173,9 @@ pub(super) fn stored(
 fn misspelled(name: &str, registry: &Registry) -> Option<CliError> {
     let registered = |id: &&str| registry.protocols.iter().any(|entry| id.split('/').next() == Some(entry.name));
     let findings = Finding::all().filter(|finding| registered(&finding.notes.protocol)).map(|finding| finding.name);
-    let others = findings.chain(corpus::ids().filter(registered)).map(str::to_owned);
+    let bugs = history().bugs.iter().filter(|bug| registered(&bug.protocol.as_str()));
+    let ids = bugs.flat_map(|bug| bug.names.iter().chain([&bug.id])).map(String::as_str);
+    let others = findings.chain(ids).chain(corpus::ids().filter(registered)).map(str::to_owned);
     let known = others.chain(registry.subjects().map(|subject| subject.name().to_owned()));
     let unknown = UnknownName::new("configuration, finding or trace", name, known);
     let is_configuration =

@@ -8,8 +8,7 @@ use clap::{Args, ValueEnum};
 use super::limits::LimitArgs;
 use super::overrides::{Overrides, optional_with_file};
 use super::selection::{self, Search, Selection, is_stored};
-use super::{CliError, print};
-use crate::bugs::Known;
+use super::{CliError, print, warn};
 use crate::cause::{Cause, Mistake, Told, known_cause, stored_cause};
 use crate::check::scope::Unviolated;
 use crate::engine::path::Indices;
@@ -22,6 +21,8 @@ use crate::render::bug::description;
 use crate::render::check::scope;
 use crate::render::show::{self, Format};
 use crate::render::steps::{self, Detail};
+use crate::render::unmodelled::{mentions, without_steps};
+use crate::route::{Example, lead_named, why_untraced};
 
 /// Arguments of `show`.
 #[derive(Debug, Args)]
@@ -48,6 +49,7 @@ pub struct ShowArgs {
     mut_arg("what", optional_with_file),
     after_help = "\
 Examples:
+  fencepost-model show KIP-279
   fencepost-model show lost-ack
   fencepost-model show lost-ack --format svg > lost-ack.svg
   fencepost-model show replication/kafka-4.4/skipped-epoch
@@ -55,7 +57,7 @@ Examples:
   fencepost-model show late-commit.yaml --format mermaid"
 )]
 pub(super) struct Arguments {
-    /// A finding, a bug that Kafka has fixed, a trace id, a trace file, or a configuration
+    /// A KIP, a Jira id, a finding, a trace id, a trace file, or a configuration
     #[arg(value_name = "NAME|FILE")]
     what: String,
     /// Show the shortest violation of this property; without it, a configuration's violations are listed
@@ -98,14 +100,35 @@ pub(super) fn run(args: &ShowArgs, registry: &Registry) -> Result<u8, CliError> 
 }
 
 impl Arguments {
-    pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
-        if let Some(bug) = selection::known(&self.what, registry) {
-            let Some((name, property)) = selection::steps_of(bug) else {
-                return self.describe(bug, registry);
+    pub(super) fn run(self, registry: &Registry) -> Result<u8, CliError> {
+        let bugs = selection::known(&self.what, registry);
+        if bugs.is_empty() {
+            return match mentions(&self.what, registry) {
+                Some(text) => self.describe(&text, text.clone()),
+                None => self.show(&self.what, registry),
             };
-            (self.what, self.violates) = (name, self.violates.or(property));
         }
-        let (name, violates) = (self.what.as_str(), self.violates.as_deref());
+        // A picture holds one bug.
+        let shows_all = matches!(self.format, Output::Text | Output::Yaml) && lead_named(&self.what).is_none();
+        let ((shown, others), mut code) = (bugs.split_at(if shows_all { bugs.len() } else { 1 }), 0);
+        for (index, bug) in shown.iter().enumerate() {
+            if index > 0 {
+                print(if self.format == Output::Yaml { "---\n" } else { "\n" })?;
+            }
+            code = code.max(match selection::steps_of(*bug) {
+                Some(name) => self.show(&name, registry)?,
+                None => self.describe(
+                    &(description(*bug, registry) + "No model has stored steps for it.\n"),
+                    without_steps(*bug),
+                )?,
+            });
+        }
+        selection::mention_others(&self.what, others, "show");
+        Ok(code)
+    }
+
+    fn show(&self, name: &str, registry: &Registry) -> Result<u8, CliError> {
+        let violates = self.violates.as_deref();
         // This also works for a trace that has no path in the model.
         if self.format == Output::Yaml
             && let Some(document) = selection::stored(name, violates, &self.overrides, registry)?
@@ -119,6 +142,11 @@ impl Arguments {
         let is_unchanged =
             |finding: &&Finding| path.as_ref().is_some_and(|path| is_stored(finding, subject.as_ref(), path));
         let finding = registry.finding(name).filter(is_unchanged);
+        let example = selection::example(name).filter(|_| violates.is_none() && self.overrides.is_empty());
+        let cause = finding.map(Cause::Finding).or_else(|| example.as_ref().map(Example::cause));
+        if self.format == Output::Yaml && cause.is_some() {
+            why_untraced(finding.map_or(name, |finding| finding.name)).inspect(|why| warn(why));
+        }
         // A finding's trace stays its shortest path.
         if self.format != Output::Yaml
             && let Some((configuration, story)) = finding.map(Finding::story)
@@ -130,8 +158,11 @@ impl Arguments {
             (_, None, Some(_)) => return Ok(1),
             (Output::Text, None, None) => violations(subject, &search, registry)?,
             (Output::Text, Some(path), property) => {
-                let mistake = property.and_then(|property| mistake(registry, subject, path, property, finding));
-                steps::text(subject, path, property, detail, mistake.as_ref()).map_err(RenderError::Path)?
+                let mistake = property.and_then(|property| mistake(registry, subject, path, property, cause));
+                let title =
+                    example.map(|Example { bug, .. }| format!("{}: {}\nIn {}:\n", bug.id, bug.title, subject.name()));
+                title.unwrap_or_default()
+                    + &steps::text(subject, path, property, detail, mistake.as_ref()).map_err(RenderError::Path)?
             }
             (Output::Mermaid, Some(path), _) => subject.mermaid(path).map_err(RenderError::Path)?,
             (Output::Svg, Some(path), property) => {
@@ -147,11 +178,12 @@ impl Arguments {
         Ok(0)
     }
 
-    fn describe(&self, bug: Known, registry: &Registry) -> Result<u8, CliError> {
+    /// Prints `text` in place of steps, unless the flags need steps.
+    fn describe(&self, text: &str, error: String) -> Result<u8, CliError> {
         if self.format != Output::Text || self.violates.is_some() || !self.overrides.is_empty() {
-            return Err(selection::without_steps(bug));
+            return Err(CliError::invalid(error));
         }
-        print(description(bug, registry) + "No model has stored steps for it.\n")?;
+        print(text)?;
         Ok(0)
     }
 }
@@ -162,11 +194,11 @@ fn mistake(
     subject: &dyn Subject,
     path: &Indices,
     property: &str,
-    finding: Option<&'static Finding>,
+    cause: Option<Cause>,
 ) -> Option<Mistake> {
     let story = subject.story(path).filter(|story| story.has_pictures() && story.verdict(property).is_some())?;
     let cause = match registry.find(subject.name()) {
-        _ if finding.is_some() => finding.map(Cause::Finding),
+        _ if cause.is_some() => cause,
         Ok(_) => stored_cause(subject.name(), property),
         Err(_) => known_cause(registry, subject, subject.find_property(property).ok()?, path),
     };

@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use fencepost_fixtures::open::{Document, corpus};
 use fencepost_fixtures::trace::Origin;
+use fencepost_fixtures::variants::bug_names::normalized;
+use fencepost_fixtures::variants::history::history;
 use serde::Serialize;
 
 use crate::cause::{Cause, known_cause, stored_cause};
@@ -16,12 +18,14 @@ use crate::matrix::Matrix;
 use crate::registry::names::{Name, trace_id_prefix};
 use crate::registry::{Registry, RenderError, Subject, variant_of_release};
 use crate::render::show;
+use crate::route::Example;
 
 /// A section of the index.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(super) enum Group {
     Own,
     Finding,
+    History,
     LatestRelease,
     Design,
     Mutant,
@@ -96,6 +100,7 @@ pub(crate) fn counterexamples(registry: &Registry) -> Vec<Counterexample> {
             all.push(one);
         }
     }
+    all.extend(history().bugs.iter().filter_map(|bug| Counterexample::historic(&Example::of(bug)?, registry)));
     all.sort_by_key(|one| (one.group, one.finding.map(Finding::rank)));
     all
 }
@@ -157,6 +162,21 @@ impl Counterexample {
             subject,
             finding,
         }
+    }
+
+    /// The page of a bug in Kafka's history. Returns `None` if the registry lacks its model.
+    pub(crate) fn historic(example: &Example, registry: &Registry) -> Option<Self> {
+        let (bug, subject) = (example.bug, registry.resolve(&example.configuration).ok()?);
+        Some(Self {
+            slug: normalized(&bug.id),
+            bug: bug.id.clone(),
+            group: Group::History,
+            title: format!("{}: {}", bug.id, bug.title),
+            cites: bug.names.iter().filter(|name| !bug.title.contains(*name)).cloned().collect(),
+            cause: Some(example.cause()),
+            path: example.path.clone(),
+            ..Self::new(bug.id.clone(), subject, example.property, None)
+        })
     }
 
     /// A violation of the property with this index in a user's own configuration.

@@ -8,9 +8,12 @@ use serde::Serialize;
 use super::catalogue::{Counterexample, Group};
 use super::manual;
 use crate::bugs::Presence;
+use crate::cause::Cause;
 use crate::findings::Finding;
+use crate::registry::Registry;
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
+use crate::route::{self, Design, bugs_named, designs};
 
 #[derive(Serialize)]
 pub(super) struct Bug<'a> {
@@ -29,6 +32,30 @@ pub(super) struct Bug<'a> {
     releases: Vec<String>,
     /// The first one is the row's main link. A finding that no model shows has none.
     counterexamples: Vec<&'a Counterexample>,
+}
+
+/// A row of the overview that `check` prints.
+#[derive(Serialize)]
+pub(super) struct Summary<'a> {
+    label: &'a str,
+    releases: String,
+    harm: &'a str,
+    show: &'a str,
+    slug: &'a str,
+}
+
+/// Each protocol's question, with those of its rows that have a page.
+pub(super) fn overview<'a>(entries: &'a [Counterexample], registry: &Registry) -> Vec<(&'a str, Vec<Summary<'a>>)> {
+    let row = |Design { label, evidence: [configuration, _], harm, show }: &'a Design| {
+        let name = bugs_named(show, registry).first()?.name();
+        let page = entries.iter().find(|entry| entry.name == name)?;
+        Some(Summary { label, releases: route::releases_of(configuration)?, harm, show, slug: &page.slug })
+    };
+    let all = designs()
+        .overview
+        .iter()
+        .map(|(question, rows)| (question.as_str(), rows.iter().filter_map(row).collect::<Vec<_>>()));
+    all.filter(|(_, rows)| !rows.is_empty()).collect()
 }
 
 /// The choices of the filter, the latest first.
@@ -53,6 +80,9 @@ fn releases_of(finding: &Finding, all: &[KafkaRelease]) -> Vec<String> {
 
 /// The releases that a design stands for. A mutant has those of the Kafka bug that it models.
 fn releases_of_design(entry: &Counterexample, all: &[KafkaRelease]) -> Vec<String> {
+    if let Some(bug) = entry.cause.as_ref().and_then(Cause::kafka_bug) {
+        return all.iter().filter(|release| bug.affects(**release)).map(ToString::to_string).collect();
+    }
     let name = Name::of(entry.configuration.split(':').next().unwrap_or_default());
     let variants = Shipped::named(name.protocol).map(|shipped| (shipped.variants)()).unwrap_or_default();
     let is_in = |release: KafkaRelease| match name.mutant {

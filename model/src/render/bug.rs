@@ -5,10 +5,12 @@ use std::fmt::Write;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::check::paragraph;
-use crate::bugs::{Known, Presence, counterexample, in_words, lines, runs};
+use super::unmodelled::instead;
+use crate::bugs::{Known, Presence, in_words, lines, runs};
 use crate::engine::program;
 use crate::findings::Finding;
 use crate::registry::Registry;
+use crate::route::Example;
 use crate::settings::Effect;
 
 /// The words that introduce the conditions with each effect, and those that join them.
@@ -67,13 +69,25 @@ fn of_finding(finding: &'static Finding, registry: &Registry) -> (Vec<String>, V
 
 fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
     let mut facts = Vec::from_iter((!bug.impact.is_empty()).then(|| format!("Impact: {}.", bug.impact)));
-    let fixed = if bug.fixed.is_empty() { "no release".to_owned() } else { bug.fixes_after(bug.since) };
+    let fixed = match bug.fixed[..] {
+        [] => "no release".to_owned(),
+        [only] => only.to_string(),
+        _ => bug.fixes_after(bug.since),
+    };
     facts.push(format!("Since {}. Fixed in {fixed}. {}", bug.since, bug.advice.as_deref().unwrap_or_default()));
     facts.extend(bug.returns_if.iter().map(|condition| format!("It returns if {condition}.")));
     facts.extend(bug.unconfirmed.iter().map(|why| format!("The range of releases is not confirmed: {why}")));
-    let show = counterexample(bug, None).map(|_| format!("{} show {}", program(), bug.id.replace(' ', "-")));
-    facts.extend(show.is_none().then(|| "No model has a counterexample for it.".to_owned()));
-    (facts, Vec::from_iter(show))
+    facts.extend(bug.mistake.iter().map(|mistake| format!("Cause: {mistake}")));
+    let is_sibling =
+        |other: &&Bug| other.id != bug.id && other.names.iter().any(|name| *name == bug.id || bug.names.contains(name));
+    facts.extend(
+        history().bugs.iter().filter(is_sibling).map(|other| format!("See also {}: {}.", other.id, other.title)),
+    );
+    if Example::of(bug).is_none() {
+        facts.push(format!("No model has a counterexample for it. {}", instead(Known::Fixed(bug))));
+        return (facts, Vec::new());
+    }
+    (facts, ["show", "check"].map(|command| format!("{} {command} {}", program(), bug.id.replace(' ', "-"))).into())
 }
 
 /// Its kind, its root cause, and the findings that share it.

@@ -4,5 +4,6 @@ pub(crate) mod bug;
 pub(crate) mod check;
 pub mod show;
 pub(crate) mod steps;
+pub(crate) mod unmodelled;
 
 pub use crate::drawing::diagram;

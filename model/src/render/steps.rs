@@ -64,6 +64,7 @@ pub(crate) fn text(
         let harm = story.explain(steps, violation);
         if let Some(mistake) = mistake.filter(|mistake| mistake.why != harm) {
             text += &paragraph(&format!("{} {}", mistake.heading(), mistake.why));
+            text.extend(mistake.instead.as_deref().map(paragraph));
         }
         text += &paragraph(&harm);
     }

@@ -26,7 +26,7 @@ fn flat(text: &str) -> String {
 #[test]
 fn an_enabled_fault_that_never_occurs_is_a_warning_in_every_format() {
     let folder = Folder::new();
-    for format in ["summary", "table"] {
+    for format in ["summary --verbose", "table"] {
         let check = format!("check {NEVER_UNCLEAN} --format {format} --json r.json --junit j --markdown m");
         expect(&folder, &check, 0, &[WARNING, "Did not occur: unclean elections"]);
     }

@@ -24,6 +24,7 @@ mod program;
 mod questions;
 mod releases;
 mod resend;
+mod route;
 mod scope;
 mod show;
 mod starter;

@@ -2,14 +2,26 @@
 
 use std::fmt::Write;
 
+use fencepost_fixtures::variants::bug_names::resolve;
 use indexmap::IndexMap;
 
 use super::assessment::Assessment;
-use crate::bugs::{Known, Match};
+use crate::bugs::{Known, Match, search};
 use crate::engine::program;
 use crate::registry::Registry;
 use crate::render::bug::description;
 use crate::render::check::paragraph;
+use crate::route::lead_named;
+
+/// The bugs that `text` names, and unless it is one bug's own name, those that have its words.
+pub(super) fn matches(text: &str) -> Vec<Match> {
+    if let Some(bug) = lead_named(text) {
+        return vec![Match { bug, symptom: None }];
+    }
+    let named = resolve(text, []);
+    let others = search(text).into_iter().filter(|found| !named.contains(&found.bug.name().as_str()));
+    named.iter().filter_map(|name| Some(Match { bug: Known::named(name)?, symptom: None })).chain(others).collect()
+}
 
 /// Describes the one match, or lists several. `assessments` are empty unless the user gave a release or settings.
 pub(super) fn report(matches: &[Match], assessments: &[Assessment], is_full: bool, registry: &Registry) -> String {

@@ -18,7 +18,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 use self::assessment::{Assessment, Bound, Given};
 use super::limits::CUT_SHORT;
 use super::{CliError, print, warn};
-use crate::bugs::{Known, Match, search};
+use crate::bugs::{Known, Match};
 use crate::engine::keys::About;
 use crate::findings::Finding;
 use crate::registry::custom::{Question, key_and_value};
@@ -126,7 +126,7 @@ impl Arguments {
             let bytes = read(Path::new("-")).map_err(|source| CliError::File { path: "-".into(), source })?;
             text = String::from_utf8_lossy(&bytes).into_owned();
         }
-        let matches = Known::named(&text).map_or_else(|| search(&text), |bug| vec![Match { bug, symptom: None }]);
+        let matches = lookup::matches(&text);
         if matches.is_empty() && !self.words.is_empty() {
             let is_name = !text.is_empty() && !text.contains(char::is_whitespace);
             let message = match KafkaRelease::named(&text) {

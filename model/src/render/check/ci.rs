@@ -76,7 +76,9 @@ pub(crate) fn markdown(outcome: &Outcome, program: &str) -> String {
     let notes = notes.into_iter().filter(|(kind, _)| conclusion.exit_code() == 0 && has(kind));
     let heading: Vec<_> = std::iter::once(result(&conclusion)).chain(notes.map(|(_, note)| note)).collect();
     let mut out = format!("## Model check: {}\n\n", heading.join("; "));
-    code_block(&mut out, &summary::text(outcome, program));
+    // A report is read later, when nobody can add --verbose.
+    let view = summary::View { verbose: true, ..summary::View::default() };
+    code_block(&mut out, &summary::text(outcome, &view, program));
     for run in &outcome.runs {
         let details = explained.unexpected(outcome, run, program).concat();
         if out.len() + details.len() > MARKDOWN_BYTES {

@@ -185,14 +185,21 @@ pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
 /// The bounds of a finished run, the properties that it did not violate, and what it left out.
 pub(super) fn scope(outcome: &Outcome, run: &Run) -> String {
     let Some(unviolated) = &run.unviolated else { return String::new() };
-    let (summary, violations) = outcome.verdicts(run).split_first().expect("every run has a summary");
     let bounds = run.bounds.iter().filter(|key| is_on(&key.value));
     let rest = (!run.bounds.is_empty()).then(|| "all others 0, false or none".to_owned());
     let mut out = list("Bounds", bounds.map(|key| format!("{}={}", key.name, text(&key.value))).chain(rest));
     out += &scope::faults(unviolated);
     let held = if unviolated.sampled { "Not violated" } else { "Holds" };
     out += &scope::names(run.subject.as_ref(), held, unviolated.throughout());
-    out += &scope::gaps(run.subject.as_ref(), unviolated);
+    out += &scope::names(run.subject.as_ref(), "Not exercised", unviolated.not_exercised.iter().copied());
+    out + &caveats(outcome, run)
+}
+
+/// The conditions that a finished run left, and its warnings.
+pub(super) fn caveats(outcome: &Outcome, run: &Run) -> String {
+    let Some(unviolated) = &run.unviolated else { return String::new() };
+    let (summary, violations) = outcome.verdicts(run).split_first().expect("every run has a summary");
+    let mut out = scope::unchecked(run.subject.as_ref(), unviolated);
     if run.decider == (Decider::Symbolic { other_count: true }) {
         out +=
             &paragraph("A step that reads two actors violates a property, so --engine fencepost counts more states.");

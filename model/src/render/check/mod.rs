@@ -1,7 +1,9 @@
 //! The result of `check` in each of its formats.
 
 pub(crate) mod ci;
+mod comparison;
 mod explanation;
+mod overview;
 pub(crate) mod scope;
 mod single;
 pub(crate) mod summary;

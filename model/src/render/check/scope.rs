@@ -25,7 +25,12 @@ pub(crate) fn names(subject: &dyn Subject, title: &str, ids: impl IntoIterator<I
 
 /// The properties that were not exercised, and those that were switched off in some states.
 pub(crate) fn gaps(subject: &dyn Subject, rest: &Unviolated) -> String {
-    let mut out = names(subject, "Not exercised", rest.not_exercised.iter().copied());
+    names(subject, "Not exercised", rest.not_exercised.iter().copied()) + &unchecked(subject, rest)
+}
+
+/// The properties that were switched off in some states.
+pub(super) fn unchecked(subject: &dyn Subject, rest: &Unviolated) -> String {
+    let mut out = String::new();
     for left in &rest.unchecked {
         out += &names(subject, &format!("Not checked {}", left.when), left.properties.iter().copied());
     }

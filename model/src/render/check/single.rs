@@ -2,17 +2,20 @@
 
 use std::fmt::Write;
 
-use super::explanation::{commands, headline, scope, title, unexpected, verdict_line};
+use fencepost_fixtures::program::printable;
+
+use super::explanation::{caveats, commands, headline, scope, title, unexpected, verdict_line};
 use super::{COLUMNS, paragraph};
 use crate::cause::{Cause, harm_rank};
 use crate::check::outcome::{Outcome, Run};
+use crate::check::scope::Unviolated;
 use crate::check::verdict::{Answer, Verdict};
 
 /// A counterexample keeps at least this many of its last steps, even if the summary then exceeds its lines.
 const LEAST_STEPS: usize = 5;
 
 /// Uses at most `lines` lines where it can, by leaving out the first steps of a long counterexample.
-pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) -> String {
+pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize, verbose: bool) -> String {
     let (summary, violations) = outcome.verdicts(run).split_first().expect("every run has a summary");
     let mut violations: Vec<_> = violations.iter().collect();
     violations.sort_by_key(|verdict| (verdict.as_expected, harm_rank(run.protocol, &verdict.property)));
@@ -20,7 +23,8 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
     if run.unviolated.is_none() && violations.is_empty() {
         return problems;
     }
-    let mut head = format!("{}\n{}", title(run), verdict_line(outcome, run));
+    let mut head =
+        if verbose { format!("{}\n{}", title(run), verdict_line(outcome, run)) } else { brief(outcome, run) };
     head.extend(problems.split_inclusive('\n').skip(1));
     for verdict in &violations {
         let line = match verdict.found {
@@ -31,18 +35,10 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
             }
             _ => headline(run, verdict),
         };
-        let _ = match run.causes.get(verdict.property.as_str()) {
-            Some(Cause::Finding(finding)) => writeln!(head, "    {line}: finding {}", finding.name),
-            Some(Cause::FixedInKafka(bug, _)) => writeln!(head, "    {line}: Kafka bug {}", bug.label()),
-            Some(Cause::Limit(limit)) => match limit.finding() {
-                Some(finding) => writeln!(head, "    {line}: finding {}", finding.name),
-                None => writeln!(head, "    {line}: a known limit"),
-            },
-            Some(Cause::Permitted(_)) => writeln!(head, "    {line}: permitted by the settings"),
-            _ => writeln!(head, "    {line}"),
-        };
+        let _ =
+            writeln!(head, "    {line}{}", cause(run, verdict).map(|cause| format!(": {cause}")).unwrap_or_default());
     }
-    head += &scope(outcome, run);
+    head += &if verbose { scope(outcome, run) } else { caveats(outcome, run) };
     match violations.into_iter().find(|verdict| !verdict.as_expected && verdict.path.is_some()) {
         Some(worst) => {
             let tail = commands(run, worst, program);
@@ -50,6 +46,27 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize) ->
             head + &counterexample(run, worst, room) + &tail
         }
         None => head,
+    }
+}
+
+/// The result in two lines.
+fn brief(outcome: &Outcome, run: &Run) -> String {
+    let passes = outcome.unexpected(run).next().is_none() && run.missing_evidence.is_none();
+    let counts = run.unviolated.as_ref().map(Unviolated::caveat).filter(|counts| !counts.is_empty());
+    let counts = counts.map(|counts| format!("Properties: {counts}.")).unwrap_or_default();
+    let name = run.file.as_ref().map_or_else(|| title(run), |file| printable(&file.display().to_string()));
+    format!("{:6}{name}\n{}", if passes { "ok" } else { "FAIL" }, paragraph(&(verdict_line(outcome, run) + &counts)))
+}
+
+/// A violation's known cause in a few words.
+pub(super) fn cause(run: &Run, verdict: &Verdict) -> Option<String> {
+    let cause = run.causes.get(verdict.property.as_str())?;
+    match (cause, cause.reported_finding()) {
+        (_, Some(finding)) => Some(format!("finding {}", finding.name)),
+        (Cause::FixedInKafka(bug, _), _) => Some(format!("Kafka bug {}", bug.label())),
+        (Cause::Limit(_), _) => Some("a known limit".to_owned()),
+        (Cause::Permitted(_), _) => Some("permitted by the settings".to_owned()),
+        _ => None,
     }
 }
 

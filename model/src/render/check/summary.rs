@@ -4,34 +4,65 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::Bug;
+use indexmap::IndexMap;
 
-use super::explanation::{headline, warnings};
+use super::explanation::headline;
 use super::table::{notices, totals};
-use super::{COLUMNS, single, wrapped};
+use super::{COLUMNS, comparison, overview, paragraph, single, wrapped};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::verdict::{Answer, Verdict};
+use crate::drawing::canvas::wrap;
 use crate::findings::FINDINGS;
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
 use crate::registry::variant_of_release;
+use crate::route::designs;
 
 const LINES: usize = 50;
+/// A check of more configurations than this lists them by protocol, except for those that the user named.
+const FEW: usize = 12;
 
-pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
-    // A user who names one configuration, or changes one, gets its whole result.
-    let (detailed, runs): (Vec<_>, Vec<_>) = outcome.runs.iter().partition(|run| run.own || outcome.runs.len() == 1);
-    let problems = problems(outcome, &runs, program);
-    let warnings: String = runs.iter().map(|run| warnings(run)).collect();
-    let end = totals(&outcome.report, &outcome.conclusion()) + &next_steps(outcome, program);
+/// What the command line adds to a summary.
+#[derive(Default)]
+pub(crate) struct View {
+    pub(crate) verbose: bool,
+    /// The full names of the configurations that come first.
+    pub(crate) order: Vec<String>,
+    /// The named bugs that the run has shown, each with a sentence about its fix.
+    pub(crate) confirmed: Vec<(&'static Bug, String)>,
+}
+
+pub(crate) fn text(outcome: &Outcome, view: &View, program: &str) -> String {
+    let has_room = outcome.runs.len() <= FEW && outcome.report.stale.is_empty();
+    let (mut few, many): (Vec<_>, Vec<_>) = outcome.runs.iter().partition(|run| run.named || has_room);
+    few.sort_by_key(|run| view.order.iter().position(|name| name == run.subject.name()).unwrap_or(usize::MAX));
+    // A question file has expectations of its own, so it is never a column.
+    let mut tables = comparison::by_bounds(few.iter().copied().filter(|run| run.file.is_none()));
+    tables.retain(|_, runs| runs.len() > 1);
+    let compared: Vec<_> = tables.values().flatten().copied().collect();
+    few.retain(|run| view.verbose || compared.iter().all(|other| !std::ptr::eq(*other, *run)));
+
+    let problems = problems(outcome, &[&compared[..], &many].concat(), program);
+    let overview = overview::rows(outcome).filter(|_| !many.is_empty());
+    let end = totals(&outcome.report, &outcome.conclusion()) + &next_steps(outcome, view, overview.is_some(), program);
     let room = LINES.saturating_sub(problems.lines().count() + end.lines().count()).max(LINES / 6);
     let protocols = |is_brief| -> String {
-        runs.chunk_by(|a, b| a.protocol == b.protocol).map(|runs| protocol(outcome, runs, is_brief)).collect()
+        many.chunk_by(|a, b| a.protocol == b.protocol).map(|runs| protocol(outcome, runs, is_brief)).collect()
     };
-    let protocols = protocols(protocols(false).lines().count() > room);
-    let details = detailed.iter().map(|run| single::text(outcome, run, program, room));
-    let details: Vec<_> = details.filter(|detail| !detail.is_empty()).collect();
-    let assumptions = super::assumptions(&outcome.assumptions);
-    format!("{problems}{}{}{warnings}{assumptions}{end}", details.join("\n"), fit(&protocols, room))
+    let mut out = problems;
+    out.extend(tables.iter().map(|(bounds, runs)| comparison::table(outcome, bounds, runs)));
+    out.extend(few.iter().map(|run| single::text(outcome, run, program, room, view.verbose)));
+    out += &match overview {
+        overview if view.verbose => overview.unwrap_or_default() + &protocols(false),
+        Some(rows) => rows + &overview::rest(outcome),
+        None => fit(&protocols(protocols(false).lines().count() > room), room),
+    };
+    for (bug, result) in &view.confirmed {
+        let title = wrap(&format!("{}: {}", bug.label(), bug.title), COLUMNS).join("\n");
+        let _ = writeln!(out, "{title}\n{}", paragraph(result));
+    }
+    out + &super::assumptions(&outcome.assumptions) + &end
 }
 
 /// Cuts text to the screen's width and to `lines` lines.
@@ -90,6 +121,7 @@ fn protocol(outcome: &Outcome, runs: &[&Run], is_brief: bool) -> String {
     let _ =
         if caught.is_empty() { writeln!(out) } else { writeln!(out, "; {} fail as expected", caught.join(" and ")) };
     out.push_str(&released_violations(outcome, &released, is_brief));
+    out.push_str(&other_designs(outcome, &designs, is_brief));
     out.push_str(&fixed_variant(outcome, &repaired));
     let sampled = runs.iter().filter(|run| run.subject.walks().is_some());
     let sampled: BTreeSet<_> = sampled.map(|run| Name::of(run.subject.name()).bounds.to_owned()).collect();
@@ -134,7 +166,7 @@ fn released_violations(outcome: &Outcome, runs: &[&Run], is_brief: bool) -> Stri
     let (mut listed, mut names, mut out) = (BTreeSet::new(), Vec::new(), String::new());
     let item = |(verdict, steps): &(&Verdict, u64)| {
         let run = runs.iter().find(|run| run.subject.find_property(&verdict.property).is_ok()).expect("a run has it");
-        format!("{} ({steps})", run.property_name(&verdict.property))
+        format!("{} ({steps} steps)", run.property_name(&verdict.property))
     };
     for finding in FINDINGS {
         let shown = finding.properties.iter().filter_map(|id| {
@@ -161,6 +193,23 @@ fn released_violations(outcome: &Outcome, runs: &[&Run], is_brief: bool) -> Stri
     out
 }
 
+/// The properties that each earlier or rejected design violates. The brief form has only the designs.
+fn other_designs(outcome: &Outcome, runs: &[&Run], is_brief: bool) -> String {
+    let mut violated = IndexMap::<_, BTreeSet<_>>::new();
+    for run in runs {
+        for (verdict, _) in violations(outcome, run) {
+            violated
+                .entry(Name::of(run.subject.name()).variant)
+                .or_default()
+                .insert(run.property_name(&verdict.property).to_owned());
+        }
+    }
+    if is_brief && !violated.is_empty() {
+        return wrapped("  Designs that fail:", 4, violated.into_keys().map(str::to_owned));
+    }
+    violated.into_iter().map(|(variant, names)| wrapped(&format!("  {variant} violates"), 6, names)).collect()
+}
+
 fn fixed_variant(outcome: &Outcome, runs: &[&Run]) -> String {
     let finished: Vec<_> = runs.iter().filter(|run| run.unviolated.is_some()).collect();
     match (finished.iter().filter(|run| violations(outcome, run).next().is_some()).count(), finished.len()) {
@@ -174,31 +223,38 @@ fn fixed_variant(outcome: &Outcome, runs: &[&Run]) -> String {
     }
 }
 
-fn next_steps(outcome: &Outcome, program: &str) -> String {
-    let ran = |finding: &&crate::findings::Finding| outcome.runs.iter().any(|run| finding.shows_in(run.subject.name()));
+fn next_steps(outcome: &Outcome, view: &View, has_overview: bool, program: &str) -> String {
     let mut steps = Vec::new();
     if outcome.runs.len() > 1 && outcome.report.cut {
         steps.push("check NAME --walks 10000 --seed 1".to_owned());
     } else if outcome.runs.len() > 1 && outcome.conclusion().exit_code() != 0 {
         steps.push("check NAME".to_owned());
     }
-    steps.extend(FINDINGS.iter().find(ran).map(|finding| format!("show {}", finding.name)));
-    if outcome.runs.len() > 1 {
-        steps.push("explore".to_owned());
+    if has_overview {
+        let kip = designs().comparisons.keys().next().expect("a KIP has a comparison");
+        steps.extend([format!("check {kip}"), format!("show {kip}"), "explore".to_owned()]);
+    } else if view.confirmed.is_empty() {
+        steps.extend(to_show(outcome).map(|arguments| format!("show {arguments}")));
     }
+    steps.extend(view.confirmed.iter().map(|(bug, _)| format!("show {}", bug.id)));
     if !outcome.not_run.is_empty() {
         steps.push("check --all".to_owned());
     }
-    let legend = if outcome.runs.len() > 1 {
-        "Numbers in parentheses are the steps of the shortest counterexample.\n"
-    } else {
-        ""
-    };
     if steps.is_empty() {
         String::new()
     } else {
-        legend.to_owned() + &wrapped("Next:", 6, steps.iter().map(|step| format!("`{program} {step}`")))
+        wrapped("Next:", 6, steps.iter().map(|step| format!("`{program} {step}`")))
     }
+}
+
+/// A finding that the check has run, or else its first expected violation.
+fn to_show(outcome: &Outcome) -> Option<String> {
+    let finding = FINDINGS.iter().find(|finding| outcome.runs.iter().any(|run| finding.shows_in(run.subject.name())));
+    let first = |run: &Run| {
+        let (verdict, _) = violations(outcome, run).find(|(verdict, _)| verdict.as_expected)?;
+        Some(format!("{} --violates {}", run.subject.name(), run.property_name(&verdict.property)))
+    };
+    finding.map(|finding| finding.name.to_owned()).or_else(|| outcome.runs.iter().find_map(first))
 }
 
 fn configurations(count: usize) -> String {

@@ -1,0 +1,68 @@
+# What `check` presents. `src/route/designs.rs` describes the keys.
+
+overview:
+  "Replication: do the replicas keep every acknowledged record?":
+  - label: before KIP-101
+    evidence: [replication/high-watermark/lost-message, P1d]
+    harm: a follower truncates an acknowledged record
+    show: KIP-101
+  - label: KIP-101
+    evidence: [replication/kip-101/fast-fail-over, P3]
+    harm: logs diverge after two quick elections
+    show: KIP-279
+  - label: KIP-279
+    evidence: [replication/kip-279/fast-fail-over, P1c]
+    harm: a follower truncates to match a stale leader
+    show: KIP-320
+  - label: KIP-320, today
+    evidence: [replication/kafka-4.4/skipped-epoch, P1c]
+    harm: a leader trusts a follower's old position
+    show: lost-ack
+  "Compaction: does every consumer see a deletion, and does the tombstone then go?":
+  - label: before KIP-534
+    evidence: [compaction/segment-mtime/late-first-round, S7]
+    harm: a tombstone is removed too early
+    show: KAFKA-4545
+  - label: before KIP-534
+    evidence: [compaction/segment-mtime/rounds-recur-merged, L2]
+    harm: merging segments keeps an expired tombstone
+    show: KAFKA-8522
+  - label: KIP-534, today
+    evidence: [compaction/kafka-4.4/stale-abort-entry, S2]
+    harm: a deleted key comes back
+    show: deleted-key
+  "Offset commits: can the owner, and only the owner, commit?":
+  - label: before KIP-1251
+    evidence: [fencing/kafka-4.2/two-members-two-targets, S4]
+    harm: a rebalance rejects the owner's commit
+    show: KIP-1251
+  - label: KIP-1251
+    evidence: [fencing/kafka-4.3/two-members-two-targets, S3]
+    harm: a former owner's late commit is accepted
+    show: zombie-commit
+
+comparisons:
+  KIP-101:
+    replication/lost-message: [high-watermark, kip-101]
+    replication/power-failure-of-both: [high-watermark, kip-101]
+  KIP-279:
+    replication/fast-fail-over: [kip-101, kip-279, kip-320]
+    replication/disk-away: [future-replica-marked, fixed]
+    replication/epoch-that-the-current-replica-lost: [future-replica-asks-once, fixed]
+    replication/middle-of-a-batch: [batch-base-after-cut, fixed]
+  KIP-320:
+    replication/zombie-follower: [kip-279, kip-320]
+    replication/expected-epoch: [kip-279, kip-320, kip-320-first-try]
+    consumer/lost-suffix: [no-epoch, kip-320, leader-detects]
+    consumer/seek-to-offset: [kip-320, leader-detects, leader-detects-not-after-seek]
+    consumer/look-up-then-seek: [find-offsets, find-offsets-and-cache]
+    consumer/stored-no-policy: [kip-320, seek-to-nearest]
+  KIP-534:
+    compaction/late-first-round: [segment-mtime, kafka-3.9]
+    compaction/rounds-recur-merged: [segment-mtime, kafka-3.9]
+    compaction/markers: [segment-mtime, kafka-3.9, tombstones-only]
+    compaction/frequent-rounds: [kafka-3.9, checkpoint-pair, checkpoint-list, record-header]
+    compaction/altered-retention: [kafka-3.9, checkpoint-list, record-header]
+  KIP-1251:
+    fencing/two-members-two-targets: [kafka-4.0, kafka-4.2, kafka-4.3, revocation-epoch-bumped, revocation-epoch-kept]
+    fencing/one-commit-answer-lost: [kafka-4.2, kafka-4.3, client-exclusion, client-listener]

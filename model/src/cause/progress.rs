@@ -1,0 +1,42 @@
+//! Recognises a change that removes a violation only because the protocol no longer makes progress.
+
+use super::limits;
+use super::{Case, Lab, Repair, repaired};
+use crate::engine::limits::Limits;
+
+/// The limit of each search for a stall.
+const STATES: u64 = 20_000;
+/// The properties about progress that `model/causes` lists under another harm than `stall`, by the start of their ids.
+const PROGRESS_IDS: [&str; 2] = ["L", "P7"];
+
+impl Lab<'_> {
+    /// True if the repair violates a property about progress that both the design and today's Kafka satisfy.
+    pub(super) fn only_stalls(&self, case: &Case, repair: &Repair) -> bool {
+        let mut to_kafka = Repair::all(&case.custom);
+        to_kafka.retain(|other| other.undoes_a_change(&case.custom));
+        let alone = std::slice::from_ref(repair);
+        if matches!(repair, Repair::Mutant(_)) || to_kafka == alone {
+            return false;
+        }
+        let mut stalls = self.stalls(case, alone);
+        for baseline in [&[], &to_kafka[..]] {
+            if !stalls.is_empty() {
+                let usual = self.stalls(case, baseline);
+                stalls.retain(|id| !usual.contains(id));
+            }
+        }
+        !stalls.is_empty()
+    }
+
+    /// The ids of the properties about progress that fail after the repairs.
+    fn stalls(&self, case: &Case, repairs: &[Repair]) -> Vec<&'static str> {
+        let listed = limits::Limits::of(case.custom.protocol).and_then(|file| file.harms.get("stall"));
+        let is_about_progress = |id: &&'static str| {
+            PROGRESS_IDS.iter().any(|start| id.starts_with(start))
+                || listed.into_iter().flatten().any(|name| name == case.custom.subject.property_name(id))
+        };
+        let limits = Limits { states: Some(STATES), ..self.limits.clone() };
+        let violations = self.violations(&repaired(&case.question, repairs), &limits);
+        violations.iter().map(Case::property_id).filter(is_about_progress).collect()
+    }
+}

@@ -1,0 +1,142 @@
+//! Several designs on the same bounds, as a table of properties by design.
+
+use std::fmt::Write;
+
+use indexmap::{IndexMap, IndexSet};
+
+use super::{COLUMNS, paragraph, scope, single};
+use crate::check::outcome::{Outcome, Run};
+use crate::check::scope::Standing;
+use crate::drawing::canvas::wrap;
+use crate::registry::Property;
+use crate::registry::names::Name;
+use crate::registry::shipped::Shipped;
+use crate::route::releases_of;
+
+/// The width of the column of properties.
+const FIRST: usize = 35;
+
+/// Groups the runs by their protocol and bounds.
+pub(super) fn by_bounds<'a>(runs: impl IntoIterator<Item = &'a Run>) -> IndexMap<String, Vec<&'a Run>> {
+    let mut groups = IndexMap::<_, Vec<_>>::new();
+    for run in runs {
+        let parts = Name::of(run.subject.name()).bounds.split(':').filter(|part| !part.starts_with("rule."));
+        groups.entry(format!("{}, {}", run.protocol, parts.collect::<Vec<_>>().join(":"))).or_default().push(run);
+    }
+    groups
+}
+
+/// The variant, and then its mutant and its changed rules.
+fn design(run: &Run) -> Vec<String> {
+    let name = Name::of(run.subject.name());
+    let is_fixed =
+        Shipped::named(name.protocol).is_some_and(|one| one.fixed == name.variant && !one.fixed.starts_with("kafka-"));
+    let rules = name.bounds.split(':').filter_map(|part| part.strip_prefix("rule.")).map(str::to_owned);
+    let variant = if is_fixed { "fixed" } else { name.variant };
+    [variant.to_owned()].into_iter().chain(name.mutant.map(|mutant| format!("+{mutant}"))).chain(rules).collect()
+}
+
+fn cell(outcome: &Outcome, run: &Run, id: &str) -> String {
+    if let Some(verdict) = outcome.verdicts(run).iter().find(|one| one.property == id && one.is_violation()) {
+        return if verdict.path.is_some() { verdict.found.to_string() } else { "fails".to_owned() };
+    }
+    let word = match run.unviolated.as_ref().map(|rest| rest.standing(id)) {
+        None => "cut short",
+        Some(Standing::Holds) => "holds",
+        Some(Standing::Sampled) => "only sampled",
+        Some(Standing::Conditional(_)) => "partly checked",
+        Some(Standing::NotChecked(_)) => "not checked",
+        Some(Standing::NotExercised) => "not exercised",
+    };
+    word.to_owned()
+}
+
+struct Column {
+    heading: Vec<String>,
+    cells: Vec<String>,
+}
+
+impl Column {
+    fn width(&self) -> usize {
+        2 + self.heading.iter().chain(&self.cells).map(String::len).max().unwrap_or(0)
+    }
+}
+
+/// Has a row for each property that some design violates.
+pub(super) fn table(outcome: &Outcome, bounds: &str, runs: &[&Run]) -> String {
+    let mut violated = IndexMap::<_, (Property, &Run)>::new();
+    for run in runs {
+        let fails =
+            |one: &Property| outcome.verdicts(run).iter().any(|own| own.property == one.id && own.is_violation());
+        violated.extend(run.subject.properties().into_iter().filter(fails).map(|one| (one.id, (one, *run))));
+    }
+    let mut labels: Vec<_> = violated.values().map(|(one, run)| (run.property_name(one.id), one.statement)).collect();
+    labels.extend([(if violated.is_empty() { "properties" } else { "other properties" }, ""), ("", "")]);
+    let are_variants = runs.iter().all(|run| design(run).len() == 1);
+    let mut blocks = Vec::<Vec<Column>>::new();
+    for run in runs {
+        let mut column =
+            Column { heading: design(run), cells: violated.keys().map(|id| cell(outcome, run, id)).collect() };
+        column.heading.extend(releases_of(run.subject.name()).filter(|_| are_variants));
+        let others = run.subject.properties().into_iter().filter(|one| !violated.contains_key(one.id));
+        let (hold, open): (Vec<_>, Vec<_>) = others.partition(|one| cell(outcome, run, one.id) == "holds");
+        column.cells.push(format!("{} hold", hold.len()));
+        column.cells.extend((!open.is_empty()).then(|| format!("{} undecided", open.len())));
+        match blocks.last_mut() {
+            Some(block) if FIRST + block.iter().chain([&column]).map(Column::width).sum::<usize>() <= COLUMNS + 2 => {
+                block.push(column)
+            }
+            _ => blocks.push(vec![column]),
+        }
+    }
+    let title = wrap(&format!("{bounds}: {}", runs[0].subject.reason()), COLUMNS).join("\n");
+    let blocks: Vec<_> = blocks.iter().map(|columns| block(&labels, columns)).collect();
+    format!("{title}\n{}{}\n", blocks.join("\n"), notes(outcome, runs))
+}
+
+/// `labels` has each row's name and statement.
+fn block(labels: &[(&str, &str)], columns: &[Column]) -> String {
+    let mut out = String::new();
+    let mut line = |first: &str, text: &dyn Fn(&Column) -> Option<&String>| {
+        let mut line = format!("{first:FIRST$}");
+        for column in columns {
+            let _ = write!(line, "{:1$}", text(column).map_or("", String::as_str), column.width());
+        }
+        if !line.trim().is_empty() {
+            let _ = writeln!(out, "{}", line.trim_end());
+        }
+    };
+    for index in 0..columns.iter().map(|column| column.heading.len()).max().unwrap_or(0) {
+        line("", &|column| column.heading.get(index));
+    }
+    for (index, (name, statement)) in labels.iter().enumerate() {
+        line(&format!("  {name}"), &|column| column.cells.get(index));
+        for words in wrap(statement, COLUMNS - 6) {
+            line(&format!("      {words}"), &|_| None);
+        }
+    }
+    out
+}
+
+/// The known causes in each design, and what the runs left open.
+fn notes(outcome: &Outcome, runs: &[&Run]) -> String {
+    let mut notes = IndexSet::new();
+    for run in runs {
+        let mut causes = IndexMap::<_, Vec<_>>::new();
+        for verdict in outcome.verdicts(run) {
+            if let Some(cause) = single::cause(run, verdict) {
+                causes.entry(cause).or_default().push(run.property_name(&verdict.property));
+            }
+        }
+        let design = design(run).join(" ");
+        notes.extend(
+            causes.iter().map(|(cause, names)| paragraph(&format!("{design}: {cause} ({})", names.join(", ")))),
+        );
+    }
+    for run in runs {
+        let left = run.unviolated.iter().flat_map(|rest| &rest.unchecked);
+        notes.extend(left.map(|one| paragraph(&format!("Some properties were not checked {}.", one.when))));
+        notes.extend(run.warnings.chunks(1).map(scope::warnings));
+    }
+    notes.into_iter().collect()
+}

@@ -1,0 +1,65 @@
+//! The summary of the whole default check: what goes wrong in each design that Kafka has released.
+
+use std::collections::BTreeSet;
+use std::fmt::Write;
+
+use super::{COLUMNS, wrapped};
+use crate::check::outcome::{Outcome, Run};
+use crate::check::verdict::Verdict;
+use crate::drawing::canvas::wrap;
+use crate::embedded::MODELS;
+use crate::findings::{FINDINGS, Finding};
+use crate::registry::names::Name;
+use crate::route::{Design, designs, releases_of};
+
+/// Each protocol's designs, if the check ran all of them.
+pub(super) fn rows(outcome: &Outcome) -> Option<String> {
+    let mut out = String::new();
+    for (question, rows) in &designs().overview {
+        let heading = if out.is_empty() { format!("{question:85}show ...") } else { question.clone() };
+        let _ = writeln!(out, "{heading}");
+        for Design { label, evidence: [configuration, property], harm, show } in rows {
+            let run = outcome.runs.iter().find(|run| run.subject.name() == configuration)?;
+            let answer = match &run.unviolated {
+                _ if outcome.verdicts(run).iter().any(|one| one.property == *property && one.is_violation()) => {
+                    format!("no: {harm}")
+                }
+                Some(_) => "this run did not reproduce the bug".to_owned(),
+                None => "undecided: the run was cut short".to_owned(),
+            };
+            let _ = writeln!(out, "  {label:17}{:14}{answer:52}{show}", releases_of(configuration)?);
+        }
+        out.push('\n');
+    }
+    Some(out)
+}
+
+/// What else the check covered, and what it left open.
+pub(super) fn rest(outcome: &Outcome) -> String {
+    let has_rows =
+        |protocol| designs().overview.values().flatten().any(|row| Name::of(&row.evidence[0]).protocol == protocol);
+    let others =
+        MODELS.iter().filter(|one| !has_rows(one.name()) && outcome.runs.iter().any(|run| run.protocol == one.name()));
+    let others: Vec<_> = others.map(|model| model.subject.to_owned()).collect();
+    let also = if others.is_empty() { String::new() } else { wrapped("Also checked:", 2, others) };
+    let violations = || outcome.report.verdicts.iter().filter(|verdict| verdict.is_violation());
+    let shows = |finding: &Finding, one: &Verdict| {
+        finding.shows_in(&one.configuration) && finding.properties.contains(&one.property.as_str())
+    };
+    let findings = FINDINGS.iter().filter(|finding| violations().any(|one| shows(finding, one))).count();
+    let names = violations().map(|one| Name::of(&one.configuration));
+    let mutants = names.filter_map(|name| Some((name.protocol, name.mutant?))).collect::<BTreeSet<_>>().len();
+    let is_partial = |run: &&Run| run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
+    let (all, partial) = (outcome.runs.len(), outcome.runs.iter().filter(is_partial).count());
+    let sampled = match outcome.runs.iter().filter(|run| run.subject.walks().is_some()).count() {
+        0 => String::new(),
+        count => format!(", and {count} were only sampled"),
+    };
+    let limits = format!(
+        "The models are small. In {partial} of {all} configurations, some properties were not checked after an event such as an unclean election{sampled}. --verbose has the details."
+    );
+    format!(
+        "{also}This run reproduced {findings} findings in Kafka (see `findings`), and detected {mutants} planted bugs.\n{}\n\n",
+        wrap(&limits, COLUMNS).join("\n")
+    )
+}

@@ -1,0 +1,74 @@
+//! Says what exists for a bug, a KIP or a Jira issue that has no counterexample of its own.
+
+use std::path::Path;
+
+use fencepost_fixtures::variants::bug_names::{cites, is_id, normalized, traces_citing};
+use fencepost_fixtures::variants::history::history;
+
+use super::check::{paragraph, wrapped};
+use crate::bugs::Known;
+use crate::engine::program;
+use crate::findings::Finding;
+use crate::registry::Registry;
+use crate::registry::names::Name;
+use crate::registry::shipped::Shipped;
+
+/// The error of a command that needs the bug's steps.
+pub(crate) fn without_steps(bug: Known) -> String {
+    let name = bug.name().replace(' ', "-");
+    format!("no model has stored steps for {name}; `{} show {name}` describes it\n{}", program(), instead(bug))
+}
+
+/// What shows the bug, although no model does.
+pub(crate) fn instead(bug: Known) -> String {
+    match bug {
+        Known::Finding(Finding { name, .. }) => {
+            paragraph(&format!("`conformance/drivers/kafka/finding {name}` shows it on Kafka."))
+        }
+        Known::Fixed(bug) => {
+            let planted = bug.mutant.iter().map(|mutant| {
+                paragraph(&format!(
+                    "The {} model has it as the mutant {mutant}, without a known violation.",
+                    bug.protocol
+                ))
+            });
+            let reference =
+                bug.in_reference.iter().map(|name| paragraph(&format!("The reference has it as the mutant {name}.")));
+            planted.chain(reference).chain(traces(&bug.id)).collect()
+        }
+        Known::Limit(..) => String::new(),
+    }
+}
+
+fn traces(id: &str) -> Option<String> {
+    let command = format!("fencepost-conformance replay {}", id.replace(' ', "-"));
+    traces_citing(id).next().map(|_| paragraph(&format!("`{command}` runs the traces that cite it.")))
+}
+
+/// What mentions a KIP or a Jira issue that is the name of no bug. `None` if nothing does.
+pub(crate) fn mentions(name: &str, registry: &Registry) -> Option<String> {
+    if !is_id(name) || Path::new(name).is_file() {
+        return None;
+    }
+    let (id, mut out) = (normalized(name).to_uppercase(), String::new());
+    let features = history().features.iter().map(|one| (&one.id, &one.title, one.since));
+    let changes = features.chain(history().changes.iter().map(|one| (&one.id, &one.title, one.since)));
+    for (_, title, since) in changes.filter(|(own, ..)| cites(own, &id)) {
+        out += &paragraph(&format!("It came with Kafka {since}: {title}."));
+    }
+    let is_related = |one: &&Finding| one.notes.related.iter().chain(one.notes.features).any(|own| cites(own, &id));
+    let findings: Vec<_> = Finding::all().filter(is_related).map(|one| one.name.to_owned()).collect();
+    if !findings.is_empty() {
+        out += &wrapped("  Related findings:", 4, findings);
+    }
+    for entry in &registry.protocols {
+        let mutants = Shipped::named(entry.name).map(|shipped| (shipped.mutants)()).unwrap_or_default();
+        for (mutant, summary) in mutants.iter().filter(|(_, summary)| cites(summary, &id)) {
+            out += &paragraph(&format!("The mutant {mutant} of {}: {summary}", entry.name));
+            let shown = entry.subjects.iter().find(|one| Name::of(one.name()).mutant == Some(mutant));
+            out.extend(shown.map(|one| format!("    {} show {}\n", program(), one.name())));
+        }
+    }
+    out.extend(traces(&id));
+    (!out.is_empty()).then(|| format!("{id} is not among the bugs that have a counterexample of their own.\n{out}"))
+}

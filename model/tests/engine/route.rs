@@ -1,0 +1,112 @@
+//! From a bug's name to its comparison, its steps and its page. `.ci/checks/route.py` follows every name on to a replay.
+
+use fencepost_fixtures::variants::bug_names::{cites, resolve};
+use fencepost_fixtures::variants::history::history;
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+fn words(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn a_name_selects_its_bugs_in_any_spelling() {
+    for name in ["KIP-279", "kip279", "Kip 279", "kafka_6361"] {
+        assert_eq!(resolve(name, []), ["KAFKA-6361"]);
+    }
+    assert_eq!(resolve("KIP-534", []), ["KAFKA-4545", "KAFKA-8522"]);
+    assert_eq!(resolve("KIP-320", []), ["KIP-320", "KAFKA-7747"]);
+    assert!(resolve("KIP-27", []).is_empty() && !cites("see KIP-279", "KIP-27"));
+}
+
+#[test]
+fn every_historic_bug_says_what_goes_wrong() {
+    for bug in &history().bugs {
+        assert!(bug.mistake.is_some(), "{} has no `mistake`", bug.id);
+    }
+}
+
+#[test]
+fn every_command_accepts_a_kip_and_an_alias() {
+    let folder = Folder::new();
+    for name in ["kip-101", "Zombie-Commit"] {
+        for command in ["check --list", "show", "findings", "gallery --out g"] {
+            expect(&folder, &format!("{command} {name}"), 0, &[]);
+        }
+    }
+    expect(&folder, "show KIP-534", 0, &["KAFKA-4545: ", "KAFKA-8522: ", "last modified"]);
+    expect(&folder, "check KIP-101 --rule truncation=kip101", 0, &["replication/kip-101/lost-message"]);
+    expect(
+        &folder,
+        "check --list KIP-279 KIP-320 KIP-534 KIP-1251",
+        0,
+        &["first-try", "record-header", "revocation-epoch"],
+    );
+}
+
+#[test]
+fn a_bug_without_a_model_says_what_exists() {
+    let folder = Folder::new();
+    expect(&folder, "check KIP-890", 2, &["no model", "replay KIP-890"]);
+    expect(&folder, "gallery --out g stale-join", 2, &["no model", "finding stale-join"]);
+    expect(&folder, "show KIP-405", 0, &["tiered storage", "late-upload"]);
+}
+
+#[test]
+fn kip_279_names_the_epoch_and_the_follower_truncates() {
+    let folder = Folder::new();
+    let text = words(&expect(&folder, "show KIP-279", 0, &["Kafka errs at step 9.", "epoch cache"]));
+    assert!(text.contains("epoch 0 ends at 1") && text.contains("B truncates its log to offset 0"), "{text}");
+    assert!(!text.contains("last fetched epoch"), "Kafka 1.1 has no such field\n{text}");
+    expect(&folder, "gallery --out g KIP-279", 0, &[]);
+    assert!(!read(&folder, "g/kafka-6361.html").contains("UNSUPPORTED_VERSION"));
+}
+
+#[test]
+fn a_path_that_survives_a_fix_is_not_named_after_it() {
+    let text = expect(
+        &Folder::new(),
+        "show replication/kip-101/fast-fail-over --violates watermark-replicated",
+        0,
+        &["KIP-320"],
+    );
+    assert!(!text.contains("KAFKA-6361") && !text.contains("UNSUPPORTED_VERSION"), "{text}");
+}
+
+#[test]
+fn designs_on_the_same_bounds_get_a_table() {
+    let check = "check replication/kip-101/fast-fail-over replication/kip-279/fast-fail-over --format summary";
+    let text = expect(&Folder::new(), check, 0, &["All as expected"]);
+    let row = text.lines().find(|line| line.contains("follower-log-is-prefix")).expect("a row");
+    assert!(words(row).ends_with("fails in 11 holds") && words(&text).contains("kip-101 kip-279"), "{text}");
+}
+
+#[test]
+fn a_bug_is_confirmed_only_by_a_finished_run() {
+    let folder = Folder::new();
+    expect(&folder, "check KAFKA-13141", 0, &["With its fix alone", "holds"]);
+    let text = expect(&folder, "check KAFKA-13141 --time-limit 0", 4, &[]);
+    assert!(!text.contains("With its fix alone") && !text.contains("holds"), "{text}");
+}
+
+#[test]
+fn a_passing_question_is_short_unless_verbose() {
+    let (folder, check) = (Folder::new(), "check replication/fixed/visible-end --format summary 2>/dev/null");
+    assert_eq!(expect(&folder, check, 0, &["No violation"]).lines().count(), 4);
+    expect(&folder, &format!("{check} --verbose"), 0, &["Impossible:", "Holds:"]);
+}
+
+#[test]
+fn the_overview_claims_nothing_that_the_run_has_not_shown() {
+    let text = expect(&Folder::new(), "check --format summary --time-limit 0", 4, &["before KIP-101", "undecided"]);
+    assert!(!text.contains(" no: "), "{text}");
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn the_overview_fits_one_screen() {
+    let text = expect(&Folder::new(), "check --format summary 2>/dev/null", 0, &["no: logs diverge"]);
+    assert!(text.lines().count() <= 30 && text.lines().all(|line| line.len() <= 100), "{text}");
+    assert!(!text.contains("did not reproduce"), "{text}");
+}
