@@ -16,10 +16,11 @@ use super::input::Input;
 use super::reporting::{IDS_SHOWN, Outcome, ReportArgs, run_and_report};
 use super::target::{TargetArgs, launcher};
 use crate::bootstrap::Cluster;
-use crate::protocols::adapter::base_name;
 use crate::replay::annotation::Annotations;
+use crate::replay::bugs::{mutant_in_release, names_bugs, require_traces, variant_named};
 use crate::replay::compatibility::Release;
 use crate::replay::document::replay_annotated;
+use crate::replay::fingerprint::records_a_fault;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::{self, Options, Run};
 use crate::report::{Assessment, Subjects, some_ids};
@@ -49,7 +50,7 @@ const BOOTSTRAP_JOBS: usize = 8;
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
 pub struct ReplayArgs {
-    /// Files, directories, built-in ids, patterns, or `-` for standard input [default: all built-in traces]
+    /// Files, directories, built-in ids, patterns, bugs such as KIP-279, or `-` for standard input [default: all built-in traces]
     #[arg(value_name = "PATH|GLOB|ID|-")]
     traces: Vec<String>,
     /// Replay only the traces of this protocol (repeatable)
@@ -59,7 +60,7 @@ pub struct ReplayArgs {
     target: TargetArgs,
     #[command(flatten)]
     broker: BootstrapArgs,
-    /// The variant or Kafka release to run, if the target supports several [default: each trace's own variant]
+    /// The variant, `fixed` or a Kafka release to run, if the target supports several [default: each trace's own variant]
     #[arg(long, value_name = "VARIANT", help_heading = "Traces")]
     variant: Option<String>,
     /// Replay only this broker's steps; messages from other brokers come from the trace
@@ -94,11 +95,7 @@ impl ReplayArgs {
 
     /// False if `--variant` or `--compatible-with` names something that this protocol lacks, and so deselects it.
     fn applies_to(&self, protocol: Protocol) -> bool {
-        let has_variant = |name: &str| {
-            let find = if is_variant(name) { variants::find } else { variants::resolve };
-            find(protocol, name).is_some()
-        };
-        self.variant.as_deref().is_none_or(|name| has_variant(base_name(name)))
+        self.variant.as_deref().is_none_or(|name| variant_named(protocol, name).is_some())
             && self.release().is_none_or(|release| release.variant(protocol).is_some())
     }
 
@@ -154,7 +151,12 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     let apart = match arguments.hold_against {
         Some(HoldAgainst::All) => false,
         Some(HoldAgainst::Right) => true,
-        None => arguments.traces.is_empty() && !own_variant,
+        // A bug's name selects its counterexamples and their twins, and no target passes both.
+        None => {
+            let names_only_bugs = arguments.traces.iter().all(|name| names_bugs(name));
+            let has_twins = run.results.iter().any(|result| !records_a_fault(result));
+            (arguments.traces.is_empty() || names_only_bugs && has_twins) && !own_variant
+        }
     };
     notes.extend(input_notes(arguments, &input, &run));
     let mut assessment = match arguments.release() {
@@ -183,19 +185,15 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     Ok(Outcome { assessment, annotations, subjects, target_noun, filtered, errors: input.errors, notes })
 }
 
-fn is_variant(name: &str) -> bool {
-    variants::all().any(|known| known.name == name)
-}
-
 fn check_arguments(arguments: &ReplayArgs) -> Result<(), String> {
     if let Some(variant) = &arguments.variant
-        && !is_variant(base_name(variant))
-        && variants::release(variant).is_none()
+        && Protocol::ALL.into_iter().all(|protocol| variant_named(protocol, variant).is_none())
     {
         let known: BTreeSet<&str> = variants::all().map(|variant| variant.name).collect();
-        return Err(format!("unknown variant `{variant}`; choose from {}", Vec::from_iter(known).join(", ")));
+        let known = Vec::from_iter(known).join(", ");
+        return Err(format!("unknown variant `{variant}`; choose from fixed, a release such as 3.9.1, {known}"));
     }
-    Ok(())
+    arguments.traces.iter().try_for_each(|argument| require_traces(argument))
 }
 
 fn run_target(
@@ -220,10 +218,10 @@ fn run_target(
                 return cluster.judge(document, arguments.release());
             }
             // A release has another variant in each protocol.
-            let of_release =
-                |name| if is_variant(name) { None } else { variants::resolve(document.header().protocol, name) };
-            let variant = settings.variant.map(|name| of_release(name).map_or(name, |variant| variant.name));
-            let settings = Settings { variant, ..settings };
+            let variant = settings.variant.and_then(|name| variant_named(document.header().protocol, name));
+            let mutant = settings.variant.and_then(|name| mutant_in_release(document.header(), name));
+            let slip = settings.slip.or(mutant.as_deref());
+            let settings = Settings { variant: variant.as_deref().or(settings.variant), slip, ..settings };
             let mut play = |document: &Document, settings: Settings<'_>| {
                 replay_annotated(document, hello, implementation, settings)
             };

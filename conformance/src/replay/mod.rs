@@ -1,6 +1,7 @@
 //! Selects traces, replays them on a target, and judges the results.
 
 pub(crate) mod annotation;
+pub(crate) mod bugs;
 pub(crate) mod cause;
 pub(crate) mod compatibility;
 pub(crate) mod document;

@@ -7,7 +7,7 @@ use fencepost_fixtures::open::{Fixture, OPEN_SCHEMA_VERSION, corpus};
 use fencepost_fixtures::reader::{self, Reader};
 use fencepost_fixtures::{Protocol, SCHEMA_VERSION};
 
-use crate::replay::pattern;
+use crate::replay::{bugs, pattern};
 
 /// The argument that stands for standard input.
 pub(crate) const STANDARD_INPUT: &str = "-";
@@ -48,12 +48,20 @@ pub(crate) fn select_with(
             std::iter::from_fn(|| stream.next_up_to(newest)).for_each(&mut take);
         } else if names_built_in_traces(argument) {
             corpus::read_where(newest, |id| pattern::matches(argument, id)).for_each(&mut take);
+        } else if let Some(traces) = of_bugs(argument, newest) {
+            traces.into_iter().map(Ok).for_each(&mut take);
         } else {
             let mut files = reader.argument(argument);
             std::iter::from_fn(|| files.next_up_to(newest)).for_each(&mut take);
         }
     }
     if errors.is_empty() { Ok(fixtures) } else { Err(errors) }
+}
+
+/// The traces of the bugs that `argument` names, if it has any. They can have any format version.
+fn of_bugs(argument: &str, newest: u32) -> Option<Vec<Fixture>> {
+    let is_name = newest == OPEN_SCHEMA_VERSION && bugs::names_bugs(argument);
+    is_name.then(|| bugs::traces_of(argument)).filter(|traces| !traces.is_empty())
 }
 
 /// True if `argument` matches a built-in id. An existing path takes precedence.

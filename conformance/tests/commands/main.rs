@@ -2,6 +2,7 @@
 
 mod bootstrap;
 mod bootstrap_quirks;
+mod bug_names;
 mod causes;
 mod command_line;
 mod compatibility;

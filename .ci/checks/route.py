@@ -1,0 +1,163 @@
+"""Follows every bug in Kafka's history and every finding from its name to a replay, as a user would.
+
+For a modelled bug, the name must show the violation, the fix must remove it and visibly change the blamed step, and the
+exported trace must pass on the reference with the bug and fail with the fix. `model/untraced.txt` lists the exceptions.
+The script also checks the files in `conformance/bugs`, from which `replay NAME` takes a bug's traces.
+"""
+
+import argparse
+import json
+import re
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+
+INDEX = Path("conformance/bugs/index.json")
+EXPORTED = Path("conformance/bugs/exported.yaml")
+UNTRACED = Path("model/untraced.txt")
+
+
+@dataclass
+class Bug:
+    name: str
+    # The other fields are empty for a bug in Kafka's history.
+    is_finding: bool = False
+    aliases: list[str] = field(default_factory=list)
+    properties: list[str] = field(default_factory=list)
+    rule: list[str] = field(default_factory=list)
+    traces: list[str] = field(default_factory=list)
+
+
+def known_bugs() -> Iterator[Bug]:
+    history = Path("fixtures/history.yaml").read_text()
+    yield from (Bug(name) for name in re.findall(r"^- id: (.*)", history.partition("\nbugs:")[2], re.MULTILINE))
+    for path in sorted(Path("model/core/findings").glob("*.json")):
+        keys = json.loads(path.read_text())
+        aliases = sorted({keys[key] for key in ("alias", "demo", "patch") if key in keys} - {path.stem})
+        traces = [trace for kind, *ids in keys.get("reproduce", []) if kind == "trace" for trace in ids]
+        yield Bug(path.stem, is_finding=True, aliases=aliases, properties=keys.get("properties", []), rule=keys.get("rule", []), traces=traces)
+
+
+def header_of(trace: str) -> dict[str, str]:
+    """The plain values in the header of a trace that the checker wrote."""
+    return dict(re.findall(r"^ *(\w+): (.+)", trace.partition("\nconfigure:")[0], re.MULTILINE))
+
+
+class Route:
+    """Runs both programs, and collects the contents of `conformance/bugs`."""
+
+    def __init__(self, bin_dir: Path, pages: Path) -> None:
+        self.bin_dir, self.pages = bin_dir, pages
+        self.generated = [header_of(path.read_text()) for path in sorted(Path("fixtures").glob("generated*/**/*.yaml"))]
+        self.untraced = {line.split()[0] for line in UNTRACED.read_text().splitlines() if not line.startswith("#")}
+        self.index: dict[str, dict[str, object]] = {}
+        self.exported: list[str] = []
+
+    def run(self, program: str, *arguments: str, given: str = "") -> subprocess.CompletedProcess[str]:
+        command = [str(self.bin_dir / f"fencepost-{program}"), *arguments]
+        return subprocess.run(command, input=given, capture_output=True, text=True, check=False)
+
+    def problems(self, bug: Bug) -> Iterator[str]:
+        self.index[bug.name] = {"aliases": bug.aliases, "traces": bug.traces}
+        shown = self.run("model", "show", bug.name.swapcase(), "--format", "yaml")
+        if "no model has stored steps" in shown.stderr:
+            if bug.properties or bug.name in self.untraced:
+                yield "its model does not show it"
+            return
+        yield from self.problems_of_page(bug)
+        problem = shown.stderr if shown.returncode != 0 else self.problem_of_trace(bug, shown.stdout)
+        if bug.name not in self.untraced:
+            yield from [problem] if problem else []
+        elif not problem:
+            yield f"its trace shows it; remove it from {UNTRACED}"
+        elif "No trace tells" not in shown.stderr:
+            yield "`show --format yaml` does not say that no trace shows it"
+        if not problem:
+            self.add_traces(bug, shown.stdout)
+
+    def problems_of_page(self, bug: Bug) -> Iterator[str]:
+        file = self.pages / f"{bug.name.lower()}.html"
+        page = file.read_text() if file.exists() else ""
+        if "Kafka errs at step" not in page:
+            yield "it has no page that blames a step"
+        elif bug.rule or not bug.is_finding:
+            if "does not violate the property" not in page:
+                yield "its fix does not remove it"
+            elif not re.search(r"Step \d+ differs", page):
+                yield "its fix changes nothing visible at the blamed step"
+
+    def problem_of_trace(self, bug: Bug, trace: str) -> str | None:
+        replayed = self.run("conformance", "replay", "-", given=trace)
+        if replayed.returncode != 0:
+            return f"the reference with the bug fails its trace\n{replayed.stdout}{replayed.stderr}"
+        if bug.is_finding and not bug.rule:
+            return None
+        # `--variant` drops the trace's mutant. The page names the rules of any other fix.
+        page = (self.pages / f"{bug.name.lower()}.html").read_text()
+        rules = re.findall(r"--rule ([\w.=-]+)", page.partition('id="fixed"')[2].partition("</b>")[0])
+        fixed = ":rule.".join([header_of(trace)["variant"], *rules])
+        code = self.run("conformance", "replay", "-", "--variant", fixed, given=trace).returncode
+        return None if code == 1 else f"replaying its trace on {fixed} exits with {code}, and not with 1"
+
+    def add_traces(self, bug: Bug, trace: str) -> None:
+        """Lists the generated traces of the same violation or mutant, and keeps `trace` if there are none."""
+        own = header_of(trace)
+        mutant = re.search(r"\+[^/]+/", own["configuration"])
+
+        def shows_it(header: dict[str, str]) -> bool:
+            configuration = header.get("configuration", "")
+            if mutant:
+                return mutant[0] in configuration and header["protocol"] == own["protocol"]
+            return configuration == own["configuration"] and header.get("property") == own["property"]
+
+        same = [header for header in self.generated if shows_it(header)]
+        ids = {header[key] for header in same for key in ("id", "twin") if key in header}
+        self.index[bug.name]["traces"] = sorted({*bug.traces, *ids})
+        if not bug.traces and not any("twin" in header for header in same):
+            self.index[bug.name]["exported"] = own["id"]
+            self.exported.append(trace)
+
+    def files(self) -> dict[Path, str]:
+        entries = ((name, {key: value for key, value in entry.items() if value}) for name, entry in self.index.items())
+        lines = ",\n".join(f'  "{name}": {json.dumps(entry)}' for name, entry in entries)
+        return {INDEX: f"{{\n{lines}\n}}\n", EXPORTED: "---\n".join(self.exported)}
+
+    def problems_of_commands(self, names: list[str], *, searches: bool) -> Iterator[str]:
+        traced = [name for name in names if self.index[name]["traces"] or "exported" in self.index[name]]
+        commands = [["conformance", "replay", *traced]] if traced else []
+        modelled = [name for name in names if (self.pages / f"{name.lower()}.html").exists()]
+        commands += [["model", "check", name] for name in modelled] if searches else [["model", "check", "--list", *modelled]]
+        for command in commands:
+            if (result := self.run(*command)).returncode != 0:
+                yield f"{' '.join(command[1:3])}: exit code {result.returncode}\n{result.stdout}{result.stderr}"
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--bin-dir", type=Path, default="target/release")
+    parser.add_argument("--bless", action="store_true", help="rewrite conformance/bugs; then build again")
+    parser.add_argument("--search", action="store_true", help="also run `check NAME` for each bug")
+    args = parser.parse_args()
+    bugs = list(known_bugs())
+    with tempfile.TemporaryDirectory() as pages:
+        route = Route(args.bin_dir, Path(pages))
+        route.run("model", "gallery", "--out", pages, "KAFKA-*", "KIP-*", *(bug.name for bug in bugs if bug.properties)).check_returncode()
+        problems = [f"{bug.name}: {problem}" for bug in bugs for problem in route.problems(bug)]
+        if not args.bless:
+            problems += route.problems_of_commands([bug.name for bug in bugs], searches=args.search)
+    for path, text in route.files().items():
+        if path.read_text() == text:
+            continue
+        if args.bless:
+            path.write_text(text)
+        else:
+            problems.append(f"{path} is stale; run this script with --bless")
+    print(*problems, f"{len(bugs)} bugs: {len(problems)} problems", sep="\n")
+    return 1 if problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
