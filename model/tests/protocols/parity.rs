@@ -1,4 +1,4 @@
-//! A protocol has the same state counts and the same action order under [`World`] and Stateright's `ActorModel`.
+//! A protocol has the same state counts and the same steps under [`World`] and Stateright's `ActorModel`.
 
 use std::collections::HashSet;
 

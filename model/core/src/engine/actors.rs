@@ -28,8 +28,8 @@ pub struct ModelActor<P: Protocol> {
 
 /// Returns an `ActorModel` with the protocol's actors and network, and without properties.
 ///
-/// It has the same actions in the same order as the checker's [`World`], so a path means the same in both. Its states lack
-/// the record of violated step properties.
+/// It has the same actions with the same effects as the checker's [`World`], but can list an actor's timers in another
+/// order. Its states lack the record of violated step properties.
 pub fn actor_model<P: Protocol>(protocol: &P) -> Result<ActorModel<ModelActor<P>>, SharedState> {
     Ok(ActorModel::new((), ())
         .actors(ModelActor::all(protocol)?)

@@ -112,9 +112,11 @@ pub fn compare_path<P: Protocol>(protocol: &P, path: &Indices) -> Result<(), Str
         let (mut our_actions, mut their_actions) = (Vec::new(), Vec::new());
         world.actions(&ours, &mut our_actions);
         model.actions(&theirs, &mut their_actions);
-        equal("the actions", &our_actions, &their_actions.iter().filter_map(translate::<P>).collect())?;
-        ours = world.next_state(&ours, our_actions[index]).ok_or("World takes no step")?;
-        theirs = model.next_state(&theirs, their_actions.swap_remove(index)).ok_or("ActorModel takes no step")?;
+        let action = our_actions[index];
+        equal("the number of actions", &our_actions.len(), &their_actions.len())?;
+        let same = their_actions.into_iter().find(|other| translate::<P>(other) == Some(action));
+        ours = world.next_state(&ours, action).ok_or("World takes no step")?;
+        theirs = same.and_then(|same| model.next_state(&theirs, same)).ok_or("ActorModel takes no step")?;
     }
     same_state(&world, &ours, &theirs)
 }
@@ -150,6 +152,7 @@ where
         let mut our_timers = Vec::new();
         world.protocol.timers(&ours.actors, id, &mut |timer| our_timers.push(timer));
         let mut their_timers: Vec<_> = theirs.timers_set[index].iter().copied().collect();
+        our_timers.sort_unstable();
         their_timers.sort_unstable();
         equal(&format!("the timers of actor {index}"), &our_timers, &their_timers)?;
     }

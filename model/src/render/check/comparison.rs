@@ -84,7 +84,7 @@ pub(super) fn table(outcome: &Outcome, bounds: &str, runs: &[&Run]) -> String {
         column.cells.extend((!open.is_empty()).then(|| format!("{} undecided", open.len())));
         match blocks.last_mut() {
             Some(block) if FIRST + block.iter().chain([&column]).map(Column::width).sum::<usize>() <= COLUMNS + 2 => {
-                block.push(column)
+                block.push(column);
             }
             _ => blocks.push(vec![column]),
         }
