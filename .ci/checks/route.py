@@ -38,7 +38,14 @@ def known_bugs() -> Iterator[Bug]:
         keys = json.loads(path.read_text())
         aliases = sorted({keys[key] for key in ("alias", "demo", "patch") if key in keys} - {path.stem})
         traces = [trace for kind, *ids in keys.get("reproduce", []) if kind == "trace" for trace in ids]
-        yield Bug(path.stem, is_finding=True, aliases=aliases, properties=keys.get("properties", []), rule=keys.get("rule", []), traces=traces)
+        yield Bug(
+            path.stem,
+            is_finding=True,
+            aliases=aliases,
+            properties=keys.get("properties", []),
+            rule=keys.get("rule", []),
+            traces=traces,
+        )
 
 
 def header_of(trace: str) -> dict[str, str]:
@@ -129,7 +136,9 @@ class Route:
         traced = [name for name in names if self.index[name]["traces"] or "exported" in self.index[name]]
         commands = [["conformance", "replay", *traced]] if traced else []
         modelled = [name for name in names if (self.pages / f"{name.lower()}.html").exists()]
-        commands += [["model", "check", name] for name in modelled] if searches else [["model", "check", "--list", *modelled]]
+        commands += (
+            [["model", "check", name] for name in modelled] if searches else [["model", "check", "--list", *modelled]]
+        )
         for command in commands:
             if (result := self.run(*command)).returncode != 0:
                 yield f"{' '.join(command[1:3])}: exit code {result.returncode}\n{result.stdout}{result.stderr}"
@@ -144,7 +153,9 @@ def main() -> int:
     bugs = list(known_bugs())
     with tempfile.TemporaryDirectory() as pages:
         route = Route(args.bin_dir, Path(pages))
-        route.run("model", "gallery", "--out", pages, "KAFKA-*", "KIP-*", *(bug.name for bug in bugs if bug.properties)).check_returncode()
+        route.run(
+            "model", "gallery", "--out", pages, "KAFKA-*", "KIP-*", *(bug.name for bug in bugs if bug.properties)
+        ).check_returncode()
         problems = [f"{bug.name}: {problem}" for bug in bugs for problem in route.problems(bug)]
         if not args.bless:
             problems += route.problems_of_commands([bug.name for bug in bugs], searches=args.search)

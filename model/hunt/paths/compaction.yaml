@@ -19,6 +19,10 @@
   property: S16
   path: 0/2/0/4/5
 - about: KAFKA-8522
+  configuration: compaction/fixed/rounds-recur-merged:rule.tombstones=segment-mtime:rule.markers=segment-mtime
+  property: L2
+  path: 0/1/3/4/2/3/4/3/2/3/4
+- about: KAFKA-4545
   configuration: compaction/fixed/late-first-round:rule.tombstones=segment-mtime:rule.markers=segment-mtime
   property: S7
   path: 0/1/3/3/2/3/2/4/3/3

@@ -166,7 +166,7 @@ impl Lab<'_> {
     fn cause_within_bounds(&self, case: &Case) -> Cause {
         let (repairs, permitted) = (Repair::all(&case.custom), self.permitted(case));
         let relevant = repairs.iter().filter(|repair| permitted.is_none() || repair.undoes_a_change(&case.custom));
-        let (mut accidental, mut unconfirmed, mut historic) = (Vec::new(), Vec::new(), None);
+        let (mut accidental, mut unconfirmed) = (Vec::new(), Vec::new());
         for repair in relevant.filter(|repair| !self.survives(case, [*repair])) {
             let cause = Cause::of_repair(repair, case);
             if cause.is_new() && self.only_stalls(case, repair) {
@@ -174,15 +174,7 @@ impl Lab<'_> {
             }
             // A repair may only change the steps that lead to the violation, so a search must confirm it.
             match (self.remaining(case, [repair]), cause.is_expected_of_its_repair(case)) {
-                // A rule of a later release can remove several bugs at once, but this path has the earlier one.
-                (None, true) if cause.is_new() => return historic.unwrap_or(cause),
-                (None, true) => return cause,
-                (Some(other), true) if cause.kafka_bug().is_some() => {
-                    if !self.cause_within_bounds(&other).is_new() {
-                        return cause;
-                    }
-                    historic.get_or_insert(cause);
-                }
+                (None, true) => return earlier_bug(&cause, &unconfirmed).unwrap_or(cause),
                 (None, false) => accidental.push(cause),
                 (Some(other), true) => unconfirmed.push((cause, other)),
                 (Some(_), false) => {}
@@ -217,6 +209,15 @@ impl Lab<'_> {
             (!self.survives(case, [repair])).then(|| Cause::FixedInKafka(bug, repair.clone()))
         })
     }
+}
+
+/// A rule of a later release can remove several bugs at once. The path then has the earliest one whose fix stops it.
+fn earlier_bug(later: &Cause, stopping: &[(Cause, Case)]) -> Option<Cause> {
+    let is_included = |cause: &&Cause| match (cause, later) {
+        (Cause::FixedInKafka(_, Repair::Rule { key, .. }), Cause::FixedInKafka(_, whole)) => whole.changes(key),
+        _ => cause.kafka_bug().is_some() && later.is_new(),
+    };
+    stopping.iter().map(|(cause, _)| cause).find(is_included).cloned()
 }
 
 /// The known cause of a violation that a search of `subject` found, if it has one.

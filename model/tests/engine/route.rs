@@ -75,6 +75,21 @@ fn a_path_that_survives_a_fix_is_not_named_after_it() {
 }
 
 #[test]
+fn a_fix_that_only_changes_the_steps_does_not_name_their_cause() {
+    let check = "check compaction/kafka-3.9/markers --format summary";
+    let text = expect(&Folder::new(), check, 1, &["finding epoch-of-an-emptied-marker"]);
+    assert!(!text.contains("KAFKA-17076"), "{text}");
+}
+
+#[test]
+fn a_rule_that_only_stops_replication_is_no_fix() {
+    // The old leader refuses the newer request, so `answered_epoch=told` avoids the divergence by never fetching.
+    let show = "show replication/kip-320-below-ibp-2.0/old-broker-fast-fail-over --violates follower-log-is-prefix";
+    let text = expect(&Folder::new(), show, 0, &[]);
+    assert!(!text.contains("UNSUPPORTED_VERSION"), "{text}");
+}
+
+#[test]
 fn designs_on_the_same_bounds_get_a_table() {
     let check = "check replication/kip-101/fast-fail-over replication/kip-279/fast-fail-over --format summary";
     let text = expect(&Folder::new(), check, 0, &["All as expected"]);
