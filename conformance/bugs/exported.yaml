@@ -8180,6 +8180,223 @@ steps:
       read: 2
   error: OFFSET_OUT_OF_RANGE
 ---
+schema: 0
+id: replication/kip-279-with-equal-end-lags/general-f3a2b0b3/p7a
+title: 'Counterexample to: in a quiescent state, every live and unfenced replica is in the ISR and has reached the leader''s log end'
+protocol: replication
+variant: kip-279
+mutant: equal-end-lags
+holds_for: []
+origin:
+  counterexample:
+    property: P7a
+    configuration: replication/kip-279+equal-end-lags/general:shrinks=1
+    path: 0/0/0/1/1/1/0/0
+rests_on: []
+decisive: 7
+configure:
+  brokers:
+  - A
+  - B
+  min_isr: 1
+setup:
+- at:
+  - A
+  - B
+  do:
+    metadata:
+    - leader: A
+      leader_epoch: 0
+      isr:
+      - A
+      - B
+- replicate:
+    from: A
+    to:
+    - B
+start:
+  A:
+    role: leader
+    leader_epoch: 0
+    log: []
+    high_watermark: 0
+    isr:
+    - A
+    - B
+    remote:
+      B: 0
+    epochs:
+    - - 0
+      - 0
+    partition_epoch: 0
+    failed: false
+  B:
+    role: follower
+    leader_epoch: 0
+    log: []
+    high_watermark: 0
+    epochs: []
+    partition_epoch: 0
+    failed: false
+  controller:
+    leader: A
+    leader_epoch: 0
+    partition_epoch: 0
+    isr:
+    - A
+    - B
+steps:
+- at: A
+  do:
+    shrink_isr: {}
+  sends:
+    a1:
+      to: controller
+      alter_partition:
+        leader_epoch: 0
+        partition_epoch: 0
+        isr:
+          A: 1
+  state:
+    A:
+      role: leader
+      leader_epoch: 0
+      log: []
+      high_watermark: 0
+      isr:
+      - A
+      - B
+      remote:
+        B: 0
+      pending_isr:
+      - A
+      epochs:
+      - - 0
+        - 0
+      partition_epoch: 0
+      failed: false
+- at: controller
+  do:
+    deliver: a1
+  answer:
+    appended:
+    - leader: A
+      leader_epoch: 0
+      isr:
+      - A
+      partition_epoch: 1
+  sends:
+    a2:
+      to: A
+      alter_partition_reply:
+        leader: A
+        leader_epoch: 0
+        isr:
+        - A
+        partition_epoch: 1
+  state:
+    controller:
+      leader: A
+      leader_epoch: 0
+      partition_epoch: 1
+      isr:
+      - A
+- at: A
+  do:
+    metadata:
+    - leader: A
+      leader_epoch: 0
+      isr:
+      - A
+      partition_epoch: 1
+  state:
+    A:
+      role: leader
+      leader_epoch: 0
+      log: []
+      high_watermark: 0
+      isr:
+      - A
+      remote:
+        B: 0
+      epochs:
+      - - 0
+        - 0
+      partition_epoch: 1
+      failed: false
+- at: B
+  do:
+    metadata:
+    - leader: A
+      leader_epoch: 0
+      isr:
+      - A
+      partition_epoch: 1
+  state:
+    B:
+      role: follower
+      leader_epoch: 0
+      log: []
+      high_watermark: 0
+      epochs: []
+      partition_epoch: 1
+      failed: false
+- at: B
+  do:
+    poll: {}
+  sends:
+    f1:
+      to: A
+      fetch:
+        offset: 0
+        last_fetched_epoch: -1
+        current_leader_epoch: -1
+  state:
+    B:
+      role: follower
+      leader_epoch: 0
+      log: []
+      high_watermark: 0
+      epochs: []
+      partition_epoch: 1
+      failed: false
+- at: A
+  do:
+    deliver: f1
+  state:
+    A:
+      role: leader
+      leader_epoch: 0
+      log: []
+      high_watermark: 0
+      isr:
+      - A
+      remote:
+        B: 0
+      epochs:
+      - - 0
+        - 0
+      partition_epoch: 1
+      failed: false
+- at: A
+  do:
+    deliver: a2
+  state:
+    A:
+      role: leader
+      leader_epoch: 0
+      log: []
+      high_watermark: 0
+      isr:
+      - A
+      remote:
+        B: 0
+      epochs:
+      - - 0
+        - 0
+      partition_epoch: 1
+      failed: false
+---
 schema: 1
 id: replication/gaps/kafka-4.4/crash/g1
 title: 'Counterexample to: each ISR member has each key''s latest committed value, unless DeleteRecords or retention has removed it'

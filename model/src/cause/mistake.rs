@@ -135,7 +135,9 @@ fn first_cause(lab: &Lab<'_>, case: &Case) -> Cause {
     relevant.retain(|repair| permitted.is_none() || repair.undoes_a_change(&case.custom));
     relevant.retain(|repair| !lab.survives(case, [repair]));
     let first = relevant.iter().find_map(|repair| {
-        Some(Cause::of_repair(repair, case)).filter(|cause| !cause.is_new() || !lab.only_stalls(case, repair))
+        let cause = Cause::of_repair(repair, case);
+        let is_false = cause.is_new() && lab.only_stalls(case, repair) || lab.outlives_its_fix(&cause, case);
+        (!is_false).then_some(cause)
     });
     first.unwrap_or_else(|| permitted.map_or_else(|| Cause::without_repair(case), Cause::Permitted))
 }

@@ -173,7 +173,8 @@ impl Lab<'_> {
                 continue;
             }
             // A repair may only change the steps that lead to the violation, so a search must confirm it.
-            match (self.remaining(case, [repair]), cause.is_expected_of_its_repair(case)) {
+            let is_expected = cause.is_expected_of_its_repair(case) && !self.outlives_its_fix(&cause, case);
+            match (self.remaining(case, [repair]), is_expected) {
                 (None, true) => return earlier_bug(&cause, &unconfirmed).unwrap_or(cause),
                 (None, false) => accidental.push(cause),
                 (Some(other), true) => unconfirmed.push((cause, other)),
@@ -198,6 +199,11 @@ impl Lab<'_> {
             .or_else(unusual_finding)
             .or_else(beside_another);
         known.or_else(|| accidental.first().cloned()).unwrap_or_else(several)
+    }
+
+    /// True for a bug that Kafka has fixed, if the same steps still fail with today's rules. Its fix then only delays them.
+    fn outlives_its_fix(&self, cause: &Cause, case: &Case) -> bool {
+        cause.kafka_bug().is_some() && self.survives(case, &Repair::towards_kafka(&case.custom))
     }
 
     /// A bug of the release whose events are on the path, and whose fix stops these steps. Other steps can then still fail

@@ -12,8 +12,7 @@ const PROGRESS_IDS: [&str; 2] = ["L", "P7"];
 impl Lab<'_> {
     /// True if the repair violates a property about progress that both the design and today's Kafka satisfy.
     pub(super) fn only_stalls(&self, case: &Case, repair: &Repair) -> bool {
-        let mut to_kafka = Repair::all(&case.custom);
-        to_kafka.retain(|other| other.undoes_a_change(&case.custom));
+        let to_kafka = Repair::towards_kafka(&case.custom);
         let alone = std::slice::from_ref(repair);
         if matches!(repair, Repair::Mutant(_)) || to_kafka == alone {
             return false;

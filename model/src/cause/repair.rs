@@ -162,6 +162,11 @@ fn kafka_and_fixed(custom: &Custom) -> Option<[serde_json::Value; 2]> {
 }
 
 impl Repair {
+    /// The repairs that together give the design the rules of today's Kafka.
+    pub(super) fn towards_kafka(custom: &Custom) -> Vec<Self> {
+        Self::all(custom).into_iter().filter(|repair| repair.undoes_a_change(custom)).collect()
+    }
+
     /// The repairs of a design, in the order in which they are tried: its mutant, Kafka's later fixes, its other
     /// differences from Kafka, the findings' fixes, and the fixed variant's other rules.
     pub(crate) fn all(custom: &Custom) -> Vec<Self> {
