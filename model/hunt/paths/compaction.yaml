@@ -214,3 +214,7 @@
   configuration: compaction/delete-horizon-repaired/general:offsets=2:rolls=2:clock=3:other=3:patience=1
   property: L7
   path: 0/0/2/0/1/1/1/0/1/1
+- about: limit-a-follower-misses-a-tombstone-or
+  configuration: compaction/delete-horizon-repaired/general:offsets=5:keys=2:rolls=3:retention=0:replicas=2:elects=true:rule.removal=alone
+  property: S2
+  path: 0/1/0/0/2/4/3/5/4/3/5/4/4/0/0/0/4/2

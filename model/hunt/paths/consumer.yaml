@@ -130,3 +130,7 @@
   configuration: consumer/leader-detects-not-after-seek/replaced-record
   property: P5-told
   path: 0/0/0/0/0/0/0/1/0/0
+- about: limit-a-pending-seek-to-the-log
+  configuration: consumer/kip-320/general:start.ends=1,0,0:start.read=1:appends=2,0,0:recreations=1:metadata=1:seeks=1:targets=end:rule.topic=topic-id
+  property: P5-told
+  path: 0/1/0/3/0/1/1/0/0/0

@@ -82,3 +82,7 @@
   configuration: controller/fixed/general:brokers=2:replicas=2:min_isr=1:writes=1:stops=2:rule.unclean_recovery=aggressive
   property: C2
   path: 0/0/0/0/0/0/0/1/2/0/1
+- about: clearing_keeps_last_leader=true
+  configuration: controller/fixed/general:brokers=2:replicas=2:down=B:settings=1:crashes=1:lossy=true:rule.clearing_keeps_last_leader=true
+  property: C1
+  path: 0/5/0/0/3/0/0/0/0/0

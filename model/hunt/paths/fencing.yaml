@@ -206,3 +206,11 @@
   configuration: fencing/assignment-epoch-owned/two-members-two-targets:rule.commit_check=revocation-epoch
   property: S4
   path: 0/0/1/4/2/0/0/2/1/0
+- about: limit-a-release-before-4-3-has
+  configuration: fencing/assignment-epoch-owned/general:commits=1:fail_overs=1:leaves=1:other=4.2
+  property: S4
+  path: 0/2/3/5/2/0/1/3
+- about: heartbeat_fields=all
+  configuration: fencing/fixed/alone-with-smaller-subscription:rule.heartbeat_fields=all
+  property: S6
+  path: 0/0/0/0/1/2/2/3/2/1/1

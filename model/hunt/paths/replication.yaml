@@ -174,3 +174,11 @@
   configuration: replication/proposal-kept/expected-epoch:rule.request_epoch=expected
   property: P1c
   path: 0/2/0/2/1/0/4/3/4/1/0/3/0
+- about: limit-the-broker-trusts-a-damaged-leader
+  configuration: replication/proposal-kept/epoch-checkpoint-damaged
+  property: P3'
+  path: 0/4/0/3/0/2/0/2/3/1/1/1/1
+- about: limit-one-broker-predates-truncation-on-fetch
+  configuration: replication/kafka-4.4/old-broker-fast-fail-over
+  property: P1c
+  path: 0/0/2/2/2/2/3/0

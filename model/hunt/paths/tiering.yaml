@@ -94,3 +94,7 @@
   configuration: tiering/tier-checked/general:outside=1:uploaded=1:writes=1:deletions=1:elections=2:unclean=true
   property: T2
   path: 0/4/0/4/4/0/0
+- about: limit-the-winner-of-an-unclean-election
+  configuration: tiering/tier-checked/unclean-marker
+  property: T4
+  path: 0/0/0/0/1/2/2/2/5/0/0/2/1/1/1/1/0/1/1/2

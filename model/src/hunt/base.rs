@@ -7,7 +7,7 @@
 
 use super::Hunt;
 use super::searches::internal;
-use crate::cause::{Case, Cause, Repair, keeps_mutant, repaired};
+use crate::cause::{Case, Cause, Repair, repaired};
 use crate::check::causes::{name, shortest};
 use crate::engine::keys::text;
 use crate::findings::Finding;
@@ -40,7 +40,7 @@ impl Base {
     /// `design` has the rules of `question`.
     pub(super) fn new(registry: &Registry, question: &Question, design: &Custom) -> Self {
         let own = Name::of(&question.base);
-        let name = Name { mutant: own.mutant.filter(|_| keeps_mutant()), ..own }.to_string();
+        let name = Name { mutant: None, ..own }.to_string();
         let plain = Question { base: name.clone(), ..Question::default() };
         // A protocol of another crate may have a mutant without its control.
         let base = registry.customize(&plain).unwrap_or_else(|_| design.clone());

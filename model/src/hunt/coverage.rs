@@ -205,8 +205,10 @@ impl Coverage {
                 .collect::<Vec<_>>()
         };
         // The bounds of a stored path can also have a fault's keys.
-        let is_varied = |(key, _): &(String, String)| tally.constant.as_ref().is_some_and(|all| !all.contains_key(key));
-        let is_in_stored = |fault: usize| tally.stored.replayed > 0 && plan.faults[fault][0].0.iter().all(is_varied);
+        let is_raised = |(key, _): &(String, String)| {
+            tally.constant.as_ref().is_some_and(|all| all.get(key) != hunt.general.bound(key).as_ref())
+        };
+        let is_in_stored = |fault: usize| tally.stored.replayed > 0 && plan.faults[fault][0].0.iter().all(is_raised);
         let mut never = faults(&|fault| !tally.enabled.contains(&fault) && !is_in_stored(fault));
         let off = rest.absent(&|fault| !fault.enabled).into_iter().chain(tally.impossible.iter().flatten().copied());
         for fault in plan.off.values().map(String::as_str).chain(off.map(|fault| -> &str { fault })) {
