@@ -1,99 +1,78 @@
-"""Measures how many planted and known bugs `hunt` finds without being told their bounds.
+"""Measures how many planted and known bugs `hunt` finds without their bounds, and without the stored paths.
 
-Each mutant that the matrix detects is hunted on its variant there, and each modelled finding on Kafka 4.4. A hunt has
-one thread. It fails if more bugs are missed than the limits below allow.
+Each mutant that the matrix detects is hunted on its variant there. One hunt of Kafka 4.4 looks for all findings of a
+model. The script fails if a model misses more than its recorded list allows.
 """
 
 import argparse
-import json
-import os
-import re
-import subprocess
 import sys
-import tempfile
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
-from typing import Any
+from functools import partial
 
-from models import model_names
+import designs
+from designs import KAFKA, Design, read, report
 
-ROOT = Path(__file__).resolve().parents[2]
-MISSED_MUTANTS = 6
-# docs/internals/measurements.md names them.
-MISSED_FINDINGS = 2
-LOST_RECORDS = ["lost-ack", "proposal-dropped"]
-# The findings and mutants of `tiering` that need unclean elections, which a hunt does not enable by itself.
-UNCLEAN = {
-    "cursor-passes-epoch",
-    "read-ignores-epoch",
-    "returning-leader-trusts-uploads",
-    "truncation-drops-history",
-    "truncation-keeps-local-start",
-    "truncation-keeps-upload-offset",
-    "unclean-remote-read",
-}
+RESULTS = ".ci/results/hunts.yaml"
+MUTANT_EFFORT, FINDINGS_EFFORT = 3, 10
+# Any change to a model changes the random draws, and so can lose a bug that few walks reach.
+FURTHER_MISSES = 2
 
 
-def mutants(protocol: str) -> dict[str, list[str]]:
-    """Returns the designs in which the matrix detects each mutant."""
-    designs: dict[str, list[str]] = {}
-    for row in (ROOT / f"model/matrix/{protocol}.yaml").read_text().split("- configuration: ")[1:]:
-        if (name := re.match(r"\w+/[^/]+\+([^/]+)", row)) and "fails: {}" not in row:
-            designs[name[1]] = list(dict.fromkeys([*designs.get(name[1], []), name[0]]))
-    return designs
+def events(program: str, model: str, configuration: str) -> tuple[str, ...]:
+    """Returns the flags for those events of the configuration that a hunt does not enable by itself."""
+    # With `walks`, the name is not a row of the matrix, so printing it searches for no causes.
+    names = (f"{configuration}:walks=1,0,1", f"{model}/fixed/general")
+    own, least = (designs.question(program, name)["set"] for name in names)
+    # YAML 1.1 reads the key `off` as false.
+    keys = [key for key in read(f"model/hunt/{model}.yaml").get(False, {}) if own[key] != least[key]]
+    return tuple(f"--set={key}={','.join(own[key]) if isinstance(own[key], list) else own[key]}" for key in keys)
 
 
-def findings(protocol: str) -> list[str]:
-    """Returns the findings that the protocol's model shows, most harmful first."""
-    files = {path.stem: json.loads(path.read_text()) for path in (ROOT / "model/core/findings").glob("*.json")}
-    modelled = [name for name, keys in files.items() if keys["protocol"] == protocol and "configuration" in keys]
-    return sorted(modelled, key=lambda name: files[name]["rank"])
+def causes(args: argparse.Namespace, design: Design, *flags: str) -> set[str]:
+    result = report(args.program, ["hunt", design.name, "--no-stored-paths", f"--seed={args.seed}", *flags])
+    if "coverage" not in result:
+        sys.exit(f"the hunt of {design.name} with {' '.join(flags)} did not run: {result}")
+    return {entry["cause"] for entry in result["verdicts"]}
 
 
-def hunt(args: argparse.Namespace, design: str, cause: str) -> dict[str, Any]:
-    """Returns the report's entries by their cause."""
-    with tempfile.TemporaryDirectory() as folder:
-        command = [args.model, "hunt", design, f"--until={cause}", f"--report={folder}/report.json", "--threads=1"]
-        command += [f"--time-limit={args.seconds}", f"--seed={args.seed}"]
-        command += ["--set=unclean=true"] if cause in UNCLEAN else []
-        process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        _, status, usage = os.wait4(process.pid, 0)
-        process.returncode = os.waitstatus_to_exitcode(status)
-        if process.returncode not in (0, 1):
-            sys.exit(f"{' '.join(command)} exited with {process.returncode}")
-        entries = {entry["cause"]: entry for entry in json.loads(Path(folder, "report.json").read_text())["verdicts"]}
-    result = "found" if cause in entries else "MISSED"
-    print(f"{result:6} {usage.ru_utime + usage.ru_stime:5.1f} CPU-s  {cause} in {design}\n", end="", flush=True)
-    return entries
+def finds_mutant(args: argparse.Namespace, model: str, mutant: str) -> bool:
+    design = Design(model, designs.mutants(model)[mutant][0], (), mutant)
+    names = (row["configuration"] for row in read(f"model/matrix/{model}.yaml")["rows"] if row["fails"])
+    pins = events(args.program, model, next(name for name in names if name.startswith(f"{design.name}/")))
+    return mutant in causes(args, design, f"--until={mutant}", f"--effort={MUTANT_EFFORT}", *pins)
+
+
+def missed_findings(args: argparse.Namespace, model: str) -> list[str]:
+    findings = designs.findings(model)
+    found: set[str] = set()
+    for pins in {events(args.program, model, finding["configuration"]) for finding in findings.values()}:
+        found |= causes(args, Design(model, KAFKA), f"--effort={FINDINGS_EFFORT}", *pins)
+    return [name for name in findings if name not in found]
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("protocols", nargs="*", help="default: all")
-    parser.add_argument("--model", default="target/release/fencepost-model")
-    parser.add_argument("--seconds", type=int, default=60)
     parser.add_argument("--seed", type=int, default=0)
-    parser.add_argument("--jobs", type=int, default=os.cpu_count())
-    args = parser.parse_args()
-    args.protocols = args.protocols or model_names(args.model)
-
-    def missed_findings(protocol: str) -> list[str]:
-        found: set[str] = set()
-        names = findings(protocol)
-        # The least harmful first: its hunt meets most of the others.
-        for name in reversed(names):
-            if name not in found:
-                entries = hunt(args, f"{protocol}/4.4", name).items()
-                found |= {cause for cause, entry in entries if cause not in LOST_RECORDS or entry["property"] == "P1d"}
-        return [name for name in names if name not in found]
-
-    planted = [item for protocol in args.protocols for item in mutants(protocol).items()]
-    with ThreadPoolExecutor(args.jobs) as pool:
-        caught = pool.map(lambda item: any(item[0] in hunt(args, design, item[0]) for design in item[1]), planted)
-        unfound = [name for names in pool.map(missed_findings, args.protocols) for name in names]
-    missed = [name for (name, _), found in zip(planted, caught, strict=True) if not found]
-    print(f"found {len(planted) - len(missed)} of {len(planted)} mutants; missed: {missed}\nmissed findings: {unfound}")
-    return int(len(missed) > MISSED_MUTANTS or len(unfound) > MISSED_FINDINGS or bool({*unfound} & {*LOST_RECORDS}))
+    args = designs.arguments(parser)
+    has_failed = False
+    for model in args.models:
+        mutants = list(designs.mutants(model))
+        with ThreadPoolExecutor(args.jobs) as pool:
+            unfound = pool.submit(missed_findings, args, model)
+            caught = pool.map(partial(finds_mutant, args, model), mutants)
+        uncaught = [mutant for mutant, is_caught in zip(mutants, caught, strict=True) if not is_caught]
+        missed = {"mutants": uncaught, "findings": unfound.result()}
+        totals = {"mutants": len(mutants), "findings": len(designs.findings(model))}
+        for kind, names in missed.items():
+            print(f"{model}: {len(names)} of {totals[kind]} {kind} missed: {', '.join(names) or 'none'}", flush=True)
+        if args.bless:
+            designs.record(RESULTS, model, {kind: {"total": totals[kind], "missed": missed[kind]} for kind in missed})
+            continue
+        further = [name for kind in missed for name in missed[kind] if name not in read(RESULTS)[model][kind]["missed"]]
+        if further:
+            print(f"{model}: not in {RESULTS}, which allows {FURTHER_MISSES} more: {', '.join(further)}")
+        has_failed |= len(further) > FURTHER_MISSES
+    return int(has_failed)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,162 @@
+"""Measures which regressions turn the CI job of docs/ci.md red.
+
+It reads the job from that page, and changes the design in one way at a time. Only exit code 1 counts as red.
+"""
+
+import argparse
+import json
+import re
+import shlex
+import sys
+import tempfile
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, replace
+from typing import Any
+
+import designs
+import yaml
+from designs import FIXED, KAFKA, ROOT, Design, read, report
+
+RESULTS = ".ci/results/recipe.yaml"
+GUIDE = (ROOT / "docs/ci.md").read_text()
+HISTORY, RULES, MUTANTS, HARMLESS = "history", "rules", "mutants", "harmless"
+LEAST_MUTANT_SHARE = 0.95
+# With --sample, only these models also run a harmless change, with the least effort.
+SAMPLED_HARMLESS = ["classic", "gaps"]
+# In tiering's fixed variant, `rechecks_uploads` also removes the findings of these rules. No violation is known that
+# undoing one of them causes, so the job passes, and the result lists them.
+REDUNDANT = ["forgets_deleted_uploads=false", "truncates_uploaded_offset=false"]
+
+
+@dataclass(frozen=True)
+class Change:
+    kind: str
+    name: str
+    # Some mutants have no effect on the fixed variant. The variants that the matrix plants them in come first.
+    designs: tuple[Design, ...]
+
+
+def hunts_of_the_guide(design: Design) -> list[list[str]]:
+    """Returns the job's hunts for the design, with the option that the action adds."""
+    blocks = (yaml.safe_load(block) for block in re.findall(r"^```yaml\n(.*?)^```", GUIDE, re.DOTALL | re.MULTILINE))
+    job = next(block for block in blocks if "jobs" in block)["jobs"]["fencepost"]
+    text = job["steps"][-1]["with"]["hunts"]
+    for key, value in next(row for row in job["strategy"]["matrix"]["include"] if row["model"] == design.model).items():
+        text = text.replace(f"${{{{ matrix.{key} }}}}", value)
+    return [["hunt", design.name, *shlex.split(line)[1:], *design.flags, "--fail-on=new"] for line in text.splitlines()]
+
+
+def with_effort(hunt: list[str], effort: int | None) -> list[str]:
+    place = hunt.index("--effort") + 1
+    return [*hunt[:place], str(effort or hunt[place]), *hunt[place + 1 :]]
+
+
+def check_starter(program: str, design: Design) -> int:
+    """Returns the exit code of the guide's question with the design's rules and mutant."""
+    variant, bounds = re.findall(r"check \w+/(\S+)/(\S+) --print-config", GUIDE)[0]
+    printed = designs.question(program, f"{design.model}/{variant}/{bounds}")
+    with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+        json.dump({**printed, "configuration": f"{replace(design, variant=variant).name}/{bounds}"}, file)
+        file.flush()
+        return int(report(program, ["check", f"--config={file.name}", *design.flags])["exit_code"])
+
+
+def rules_of(program: str, model: str, variant: str) -> dict[str, str]:
+    rules = designs.question(program, f"{model}/{variant}/general")["rules"]
+    return {key: f"{key}={str(value).lower()}" for key, value in rules.items()}
+
+
+def changes(program: str, model: str) -> Iterator[Change]:
+    kafka, fixed = rules_of(program, model, KAFKA), rules_of(program, model, FIXED)
+    mutants, limits = designs.mutants(model), read(f"model/causes/{model}.yaml")["limits"]
+    fixes = {"=".join(finding["rule"]) for finding in designs.findings(model).values() if "rule" in finding}
+    fixes |= {limit["fix"] for limit in limits if "fix" in limit}
+    rejected = {path["about"] for path in read(f"model/hunt/paths/{model}.yaml") if "=" in path["about"]}
+
+    for mutant, variants in mutants.items():
+        is_in_fixed = any(rules_of(program, model, variant) == fixed for variant in variants)
+        mutants[mutant] = [FIXED] if is_in_fixed else [*variants, FIXED]
+    for bug in designs.history(model):
+        variants = mutants.get(bug.get("mutant"), [FIXED])
+        yield Change(HISTORY, bug["id"], tuple(designs.undone(bug, variant) for variant in variants))
+    for rule in sorted({kafka[key] for key, rule in fixed.items() if rule in fixes} | rejected):
+        # A rule of the fixed variant can do harm without the others.
+        yield Change(RULES, rule, (Design(model, KAFKA if rule in fixed.values() else FIXED, (rule,)),))
+    for mutant, variants in mutants.items():
+        yield Change(MUTANTS, mutant, tuple(Design(model, variant, (), mutant) for variant in variants))
+    for variant in (FIXED, KAFKA):
+        yield Change(HARMLESS, variant, (Design(model, variant),))
+    costly = rejected | {limit.get("with") for limit in limits}
+    for rule in sorted((fixes | set(fixed.values())) - set(kafka.values()) - costly):
+        yield Change(HARMLESS, rule, (Design(model, KAFKA, (rule,)),))
+
+
+def needs_the_change(program: str, design: Design, entry: Any) -> bool:
+    """An old or rejected variant can fail the job by itself, so there the violation must disappear with the mutant."""
+    if design.variant in (FIXED, KAFKA):
+        return True
+    control = report(program, ["check", entry["configuration"].replace(f"+{design.mutant}", "")])
+    return all(verdict["property"] != entry["property"] for verdict in control["verdicts"])
+
+
+def exit_codes(args: argparse.Namespace, change: Change) -> Iterator[int]:
+    """Runs the job's commands one by one, so that the caller can stop at the first red one."""
+    keeps_mutant = change.kind == MUTANTS
+    # A hunt replays the stored paths first, whatever its effort. So a failure in that phase is one of the real job.
+    for only_replays in [False] if change.kind == HARMLESS else [True, False]:
+        for design in change.designs:
+            for hunt in hunts_of_the_guide(design):
+                command = [*with_effort(hunt, 1 if only_replays else args.effort), "--until=new"]
+                result = report(args.program, command, keeps_mutant=keeps_mutant)
+                new = [one for one in result.get("verdicts", []) if one["new"] and (one["stored"] or not only_replays)]
+                if change.kind == HARMLESS or any(needs_the_change(args.program, design, entry) for entry in new):
+                    yield result["exit_code"]
+        if only_replays or change.kind == HARMLESS:
+            yield check_starter(args.program, change.designs[0])
+
+
+def is_judged_rightly(args: argparse.Namespace, change: Change) -> bool:
+    codes = exit_codes(args, change)
+    is_right = not any(codes) if change.kind == HARMLESS else 1 in codes
+    print(f"{'right' if is_right else 'WRONG'}  {change.designs[0].model} {change.kind}: {change.name}", flush=True)
+    return is_right
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--sample", action="store_true", help="run one change of each kind per model")
+    parser.add_argument("--effort", type=int, help="replace the effort of the job's hunts")
+    parser.add_argument("--kind", action="append", choices=[HISTORY, RULES, MUTANTS, HARMLESS], help="default: all")
+    args = designs.arguments(parser)
+    if args.sample and args.bless:
+        parser.error("--bless records whole runs; remove --sample")
+    args.effort = args.effort or (1 if args.sample else None)
+    results, problems = read(RESULTS), []
+    for model in args.models:
+        every, recorded = list(changes(args.program, model)), results.setdefault(model, {})
+        for kind in args.kind or [HISTORY, RULES, MUTANTS, HARMLESS]:
+            chosen = [change for change in every if change.kind == kind]
+            excused = recorded.get(kind, {}).get("wrong", []) if kind == MUTANTS else REDUNDANT
+            if args.sample:
+                chosen = [change for change in chosen if change.name not in excused]
+                chosen = chosen[:1] if kind != HARMLESS else chosen[-1:] if model in SAMPLED_HARMLESS else []
+            with ThreadPoolExecutor(args.jobs) as pool:
+                verdicts = pool.map(lambda change: is_judged_rightly(args, change), chosen)
+            wrong = [change.name for change, is_right in zip(chosen, verdicts, strict=True) if not is_right]
+            if args.bless:
+                recorded[kind] = {"changes": len(chosen), "wrong": wrong, "effort": args.effort or "as written"}
+                designs.record(RESULTS, model, recorded)
+            if not (args.bless and kind == MUTANTS):
+                problems += [f"the job misjudges {name} ({model}, {kind})" for name in wrong if name not in excused]
+    planted = [result[MUTANTS] for result in results.values() if MUTANTS in result]
+    total, missed = sum(one["changes"] for one in planted), [name for one in planted for name in one["wrong"]]
+    print(f"recorded misses among {total} mutants: {', '.join(missed) or 'none'}")
+    if total - len(missed) < LEAST_MUTANT_SHARE * total:
+        problems.append(f"the job fails for less than {LEAST_MUTANT_SHARE:.0%} of the mutants")
+    print("\n".join(problems) or "the job judges every other change of this run rightly")
+    return int(bool(problems))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
