@@ -5,6 +5,20 @@ classic:
   mutants:
     missed: []
     total: 10
+compaction:
+  findings:
+    missed: [reopened-transaction, stale-abort-entry, crash-before-the-checkpoint, length-of-the-round]
+    total: 9
+  mutants:
+    missed: [empty-data-unseen, old-files-deleted-last-first, index-not-copied]
+    total: 31
+consumer:
+  findings:
+    missed: [committed-epoch-before-metadata]
+    total: 4
+  mutants:
+    missed: []
+    total: 10
 controller:
   findings:
     missed: [elr-outlives-the-feature, minimum-raised, partition-before-settings]
@@ -33,3 +47,10 @@ replication:
   mutants:
     missed: [no-elr]
     total: 22
+tiering:
+  findings:
+    missed: []
+    total: 14
+  mutants:
+    missed: [overlaps-stay-indexed, last-segment-sets-start, segment-counted-per-epoch]
+    total: 15

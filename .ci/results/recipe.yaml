@@ -1,4 +1,8 @@
 classic:
+  harmless:
+    changes: 3
+    effort: 1
+    wrong: []
   history:
     changes: 1
     effort: 1
@@ -29,6 +33,10 @@ compaction:
     effort: 1
     wrong: []
 consumer:
+  harmless:
+    changes: 5
+    effort: 1
+    wrong: []
   history:
     changes: 3
     effort: 1
@@ -59,6 +67,10 @@ controller:
     effort: 1
     wrong: []
 fencing:
+  harmless:
+    changes: 5
+    effort: 1
+    wrong: []
   history:
     changes: 5
     effort: 1

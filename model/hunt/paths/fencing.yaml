@@ -183,9 +183,9 @@
   property: L5
   path: 0/0/1/1/1/0/1/3/2/0/0/0/0/0/0/0
 - about: limit-h6-a-delayed-temporary-leave-suspends
-  configuration: fencing/assignment-epoch-owned/general:members=1:commits=1:give_ups=1:leaves=1:returns=1:statics=a:grip=true
+  configuration: fencing/kafka-4.4/general:members=1:commits=1:sessions=1:leaves=1:returns=1:statics=a:grip=true
   property: S4'
-  path: 0/2/1/1/0/0/0/1
+  path: 0/0/2/1/1/0/0/0/1
 - about: limit-before-4-3-2-an-empty
   configuration: fencing/assignment-epoch-owned/general:members=1:give_ups=1:fail_overs=1:leaves=1:returns=1:statics=a:other=4.3
   property: L1
