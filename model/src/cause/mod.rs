@@ -130,7 +130,7 @@ impl Cause {
     fn is_expected_of_its_repair(&self, case: &Case) -> bool {
         match self {
             Self::Finding(finding) => finding.properties.contains(&case.property_id()),
-            Self::Design(repair) => repair.undoes_a_change(&case.custom),
+            Self::Design(repair) => repair.undoes_a_change(&case.custom) && !repair.skips_a_fix(&case.custom),
             _ => true,
         }
     }
@@ -185,8 +185,8 @@ impl Lab<'_> {
         let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
         // The repair has removed this violation if the one that remains has a known cause of its own.
         let beside_another = || {
-            let mut candidates = unconfirmed.into_iter();
-            candidates.find(|(_, other)| !self.cause_within_bounds(other).is_new()).map(|(cause, _)| cause)
+            let mut candidates = unconfirmed.iter();
+            candidates.find(|(_, other)| !self.cause_within_bounds(other).is_new()).map(|(cause, _)| cause.clone())
         };
         let several = || {
             let is_removed = !self.survives(case, &repairs) && self.remaining(case, &repairs).is_none();
@@ -198,7 +198,8 @@ impl Lab<'_> {
             .or(limit)
             .or_else(unusual_finding)
             .or_else(beside_another);
-        known.or_else(|| accidental.first().cloned()).unwrap_or_else(several)
+        let by_accident = || accidental.first().map(|cause| earlier_bug(cause, &unconfirmed).unwrap_or(cause.clone()));
+        known.or_else(by_accident).unwrap_or_else(several)
     }
 
     /// True for a bug that Kafka has fixed, if the same steps still fail with today's rules. Its fix then only delays them.

@@ -3,6 +3,7 @@
 use super::limits;
 use super::{Case, Lab, Repair, repaired};
 use crate::engine::limits::Limits;
+use crate::registry::release::FIXED;
 
 /// The limit of each search for a stall.
 const STATES: u64 = 20_000;
@@ -35,7 +36,10 @@ impl Lab<'_> {
                 || listed.into_iter().flatten().any(|name| name == case.custom.subject.property_name(id))
         };
         let limits = Limits { states: Some(STATES), ..self.limits.clone() };
-        let violations = self.violations(&repaired(&case.question, repairs), &limits);
+        // A release's planted bugs can stall by themselves, which would hide a repair's stall.
+        let mut planted = Repair::all(&case.custom);
+        planted.retain(|fix| matches!(fix, Repair::Rule { value, .. } if value == FIXED));
+        let violations = self.violations(&repaired(&case.question, planted.iter().chain(repairs)), &limits);
         violations.iter().map(Case::property_id).filter(is_about_progress).collect()
     }
 }

@@ -115,6 +115,18 @@ impl Repair {
         if is_unreleased || question.rules.iter().any(|(key, _)| self.changes(key)) { Vec::new() } else { bugs }
     }
 
+    /// True if this change makes the other one too. A part of one of Kafka's fixes is no repair by itself.
+    fn includes(&self, other: &Self) -> bool {
+        let Self::Rule { key, value, with } = self else { return false };
+        *other == Self::rule(key, value) || with.iter().any(|(key, value)| *other == Self::rule(key, value))
+    }
+
+    /// True if the design has a bug in this rule, and the change goes beyond Kafka's fix for it.
+    pub(super) fn skips_a_fix(&self, custom: &Custom) -> bool {
+        let Self::Rule { key, .. } = self else { return false };
+        Self::all(custom).iter().any(|fix| fix != self && fix.changes(key) && !fix.kafka_bugs(custom).is_empty())
+    }
+
     pub(crate) fn changes(&self, rule: &str) -> bool {
         matches!(self, Self::Rule { key, with, .. } if key == rule || with.iter().any(|(other, _)| other == rule))
     }
@@ -198,7 +210,7 @@ impl Repair {
             let to = |value| Repair::rule(&rule.name, &text(value));
             let [own, kafka, fixed] = [&rule.value, &kafka[&rule.name], &fixed[&rule.name]].map(to);
             let known: Vec<_> = known.iter().filter(|fix| fix.changes(&rule.name)).collect();
-            if own != kafka && own != fixed && !known.contains(&&own) && !first.contains(&kafka) {
+            if own != kafka && own != fixed && !known.contains(&&own) && !first.iter().any(|fix| fix.includes(&kafka)) {
                 first.push(kafka.clone());
             }
             // Where several findings change one rule, each fix includes those before it.
