@@ -59,7 +59,7 @@ pub(in super::super) fn harm(setting: &Setting, cluster: &Cluster, property: &st
             let (id, offset) = violations::exposed_abort(cluster, setting)?;
             let who = acts(cluster, id, "returns", "return");
             Harm::new(format!("{who} the aborted record at offset {offset} to read_committed consumers."))
-                .mark_fact(broker(id), "abort index")
+                .mark(broker(id), offset, "no abort entry")
                 .compare(source(setting, cluster, id, offset), offset, "aborted")
         }
         "T5" => {
