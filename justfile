@@ -20,7 +20,7 @@ explore CONFIG="" PROPERTY="S3":
 gallery:
     cargo run --release -p fencepost-model -- gallery --out target/gallery
 
-# Measure the traces' branch coverage and killed mutants on Kafka's own code.
+# Count the mutants in Kafka's own code that the traces kill.
 strength:
     conformance/drivers/kafka/strength/measure.py
 

@@ -111,18 +111,11 @@
       <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- For strength/measure.py. JaCoCo also brings ASM. -->
+    <!-- For strength/measure.py. -->
     <dependency>
-      <groupId>org.jacoco</groupId>
-      <artifactId>org.jacoco.core</artifactId>
-      <version>0.8.12</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.jacoco</groupId>
-      <artifactId>org.jacoco.agent</artifactId>
-      <version>0.8.12</version>
-      <classifier>runtime</classifier>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <version>9.7</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

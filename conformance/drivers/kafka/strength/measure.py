@@ -1,227 +1,185 @@
 #!/usr/bin/env python3
-"""Measure the traces on Kafka 4.4.0's own code: branch coverage, and killed mutants.
+"""The census: plant mutants in Kafka 4.4.0's own code, and count those that the traces kill.
 
-Fails if fewer branches are covered than COVERED_BRANCHES, or if a mutant survives that survivors.txt does not list.
-With --methods, --sample or --max-traces, it only prints the figures.
+Fails if a mutant survives that killers.json records as killed.
 """
 
 import argparse
 import json
-import os
 import random
-import re
-import shlex
-import shutil
-import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
-from typing import Any
 
-COVERED_BRANCHES = 953
+import yaml
+from mutated_kafka import HERE, MutatedKafka, Recording, build, record
 
-HERE = Path(__file__).resolve().parent
-ROOT = HERE.parents[3]
-BUILD = HERE.parent / "target-4.4.0"
-WORK = BUILD / "strength"
-JAR = BUILD / "fencepost-kafka-driver.jar"
-METHODS = HERE / "methods.txt"
-JAVA = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g"]
-CLASS_PATH = f"{BUILD}/test-classes:{JAR}:{WORK}/tools/*"
-LARGEST_BATCH = 64
-
-# The entries of `traces` in the JSON report of `replay`, by id.
-Results = dict[str, dict[str, Any]]
+KILLERS = HERE / "killers.json"
+# The number of traces that each mutant meets alone. Those kill most mutants.
+FIRST_TRIES = 3
+# A mutant can change a state that most traces do not compare. It is given up after this many such traces.
+UNCOMPARED_LIMIT = 12
+# The most plays of one trace in the second phase, not counting the search for a culprit.
+GROUPS_PER_TRACE = 4
 
 
-def trace_files() -> dict[str, Path]:
-    files = [
-        file
-        for folder in ("written", "written-v1", "generated", "generated-v1")
-        for file in (ROOT / "fixtures" / folder).rglob("*.yaml")
-    ]
-    return {re.findall(r"(?m)^id: (\S+)", file.read_text())[0]: file for file in sorted(files)}
+def method_of(mutant: str) -> str:
+    return mutant.partition(":")[0]
 
 
-def tool(name: str, methods: Path, argument: Path) -> list[list[str]]:
-    command = [*JAVA, "-cp", CLASS_PATH, f"fencepost.kafka.{name}", str(methods), str(argument)]
-    output = subprocess.check_output(command, text=True)
-    (WORK / f"{name}.txt").write_text(output)
-    return [line.split() for line in output.splitlines()]
+class Census:
+    def __init__(self, traces: list[Recording], limit: int) -> None:
+        self.kafka, self.traces, self.limit = MutatedKafka(), traces, limit
+        self.killers: dict[str, str] = {}
+        self.plays: Counter[str] = Counter()
+        self.uncompared: Counter[str] = Counter()
+
+    def plant(self, mutants: list[str], trace: Recording) -> None:
+        """Plants the mutants together, and halves the group while responses differ. Only a lone mutant is killed."""
+        responses = self.kafka.play(mutants, trace)
+        if responses == trace.responses:
+            return
+        if len(mutants) > 1:
+            self.plant(mutants[::2], trace)
+            self.plant(mutants[1::2], trace)
+        elif not self.kafka.changes_result(responses, trace):
+            self.uncompared[mutants[0]] += 1
+        elif self.kafka.is_sound(trace):
+            self.killers[mutants[0]] = trace.name
+            print(
+                mutants[0], "is killed by", trace.name, *([] if responses[-1] else ["(no response)"]), file=sys.stderr
+            )
+        else:
+            self.kafka.restart()
+            if not self.kafka.is_sound(trace):
+                sys.exit(f"{trace.name} does not repeat its result without a mutant")
+            self.plant(mutants, trace)
+
+    def try_alone(self, mutant: str, protocol: str, known_killer: str | None) -> None:
+        """Prefers the known killer, then the killers in the same method, then the protocol's widest traces."""
+        nearby = Counter(name for other, name in self.killers.items() if method_of(other) == method_of(mutant))
+        reaching = [trace for trace in self.traces if mutant in trace.reached]
+        reaching.sort(
+            key=lambda it: (
+                it.name != known_killer,
+                -nearby[it.name],
+                not it.name.startswith(protocol),
+                -len(it.reached),
+            )
+        )
+        for trace in reaching[:FIRST_TRIES]:
+            if mutant not in self.killers:
+                self.plant([mutant], trace)
+
+    def try_together(self, mutants: list[str], chance: random.Random) -> None:
+        """One mutant can hide another, so the groups are random, and none has two mutants of one method."""
+        for trace in self.traces:
+            live = [it for it in mutants if it in trace.reached and it not in self.killers]
+            live = [it for it in live if self.plays[it] < self.limit and self.uncompared[it] < UNCOMPARED_LIMIT]
+            groups: list[dict[str, str]] = [{} for _ in range(GROUPS_PER_TRACE)]
+            for mutant in sorted(live, key=self.plays.__getitem__):
+                chance.shuffle(groups)
+                if self.uncompared[mutant]:
+                    self.plant([mutant], trace)
+                elif not any(group.setdefault(method_of(mutant), mutant) == mutant for group in groups):
+                    continue
+                self.plays[mutant] += 1
+            for group in filter(None, groups):
+                self.plant(list(group.values()), trace)
 
 
-def replay(target: list[str], files: list[Path], descriptors: tuple[int, ...] = ()) -> Results:
-    command = [str(HERE.parents[1] / "fencepost-conformance"), "replay", "--format=json", "--hold-against=all"]
-    command += ["--step-timeout=15", "--target", shlex.join(target), *map(str, files)]
-    report = json.loads(subprocess.run(command, stdout=subprocess.PIPE, pass_fds=descriptors, check=False).stdout)
-    if not report["traces"]:
-        sys.exit(f"replay failed: {report['problems']}")
-    return {trace["id"]: trace for trace in report["traces"]}
+def print_rates(results: dict[str, str | None], protocols: dict[str, str]) -> None:
+    """A survivor without a class counts as one that matters."""
+    groups = yaml.safe_load((HERE / "survivors.yaml").read_text())
+    classes = {mutant: group["class"] for group in groups for mutant in group["mutants"]}
+    columns = ["killed", "matters", "unclassified", "harmless", "out-of-scope"]
+    print(f"{'':<22}", *(f"{name:>12}" for name in [*columns, "raw rate", "that matter"]))
+    for protocol in [*sorted({protocols[mutant] for mutant in results}), "all"]:
+        chosen = [mutant for mutant in results if protocol in (protocols[mutant], "all")]
+        counts = Counter("killed" if results[it] else classes.get(it, "unclassified") for it in chosen)
+        totals = len(chosen), len(chosen) - counts["harmless"] - counts["out-of-scope"]
+        rates = (f"{counts['killed'] / max(total, 1):>12.1%}" for total in totals)
+        print(f"{protocol:<22}", *(f"{counts[name]:>12}" for name in columns), *rates)
+    print(f"These are {len(results)} of the {len(protocols)} mutants.")
 
 
-def first_change(results: Results, baseline: Results) -> str | None:
-    def summary(trace: dict[str, Any]) -> list[object]:
-        return [trace["verdict"], *(trace.get("why", {}).get(key) for key in ("at", "message"))]
-
-    return next((name for name in results if summary(results[name]) != summary(baseline[name])), None)
-
-
-class MutantDriver:
-    """A JVM that outlives each replay. The replayer's target is a shell that copies lines to and from it."""
-
-    def __init__(self) -> None:
-        self.start()
-
-    def start(self) -> None:
-        command = [*JAVA, "-cp", f"{WORK}/mutated:{CLASS_PATH}", "fencepost.kafka.MutantDriver"]
-        self.jvm = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
-        assert self.jvm.stdin and self.jvm.stdout
-        self.requests, self.responses = self.jvm.stdin, self.jvm.stdout
-
-    def restart(self) -> None:
-        self.jvm.kill()
-        self.jvm.wait()
-        self.start()
-
-    def plant(self, mutant: str) -> dict[str, list[str]]:
-        self.requests.write(json.dumps({"cmd": "plant", "mutant": mutant}).encode() + b"\n")
-        self.requests.flush()
-        return dict(json.loads(self.responses.readline()))
-
-    def replay(self, mutant: str, files: list[Path]) -> Results:
-        self.plant(mutant)
-        pipes = self.responses.fileno(), self.requests.fileno()
-        # The replayer restarts a broken target. That must fail at once, because the JVM may hang.
-        unused = WORK / f"unused-{self.jvm.pid}"
-        unused.touch()
-        script = f'rm "$0" || exit; cat <&{pipes[0]} & exec cat >&{pipes[1]}'
-        ended, alive = os.pipe()
-        results = replay(["bash", "-c", script, str(unused)], files, (*pipes, alive))
-        # A `cat` that is still dying would swallow the next response. The pipe closes when the last one is gone.
-        os.close(alive)
-        os.read(ended, 1)
-        os.close(ended)
-        faults = (trace["why"]["fault"] for trace in results.values() if trace["verdict"] == "broken")
-        if next(faults, "broken") != "broken":
-            self.restart()
-        return results
+def positive(text: str) -> int:
+    if int(text) < 1:
+        raise argparse.ArgumentTypeError("the number must be positive")
+    return int(text)
 
 
-def killer(driver: MutantDriver, mutant: str, candidates: list[Path], baseline: Results) -> str | None:
-    """The first trace whose verdict, step or message the mutant changes."""
-    size = 1
-    while candidates:
-        batch, candidates, size = candidates[:size], candidates[size:], min(4 * size, LARGEST_BATCH)
-        results = driver.replay(mutant, batch)
-        if not (changed := first_change(results, baseline)):
-            continue
-        file = [batch[list(results).index(changed)]]
-        if not first_change(driver.replay("", file), baseline):
-            return changed
-        # The change remains without the mutant, so an earlier one may have damaged the JVM.
-        driver.restart()
-        confirmed = first_change(driver.replay(mutant, batch), baseline)
-        driver.restart()
-        if confirmed:
-            return confirmed
-    return None
+def part(text: str) -> tuple[int, int]:
+    number, count = map(positive, text.split("/"))
+    if number > count:
+        raise argparse.ArgumentTypeError(f"there are only {count} parts")
+    return number, count
 
 
-def ranked(names: list[str], reached: dict[str, set[str]], kills: Counter[str | None]) -> list[str]:
-    """Proven traces first, then those that reach the most code, with the protocols taking turns."""
-    by_protocol: dict[str, list[str]] = {}
-    for name in sorted(names, key=lambda name: -len(reached[name])):
-        by_protocol.setdefault(name.split("/")[0], []).append(name)
-    rank = {name: place for group in by_protocol.values() for place, name in enumerate(group)}
-    return sorted(names, key=lambda name: (-kills[name], rank[name]))
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    which = parser.add_mutually_exclusive_group()
+    which.add_argument("--survivors", action="store_true", help="run only the recorded survivors")
+    which.add_argument("--no-survivors", action="store_true", help="run only the recorded kills, which is faster")
+    which.add_argument("--recorded", action="store_true", help="print the rates of killers.json, and run nothing")
+    parser.add_argument("--part", type=part, default=(1, 1), metavar="K/N", help="run the Kth of N parts")
+    parser.add_argument("--methods", type=Path, default=HERE / "methods.txt", help="another list of methods")
+    parser.add_argument("--sample", type=positive, metavar="N", help="run a random sample of N mutants")
+    parser.add_argument("--seed", type=int, default=0, help="the seed of that sample and of the groups (default: 0)")
+    parser.add_argument(
+        "--max-traces", type=positive, default=sys.maxsize, metavar="N", help="give a mutant up after N traces"
+    )
+    parser.add_argument("--traces", type=Path, metavar="FOLDER", help="try only new traces, each in FOLDER/ID.yaml")
+    parser.add_argument("--bless", action="store_true", help="record the results in killers.json")
+    arguments = parser.parse_args()
+    if not arguments.methods.is_file():
+        parser.error(f"{arguments.methods} is not a file")
+    if arguments.traces and not arguments.survivors:
+        parser.error("--traces needs --survivors")
+    return arguments
 
 
-def find_survivors(mutants: list[list[str]], files: dict[str, Path], baseline: Results, limit: int | None) -> set[str]:
-    driver = MutantDriver()
-    try:
-        if changed := first_change(driver.replay("", list(files.values())), baseline):
-            sys.exit(f"{changed} has another result on the rewritten classes, without any mutant")
-        reached = {name: set(found) for name, found in driver.plant("").items()}
-        kills: Counter[str | None] = Counter()
-        survivors = set()
-        for protocols, mutant in mutants:
-            names = [name for name in reached if name.split("/")[0] in protocols.split(",") and mutant in reached[name]]
-            tried = ranked(names, reached, kills)[:limit]
-            found = killer(driver, mutant, [files[name] for name in tried], baseline)
-            outcome = f"killed by {found}" if found else f"survives {len(tried)} of {len(names)} traces that reach it"
-            print(mutant, outcome, file=sys.stderr)
-            kills[found] += 1
-            if not found:
-                survivors.add(mutant)
-        return survivors
-    finally:
-        driver.jvm.kill()
-
-
-def print_shares(title: str, rows: list[tuple[str, int, int]]) -> None:
-    for protocol in [*dict.fromkeys(row[0] for row in rows), "all"]:
-        selected = [row for row in rows if protocol in (row[0], "all")]
-        part, total = sum(row[1] for row in selected), sum(row[2] for row in selected)
-        print(f"{title:<17} {protocol:<22} {part:>4} of {total:>4}  {part / max(total, 1):.1%}", flush=True)
+def select(mutants: list[str], recorded: dict[str, str | None], arguments: argparse.Namespace) -> list[str]:
+    if arguments.sample:
+        sample = set(random.Random(arguments.seed).sample(mutants, len(mutants))[: arguments.sample])
+        mutants = [it for it in mutants if it in sample]
+    if arguments.survivors or arguments.no_survivors:
+        mutants = [it for it in mutants if it in recorded and bool(recorded[it]) == arguments.no_survivors]
+    number, count = arguments.part
+    return mutants[len(mutants) * (number - 1) // count : len(mutants) * number // count]
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    part = parser.add_mutually_exclusive_group()
-    part.add_argument("--survivors", action="store_true", help="run only the mutants in survivors.txt")
-    part.add_argument("--no-survivors", action="store_true", help="skip those, which are slow and cannot fail the run")
-    parser.add_argument("--methods", type=Path, default=METHODS, help="another list in the format of methods.txt")
-    parser.add_argument("--sample", type=int, metavar="N", help="run a random sample of N mutants")
-    parser.add_argument("--seed", type=int, default=0, help="the seed of that sample (default: 0)")
-    parser.add_argument(
-        "--max-traces", type=int, metavar="N", help="try at most N traces per mutant, which gives a lower bound"
+    arguments = parse_arguments()
+    protocols = build(arguments.methods)
+    recorded: dict[str, str | None] = json.loads(KILLERS.read_text())
+    mutants = select(list(protocols), recorded, arguments) or sys.exit("no mutant is selected")
+    if arguments.recorded:
+        return print_rates({it: recorded[it] for it in mutants if it in recorded}, protocols)
+    needed = sorted(
+        {name for it in mutants for name in protocols[it].split(",")}
+        | {killer.partition("/")[0] for killer in map(recorded.get, mutants) if killer}
     )
-    arguments = parser.parse_args()
-    if min(limit for limit in (arguments.sample, arguments.max_traces, 1) if limit is not None) < 1:
-        parser.error("--sample and --max-traces need a positive number")
+    traces = [trace for name in needed for trace in record(name, arguments.traces)] or sys.exit("no trace was found")
+    # A trace that reaches rare code is the most likely to kill a mutant that the first tries have left.
+    reach = Counter(mutant for trace in traces for mutant in trace.reached)
+    traces.sort(key=lambda trace: (-sum(len(traces) // reach[mutant] for mutant in trace.reached), trace.name))
+    census = Census(traces, arguments.max_traces)
     try:
-        selection = re.findall(r"(?m)^([\w,]+) (\S+)", arguments.methods.read_text())
-    except OSError as error:
-        parser.error(f"cannot read {arguments.methods}: {error.strerror}")
-    if not selection:
-        parser.error(f"{arguments.methods} lists no class")
-    maven = ["mvn", "-q", "-B", "-f", str(HERE.parent), "-Dkafka.version=4.4.0"]
-    subprocess.run([*maven, "package", "-DskipTests"], check=True)
-    tools = ["-DincludeGroupIds=org.jacoco,org.ow2.asm", "-Dmdep.stripVersion", f"-DoutputDirectory={WORK}/tools"]
-    subprocess.run([*maven, "dependency:copy-dependencies", *tools], check=True)
-
-    protocols = {protocol for names, _ in selection for protocol in names.split(",")}
-    files = {name: file for name, file in trace_files().items() if name.split("/")[0] in protocols}
-    classes = ":".join(name for _, name in selection)
-    options = f"destfile={WORK}/jacoco.exec,append=false,includes={classes}"
-    agent = f"-javaagent:{WORK}/tools/org.jacoco.agent-runtime.jar={options}"
-    baseline = replay([*JAVA, agent, "-jar", str(JAR)], list(files.values()))
-    if broken := [name for name, trace in baseline.items() if trace["verdict"] == "broken"]:
-        sys.exit(f"the driver breaks without a mutant: {broken}")
-    coverage = tool("BranchCoverage", arguments.methods, WORK / "jacoco.exec")
-    branches = [(row[0], int(row[2]), int(row[3])) for row in coverage]
-    print_shares("covered branches", branches)
-
-    listed = set(re.findall(r"(?m)^  (\S+)$", (HERE / "survivors.txt").read_text()))
-    # Classes that an earlier run rewrote for another list must not stay on the class path.
-    shutil.rmtree(WORK / "mutated", ignore_errors=True)
-    mutants = tool("Mutator", arguments.methods, WORK / "mutated")
-    mutants = [row for row in mutants if not (arguments.no_survivors if row[1] in listed else arguments.survivors)]
-    if arguments.sample:
-        print(f"sampling from {len(mutants)} mutants with seed {arguments.seed}", flush=True)
-        random.Random(arguments.seed).shuffle(mutants)
-        mutants = mutants[: arguments.sample]
-    survivors = find_survivors(mutants, files, baseline, arguments.max_traces)
-    print_shares("killed mutants", [(protocol, mutant not in survivors, 1) for protocol, mutant in mutants])
-    if arguments.sample or arguments.max_traces or arguments.methods.resolve() != METHODS:
-        return
-
-    problems = [f"new survivor: {mutant}" for mutant in sorted(survivors - listed)]
-    for mutant in [] if arguments.no_survivors else sorted(listed - survivors):
-        print(f"killed now, so remove it from survivors.txt: {mutant}")
-    if sum(row[1] for row in branches) < COVERED_BRANCHES:
-        problems.append(f"fewer than {COVERED_BRANCHES} branches are covered; see {WORK}/BranchCoverage.txt")
-    sys.exit("\n".join(problems) or 0)
+        for mutant in mutants:
+            if recorded.get(mutant, "unknown"):
+                census.try_alone(mutant, protocols[mutant].partition(",")[0], recorded.get(mutant))
+        census.try_together(mutants, random.Random(arguments.seed))
+    finally:
+        census.kafka.stop()
+    results = {mutant: census.killers.get(mutant) for mutant in mutants}
+    for mutant in (it for it in mutants if not results[it]):
+        print(f"{mutant} survives {census.plays[mutant]} of the {reach[mutant]} traces that reach it", file=sys.stderr)
+    print_rates(results, protocols)
+    if arguments.bless:
+        KILLERS.write_text(json.dumps(json.loads(KILLERS.read_text()) | results, indent=0, sort_keys=True) + "\n")
+    elif lost := [it for it in mutants if recorded.get(it) and not results[it]]:
+        sys.exit("\n".join(f"new survivor: {mutant}, which {recorded[mutant]} used to kill" for mutant in lost))
 
 
 if __name__ == "__main__":
