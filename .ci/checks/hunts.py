@@ -16,6 +16,8 @@ RESULTS = ".ci/results/hunts.yaml"
 MUTANT_EFFORT, FINDINGS_EFFORT = 3, 10
 # Any change to a model changes the random draws, and so can lose a bug that few walks reach.
 FURTHER_MISSES = 2
+# If the short hunt misses one of these losses of acknowledged records, a long one must find it.
+LOST_RECORDS, LONG_EFFORT = {"lost-ack", "proposal-dropped"}, 60
 
 
 def events(program: str, model: str, configuration: str) -> tuple[str, ...]:
@@ -65,6 +67,10 @@ def main() -> int:
         totals = {"mutants": len(mutants), "findings": len(designs.findings(model))}
         for kind, names in missed.items():
             print(f"{model}: {len(names)} of {totals[kind]} {kind} missed: {', '.join(names) or 'none'}", flush=True)
+        for name in sorted(LOST_RECORDS.intersection(missed["findings"])):
+            is_found = name in causes(args, Design(model, KAFKA), f"--until={name}", f"--effort={LONG_EFFORT}")
+            print(f"{model}: an effort of {LONG_EFFORT} {'finds' if is_found else 'MISSES'} {name}")
+            has_failed |= not is_found
         if args.bless:
             designs.record(RESULTS, model, {kind: {"total": totals[kind], "missed": missed[kind]} for kind in missed})
             continue
