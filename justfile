@@ -10,7 +10,7 @@ check *ARGS:
 
 # Run the tests.
 test:
-    cargo test --workspace
+    cargo test --release --workspace
 
 # Browse the counterexamples in Stateright's explorer, or open one configuration at a violation.
 explore CONFIG="" PROPERTY="S3":
@@ -44,7 +44,11 @@ ci:
 lint:
     bash .ci/run format scripts lint deny
 
-# Run the gates that take too long for every commit.
+# Run the items of the long suites that are most due.
+due MINUTES="45":
+    bash .ci/run due --minutes {{MINUTES}}
+
+# Run all long suites, which takes hours.
 nightly:
     bash .ci/run nightly
 
@@ -76,7 +80,7 @@ kafka VERSION="4.4.0":
 kafka-consumer VERSION="4.4.0":
     bash conformance/drivers/kafka/replay-consumer {{VERSION}}
 
-# The same as `kafka` on the four releases.
+# The same as `kafka` on every release with an expectation list.
 kafka-all: (kafka "4.4.0") (kafka "4.3.2") (kafka "4.3.1") (kafka "4.2.1") (kafka "4.1.2")
 
 # Build the driver with a real broker behind it, and run its tests.

@@ -1,64 +1,91 @@
 # shellcheck shell=bash
-# Finds, installs and builds what the gates need. Sourced by .ci/run.
+# The environment of every gate and item. For each NAME in its `needs`, the function need_NAME runs first.
 
 tools=${XDG_CACHE_HOME:-$HOME/.cache}/fencepost-ci
 export PATH=$PATH:$tools/bin:$tools/conda/bin
+export CARGO_TERM_COLOR=never INSTA_UPDATE=no NO_COLOR=1 PYTHONDONTWRITEBYTECODE=1
+drivers=conformance/drivers
+# The releases whose programs and files must keep working, the oldest first.
+# shellcheck disable=SC2034 # The gates read it.
+mapfile -t releases < <(sed -n 's/^\[\(.*\)\]$/\1/p' .ci/released/corrected.txt)
 
 have() { command -v "$1" >/dev/null 2>&1; }
 
-# needs WHAT COMMAND...: if COMMAND fails, records that the current gate is skipped.
-needs() {
-  "${@:2}" >/dev/null 2>&1 && return
-  # shellcheck disable=SC2034 # .ci/run reads it.
-  missing=$1
-  return 1
+# lacks WHAT: tells the runner that this machine cannot run the check.
+lacks() {
+  echo "needs $1"
+  exit 77
 }
 
-have_java() { have mvn && javac -version 2>&1 | grep -E 'javac (1[7-9]|[2-9][0-9])'; }
-needs_java() { needs "a JDK 17 and Maven" have_java; }
-have_go() { go version | grep -E 'go(1\.(2[6-9]|[3-9][0-9])|[2-9])'; }
-
-install_chromium() {
-  have chromium || { apt-get update -qq && apt-get install -y -qq --no-install-recommends chromium >/dev/null; }
+# The scripts read YAML with PyYAML.
+use_yaml() {
+  python3 -c 'import yaml' 2>/dev/null && return
+  "$tools/python/bin/python3" -c 'import yaml' 2>/dev/null || need_linters
+  PATH=$tools/python/bin:$PATH
 }
 
-# @platformatic/kafka needs a newer Node.js than the other gates.
-install_node_22() {
+# lint LANGUAGE...: the linters record their files for the gate `linted`.
+lint() { LINTED=${RUN_FOLDER:?}/linted PATH=$tools/python/bin:$PATH bash .ci/lint/run.sh "$@"; }
+
+oldest_rust() { sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml; }
+
+# Selecting an example gives the dependencies the same features as in the README's test command, so both share one build.
+# Set FENCEPOST_BIN to test programs that are already built.
+need_programs() { [ -n "${FENCEPOST_BIN:-}" ] || cargo build --release --workspace --locked --quiet --bins --examples; }
+
+need_tests() { cargo test --release --workspace --locked --quiet --no-run; }
+
+need_java() { { have mvn && javac -version 2>&1 | grep -E 'javac (1[7-9]|[2-9][0-9])'; } || lacks "a JDK 17 and Maven"; }
+
+# need_kafka RELEASE, need_classes RELEASE: prepare what several items would otherwise build at once.
+need_kafka() { prepare_kafka "$1" 'use_broker_driver; use_release_jars'; }
+need_classes() { prepare_kafka "$1" use_class_driver; }
+prepare_kafka() { need_java && version=$1 bash -ec "source $drivers/kafka/common.sh; $2"; }
+
+need_patches() {
+  need_java
+  "$drivers/kafka/fix" all >/dev/null
+  "$drivers/kafka/fix" --compile all
+  prepare_kafka "$("$drivers/kafka/fix" --kafka-version)" 'use_class_driver; use_broker_driver; use_release_jars'
+}
+
+need_go() { go version | grep -E 'go(1\.(2[6-9]|[3-9][0-9])|[2-9])' || lacks "Go 1.26"; }
+
+need_chromium() {
+  have chromium || { apt-get update -qq && apt-get install -y -qq --no-install-recommends chromium; } || lacks Chromium
+}
+
+need_node() { have npm || lacks Node.js; }
+
+# @platformatic/kafka needs a newer Node.js than the other checks.
+need_node_22() {
   node --version | grep -E '^v(2[2-9]|[3-9][0-9])' || [ -x "$tools/node/bin/node" ] ||
-    micromamba create -q -y -p "$tools/node" -c conda-forge 'nodejs>=22'
+    micromamba create -q -y -p "$tools/node" -c conda-forge 'nodejs>=22' || lacks "Node.js 22"
 }
 
-install_deny() {
+need_deny() {
   have cargo-deny || { have micromamba && micromamba create -q -y -p "$tools/conda" -c conda-forge cargo-deny; } ||
     cargo install --locked --quiet --root "$tools" cargo-deny
 }
 
+# The database is a public git repository, which not every network reaches.
+need_advisories() { cargo deny fetch db || lacks "the advisory database"; }
+
 # The version must understand the rustdoc output of the compiler in rust-toolchain.toml.
-install_semver_checks() {
+need_semver_checks() {
   # Optimising only the query engine keeps both the installation and the check short.
   have cargo-semver-checks || cargo install --locked --quiet --root "$tools" cargo-semver-checks@0.47.0 \
     --config profile.release.opt-level=0 --config profile.release.package.trustfall_rustdoc.opt-level=1
 }
 
-install_linters() {
+need_linters() {
   [ -x "$tools/python/bin/pip" ] || python3 -m venv "$tools/python"
   "$tools/python/bin/pip" install --quiet --disable-pip-version-check -r .ci/lint/requirements.txt
 }
 
-# The folder of both programs. Set FENCEPOST_BIN to test programs that are already built.
-bin=${FENCEPOST_BIN:-}
+need_oldest_rust() { rustup toolchain install "$(oldest_rust)" --profile minimal || lacks "Rust $(oldest_rust)"; }
 
-# Builds both programs together, so that they share their dependencies. The scripts use the variables.
-# The gates of every commit share the tests' build. The longer ones gain more from a release build than it costs.
-use_programs() {
-  if [ -n "$bin" ]; then
-    :
-  elif gates_of commit/ | grep -Fx -- "${gate:?}" >/dev/null; then
-    cargo test --workspace --locked --no-run --quiet
-    bin=$PWD/target/debug
-  else
-    cargo build --release --workspace --locked
-    bin=$PWD/target/release
-  fi
-  export FENCEPOST_CONFORMANCE=$bin/fencepost-conformance FENCEPOST_MODEL=$bin/fencepost-model
+need_fuzzer() {
+  cargo +nightly --version || lacks "a nightly Rust toolchain"
+  have cargo-fuzz || cargo install --locked --quiet --root "$tools" cargo-fuzz
 }

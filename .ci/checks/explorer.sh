@@ -3,7 +3,7 @@
 # Leaves the gallery in target/gallery and screenshots in target/screenshots.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-FENCEPOST_MODEL=$(realpath "${FENCEPOST_MODEL:-target/debug/fencepost-model}")
+FENCEPOST_MODEL=$(realpath "${FENCEPOST_MODEL:-target/release/fencepost-model}")
 CHROMIUM=$(command -v chromium) || { echo "chromium is not on the PATH" >&2; exit 1; }
 export FENCEPOST_MODEL CHROMIUM NODE_PATH=$PWD/target/browser/node_modules
 

@@ -6,7 +6,6 @@ three runs. In `controller`, the fixed rules run on four brokers, from each star
 """
 
 import argparse
-import difflib
 import itertools
 import json
 import subprocess
@@ -14,6 +13,8 @@ import sys
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
+
+from recorded import Table, part
 
 BOUNDS = "general:brokers=3:min_isr=2:start.isr=A,B,C:writes=1"
 FAULTS = {
@@ -87,48 +88,42 @@ def merged(*changes: str) -> str:
     return ":".join(map("=".join, bounds.items()))
 
 
-def replication(args: argparse.Namespace) -> Iterator[str]:
+def replication() -> Iterator[tuple[str, list[str]]]:
     for one, other in itertools.combinations(FAULTS.values(), 2):
         for first, second, variant in itertools.product(one, other, ["fixed", "kafka-4.4"]):
-            found = result(args, [f"replication/{variant}/{BOUNDS}:{first}:{second}"], "--engine=lean")
-            yield f"{variant} {first}:{second}: {found}"
+            yield f"{variant} {first}:{second}", [f"replication/{variant}/{BOUNDS}:{first}:{second}"]
 
 
-def controller(args: argparse.Namespace) -> Iterator[str]:
+def controller() -> Iterator[tuple[str, list[str]]]:
     for (one, first), (other, second) in itertools.combinations(CONTROLLER_EVENTS.items(), 2):
         changes = merged("writes=1", first, second)
-        names = [f"controller/fixed/general:{start}:{changes}" for start in CONTROLLER_STARTS]
-        yield f"{one} and {other}: {result(args, names, '--engine=fencepost', '--state-limit=8000000')}"
+        yield f"{one} and {other}", [f"controller/fixed/general:{start}:{changes}" for start in CONTROLLER_STARTS]
 
 
-def tiering(args: argparse.Namespace) -> Iterator[str]:
+def tiering() -> Iterator[tuple[str, list[str]]]:
     for (one, first), (other, second) in itertools.combinations(TIERING_EVENTS.items(), 2):
         names = [f"tiering/fixed/general:{merged(start, first, second)}" for start in TIERING_STARTS]
-        yield f"{one} and {other}: {result(args, names, '--engine=fencepost')}"
+        yield f"{one} and {other}", names
 
 
 def main() -> int:
     models = {
-        "replication": (replication, "fault-pairs.txt"),
-        "controller": (controller, "controller-pairs.txt"),
-        "tiering": (tiering, "tiering-pairs.txt"),
+        "replication": (dict(replication()), ["--engine=lean"]),
+        "controller": (dict(controller()), ["--engine=fencepost", "--state-limit=8000000"]),
+        "tiering": (dict(tiering()), ["--engine=fencepost"]),
     }
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("protocol", nargs="?", choices=models, default="replication")
+    parser.add_argument("part", nargs="?", type=part, default="1/1", help="such as 2/3 (default: all rows)")
     parser.add_argument("--model", default="target/release/fencepost-model")
     parser.add_argument("--seconds", type=int, default=600, help="the limit of each run")
     parser.add_argument("--bless", action="store_true", help="record the results")
     args = parser.parse_args()
-    run, file = models[args.protocol]
-    results, lines = Path(__file__).with_name(file), []
-    for line in run(args):
-        lines.append(line)
-        print(line, flush=True)
-    if args.bless:
-        results.write_text("\n".join(lines) + "\n")
-    differences = list(difflib.unified_diff(results.read_text().splitlines(), lines, "expected", "found", lineterm=""))
-    print("\n".join(differences))
-    return int(bool(differences))
+    pairs, options = models[args.protocol]
+    table = Table(f"{args.protocol}-pairs.txt")
+    for pair in list(pairs)[args.part]:
+        table.compare(pair, result(args, pairs[pair], *options))
+    return table.finish(list(pairs), args.bless)
 
 
 if __name__ == "__main__":

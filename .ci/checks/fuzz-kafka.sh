@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Usage: fuzz-kafka.sh [COUNT]. Compares Kafka 4.4.0's classes with the reference on seeded random operations.
+# Usage: fuzz-kafka.sh [COUNT [FIRST_SEED]]. Compares Kafka 4.4.0's classes with the reference on seeded random operations.
 set -euo pipefail
 driver=conformance/drivers/kafka
 jar=$driver/target-4.4.0/fencepost-kafka-driver.jar
@@ -12,6 +12,6 @@ mapfile -t bugs < <(find fixtures/written/compaction/fuzz -name '*.yaml' ! -name
 count=${1:-200}
 # A sequence of tiering starts brokers, which costs about ten times as much.
 for run in "fencing $count" "compaction $count" "controller $count" "tiering $(((count + 9) / 10))"; do
-  "$FENCEPOST_CONFORMANCE" fuzz --protocol "${run% *}" --seed 0 --count "${run#* }" --out "$(dirname "$jar")" \
+  "$FENCEPOST_CONFORMANCE" fuzz --protocol "${run% *}" --seed "${2:-0}" --count "${run#* }" --out "$(dirname "$jar")" \
     --step-timeout 60 --target "$target"
 done

@@ -12,3 +12,14 @@ if ! diff <(crates fencepost-model | grep -F "$shared") <(crates fencepost-confo
   exit 1
 fi
 echo "both programs use one build of fencepost-fixtures"
+
+# The README's test command must reuse all that its check has built. The workspace and its tests can enable more features.
+builds() { cargo tree --locked --prefix none --format '{p} [{f}]' "$@" | sed 's/ (\*)$//' | sort -u; }
+of_tests=$(builds --workspace --edges normal,build,dev)
+rebuilt=$(comm -23 <(builds -p fencepost-model --edges normal,build) - <<<"$of_tests" | awk '{ print $1, $2, "" }')
+if [ -n "$rebuilt" ]; then
+  grep -F "$rebuilt" <<<"$of_tests" >&2
+  echo "The tests build these crates with more features than the checker. Add the features to model/Cargo.toml." >&2
+  exit 1
+fi
+echo "the tests reuse the checker's build"

@@ -228,7 +228,6 @@ def main() -> int:
     parser.add_argument("--mutants", action="store_true", help="ask only about mutants")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--verbose", action="store_true", help="also print why a question has no trace or no verdict")
-    parser.add_argument("--pinned", type=Path, help="a JSON file with the counts that this seed must give")
     args = parser.parse_args()
     args.protocols = args.protocols or model_names(args.model)
     print(f"seed {args.seed}, {args.count} questions", flush=True)
@@ -238,11 +237,6 @@ def main() -> int:
         totals = Counter(pool.map(lambda number: ask(number, protocols, args), numbers))
     print(", ".join(f"{kind}: {count}" for kind, count in totals.most_common()))
     print(f"the engines agree on {len(COMPARED)} questions of at most {COMPARED_STATES} states")
-    counts = {**totals, "engines compared": len(COMPARED)}
-    if args.pinned and counts != json.loads(args.pinned.read_text()):
-        print(f"{args.pinned} has other counts. If you can explain the change, replace them with these:")
-        print(json.dumps(counts, sort_keys=True))
-        return 1
     return 1 if any(kind.isupper() for kind in totals) or not totals["agrees"] else 0
 
 

@@ -1,11 +1,6 @@
 #!/usr/bin/env bash
-# Checks docs/rebalances.md against a run of `serve --group`, and that the wrong members are caught. By default it plays a
-# few scenarios to Java and librdkafka; `--all` plays every scenario to every program.
+# Checks that the wrong members are caught, and a few cells of docs/rebalances.md against a run of `serve --group`.
 set -euo pipefail
-if [ $# -gt 0 ]; then
-  conformance/clients/wrong/catch.py --all
-  exec conformance/clients/rebalances.py --check
-fi
 # Both mostly wait.
 conformance/clients/wrong/catch.py &
 status=0

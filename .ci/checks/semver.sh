@@ -21,13 +21,13 @@ document() {
   rm -rf target/doc
   RUSTDOC=$work/rustdoc \
     RUSTDOCFLAGS="-Zunstable-options --output-format=json --document-private-items --document-hidden-items $1" \
-    cargo doc --workspace --lib --no-deps --locked --quiet --target-dir "$target" "${@:2}"
+    cargo doc --release --workspace --lib --no-deps --locked --quiet --target-dir "$target" "${@:2}"
   [ ! -d model/core ] || python3 "$released/merge_core.py" target/doc
 }
 
 baseline() { echo "$cache/api-$1-$(rustc --version | cut -d ' ' -f 2)"; }
 
-printf 'profile.dev.package.fencepost-%s.codegen-units = 3\n' fixtures reference core model conformance >"$work/apart.toml"
+printf 'profile.release.package.fencepost-%s.codegen-units = 3\n' fixtures reference core model conformance >"$work/apart.toml"
 mkdir -p "$cache" target
 for release in "$@"; do
   [ ! -d "$(baseline "$release")" ] || continue

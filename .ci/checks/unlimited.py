@@ -6,7 +6,6 @@ cause, and on a result that differs from the recorded one.
 """
 
 import argparse
-import difflib
 import itertools
 import json
 import os
@@ -16,7 +15,8 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-RESULTS = Path(__file__).with_name("controller-unlimited.txt")
+from recorded import Table, part
+
 BOUNDS = "controller/fixed/general:brokers=3:writes=1"
 KINDS = {
     "shutdown": "stops=any",
@@ -72,30 +72,27 @@ def search(model: str, kinds: Kinds) -> str:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("part", nargs="?", type=part, default="1/1", help="such as 2/3 (default: all rows)")
     parser.add_argument("--model", default="target/release/fencepost-model")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--bless", action="store_true", help="record the results")
     args = parser.parse_args()
+    table, row = Table("controller-unlimited.txt"), " + ".join
+    levels = [*(list(itertools.combinations(KINDS, size)) for size in (1, 2, 3)), LARGER]
     too_large: list[Kinds] = []
 
     def result(kinds: Kinds) -> str:
         inner = next((smaller for smaller in too_large if set(smaller) < set(kinds)), None)
-        return f"not searched; includes {' + '.join(inner)}" if inner else search(args.model, kinds)
+        return f"not searched; includes {row(inner)}" if inner else search(args.model, kinds)
 
-    lines = []
     with ThreadPoolExecutor(args.jobs) as pool:
-        for sets in [*(list(itertools.combinations(KINDS, size)) for size in (1, 2, 3)), LARGER]:
-            cut = []
-            for kinds, found in zip(sets, pool.map(result, sets), strict=True):
-                cut += [kinds] if found.startswith(CUT) else []
-                lines.append(f"{' + '.join(kinds)}: {found}")
-                print(lines[-1], flush=True)
-            too_large += cut
-    if args.bless:
-        RESULTS.write_text("\n".join(lines) + "\n")
-    differences = list(difflib.unified_diff(RESULTS.read_text().splitlines(), lines, "expected", "found", lineterm=""))
-    print("\n".join(differences))
-    return int(bool(differences) or any(UNKNOWN in line for line in lines))
+        for sets in levels:
+            for kinds, found in zip(sets[args.part], pool.map(result, sets[args.part]), strict=True):
+                table.compare(row(kinds), found)
+            # For the rows of other parts, the recorded results count.
+            too_large += [kinds for kinds in sets if table.rows.get(row(kinds), "").startswith(CUT)]
+    code = table.finish([row(kinds) for sets in levels for kinds in sets], args.bless)
+    return code or int(any(UNKNOWN in found for found in table.rows.values()))
 
 
 if __name__ == "__main__":

@@ -78,7 +78,7 @@ lint_go() {
 
 # Clippy sees only the files that a crate of the workspace includes. The compiler lists those beside each output.
 lint_rust() {
-  cargo clippy --workspace --all-targets --all-features --locked --message-format=json-render-diagnostics \
+  cargo clippy --release --workspace --all-targets --all-features --locked --message-format=json-render-diagnostics \
     -- -D warnings >"$work/clippy"
   python3 -B .ci/lint/rust_sources.py <"$work/clippy" >"$work/rust"
   mapfile -t files <"$work/rust"

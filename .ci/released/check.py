@@ -14,12 +14,12 @@ from pathlib import Path
 
 import formats
 import rules
-from sources import compiler, run, type_check
+from sources import compiler, documents, run, type_check
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-MODEL = ROOT / "target/debug/fencepost-model"
-CONFORMANCE = ROOT / "target/debug/fencepost-conformance"
+MODEL = ROOT / "target/release/fencepost-model"
+CONFORMANCE = ROOT / "target/release/fencepost-conformance"
 HOMES = [f"fixtures/{home}{version}" for home in ("generated", "written") for version in ("", "-v1")]
 NEWEST = re.findall(r"^\[(\w+)\]$", (HERE / "corrected.txt").read_text(), re.MULTILINE)[-1]
 PYTHON_DRIVER = "--target=python3 conformance/drivers/python/fencing_functions.py"
@@ -38,16 +38,17 @@ def require_corrected(release: str, changes: set[tuple[str, str]], what: str) ->
         sys.exit(f"{what} since {release}, but corrected.txt does not list them:\n" + "\n".join(missing))
 
 
-def inputs_and_answers(root: Path) -> dict[str, str]:
+def without_notes(value: object) -> object:
+    if isinstance(value, dict):
+        return {key: without_notes(part) for key, part in value.items() if key != "note"}
+    return [without_notes(part) for part in value] if isinstance(value, list) else value
+
+
+def inputs_and_answers(root: Path) -> dict[str, object]:
     """Returns each trace by its id, without the text that only describes it."""
-    prose = re.compile(
-        r"^ *#.*\n|^(?:title|origin|rests_on|holds_for):.*\n(?:[ -].*\n|\n)*"
-        r"|^( +)note:.*\n(?:\1 .*\n|\n)*|^\n",
-        re.MULTILINE,
-    )
+    prose = dict.fromkeys(["title", "origin", "rests_on", "holds_for"])
     files = [file for home in HOMES for file in (root / home).rglob("*.yaml")]
-    texts = [prose.sub("", text) for file in files for text in file.read_text().split("\n---\n")]
-    return {name: text for text in texts for name in re.findall(r"^id: (\S+)", text, re.MULTILINE)}
+    return {trace["id"]: without_notes(trace | prose) for trace in documents(*files) if "id" in trace}
 
 
 def traces(release: str, old: Path) -> None:
@@ -66,10 +67,8 @@ def traces(release: str, old: Path) -> None:
 
 def matrix(release: str, old: Path) -> None:
     def fields(root: Path) -> set[tuple[str, str, str]]:
-        text = "".join(file.read_text() for file in (root / "model/matrix").glob("*.yaml"))
-        rows = re.findall(r"^- configuration: (.*)\n((?:  .*\n)*)", text, re.MULTILINE)
-        field = re.compile(r"^  (\w+):(.*\n(?:  [ -].*\n)*)", re.MULTILINE)
-        return {(name, key, value) for name, row in rows for key, value in field.findall(row)}
+        rows = [row for file in documents(*(root / "model/matrix").glob("*.yaml")) for row in file["rows"]]
+        return {(row["configuration"], key, json.dumps(value)) for row in rows for key, value in row.items()}
 
     # This reads the files of all protocols. Whether the row still matches is decided below.
     run(old, MODEL, "check", "--matrix=model/matrix", "fencing/kafka-4.4/rebalance-timer", codes=(0, 1))
@@ -148,6 +147,8 @@ def main(releases: list[str]) -> None:
                 formats.check(ROOT, old, MODEL, CONFORMANCE)
             if release == formats.FINDINGS.name:
                 formats.findings_json(old, MODEL)
+            if release == formats.CHECKSUMS.name:
+                formats.reports_with_checksums(old, MODEL, CONFORMANCE)
             questions(release, old)
             pins = HERE / release / "rules.txt"
             if release == NEWEST or pins.exists():

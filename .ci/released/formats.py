@@ -7,7 +7,7 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-from sources import run
+from sources import documents, run
 
 SAMPLES = Path(__file__).resolve().parent / "583cfd58"
 FINDINGS = SAMPLES.with_name("c39c6781")
@@ -72,8 +72,7 @@ def findings_json(old: Path, model: Path) -> None:
 
 def scenarios(root: Path, old: Path, conformance: Path) -> None:
     def ids(tree: Path) -> set[str]:
-        text = "".join(file.read_text() for file in (tree / "conformance/scenarios").rglob("*.yaml"))
-        return set(re.findall(r"^id: (\S+)", text, re.MULTILINE))
+        return {scenario["id"] for scenario in documents(*(tree / "conformance/scenarios").rglob("*.yaml"))}
 
     if lost := ids(old) - ids(root):
         sys.exit(f"scenario ids were removed: {sorted(lost)}")

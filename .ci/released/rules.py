@@ -15,7 +15,8 @@ from itertools import chain
 from pathlib import Path
 from typing import NamedTuple
 
-from sources import run
+import yaml
+from sources import documents, run
 
 SMALL_STATES = 15_000
 STATE_LIMIT = 60_000
@@ -80,9 +81,9 @@ def changes(program: Path, pins: Path, old: Path) -> set[tuple[str, str]]:
 
 def small_rows(protocol: str) -> dict[str, str]:
     """Returns the small bounds, each with a variant that the matrix checks them on."""
-    text = Path(f"model/matrix/{protocol}.yaml").read_text()
-    rows = re.findall(r"^- configuration: [^/]+/([^/+]+)\S*/(\S+)\n  unique: (\d+)\n", text, re.MULTILINE)
-    return {bounds: variant for variant, bounds, unique in rows if int(unique) <= SMALL_STATES}
+    [matrix] = documents(Path(f"model/matrix/{protocol}.yaml"))
+    names = [row["configuration"].split("/") for row in matrix["rows"] if int(row["unique"]) <= SMALL_STATES]
+    return {bounds: variant.partition("+")[0] for _, variant, bounds in names}
 
 
 def telling(tried: list[tuple[str, Result, Result]]) -> list[tuple[str, Result]]:
@@ -102,11 +103,12 @@ def pins_of(program: Path, protocol: str, values: list[str]) -> Iterator[tuple[s
     # Kafka's own rules on the fixed variant, and the fixes on Kafka's, are the changes that have an effect.
     designs = [f"{protocol}/fixed", f"{protocol}/latest"]
     printed = {design: run(Path(), program, "check", f"{design}/general", "--print-config") for design in designs}
+    rules = {design: yaml.load(text, yaml.BaseLoader)["rules"] for design, text in printed.items()}
     bases = [f"{design}/{bounds}" for design in designs for bounds in rows]
     results = dict(zip(bases, ask(program, bases), strict=True))
     for value in values:
-        line = re.compile(r'^  {}: "?{}"?$'.format(*map(re.escape, value.split("="))), re.MULTILINE)
-        design = next((design for design in designs if not line.search(printed[design])), None)
+        key, wanted = value.split("=")
+        design = next((design for design in designs if rules[design].get(key) != wanted), None)
         # Both have this value, so the questions start from the variants that are checked with their bounds.
         names = [f"{design or f'{protocol}/{variant}'}/{bounds}" for bounds, variant in rows.items()]
         missing = [name for name in names if name not in results]
@@ -119,11 +121,11 @@ def pins_of(program: Path, protocol: str, values: list[str]) -> Iterator[tuple[s
 
 def pins_of_fixed_bugs(program: Path) -> Iterator[tuple[str, Result]]:
     """A release's name has a rule for each bug that Kafka fixed later. Each is pinned on the bounds that show it."""
-    history = Path("fixtures/history.yaml").read_text()
-    releases = sorted(set(re.findall(r"\b\d\.\d+\.\d\b", history)), reverse=True)
-    for bug in history.split("\n- id: "):
-        if shown := re.match(r'(\S+)\n  protocol: (\w+)\n.*  mutant: .*  shown_by: \["?([^" ]+)"?, ', bug, re.DOTALL):
-            key, protocol, bounds = shown[1].lower().replace("-", "_"), shown[2], shown[3]
+    [history] = documents(Path("fixtures/history.yaml"))
+    releases = sorted({release for bug in history["bugs"] for release in [bug["since"], *bug["fixed"]]}, reverse=True)
+    for bug in history["bugs"]:
+        if "mutant" in bug and "shown_by" in bug:
+            key, protocol, bounds = re.sub("[- ]", "_", bug["id"].lower()), bug["protocol"], bug["shown_by"][0]
             for release in releases:
                 name = f"{protocol}/{release}/{bounds}:rule.{key}"
                 if run(Path(), program, "check", "--list", f"{name}=fixed", codes=(0, 2)):

@@ -7,7 +7,11 @@ the public API, so type-checking them does. They link the libraries of the test 
 import json
 import subprocess
 import sys
+from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
+
+import yaml
 
 PACKAGES = ["fixtures", "conformance/reference", "model", "conformance"]
 # Only these use other crates of the workspace.
@@ -31,13 +35,21 @@ def run(folder: Path, *command: str | Path, codes: tuple[int, ...] = (0,)) -> st
     return done.stdout
 
 
+def documents(*files: Path) -> Iterator[Any]:
+    """Reads YAML files. Every scalar stays text, because YAML 1.1 would read some of our words as flags."""
+    loader = yaml.CBaseLoader if yaml.__with_libyaml__ else yaml.BaseLoader
+    for file in files:
+        yield from filter(None, yaml.load_all(file.read_bytes(), loader))
+
+
 def compiler(root: Path) -> list[str]:
     """A rustc command for an outside crate, with every library of the test build."""
     metadata = json.loads(run(root, "cargo", "metadata", "--format-version=1", "--locked"))
     members = [node for node in metadata["resolve"]["nodes"] if node["id"] in metadata["workspace_members"]]
     direct = {dependency for node in members for dependency in node["dependencies"]}
     libraries: dict[str, tuple[tuple[bool, int], str]] = {}
-    for line in run(root, "cargo", "test", "--workspace", "--no-run", "--message-format=json").splitlines():
+    built = run(root, "cargo", "test", "--release", "--workspace", "--no-run", "--message-format=json")
+    for line in built.splitlines():
         message = json.loads(line)
         for file in (file for file in message.get("filenames", []) if file.endswith((".rlib", ".so"))):
             # Of several versions of a crate, the workspace's own sources need the one that they name. A build script's
@@ -46,7 +58,7 @@ def compiler(root: Path) -> list[str]:
             libraries[name] = max(libraries.get(name, (rank, file)), (rank, file))
     variables = [f"{name}={value}" for name, value in COMPILE_TIME_VARIABLES.items()]
     externs = [f"--extern={name}={file}" for name, (_, file) in libraries.items()]
-    flags = ["--edition=2024", "--cap-lints=allow", f"-Ldependency={root}/target/debug/deps"]
+    flags = ["--edition=2024", "--cap-lints=allow", f"-Ldependency={root}/target/release/deps"]
     return [*variables, "rustc", *flags, *externs]
 
 

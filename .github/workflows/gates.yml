@@ -41,7 +41,7 @@ jobs:
           key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', '.ci/tools.sh') }}
       - run: rustup toolchain install
       - run: rustup toolchain install nightly --profile minimal
-        if: inputs.gates == 'searches'
+        if: inputs.gates != ''
       # Ubuntu's default blocks the sandbox of Chromium, which the browser test uses.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash .ci/run ${{ inputs.gates }}
@@ -49,10 +49,13 @@ jobs:
           # Incremental state would only enlarge the cache.
           CARGO_INCREMENTAL: "0"
       - uses: actions/upload-artifact@v7
-        if: inputs.gates == 'regression'
+        if: always() && inputs.gates != ''
         with:
-          name: tables
-          path: target/tables
+          name: results
+          path: |
+            model/results/suites.txt
+            target/ci
+            target/tables
       - uses: actions/upload-artifact@v7
         if: inputs.gates == ''
         with:

@@ -14,6 +14,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
+      - run: bash .ci/run --tag
       - run: rustup toolchain install
       - run: bash .ci/run archive
       - run: .ci/archive target/archive

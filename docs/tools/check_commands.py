@@ -3,7 +3,7 @@
 
 Each page runs from top to bottom in its own empty folder. CONTRIBUTING.md
 describes the block syntax. The script builds nothing: it uses the programs and
-the example that `cargo test --workspace` leaves in target/debug.
+the example that `cargo test --release --workspace` leaves in target/release.
 """
 
 import argparse
@@ -70,12 +70,12 @@ def main() -> int:
     """Check or update the pages, and return the exit code."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("pages", nargs="*", type=Path, help="default: the whole manual")
-    parser.add_argument("--bin-dir", type=Path, default=ROOT / "target/debug", help="default: target/debug")
+    parser.add_argument("--bin-dir", type=Path, default=ROOT / "target/release", help="default: target/release")
     parser.add_argument("--bless", action="store_true", help="write the actual output into the pages")
     options = parser.parse_args()
     for program in PROGRAMS:
         if not (options.bin_dir / program).exists():
-            parser.error(f"{options.bin_dir / program} does not exist; run `cargo test --workspace --no-run`")
+            parser.error(f"{options.bin_dir / program} does not exist; run `cargo test --release --workspace`")
     commands = changed = 0
     for page in options.pages or sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]):
         before = page.read_text(encoding="utf-8")

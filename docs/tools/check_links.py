@@ -17,6 +17,8 @@ from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 
+import yaml
+
 ROOT = Path(__file__).resolve().parents[2]
 CODE_BLOCK = re.compile(r"^```.*?^```", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)")
@@ -77,11 +79,9 @@ def name_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
     known: set[str] = set()
     for folder in (ROOT / "fixtures" / home for home in ("generated", "generated-v1", "written", "written-v1")):
         known.update(str(path.relative_to(folder).with_suffix("")) for path in folder.rglob("*.yaml"))
-    for matrix in ROOT.glob("model/matrix/*.yaml"):
-        known.update(re.findall(r"[a-z]+/[a-z0-9/.+-]+", read(matrix)))
     # Any variant can be combined with any named bounds of its protocol.
     for matrix in ROOT.glob("model/matrix/*.yaml"):
-        rows = re.findall(r"configuration: (\S+)/(\S+)/(\S+)", read(matrix))
+        rows = [row["configuration"].split("/") for row in yaml.safe_load(read(matrix))["rows"]]
         variants = {variant for _, variant, _ in rows} | {"fixed", "kafka-4.4"}
         known.update(f"{protocol}/{variant}/{bounds}" for protocol, _, bounds in rows for variant in variants)
     known |= {str(parent) for name in known for parent in Path(name).parents}

@@ -82,9 +82,9 @@ class RuleChecks:
 
     def violations_are_fixed(self) -> Iterator[str]:
         """Searches all bounds in which the matrix has a violation of a covered property without a mutant."""
-        matrix = (ROOT / f"model/matrix/{self.link.protocol}.yaml").read_text()
-        rows = re.findall(r"- configuration: ([^+\s]+)\n(?:  .*\n)*?  fails:\n((?:    .*\n)+)", matrix)
-        failing = [name for name, fails in rows if self.link.proof.covered.intersection(re.findall(r"(\S+):", fails))]
+        matrix = yaml.safe_load((ROOT / f"model/matrix/{self.link.protocol}.yaml").read_text())
+        rows = [row for row in matrix["rows"] if "+" not in row["configuration"]]
+        failing = [row["configuration"] for row in rows if self.link.proof.covered.intersection(row["fails"])]
         if not failing:
             yield "the matrix has no violation of a property that the theorems cover"
         for bounds in [*dict.fromkeys(map(bounds_of, filter(self.link.can_follow, failing))), *self.link.searched]:

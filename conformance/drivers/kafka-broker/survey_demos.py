@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Run each finding's demo on the newest patch of each Kafka line, and record what it shows in model/demos.json.
+"""Run each finding's demo on the newest patch of each Kafka line, and record what it shows in model/results/demos.json.
 
 It runs only what that file lacks, so it can resume. A release that lacks a finding's feature is skipped.
 Exit codes: 0 done, 1 a repeated run differs from the file, 2 usage.
@@ -20,7 +20,7 @@ from typing import Any
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
-RESULTS = ROOT / "model/demos.json"
+RESULTS = ROOT / "model/results/demos.json"
 RELEASES = ["3.9.2", "4.0.2", "4.1.2", "4.2.2", "4.3.2", "4.4.0"]
 # A run without the bug may have missed a race or a time limit, so it is repeated.
 ATTEMPTS = 2

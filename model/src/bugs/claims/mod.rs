@@ -1,5 +1,5 @@
 //! The claims that a setting prevents a bug, or fails to. A claim counts only on the lines where a run has checked it: the
-//! bug's demo (`model/demos.json`), or a search of the bug's own configuration (`model/claims.json`, from `tests.rs`).
+//! bug's demo (`model/results/demos.json`), or a search of the bug's own configuration (`model/results/claims.json`, from `tests.rs`).
 
 #[cfg(test)]
 mod tests;
@@ -18,7 +18,7 @@ type Searched = BTreeMap<String, BTreeMap<String, String>>;
 
 fn searched() -> &'static Searched {
     static SEARCHED: LazyLock<Searched> =
-        LazyLock::new(|| serde_json::from_str(include_str!("../../../claims.json")).expect("the results are valid"));
+        LazyLock::new(|| serde_json::from_str(include_str!("../../../results/claims.json")).expect("the results are valid"));
     &SEARCHED
 }
 

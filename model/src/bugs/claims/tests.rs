@@ -1,4 +1,4 @@
-//! Checks each claim on its bug's own configuration. `FENCEPOST_BLESS=1` and `--ignored` write `model/claims.json`.
+//! Checks each claim on its bug's own configuration. `FENCEPOST_BLESS=1` and `--ignored` write `model/results/claims.json`.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -191,7 +191,7 @@ fn the_recorded_claims_are_those_that_the_models_confirm() {
     results.retain(|_, claims| !claims.is_empty());
     if std::env::var_os("FENCEPOST_BLESS").is_some() {
         let text = serde_json::to_string_pretty(&results).expect("JSON") + "\n";
-        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/claims.json"), text).expect("written");
+        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/results/claims.json"), text).expect("written");
     } else {
         assert_eq!(*searched(), results, "run this test with FENCEPOST_BLESS=1");
     }

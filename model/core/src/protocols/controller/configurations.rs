@@ -152,7 +152,7 @@ impl Tunable for Controller {
             },
             Variant {
                 name: FIXED,
-                summary: "The fixed variant: Kafka 4.4 with the fixes of this model that do no harm.",
+                summary: "The fixed variant: Kafka 4.4 with our proposed rules for this model.",
                 kafka: &[],
                 rules: json!(ControllerRules::FIXED),
             },

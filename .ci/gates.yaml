@@ -1,0 +1,163 @@
+# The gates of every commit: a list of stages, each with lanes that run side by side. The first failure stops the run.
+#
+#   guards    what is true if the gate passes
+#   needs     the functions need_NAME of tools.sh; `programs` also sets $bin, $FENCEPOST_MODEL and $FENCEPOST_CONFORMANCE
+#   run       a Bash script, which starts in the repository's root and stops at its first failure
+#   optional  a missing tool skips the gate, even in CI
+#
+# The first stage builds the programs that the second uses.
+
+- tests:
+    test:
+      guards: The README's test command passes.
+      # One test uses a browser if there is one.
+      run: |
+        (need_chromium >/dev/null) || echo "The browser test will not run."
+        time cargo test --release --workspace
+  sources:
+    format:
+      guards: The Rust sources are formatted.
+      run: cargo fmt --all --check
+    one-build:
+      guards: The README's commands share one build, and so do the installations of both programs.
+      run: bash .ci/checks/one-build.sh
+    locks:
+      guards: Every lock file fits its manifests.
+      needs: [go]
+      run: |
+        for lock in $(git ls-files '*Cargo.lock'); do
+          cargo metadata --quiet --locked --format-version 1 --manifest-path "${lock%lock}toml" >/dev/null
+        done
+        for lock in $(git ls-files '*go.sum'); do go list -C "${lock%/*}" -mod=readonly -deps -test ./... >/dev/null; done
+    scripts:
+      guards: Python, shell and JavaScript pass their linters, and .ci/run passes its tests.
+      needs: [linters, node]
+      run: |
+        lint python shell javascript
+        python3 .ci/runner/test_runner.py
+    workflows:
+      guards: The GitHub workflows pass actionlint.
+      needs: [go]
+      run: go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+    deny:
+      guards: The dependencies have permitted licences and sources.
+      needs: [deny]
+      run: cargo deny check bans licenses sources
+    advisories:
+      guards: No dependency has a security advisory.
+      needs: [deny, advisories]
+      optional: true
+      run: cargo deny check advisories
+    histories:
+      guards: 300 seeded histories on Kafka's group coordinator show no new bug.
+      needs: [java]
+      run: $drivers/kafka/histories --seed 1 --count 300
+    lint:
+      guards: The Rust sources pass clippy.
+      run: lint rust
+    linted:
+      guards: Java and Go pass their linters, and no new source file escapes a linter.
+      needs: [java, go, linters]
+      run: lint all
+    semver:
+      guards: The public Rust API of the latest release is intact, and rustdoc has no warning.
+      needs: [semver_checks]
+      run: bash .ci/checks/semver.sh "$tools" "${releases[-1]}"
+
+- models:
+    released:
+      guards: The latest release's programs compile, its files open, and its rules keep their verdicts.
+      run: python3 .ci/released/check.py "${releases[-1]}"
+    lists:
+      guards: Our expectation lists know every built-in trace.
+      needs: [programs]
+      run: python3 .ci/checks/lists.py "$FENCEPOST_CONFORMANCE"
+    check:
+      guards: The README's check matches the matrix, with each engine.
+      needs: [programs]
+      run: python3 .ci/checks/engines.py "$FENCEPOST_MODEL"
+    check-action:
+      guards: The script of the checker's GitHub Action passes and fails when it should.
+      needs: [programs]
+      run: bash .ci/checks/check-action.sh
+    audit:
+      guards: The searches' caches and hints are right.
+      needs: [programs]
+      run: fencepost-model audit --states 10000
+    fixtures:
+      guards: The generated traces match the models.
+      needs: [programs]
+      run: fencepost-model export --check
+    agreement:
+      guards: The models and the reference agree on seeded random traces, also where two forms of a mutant can easily differ.
+      needs: [programs]
+      run: |
+        python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
+        xargs python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 2 --count 20 --depth 60 <.ci/checks/mutant-corners.txt
+    questions:
+      guards: 70 seeded random questions get consistent answers.
+      needs: [programs]
+      run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed 1 --count 70
+    proofs:
+      guards: The theorems hold, and match the models.
+      needs: [programs]
+      run: model/proofs/run --links
+  brokers:
+    bootstrap:
+      guards: A Kafka 4.4 cluster passes `replay --bootstrap`, also with TLS and SASL.
+      needs: [java, programs]
+      run: bash .ci/checks/bootstrap-kafka.sh
+    stock-kafka:
+      guards: One Kafka 3.9 node with default settings passes by address.
+      needs: [java, programs]
+      run: bash .ci/checks/stock-kafka.sh 3.9.1
+    kfake:
+      guards: franz-go's fake broker gives its recorded results by address.
+      needs: [go, programs]
+      run: bash .ci/checks/bootstrap-kfake.sh
+    replica:
+      guards: One running broker passes a few replication traces beside scripted peers.
+      needs: [java, programs]
+      run: python3 .ci/checks/kafka_replica.py short
+  drivers:
+    manual:
+      guards: The manual's links work, and its commands print what it shows.
+      needs: [programs]
+      run: |
+        python3 docs/tools/check_links.py
+        python3 docs/tools/finding_pages.py
+        python3 docs/tools/check_commands.py --bin-dir "$bin"
+    python:
+      guards: The example driver in Python passes.
+      needs: [programs]
+      run: |
+        fencepost-conformance smoke --target "python3 $drivers/python/fencing_functions.py"
+        fencepost-conformance replay --target "python3 $drivers/python/fencing_functions.py"
+    franz-go:
+      guards: franz-go matches its expectation list.
+      needs: [go, programs]
+      run: bash $drivers/franz-go/replay
+    kafka:
+      guards: The classes of Kafka 4.4 match their expectation lists, and the drivers' scripts pass their tests.
+      needs: [java, programs]
+      run: |
+        for script in replay replay-at replay-consumer; do bash "$drivers/kafka/$script" 4.4.0; done
+        $drivers/kafka/finding lost-ack
+        python3 $drivers/kafka/test_origins.py
+        python3 $drivers/kafka/fixes/test_commit.py
+    fuzz-kafka:
+      guards: Kafka's classes and the reference agree on 200 seeded sequences.
+      needs: [java, programs]
+      run: bash .ci/checks/fuzz-kafka.sh
+    clients:
+      guards: Two consumer libraries give their documented results under `serve`.
+      needs: [java, programs]
+      run: conformance/clients/survey.py --check java librdkafka
+    rebalances:
+      guards: Wrong members fail `serve --group`, and two libraries give their documented results.
+      needs: [java, programs]
+      run: bash .ci/checks/rebalances.sh
+    explorer:
+      guards: The explorer and the gallery work in Chromium.
+      needs: [chromium, node, programs]
+      run: bash .ci/checks/explorer.sh

@@ -1,0 +1,112 @@
+"""Reads the gates of gates.yaml and the items of suites.yaml."""
+
+import fnmatch
+import functools
+import hashlib
+import json
+import subprocess
+import sys
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import yaml
+from values import LISTS, Value
+
+
+@dataclass(frozen=True)
+class Check:
+    """A gate, or an item of a suite."""
+
+    name: str
+    guards: str
+    run: str
+    needs: list[str] = field(default_factory=list)
+    optional: bool = False
+    inputs: list[str] = field(default_factory=list)
+    data: object = None
+    rotates: bool = False
+    was: list[str] = field(default_factory=list)
+
+    @property
+    def is_item(self) -> bool:
+        return "/" in self.name
+
+    def is_named(self, name: str) -> bool:
+        """A name selects all that is below it, and may leave out the suite."""
+        if not self.is_item:
+            return name == self.name
+        is_search = "$SEED" in self.run or "/hunts/" in self.name
+        if name in [*self.was, "nightly", "searches" if is_search else "regression"]:
+            return True
+        names = (self.name, self.name.partition("/")[2])
+        return any(fnmatch.fnmatchcase(f"{own}/", f"{name.rstrip('/')}/*") for own in names)
+
+    @functools.cached_property
+    def digest(self) -> str:
+        """Covers the script, the item's data, and the names and contents of its inputs."""
+        return short_hash(json.dumps([self.run, self.data, digest_of_files(*self.inputs)]).encode())
+
+
+def short_hash(content: bytes) -> str:
+    return hashlib.sha256(content).hexdigest()[:12]
+
+
+@functools.cache
+def files() -> dict[str, str]:
+    """The hash of each file that git does not ignore, as it was when the run began. Prose decides no result."""
+    listed = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], text=True)
+    paths = (Path(name) for name in listed.split("\0") if not name.endswith(".md"))
+    return {str(path): short_hash(path.read_bytes()) for path in paths if path.is_file()}
+
+
+@functools.cache
+def matching(pattern: str) -> list[str]:
+    return fnmatch.filter(files(), pattern) or sys.exit(f".ci/suites.yaml: the input {pattern} matches no file")
+
+
+@functools.cache
+def digest_of_files(*patterns: str) -> str:
+    names = {name for pattern in patterns if pattern[0] != "!" for name in matching(pattern)}
+    names -= {name for pattern in patterns if pattern[0] == "!" for name in matching(pattern[1:])}
+    return short_hash(json.dumps([(name, files()[name]) for name in sorted(names)]).encode())
+
+
+def flat(nested: list[Any]) -> list[str]:
+    return [text for part in nested for text in (flat(part) if isinstance(part, list) else [part])]
+
+
+def values_of(each: int | str | list[object] | None) -> list[Value]:
+    if isinstance(each, int):
+        return [Value(f"{part + 1}/{each}") for part in range(each)]
+    if isinstance(each, str):
+        return list(LISTS[each]())
+    return [Value(str(value)) for value in each or [""]]
+
+
+def items_of(name: str, entry: dict[str, Any]) -> Iterator[Check]:
+    shared = {key: value for key, value in entry.items() if key not in ("each", "run", "needs", "inputs")}
+    for value in values_of(entry.get("each")):
+        run, needs, inputs = (
+            [text.replace("{}", value.argument or value.name) for text in flat(texts)]
+            for texts in ([entry["run"]], [entry.get("needs", []), value.needs], [entry["inputs"], value.inputs])
+        )
+        own = f"{name}/{value.name.replace(' ', '-')}".rstrip("/")
+        yield Check(own, run=run[0], needs=needs, inputs=inputs, data=value.data, **shared)
+
+
+def read_items() -> list[Check]:
+    suites = yaml.safe_load(Path(".ci/suites.yaml").read_text(encoding="utf-8"))
+    # That section only defines anchors.
+    suites.pop("inputs", None)
+    entries = {f"{suite}/{name}": entry for suite, entries in suites.items() for name, entry in entries.items()}
+    return [item for name, entry in entries.items() for item in items_of(name, entry)]
+
+
+def read_stages() -> list[dict[str, list[Check]]]:
+    """Returns the gates of each lane of each stage."""
+    return [
+        {lane: [Check(name, **keys) for name, keys in gates.items()] for lane, gates in stage.items()}
+        for stage in yaml.safe_load(Path(".ci/gates.yaml").read_text(encoding="utf-8"))
+    ]

@@ -1,0 +1,98 @@
+"""The committed file with the last result of each item, and what follows from it."""
+
+import fcntl
+import os
+import sys
+from collections import Counter
+from pathlib import Path
+from typing import NamedTuple
+
+from items import Check
+
+FILE = Path("model/results/suites.txt")
+HEAD = "# .ci/run writes each line: item, digest of its inputs, result, seconds, time (UTC), and a seed or reason.\n"
+STATES = ("current", "changed", "failed", "never run")
+LONGEST_SECONDS = 600
+
+
+class Line(NamedTuple):
+    digest: str
+    # `passed`, `failed`, or `skipped` if the machine lacks a tool.
+    result: str
+    seconds: int
+    time: str
+    note: str = ""
+
+
+def read() -> dict[str, Line]:
+    lines = {}
+    for number, text in enumerate(FILE.read_text(encoding="utf-8").splitlines() if FILE.exists() else [], 1):
+        match text.split():
+            case [] | ["#", *_]:
+                pass
+            case [name, digest, "passed" | "failed" | "skipped" as result, seconds, time, *note] if seconds.isdigit():
+                lines[name] = Line(digest, result, int(seconds), time, " ".join(note))
+            case _:
+                sys.exit(f"{FILE}:{number}: this is not an item's result: {text}")
+    return lines
+
+
+def write(name: str, line: Line, items: list[Check]) -> None:
+    """Replaces one line, and drops those of former items. Other runs may do the same meanwhile."""
+    folder = os.open(FILE.parent, os.O_RDONLY)
+    try:
+        fcntl.flock(folder, fcntl.LOCK_EX)
+        lines = read()
+        # A machine without a tool must not erase what another has seen.
+        if line.result != "skipped" or lines.get(name, line).result == "skipped":
+            lines[name] = line
+        rows = [" ".join(map(str, [item.name, *lines[item.name]])).rstrip() for item in items if item.name in lines]
+        draft = FILE.with_suffix(".tmp")
+        draft.write_text(HEAD + "".join(f"{row}\n" for row in rows), encoding="utf-8")
+        draft.replace(FILE)
+    finally:
+        os.close(folder)
+
+
+def state(item: Check, line: Line | None) -> str:
+    """A failure stands until the item passes, whatever changes."""
+    digest = item.digest
+    if line is None or line.result == "skipped":
+        return "never run"
+    if line.result == "failed":
+        return "failed"
+    return "current" if line.digest == digest else "changed"
+
+
+def by_urgency(items: list[Check]) -> list[Check]:
+    """The never-run and changed items, then the failed ones, then the others. Within each, the oldest come first."""
+    lines = read()
+
+    def urgency(item: Check) -> tuple[int, str, bool]:
+        line = lines.get(item.name)
+        if line is None or line.result == "skipped":
+            return 0, "", item.rotates
+        return 0 if line.digest != item.digest else 1 if line.result == "failed" else 2, line.time, item.rotates
+
+    return sorted(items, key=urgency)
+
+
+def blocks_a_tag(item: Check, line: Line | None) -> bool:
+    return state(item, line) == "failed" or (state(item, line) != "current" and not item.rotates)
+
+
+def status(items: list[Check], each: bool) -> str:
+    """Names the items that need attention, or else each item, and ends with the totals."""
+    lines, rows = read(), []
+    suites: dict[str, Counter[str]] = {}
+    for item in items:
+        line = lines.get(item.name)
+        suites.setdefault(item.name.split("/")[0], Counter())[state(item, line)] += 1
+        is_long = line is not None and line.seconds > LONGEST_SECONDS
+        if each or is_long or (line and line.result != "passed"):
+            details = f"{line.seconds} s  {line.time}  {line.note}" if line else ""
+            rows.append(f"{state(item, line):10} {item.name}  {details}{' (too long; split it)' * is_long}".rstrip())
+    rows.append(" " * 10 + "".join(f"{word:>11}" for word in STATES))
+    rows += [f"{suite:10}" + "".join(f"{counts[word]:11}" for word in STATES) for suite, counts in suites.items()]
+    total = sum(suites.values(), Counter[str]())
+    return "\n".join([*rows, ", ".join(f"{total[word]} {word}" for word in STATES)])
