@@ -80,6 +80,14 @@
       guards: The script of the checker's GitHub Action passes and fails when it should.
       needs: [programs]
       run: bash .ci/checks/check-action.sh
+    route:
+      guards: Each modelled bug resolves by name, appears, disappears with its fix, and has a trace that tells the two apart.
+      needs: [programs]
+      run: python3 .ci/checks/route.py --bin-dir "$bin"
+    recipe-sample:
+      guards: The CI job that the manual recommends fails for a sample of regressions.
+      needs: [programs]
+      run: python3 .ci/checks/recipe.py --model "$FENCEPOST_MODEL" --sample
     audit:
       guards: The searches' caches and hints are right.
       needs: [programs]

@@ -10,9 +10,10 @@
 
 inputs:
 - &cargo [Cargo.*, '*/Cargo.toml', rust-toolchain.toml, .cargo/*, fixtures/src/*, fixtures/build.rs, fixtures/history.yaml]
-- &checker [*cargo, model/core/*, model/src/*, model/causes/*, model/hunt/*, model/matrix/*, model/goals/*]
+- &checker [*cargo, model/core/*, model/src/*, model/causes/*, model/hunt/*, model/matrix/*, model/goals/*,
+            model/designs.yaml]
 - &traces [fixtures/generated*, fixtures/written*]
-- &replayer [*cargo, *traces, conformance/src/*, conformance/reference/src/*, conformance/scenarios/*]
+- &replayer [*cargo, *traces, conformance/src/*, conformance/reference/src/*, conformance/scenarios/*, conformance/bugs/*]
 - &workspace [*checker, *replayer, '*.rs', fixtures/*, model/*.json, model/tests/*, conformance/tests/*, conformance/schema/*]
 - &classes [conformance/drivers/kafka/src/*, conformance/drivers/kafka/pom.xml, conformance/drivers/kafka/common.sh]
 - &cluster [conformance/drivers/kafka-broker/pom.xml, conformance/drivers/kafka-broker/demo, conformance/drivers/kafka/common.sh]
@@ -139,8 +140,30 @@ models:
     guards: A hunt finds the mutants and the findings without their bounds or paths, except for the listed misses.
     each: models
     needs: [programs]
-    inputs: [*checker, .ci/checks/hunts.py, model/results/hunt*]
+    inputs: [*checker, .ci/checks/*.py, model/results/hunts.yaml]
     run: python3 .ci/checks/hunts.py --model "$FENCEPOST_MODEL" {}
+  recipe:
+    guards: The CI job that the manual recommends fails for each regression, except for the listed misses.
+    each: models
+    needs: [programs]
+    inputs: [*checker, .ci/checks/*.py, .github/actions/*, docs/ci.md, model/results/recipe.yaml]
+    run: python3 .ci/checks/recipe.py --model "$FENCEPOST_MODEL" {}
+  starters:
+    guards: The header of a starter names the historic bugs that it misses.
+    each: models
+    needs: [programs]
+    inputs: [*checker, .ci/checks/*.py]
+    run: python3 .ci/checks/starters.py --model "$FENCEPOST_MODEL" {}
+  searched-route:
+    guards: A search by each bug's name finds it.
+    needs: [programs]
+    inputs: [*checker, *replayer, .ci/checks/route.py, model/untraced.txt]
+    run: python3 .ci/checks/route.py --bin-dir "$bin" --search
+  rule-agreement:
+    guards: The models and the reference agree when one rule of a historic variant changes.
+    needs: [programs]
+    inputs: [*checker, *replayer, .ci/checks/*agreement.py]
+    run: python3 .ci/checks/rule_agreement.py --bin-dir "$bin"
 
 demos:
   latest:
@@ -339,10 +362,11 @@ seeds:
 figures:
   strength:
     guards: The traces catch the bugs planted in Kafka's classes.
+    each: 4
     rotates: true
     needs: [classes 4.4.0, programs]
     inputs: [*classes, *replayer, conformance/drivers/kafka/strength/*]
-    run: $drivers/kafka/strength/measure.py --no-survivors
+    run: $drivers/kafka/strength/measure.py --part {}
   histories-strength:
     guards: The histories catch the bugs planted in Kafka's group coordinator.
     rotates: true

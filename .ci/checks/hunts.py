@@ -12,7 +12,7 @@ from functools import partial
 import designs
 from designs import KAFKA, Design, read, report
 
-RESULTS = ".ci/results/hunts.yaml"
+RESULTS = "model/results/hunts.yaml"
 MUTANT_EFFORT, FINDINGS_EFFORT = 3, 10
 # Any change to a model changes the random draws, and so can lose a bug that few walks reach.
 FURTHER_MISSES = 2

@@ -18,7 +18,7 @@ import designs
 import yaml
 from designs import FIXED, KAFKA, ROOT, Design, read, report
 
-RESULTS = ".ci/results/recipe.yaml"
+RESULTS = "model/results/recipe.yaml"
 GUIDE = (ROOT / "docs/ci.md").read_text()
 HISTORY, RULES, MUTANTS, HARMLESS = "history", "rules", "mutants", "harmless"
 LEAST_MUTANT_SHARE = 0.95

@@ -1,4 +1,4 @@
-"""Checks the formats that 583cfd58 and c39c6781 added, against samples. Those releases wrote the reports among them."""
+"""Checks the formats that the later releases added, against samples. Those releases wrote the reports among them."""
 
 import json
 import re
@@ -11,6 +11,7 @@ from sources import documents, run
 
 SAMPLES = Path(__file__).resolve().parent / "583cfd58"
 FINDINGS = SAMPLES.with_name("c39c6781")
+CHECKSUMS = SAMPLES.with_name("a3898ecd")
 
 
 def keys(value: object, path: str = "") -> Iterator[str]:
@@ -68,6 +69,24 @@ def findings_json(old: Path, model: Path) -> None:
     require_keys(FINDINGS / "findings.json", report)
     if lost := names(FINDINGS / "findings.json") - names(report):
         sys.exit(f"the JSON of `findings` lacks these bugs: {sorted(lost)}")
+
+
+def reports_with_checksums(old: Path, model: Path, conformance: Path) -> None:
+    """A run replaces a released report, but not one that the user has edited."""
+    commands: dict[str, list[str | Path]] = {
+        "check": [model, "check", "tiering/kafka-4.4/late-upload", "--report=check.json"],
+        "replay": [conformance, "replay", CHECKSUMS / "trace.yaml", "--json=replay.json"],
+    }
+    folder = Path(shutil.copytree(CHECKSUMS / "reports", old / "reports"))
+    for name, command in commands.items():
+        run(folder, *command, f"--junit={name}.xml", f"--markdown={name}.txt")
+        sample, report = CHECKSUMS / f"reports/{name}.json", folder / f"{name}.json"
+        require_keys(sample, report)
+        edited = sample.read_text().replace("tiering", "my-note")
+        report.write_text(edited)
+        run(folder, *command, codes=(2,))
+        if report.read_text() != edited:
+            sys.exit(f"{name} has replaced an edited report")
 
 
 def scenarios(root: Path, old: Path, conformance: Path) -> None:

@@ -55,15 +55,17 @@ def short_hash(content: bytes) -> str:
 
 @functools.cache
 def files() -> dict[str, str]:
-    """The hash of each file that git does not ignore, as it was when the run began. Prose decides no result."""
+    """The hash of each file that git does not ignore, as it was when the run began."""
     listed = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], text=True)
-    paths = (Path(name) for name in listed.split("\0") if not name.endswith(".md"))
+    paths = (Path(name) for name in listed.split("\0"))
     return {str(path): short_hash(path.read_bytes()) for path in paths if path.is_file()}
 
 
 @functools.cache
 def matching(pattern: str) -> list[str]:
-    return fnmatch.filter(files(), pattern) or sys.exit(f".ci/suites.yaml: the input {pattern} matches no file")
+    """Prose is an input only if the pattern names it."""
+    names = [name for name in fnmatch.filter(files(), pattern) if name == pattern or not name.endswith(".md")]
+    return names or sys.exit(f".ci/suites.yaml: the input {pattern} matches no file")
 
 
 @functools.cache

@@ -94,7 +94,7 @@ def patches() -> Iterator[Value]:
 
 
 def group_members() -> Iterator[Value]:
-    return (Value(name, data=results) for name, results in read_json("conformance/clients/rebalances.json").items())
+    return (Value(name, data=results) for name, results in read_json("model/results/rebalances.json").items())
 
 
 def property_tests() -> Iterator[Value]:

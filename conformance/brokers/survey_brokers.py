@@ -15,7 +15,7 @@ from typing import Any
 
 from with_broker import CLIENTS, HERE, StartError, call, exit_on_signals, running
 
-RESULTS = HERE / "results.json"
+RESULTS = HERE.parents[1] / "model/results/brokers.json"
 PAGE = HERE.parents[1] / "docs/brokers.md"
 # The checks must hold on this broker, or they prove nothing about the others.
 CONTROL = "kafka-4.4.0"

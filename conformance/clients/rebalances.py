@@ -17,7 +17,7 @@ from typing import Any
 from rebalance_causes import CAUSES, Cause, Kind
 from survey import CLIENTS, DRIVERS, HERE, executable, pinned
 
-RESULTS = HERE / "rebalances.json"
+RESULTS = HERE.parents[1] / "model/results/rebalances.json"
 PAGE = HERE.parents[1] / "docs/rebalances.md"
 PROTOCOLS = ["consumer", "cooperative", "eager"]
 PROGRAMS = [

@@ -15,7 +15,7 @@ from string import Template
 
 HERE = Path(__file__).resolve().parent
 DRIVERS = HERE.parent / "drivers"
-RESULTS = HERE / "results.json"
+RESULTS = HERE.parents[1] / "model/results/clients.json"
 PAGE = HERE.parents[1] / "docs/clients.md"
 
 # Each client's package, and the file that pins its version.

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 import questions
+import yaml
 from link import ROOT, Link, bounds_of, described, follow, follow_violation
 from rule_checks import RuleChecks
 
@@ -65,7 +66,7 @@ class LinkChecks:
         for bounds in [*map(bounds_of, filter(self.link.can_follow, names)), *self.link.more]:
             for design in self.link.designs:
                 yield from self.accepted(self.link.question(bounds, design))
-        # The fixed variant's other rules must do no harm.
+        # The fixed variant's other rules must not break the theorem.
         for tier, name in rows if large else []:
             if name.startswith(fixed) and tier == "smoke" and self.link.can_follow(name):
                 yield from self.accepted(":rule.".join([name, *self.link.designs[0]]))
@@ -88,10 +89,11 @@ class LinkChecks:
 
     def traces(self) -> Iterator[str]:
         """Each variant and mutant has a generated trace for every property that it violates."""
-        origin = re.compile(r"counterexample:\s+property: (\S+)\s+configuration: (\S+)\s+path: (\S+)")
         files = sorted((ROOT / "fixtures/generated" / self.link.protocol).rglob("*.yaml"))
-        found = [match.groups() for file in files if (match := origin.search(file.read_text()))]
-        wanted = {(name, path): violated for violated, name, path in found if violated in self.link.proof.covered}
+        loader = yaml.CBaseLoader if yaml.__with_libyaml__ else yaml.BaseLoader
+        origins = (yaml.load(file.read_bytes(), loader)["origin"].get("counterexample") for file in files)
+        found = [origin for origin in origins if origin and origin["property"] in self.link.proof.covered]
+        wanted = {(origin["configuration"], origin["path"]): origin["property"] for origin in found}
         if not wanted:
             yield "no generated trace violates a property that the theorems cover"
         for (name, path), violated in wanted.items():

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 import questions
+import yaml
 from link import ROOT, Json, Link, bounds_of, described, follow_violation
 
 

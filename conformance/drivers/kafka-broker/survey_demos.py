@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 """Run each finding's demo on the newest patch of each Kafka line, and record what it shows in model/results/demos.json.
 
-It runs only what that file lacks, so it can resume. A release that lacks a finding's feature is skipped.
+It runs only what that file lacks, so it can resume; `.ci/run --status demos` shows which results are out of date.
+A release that lacks a finding's feature is skipped.
 Exit codes: 0 done, 1 a repeated run differs from the file, 2 usage.
 """
 
 import argparse
+import functools
 import json
 import os
 import random
@@ -18,12 +20,16 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 RESULTS = ROOT / "model/results/demos.json"
 RELEASES = ["3.9.2", "4.0.2", "4.1.2", "4.2.2", "4.3.2", "4.4.0"]
 # A run without the bug may have missed a race or a time limit, so it is repeated.
 ATTEMPTS = 2
+# Up to this many runs on a release, each compiles its own scenario.
+FEW_RUNS = 3
 PROTOCOLS = "group.coordinator.rebalance.protocols"
 TIERING = "remote.log.storage.system.enable"
 # The brokers' setting with which a second run checks a condition: Kafka must refuse a request before the bug appears.
@@ -47,10 +53,23 @@ def numbers(release: str) -> list[int]:
     return [int(part) for part in release.split(".")]
 
 
+@functools.cache
+def read_yaml(path: Path) -> Any:
+    return yaml.safe_load(path.read_text(encoding="utf-8"))
+
+
+def subjects() -> dict[str, Keys]:
+    """Return the findings that have a demo, and by their demo's name the bugs that Kafka has fixed."""
+    files = sorted((ROOT / "model/core/findings").glob("*.json"))
+    findings = {path.stem: json.loads(path.read_text(encoding="utf-8")) for path in files}
+    fixed = {bug["demo"]: bug for bug in read_yaml(ROOT / "fixtures/history.yaml")["bugs"] if "demo" in bug}
+    return {name: finding for name, finding in findings.items() if "demo" in finding} | fixed
+
+
 def has_features(finding: Keys, release: str) -> bool:
-    history = (ROOT / "fixtures/history.yaml").read_text(encoding="utf-8")
-    features = history[history.index("\nfeatures:") : history.index("\nbugs:")]
-    since = dict(re.findall(r"id: ([\w-]+).*?since: ([\d.]+)", features, re.DOTALL))
+    if "fixed" in finding:
+        return numbers(finding["since"]) <= numbers(release)
+    since = {feature["id"]: feature["since"] for feature in read_yaml(ROOT / "fixtures/history.yaml")["features"]}
     return all(numbers(since[feature]) <= numbers(release) for feature in finding.get("features", []))
 
 
@@ -95,7 +114,7 @@ class Demos:
         self.folder = folder
         self.locks: dict[Path, threading.Lock] = {}
 
-    def prepare(self, release: str) -> None:
+    def prepare(self, release: str, runs: int) -> None:
         """Download the release, and compile all scenarios at once. `demo` reports those that do not compile."""
         script = 'source "$0"; version=$1; use_broker_driver; use_release_jars; echo "$release_jars"'
         command = ["bash", "-ec", script, str(HERE.parent / "kafka/common.sh"), release]
@@ -104,7 +123,7 @@ class Demos:
         classes.mkdir(parents=True, exist_ok=True)
         sources = set(map(str, HERE.glob("scenarios/**/*.java")))
         javac = ["javac", "-J-XX:TieredStopAtLevel=1", "-proc:none", "-nowarn", "-cp", jars, "-d", str(classes)]
-        while True:
+        while runs > FEW_RUNS:
             errors = subprocess.run([*javac, *sources], check=False, capture_output=True, text=True).stderr
             failed = set(re.findall(r"^(.*\.java):\d+: error", errors, re.MULTILINE)) & sources
             if not failed:
@@ -170,14 +189,18 @@ def save(results: dict[str, Keys]) -> None:
     draft.replace(RESULTS)
 
 
+def differs(result: Keys, recorded: Keys) -> bool:
+    """Which symptoms a run logs depends on its timing."""
+    return result | {"symptoms": []} != recorded | {"symptoms": []}
+
+
 def main() -> int:
-    files = sorted((ROOT / "model/core/findings").glob("*.json"))
-    findings = {path.stem: json.loads(path.read_text(encoding="utf-8")) for path in files}
-    findings = {name: finding for name, finding in findings.items() if "demo" in finding}
+    findings = subjects()
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="FINDING", help="default: all that have a demo")
     parser.add_argument("--release", action="append", choices=RELEASES, help="repeatable; default: all")
     parser.add_argument("--again", action="store_true", help="replace recorded results")
+    parser.add_argument("--check", action="store_true", help="repeat the runs, and compare their results")
     parser.add_argument("--sample", type=int, metavar="N", help="repeat N recorded runs, and compare their results")
     parser.add_argument("--jobs", type=int, default=3, help="demos that run at once; default: 3")
     parser.add_argument("--keep", type=Path, metavar="DIR", help="keep each run's output and log, and reuse them")
@@ -195,24 +218,28 @@ def main() -> int:
         runs = random.sample(runs, min(options.sample, len(runs)))
         if not runs:
             parser.error("no such run has a recorded result")
-    elif not options.again:
+    elif options.check and not runs:
+        parser.error("these releases lack the features of these findings")
+    elif not options.again and not options.check:
         runs = [(name, release) for name, release in runs if release not in results.get(name, {})]
 
     differences, lock = [], threading.Lock()
     with tempfile.TemporaryDirectory(prefix="fencepost-survey-") as temporary:
         demos = Demos((options.keep or Path(temporary)).resolve())
         for release in dict.fromkeys(release for _, release in runs):
-            demos.prepare(release)
+            demos.prepare(release, sum(own == release for _, own in runs))
 
         def record(name: str, release: str) -> None:
             result = demos.result(name, findings[name], release)
             with lock:
                 print(f"{name} on {release}: {json.dumps(result)}", flush=True)
-                if not options.sample:
-                    results.setdefault(name, {})[release] = result
+                recorded = results.setdefault(name, {}).get(release, {})
+                results[name][release] = result
+                if not options.sample and not options.check:
                     save(results)
-                elif any(result.get(key) != results[name][release].get(key) for key in {*result, "bug"} - {"symptoms"}):
-                    differences.append(f"{name} on {release} differs from {json.dumps(results[name][release])}")
+                elif differs(result, recorded):
+                    differences.append(f"{name} on {release} differs from {json.dumps(recorded)}")
+                    print(demos.run(findings[name]["demo"], release, 1)[0], flush=True)
 
         pool = ThreadPoolExecutor(options.jobs)
         try:

@@ -36,7 +36,8 @@ pub(crate) enum Outcome {
 
 /// The runs of a finding's demo, from the oldest release to the newest.
 pub(crate) fn runs(name: &str) -> impl Iterator<Item = (KafkaRelease, &'static Run)> + use<> {
-    static RUNS: LazyLock<BTreeMap<String, BTreeMap<KafkaRelease, Run>>> =
-        LazyLock::new(|| serde_json::from_str(include_str!("../../results/demos.json")).expect("the results are valid"));
+    static RUNS: LazyLock<BTreeMap<String, BTreeMap<KafkaRelease, Run>>> = LazyLock::new(|| {
+        serde_json::from_str(include_str!("../../results/demos.json")).expect("the results are valid")
+    });
     RUNS.get(name).into_iter().flatten().map(|(release, run)| (*release, run))
 }

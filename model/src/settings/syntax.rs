@@ -96,7 +96,7 @@ pub(super) fn sections(text: &str) -> Result<Vec<Section>, usize> {
             return Err(line);
         }
         // `$` starts the command in a copy of a terminal, and `[` a tool's log message.
-        if start.is_empty() || start.starts_with(['#', '!', '$', '[']) {
+        if start.is_empty() || start.starts_with(['#', '!', '$', '[']) || start.starts_with("SLF4J") {
             continue;
         }
         let start = start.strip_prefix("export ").unwrap_or(start);
@@ -120,10 +120,10 @@ pub(super) fn sections(text: &str) -> Result<Vec<Section>, usize> {
             whole.push_str(lines.next().map_or("", |(next, _)| next));
         }
         let pair = property(&whole, line, if whole == start { Origin::Plain } else { Origin::Joined });
-        if pair.key.contains(['"', '(', '{', '}', '<', ';'])
-            || pair.value.ends_with('{')
-            || pair.value.starts_with("<<")
-        {
+        // A value can be any text, so only a key shows another syntax. A here-document ends with a line of its own.
+        let delimiter = pair.value.strip_prefix("<<").map(|rest| rest.trim_matches(['-', '\'', '"', ' ']));
+        let is_document = delimiter.is_some_and(|end| !end.is_empty() && text.lines().any(|other| other.trim() == end));
+        if pair.key.contains(['"', '(', '{', '}', '<', ';']) || is_document {
             return Err(line);
         }
         pairs.push(pair);

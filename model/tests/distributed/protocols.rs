@@ -1,6 +1,6 @@
 //! The default configurations give the matrix's counts and the same paths on 1, 2 and 4 workers and on 2 processes.
 //!
-//! CI also runs this test with a release build in `FENCEPOST_MODEL`, on up to `FENCEPOST_SPREAD_STATES` states.
+//! The long suite runs it once per model, which `FENCEPOST_SPREAD_MODEL` names, and then on larger configurations.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -46,8 +46,13 @@ fn assert_the_same_on(entry: &Entry) {
     let smoke = entry.subjects.iter().filter(|subject| subject.tier() == Tier::Smoke);
     let mut names: Vec<_> = smoke.map(|subject| subject.name()).collect();
     assert!(!names.is_empty(), "{protocol} has default configurations");
-    let largest = std::env::var("FENCEPOST_SPREAD_STATES").map_or(LARGEST, |states| states.parse().expect("a number"));
-    names.retain(|name| matrix.row(name).expect("a row").unique <= largest);
+    let states = |name: &str| matrix.row(name).expect("a row").unique;
+    // The dataflow sees only bytes, so one large configuration per model's encoding is enough.
+    let is_long = std::env::var_os("FENCEPOST_SPREAD_MODEL").is_some();
+    let large = names.iter().copied().max_by_key(|name| states(name)).filter(|_| is_long);
+    let usual = if is_long { 20 * LARGEST } else { LARGEST };
+    let largest = std::env::var("FENCEPOST_SPREAD_STATES").map_or(usual, |states| states.parse().expect("a number"));
+    names.retain(|name| states(name) <= largest || Some(*name) == large);
     if names.is_empty() {
         return;
     }
@@ -82,7 +87,8 @@ fn every_protocol_is_the_same_on_one_two_and_four_workers_and_on_two_processes()
     let registry = Registry::shipped();
     // The protocols run in parallel, because workers spend part of their time waiting for each other.
     std::thread::scope(|scope| {
-        for entry in &registry.protocols {
+        let only = std::env::var("FENCEPOST_SPREAD_MODEL").ok();
+        for entry in registry.protocols.iter().filter(|entry| only.as_ref().is_none_or(|name| name == entry.name)) {
             scope.spawn(|| assert_the_same_on(entry));
         }
     });

@@ -260,6 +260,14 @@ fn a_brokers_file_is_read_as_kafka_reads_it() {
 }
 
 #[test]
+fn a_value_may_look_like_another_syntax() {
+    for line in ["ssl.key.password=example{", "ssl.key.password=<<a", "SLF4J(W): No providers were found."] {
+        let folder = folder(&[("f", &format!("{line}\nnode.id=1\n"))]);
+        statuses(&folder, "late-upload --config f", &[("late-upload", "ruled-out")]);
+    }
+}
+
+#[test]
 fn only_a_value_that_is_known_to_apply_rules_a_bug_out() {
     let line = |pair: &str| format!("  {pair} sensitive=false synonyms={{DEFAULT_CONFIG:{pair}}}\n");
     let lines = ["default.replication.factor=1", "log.cleanup.policy=delete", "unclean.leader.election.enable=false"];

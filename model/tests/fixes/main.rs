@@ -1,4 +1,4 @@
-//! No fix is worse than Kafka: each one is compared with the latest release on the same events.
+//! Looks for the costs of our proposed rules, by comparing each with the latest release on the same events.
 //!
 //! `conformance/drivers/kafka/fixes/README.md` describes the method. `--nocapture` shows where each fix had an effect.
 

@@ -15,6 +15,7 @@ A fix is an edit script in this folder. It holds only our own lines, and edits f
 
 A fix that consists of separate changes has a script NAME.PART.edits for each.
 A fix adds at least one test, which compiles against the release and fails there. A withdrawn fix has only its tests.
+So has the script of a finding without a patch, which is named after that finding.
 Line numbers refer to the released file, so scripts can be combined. A finding's data file names its fix as `patch`.
 """
 
@@ -112,16 +113,24 @@ def findings_by_fix() -> dict[str, list[str]]:
 
 def data_of(name: str) -> dict[str, Any]:
     """Return the keys of the most harmful finding with this fix, or with this part of one."""
-    return next((keys for keys in findings().values() if keys.get("patch") == name.partition(".")[0]), {})
+    fix = name.partition(".")[0]
+    return next((keys for keys in findings().values() if keys.get("patch") == fix), findings().get(fix, {}))
+
+
+def why_only_a_test(fix: str) -> str | None:
+    keys = data_of(fix)
+    if "patch_withdrawn" in keys:
+        return f"the fix {fix} is withdrawn. {keys['patch_withdrawn']}"
+    return f"{fix} has no patch." if keys and "patch" not in keys else None
 
 
 def select(names: list[str]) -> list[str]:
-    """Return the fixes and parts for these names of fixes, parts or findings. `all` leaves out the withdrawn ones."""
+    """Return the fixes and parts for these names of fixes, parts or findings. `all` takes those with a patch."""
     fixes = findings_by_fix()
     selected = set()
     for name in names:
         if name == "all":
-            matching = [fix for fix in fixes if "patch_withdrawn" not in data_of(fix)]
+            matching = [fix for fix in fixes if not why_only_a_test(fix)]
         elif "." in name and (HERE / f"{name}.edits").exists():
             matching = [name]
         else:
@@ -135,12 +144,12 @@ def select(names: list[str]) -> list[str]:
 
 
 def with_needs(fixes: list[str]) -> list[str]:
-    """Return these fixes, followed by those that they need. None may be withdrawn."""
+    """Return these fixes, followed by those that they need. Each must have a patch."""
     applied = list(fixes)
     # The list grows while the loop reads it.
     for fix in applied:
-        if reason := data_of(fix).get("patch_withdrawn"):
-            raise FixError(f"the fix {fix} is withdrawn. {reason}\n`fix {fix} --test-only` prints its test.")
+        if reason := why_only_a_test(fix):
+            raise FixError(f"{reason}\n`fix {fix} --test-only` prints its test.")
         applied += [need for need in select(data_of(fix).get("patch_needs", [])) if need not in applied]
     return applied
 

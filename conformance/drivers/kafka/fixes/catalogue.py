@@ -6,7 +6,7 @@
   demos             every demo
   demo DEMO         the most harmful finding that this demo shows
   demo_of NAME      the demo of the finding with this name or short id
-  history ID        the bug with this id that Kafka has fixed
+  history ID        the demo of the bug with this id that Kafka has fixed, or an empty line
 
 The exit code is 1 if there is no answer.
 """
@@ -43,8 +43,11 @@ def answer(query: str, wanted: str = "") -> list[str]:
     if query == "demo_of":
         return [known[name]["demo"] for name in answer("name", wanted) if "demo" in known[name]]
     if query == "history":
-        history = (FOLDER.parents[2] / "fixtures/history.yaml").read_text(encoding="utf-8")
-        return [wanted] if f"\n- id: {wanted.upper()}\n" in history[history.index("\nbugs:") :] else []
+        # Only this query needs the library, and a demo runs without it.
+        import yaml
+
+        history = yaml.safe_load((FOLDER.parents[2] / "fixtures/history.yaml").read_text(encoding="utf-8"))
+        return [bug.get("demo", "") for bug in history["bugs"] if bug["id"].replace(" ", "-") == wanted.upper()]
     sys.exit(__doc__)
 
 

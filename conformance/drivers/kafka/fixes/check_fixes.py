@@ -2,7 +2,7 @@
 
 A fix's JUnit tests must pass with it, and one must fail without it. The release must have each bug, and the fix must
 remove it. No other trace may break, the patch must do what its rule does in the model, and it must work beside stock
-nodes. Of a withdrawn fix, only the test is run.
+nodes. Without a patch, the test must fail on the release, and the scenarios must be clean there.
 """
 
 import argparse
@@ -15,6 +15,7 @@ import tempfile
 from dataclasses import dataclass
 from pathlib import Path
 
+import yaml
 from apply import (
     BUILD,
     HERE,
@@ -26,6 +27,7 @@ from apply import (
     findings_by_fix,
     headers,
     select,
+    why_only_a_test,
     with_needs,
 )
 from catalogue import findings
@@ -98,7 +100,7 @@ def no_trace_breaks(protocol: str, classes: str, changed: set[str]) -> bool:
         results = json.loads(path.read_text(encoding="utf-8"))
     traces = results["traces"]
     expectations = (DRIVER / f"expect/kafka-{KAFKA_VERSION}.yaml").read_text(encoding="utf-8")
-    listed = set(re.findall(r"^- trace: (\S+)", expectations, re.MULTILINE))
+    listed = {entry.get("trace") for entry in yaml.safe_load(expectations)}
     failed = {trace["id"] for trace in traces if trace["verdict"] == "failed"} - listed
     changed = {name for name in changed if name.startswith(f"{protocol}/")}
     broken = sorted(failed - changed) + [f"{name} did not change as listed" for name in sorted(changed - failed)]
@@ -179,8 +181,9 @@ def check(fixes: list[str], options: argparse.Namespace) -> bool:
     """Apply these fixes together and test them."""
     print(f"{', '.join(fixes)} on Kafka {KAFKA_VERSION}", flush=True)
     alone = len(fixes) == 1
-    if alone and "patch_withdrawn" in data_of(fixes[0]):
-        return report(*fails_on_the_release(fixes[0]))
+    if alone and why_only_a_test(fixes[0]):
+        clean = [] if options.junit_only or options.no_demos else check_on_clusters(fixes, [], "")
+        return report(*fails_on_the_release(fixes[0])) and all(clean)
     applied = with_needs(fixes)
     classes = compile_fixes(applied)
     results = [report(*result) for result in added_tests(applied)]
@@ -190,6 +193,7 @@ def check(fixes: list[str], options: argparse.Namespace) -> bool:
         return all(results)
     if unused := [fix for fix in fixes if not findings_by_fix()[fix]]:
         return report("each fix has a finding", False, f"no data file has the patch {', '.join(unused)}")
+    fixes = fixes if alone else fixes[options.part]
     scopes = [scope_of(fix) for fix in fixes]
     for finding in (finding for fix in fixes for finding in findings_by_fix()[fix]):
         command: list[str | Path] = [DRIVER / "finding", finding, KAFKA_VERSION]
@@ -209,11 +213,19 @@ def check(fixes: list[str], options: argparse.Namespace) -> bool:
     return all(results)
 
 
+def part(text: str) -> slice:
+    index, count = map(int, text.split("/"))
+    if not 1 <= index <= count <= len(select(["all"])):
+        raise ValueError(text)
+    return slice(index - 1, None, count)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(prog="check-fixes", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help="a fix to test alone, or `all` for all together")
     parser.add_argument("--fuzz", type=int, default=200, metavar="N", help="sequences per fix (default: 200)")
     parser.add_argument("--paths", type=int, default=100, metavar="N", help="random paths per rule (default: 100)")
+    parser.add_argument("--part", type=part, default="1/1", metavar="K/N", help="with `all`: test every Nth bug")
     parser.add_argument("--no-demos", action="store_true", help="skip the demos, which start brokers")
     parser.add_argument("--junit-only", action="store_true", help="run only the JUnit tests")
     parser.add_argument("--kafka-tests", action="store_true", help="also run Kafka's own tests of the changed classes")

@@ -5,6 +5,7 @@ import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from apply import HERE, changes, data_of, findings_by_fix, headers, select, with_needs
 from catalogue import findings
@@ -68,9 +69,10 @@ class CommitTest(unittest.TestCase):
                 self.assertTrue(files and all("/src/test/" in file for file in files), files)
 
     def test_the_message_names_what_a_fix_needs(self):
-        self.applied(commit(["dropped-disk-elected"]))
-        self.assertIn("(offline-replica-joins)", self.git("log", "-1", "--format=%b"))
-        self.assertIn("offline log directory", self.git("show", "--format="))
+        with mock.patch.dict(data_of("early-stamp"), patch_needs=["stale-abort-entry"]):
+            self.applied(commit(["early-stamp"]))
+        self.assertIn("(stale-abort-entry)", self.git("log", "-1", "--format=%b"))
+        self.assertIn("A marker below the start", self.git("show", "--format="))
         self.applied(commit(["late-commit"]))
         self.assertIn("needs a KIP", self.git("log", "-1", "--format=%b"))
 

@@ -17,8 +17,9 @@ use crate::settings::Effect;
 type Searched = BTreeMap<String, BTreeMap<String, String>>;
 
 fn searched() -> &'static Searched {
-    static SEARCHED: LazyLock<Searched> =
-        LazyLock::new(|| serde_json::from_str(include_str!("../../../results/claims.json")).expect("the results are valid"));
+    static SEARCHED: LazyLock<Searched> = LazyLock::new(|| {
+        serde_json::from_str(include_str!("../../../results/claims.json")).expect("the results are valid")
+    });
     &SEARCHED
 }
 
