@@ -25,7 +25,7 @@ lint_python() {
 }
 
 lint_shell() {
-  mapfile -t files < <(git grep --untracked -lE '^#(!.*[/ ](ba)?sh$| shellcheck shell=)' -- ':!*.md' | grep -Fx "$added")
+  mapfile -t files < <(git grep --untracked -lE '^#(!.*[/ ](ba)?sh$| shellcheck shell=)' -- ':!*.md' | grep -Fxf <(echo "$added"))
   shellcheck --external-sources .ci/run "${files[@]}"
 }
 

@@ -74,7 +74,7 @@ def findings_json(old: Path, model: Path) -> None:
 def reports_with_checksums(old: Path, model: Path, conformance: Path) -> None:
     """A run replaces a released report, but not one that the user has edited."""
     commands: dict[str, list[str | Path]] = {
-        "check": [model, "check", "tiering/kafka-4.4/late-upload", "--report=check.json"],
+        "check": [model, "check", f"--config={CHECKSUMS}/questions/tiering-kafka.yaml", "--report=check.json"],
         "replay": [conformance, "replay", CHECKSUMS / "trace.yaml", "--json=replay.json"],
     }
     folder = Path(shutil.copytree(CHECKSUMS / "reports", old / "reports"))

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Run `replay --bootstrap` on several brokers, confirm their failures with librdkafka, and generate docs/brokers.md.
 
-The results are kept in results.json, so a run of some brokers keeps those of the others.
+The results are kept in model/results, so a run of some brokers keeps those of the others.
 """
 
 import argparse

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Run the member programs against `serve --group`, and generate the page docs/rebalances.md from the results.
 
-The results are kept in rebalances.json, so a run of some programs or scenarios keeps the others. Every failure needs
+The results are kept in model/results, so a run of some programs or scenarios keeps the others. Every failure needs
 an entry in rebalance_causes.py. The page names the programs that have no results. `--check` plays those only if named.
 """
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Run the example consumers against `serve`, and generate the page docs/clients.md from the results.
 
-The results are kept in results.json, so a run of some clients keeps those of the others.
+The results are kept in model/results, so a run of some clients keeps those of the others.
 """
 
 import argparse

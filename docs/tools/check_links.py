@@ -81,7 +81,7 @@ def name_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
         known.update(str(path.relative_to(folder).with_suffix("")) for path in folder.rglob("*.yaml"))
     # Any variant can be combined with any named bounds of its protocol.
     for matrix in ROOT.glob("model/matrix/*.yaml"):
-        rows = [row["configuration"].split("/") for row in yaml.safe_load(read(matrix))["rows"]]
+        rows = [row["configuration"].split("/", 2) for row in yaml.safe_load(read(matrix))["rows"]]
         variants = {variant for _, variant, _ in rows} | {"fixed", "kafka-4.4"}
         known.update(f"{protocol}/{variant}/{bounds}" for protocol, _, bounds in rows for variant in variants)
     known |= {str(parent) for name in known for parent in Path(name).parents}

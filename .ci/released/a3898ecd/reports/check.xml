@@ -1,11 +1,13 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="fencepost-model" tests="2" skipped="0" failures="1" errors="0">
+<testsuites name="fencepost-model" tests="1" skipped="0" failures="0" errors="0">
     <testsuite name="tiering" tests="1" skipped="0" errors="0" failures="0">
-        <testcase name="tiering/kafka-4.4/late-upload" classname="tiering" time="0.037">
-            <system-out>tiering/kafka-4.4/late-upload
+        <testcase name="tiering/kafka-4.4/late-upload" classname="tiering" time="0.064">
+            <system-out>tiering/kafka-4.4/late-upload (../questions/tiering-kafka.yaml)
   2 properties are violated. Checked all 3,157 states.
   Violated:      committed-record-readable fails in 15 steps (expected),
                  closed-segments-uploaded fails in 15 steps (expected)
+  Bounds:        brokers=2, tiering=true, writes=2, rolls=2, elections=1, late_records=1,
+                 all others 0, false or none
   Impossible:    expired records, DeleteRecords requests, unclean elections,
                  new epochs for the same leader, ISR shrinks, new replicas, clean restarts,
                  broker crashes, failures of the object store,
@@ -17,29 +19,7 @@
 </system-out>
         </testcase>
     </testsuite>
-    <testsuite name="check" tests="1" skipped="0" errors="0" failures="1">
-        <testcase name="the run as a whole">
-            <failure message="FAILED, the matrix is stale">
-stale: the matrix has a row for fencing/kafka-4.4/starter-2, which is not a configuration
-
-stale: the matrix has a row for compaction/kafka-4.4/starter-2, which is not a configuration
-
-stale: the matrix has a row for replication/kafka-4.4/starter-2, which is not a configuration
-
-stale: the matrix has a row for consumer/kip-320/starter-2, which is not a configuration
-
-stale: the matrix has a row for classic/kafka-4.4/starter-2, which is not a configuration
-
-stale: the matrix has a row for gaps/kafka-4.4/starter-2, which is not a configuration
-
-stale: the matrix has a row for controller/kafka-4.4/starter-2, which is not a configuration
-
-stale: the matrix has a row for tiering/kafka-4.4/starter-2, which is not a configuration
-`fencepost-model check --all --bless` rewrites the matrix.
-</failure>
-        </testcase>
-    </testsuite>
 </testsuites>
 
-<!-- checksum 1068b7a422853eebb763e864b3a01e3a -->
+<!-- checksum 28406d4e082b44c46862972a486ea53d -->
 <!-- fencepost report; the next run replaces this file -->
