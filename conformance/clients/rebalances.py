@@ -46,8 +46,10 @@ def run(program: str, scenarios: list[str], jobs: int) -> Outcomes | None:
     command = serve(program, scenarios, "--format=json", f"--jobs={jobs}", "--start-timeout=300")
     process = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
     report = json.loads(process.stdout or "null")
-    # The exit code is also 2 if none of the chosen scenarios was reached.
-    is_unreached = scenarios and report and 0 < report["totals"]["inconclusive"] == report["totals"]["planned"]
+    # The exit code is also 2 if a named scenario does not apply or was not reached. Its outcome says which.
+    plays = report["traces"] if report else []
+    undecided = {play.get("why", {}).get("kind") for play in plays if play["verdict"] not in ("passed", "failed")}
+    is_unreached = scenarios and undecided == {"declined"} and len(plays) == report["totals"]["planned"]
     if process.returncode not in (0, 1) and not is_unreached:
         print(f"{process.stdout}\nserve could not test {program}", flush=True)
         return None
