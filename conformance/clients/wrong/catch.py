@@ -61,6 +61,13 @@ def check_correct(name: str, protocol: str, scenarios: list[str], file: Path = H
     return f"the correct {name} ({protocol}) fails: {json.dumps(found, indent=1)}" if found else None
 
 
+def check_starved() -> str | None:
+    """A member that a loaded machine starves must be neither blamed nor passed."""
+    found = play(HERE / "flaws.py", "IsStarvedAfterItsReturn", "consumer", ["handover", "poll-interval-expires"])
+    is_undecided = list(found) == ["the run"] and "not reached: the client left the group" in found["the run"]
+    return None if is_undecided else f"the starved member should be undecided, but got {found or 'a pass'}"
+
+
 def print_matrix(cases: dict[str, tuple[Path, tuple[str, str, str]]], jobs: int) -> None:
     # Each run plays six scenarios at once.
     with ThreadPoolExecutor(max(jobs // 3, 1)) as pool:
@@ -97,7 +104,7 @@ def main() -> None:
     subprocess.run([PROGRAM, "--version"], stdout=subprocess.DEVNULL, check=True)
     correct: list[tuple[str, str, list[str]]] = [("Reader", "truncation", []), ("Seeks", "consumer", ["handover"])]
     correct += [("SeeksBeforeARelease", "consumer", ["handover", "busy-revoke"])]
-    correct += [("IsStarvedAfterItsReturn", "consumer", ["handover", "poll-interval-expires"])]
+    correct += [("IsStarvedAfterItsReturn", "consumer", ["handover"])]
     correct += [("Member", protocol, ["*", "candidate/*"] if arguments.all else QUICK) for protocol in PROTOCOLS]
     correct += [("Member", "eager", LOGS)]
     pooled = ["*"] if arguments.all else ["busy-revoke", "out-of-order", "close-with-a-buffer", "log-missing-offsets"]
@@ -105,6 +112,7 @@ def main() -> None:
     with ThreadPoolExecutor(arguments.jobs) as pool:
         checks = [pool.submit(check_correct, *control) for control in correct if not arguments.names]
         checks += [pool.submit(check_correct, *it, pooled, HERE / "pools.py") for it in pools if not arguments.names]
+        checks += [] if arguments.names else [pool.submit(check_starved)]
         # The blind members that validate must owe their failures to their flaws.
         blind = [case[1] for file, case in cases.values() if file.stem == "blind" and case[0] == "truncation"]
         if blind:
