@@ -22,8 +22,10 @@ def verdicts(engine: str) -> list[list[object]]:
         # The check itself compares the counts with the matrix.
         run.check_returncode()
         lines = run.stdout.splitlines()
-        if len(lines) > 50 or any(len(line) > 100 or line.endswith("...") or "more lines" in line for line in lines):
-            sys.exit("the summary does not fit 50 lines of 100 columns")
+        # `show ...` is the heading of a column. Elsewhere, the dots mark a line that was cut.
+        is_cut = any(line.removesuffix("  show ...").endswith("...") or "more lines" in line for line in lines)
+        if is_cut or len(lines) > 30 or any(len(line) > 100 for line in lines):
+            sys.exit("the summary does not fit 30 lines of 100 columns")
         return [[verdict.get(key) for key in COMPARED] for verdict in json.loads(report.read_text())["verdicts"]]
 
 
