@@ -31,13 +31,13 @@ pub struct Handle<'a>(pub(super) &'a dyn Internal);
 #[doc(hidden)]
 pub trait Internal {
     fn script(&self, path: &Indices) -> Script;
-    /// See [`Script::follow`].
+    /// See `Script::follow`.
     fn follow(&self, script: &Script, property: usize) -> Option<Indices>;
-    /// See [`Script::shortened`].
+    /// See `Script::shortened`.
     fn shortened(&self, script: &Script, property: usize) -> Script;
     /// Repeats a script with the same step numbers.
     fn repeated(&self, script: &Script) -> Story;
-    /// Takes weighted walks; see [`swarm::sample`]. `unmet` has the bits of [`Facts::applied`] to look for.
+    /// Takes weighted walks; see `swarm::sample`. `unmet` has the bits of [`Facts::applied`] to look for.
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample;
     /// The faults and the work in all steps that were taken in this configuration. `None` if the model records none.
     fn observed(&self) -> Option<Observed>;
