@@ -33,7 +33,9 @@ def problem(replayer: str, path: str) -> str | None:
 
 
 def main(replayer: str) -> None:
-    lists = subprocess.check_output(["git", "grep", "-l", "^- pinned:", "--", "conformance/*.yaml"], text=True).split()
+    # The tests' data has lists of earlier releases, which must stay as they are.
+    shipped = ["conformance/*.yaml", ":!conformance/tests/data"]
+    lists = subprocess.check_output(["git", "grep", "-l", "^- pinned:", "--", *shipped], text=True).split()
     # A release's sample never learns a trace, so it shows that this check still notices new ones.
     if "New traces" not in (problem(replayer, str(Path(__file__).parents[1] / "released/ed8d5f1/pinned.yaml")) or ""):
         sys.exit("the replayer reported no new trace for an old list")
