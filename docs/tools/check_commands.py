@@ -3,7 +3,7 @@
 
 Each page runs from top to bottom in its own empty folder. CONTRIBUTING.md
 describes the block syntax. The script builds nothing: it uses the programs and
-the example that `cargo test --release --workspace` leaves in target/release.
+the examples that `cargo test --release --workspace` leaves in target/release.
 """
 
 import argparse
@@ -15,12 +15,14 @@ import sys
 import tempfile
 from pathlib import Path
 
+import served_pages
+from shown_output import corrected
+
 ROOT = Path(__file__).resolve().parents[2]
-PROGRAMS = ["fencepost-model", "fencepost-conformance", "examples/own_protocol"]
+PROGRAMS = ["fencepost-model", "fencepost-conformance", "examples/own_protocol", "examples/compacting_log"]
 BLOCK = re.compile(r"^```([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
-# A time or memory figure. The table of `check` has a bare number of seconds before the memory.
-MEASUREMENT = re.compile(r" *\b(?:\d+\.\d +)?\d[\d.,]* (?:s|MB)\b")
+EXIT_CODE = re.compile(r"^\[exit code -?\d+\]\n\Z", re.MULTILINE)
 # Parallel runs finish in any order, so the pages leave out these lines.
 PROGRESS = re.compile(r"\[\d+ of \d+\] ")
 TIMEOUT_SECONDS = 300
@@ -29,11 +31,13 @@ TIMEOUT_SECONDS = 300
 class Session:
     """The shell commands of one page, which share a working directory."""
 
-    def __init__(self, folder: Path, bin_dir: Path) -> None:
+    def __init__(self, page: str, folder: Path, bin_dir: Path) -> None:
+        self.page = page
         self.folder = folder
         path = os.pathsep.join([str(bin_dir), str(bin_dir / "examples"), os.environ["PATH"]])
         self.environment = os.environ | {"PATH": path, "FENCEPOST": str(ROOT), "NO_COLOR": "1"}
         self.commands_run = 0
+        self.errors: list[str] = []
 
     def block(self, match: re.Match[str]) -> str:
         """Save or run a code block, and return what the page should contain."""
@@ -45,8 +49,23 @@ class Session:
         return f"```{info}\n{body}```"
 
     def command(self, match: re.Match[str]) -> str:
-        """Run a command. Keep the page's output if only measurements differ."""
-        command, expected = match.groups()
+        """Run a command, and return it with the output that the page should show."""
+        command, shown = match.groups()
+        output, exit_code = self.run(command)
+        self.commands_run += 1
+        actual = [line.rstrip() for line in output.rstrip().splitlines() if not PROGRESS.match(line)]
+        # The exit code is kept out of the comparison, so that `...` cannot hide a failure.
+        lines = corrected(EXIT_CODE.sub("", shown).splitlines(), actual)
+        if exit_code:
+            lines.append(f"[exit code {exit_code}]")
+        return "".join(f"{line}\n" for line in [f"$ {command}", *lines])
+
+    def run(self, command: str) -> tuple[str, int]:
+        """Return a command's output and exit code."""
+        if command.startswith(served_pages.COMMAND):
+            output, exit_code, errors = served_pages.serve(command, self.page, self.folder, self.environment)
+            self.errors += errors
+            return output, exit_code
         run = subprocess.run(
             ["bash", "-o", "pipefail", "-c", command],
             cwd=self.folder,
@@ -58,12 +77,7 @@ class Session:
             timeout=TIMEOUT_SECONDS,
             check=False,
         )
-        self.commands_run += 1
-        actual = "".join(f"{line.rstrip()}\n" for line in run.stdout.splitlines() if not PROGRESS.match(line))
-        if run.returncode:
-            actual += f"[exit code {run.returncode}]\n"
-        same = MEASUREMENT.sub("#", actual) == MEASUREMENT.sub("#", expected)
-        return f"$ {command}\n{expected if same else actual}"
+        return run.stdout, run.returncode
 
 
 def main() -> int:
@@ -76,24 +90,27 @@ def main() -> int:
     for program in PROGRAMS:
         if not (options.bin_dir / program).exists():
             parser.error(f"{options.bin_dir / program} does not exist; run `cargo test --release --workspace`")
-    commands = changed = 0
+    commands = changed = errors = 0
     for page in options.pages or sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")]):
         before = page.read_text(encoding="utf-8")
         with tempfile.TemporaryDirectory() as folder:
-            session = Session(Path(folder), options.bin_dir.resolve())
+            session = Session(before, Path(folder), options.bin_dir.resolve())
             after = BLOCK.sub(session.block, before)
         commands += session.commands_run
+        errors += len(session.errors)
+        for error in session.errors:
+            print(f"{page}: {error}")
         if after != before:
             changed += 1
             diff = difflib.unified_diff(before.splitlines(), after.splitlines(), str(page), "actual", n=1, lineterm="")
             print("\n".join(diff))
             if options.bless:
                 page.write_text(after, encoding="utf-8")
-    print(f"{commands} commands run, {changed} pages {'updated' if options.bless else 'differ'}")
+    print(f"{commands} commands run, {changed} pages {'updated' if options.bless else 'differ'}, {errors} errors")
     if changed and not options.bless:
         print("If the new output is right, run this script with --bless.")
         return 1
-    return 0 if commands else 1
+    return 0 if commands and not errors else 1
 
 
 if __name__ == "__main__":
