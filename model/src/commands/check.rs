@@ -138,7 +138,7 @@ pub(super) struct Flags {
 
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
 enum Format {
-    /// What was found, on one screen
+    /// What was found, in words
     Summary,
     /// One line per verdict
     Table,
