@@ -2,6 +2,7 @@
 
 import contextlib
 import os
+import re
 import signal
 import subprocess
 import threading
@@ -52,8 +53,10 @@ class Shell:
             variables |= {"bin": str(folder), "PATH": f"{folder}:{os.environ['PATH']}"}
             variables |= {f"FENCEPOST_{one.upper()}": f"{folder}/fencepost-{one}" for one in ("model", "conformance")}
         outcome = self.script(check.name, check.run, variables, nice)
+        # Cargo succeeds if its filter matches no test.
+        is_idle = set(re.findall(r"^test result: \w+\. (\d+) passed", outcome.output(), re.MULTILINE)) == {"0"}
         # Only a preparation may skip a check.
-        return outcome._replace(result="failed") if outcome.result == "skipped" else outcome
+        return outcome._replace(result="failed") if is_idle or outcome.result == "skipped" else outcome
 
     def script(self, name: str, text: str, variables: dict[str, str], nice: int = 0) -> Outcome:
         log, start = LOGS / f"{name}.log", time.monotonic()

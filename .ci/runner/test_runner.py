@@ -106,6 +106,12 @@ class ScratchTest(unittest.TestCase):
         self.expect("due other", 0)
         self.expect("--status tool", 0, "1 failed")
 
+    def test_a_filter_that_matches_no_test_is_no_pass(self):
+        none = "echo 'test result: ok. 0 passed; 0 failed'\n"
+        self.write({"a.txt": none * 2, "b.txt": none + none.replace("0 passed", "10 passed")})
+        self.expect("small/file/a", 1, "FAILED")
+        self.expect("small/file/b", 0)
+
     def test_bad_input_is_named(self):
         self.expect("smal", 2, "unknown name smal")
         (self.root / "a.txt").unlink()
