@@ -3,14 +3,16 @@
 use std::fmt::Write as _;
 
 use clap::Args;
-use fencepost_fixtures::open::Fixture;
+use fencepost_fixtures::open::{Fixture, corpus};
 use fencepost_fixtures::program::printable;
-use fencepost_fixtures::variants;
+use fencepost_fixtures::trace::Header;
+use fencepost_fixtures::{Protocol, variants, yaml};
+use serde::Deserialize;
 
 use super::output::{fail, finish};
 use crate::exit::Exit;
 use crate::replay::pattern;
-use crate::replay::selection::select_open;
+use crate::replay::selection::{names_built_in_traces, select_open};
 
 /// List traces with their titles
 ///
@@ -42,33 +44,83 @@ pub(super) fn selected(arguments: &[String]) -> Result<Vec<Fixture>, Exit> {
     })
 }
 
+/// What `list` reads of a trace.
+#[derive(Debug, PartialEq, Deserialize)]
+struct Row {
+    id: String,
+    title: String,
+    protocol: Protocol,
+    holds_for: Vec<String>,
+}
+
+impl Row {
+    fn of(fixture: &Fixture) -> Self {
+        let Header { id, title, protocol, holds_for, .. } = fixture.document.header().clone();
+        Self { id: id.as_str().to_owned(), title, protocol, holds_for }
+    }
+
+    /// Parsing the steps would take most of the time, so this leaves out the lines of all other keys.
+    fn of_built_in(file: &corpus::File) -> Self {
+        let (mut keys, mut is_wanted, mut text) =
+            (vec!["id:", "title:", "protocol:", "holds_for:"], false, String::new());
+        for line in file.text.split_inclusive('\n') {
+            if line.as_bytes()[0].is_ascii_lowercase() {
+                if keys.is_empty() {
+                    break;
+                }
+                is_wanted = keys.extract_if(.., |key| line.starts_with(*key)).next().is_some();
+            }
+            text.push_str(if is_wanted { line } else { "" });
+        }
+        yaml::from_checked_str(&text).expect("the built-in traces are valid")
+    }
+}
+
+fn rows(traces: &[String]) -> Result<Vec<Row>, Exit> {
+    if !traces.iter().all(|argument| names_built_in_traces(argument)) {
+        return Ok(selected(traces)?.iter().map(Row::of).collect());
+    }
+    if traces.is_empty() {
+        return Ok(corpus::files().iter().map(Row::of_built_in).collect());
+    }
+    let files = traces.iter().flat_map(|ids| corpus::files().iter().filter(|file| pattern::matches(ids, file.id)));
+    Ok(files.map(Row::of_built_in).collect())
+}
+
 pub(super) fn run(arguments: &ListArgs) -> Exit {
-    let fixtures = match selected(&arguments.traces) {
-        Ok(fixtures) => fixtures,
+    let mut rows = match rows(&arguments.traces) {
+        Ok(rows) => rows,
         Err(exit) => return exit,
     };
-    let chosen: Vec<&Fixture> = fixtures
-        .iter()
-        .filter(|fixture| {
-            let header = fixture.document.header();
-            arguments.filter.as_ref().is_none_or(|filter| {
-                let filter = if pattern::has_wildcard(filter) { filter.clone() } else { format!("*{filter}*") };
-                pattern::matches(&filter, header.id.as_str()) || pattern::matches(&filter, &header.title)
-            }) && arguments.holds_for.as_ref().is_none_or(|name| {
-                variants::resolve(header.protocol, name)
-                    .is_some_and(|variant| header.holds_for.iter().any(|held| held == variant.name))
-            })
-        })
-        .collect();
-    let width = chosen.iter().map(|fixture| fixture.id().as_str().len()).max().unwrap_or_default();
-    let mut text = String::new();
-    for fixture in &chosen {
-        // Writing to a string does not fail.
-        let _ = writeln!(text, "{:<width$}  {}", fixture.id().as_str(), printable(&fixture.document.header().title));
+    if let Some(filter) = &arguments.filter {
+        let filter = if pattern::has_wildcard(filter) { filter.clone() } else { format!("*{filter}*") };
+        rows.retain(|row| pattern::matches(&filter, &row.id) || pattern::matches(&filter, &row.title));
     }
-    if chosen.is_empty() {
+    if let Some(name) = &arguments.holds_for {
+        let wanted = Protocol::ALL.map(|protocol| Some((protocol, variants::resolve(protocol, name)?.name)));
+        rows.retain(|row| row.holds_for.iter().any(|held| wanted.contains(&Some((row.protocol, held)))));
+    }
+    let width = rows.iter().map(|row| row.id.len()).max().unwrap_or_default();
+    let mut text = String::new();
+    for row in &rows {
+        // Writing to a string does not fail.
+        let _ = writeln!(text, "{:<width$}  {}", row.id, printable(&row.title));
+    }
+    if rows.is_empty() {
         fail("no trace matches; run `list` without arguments to see all traces")
     } else {
         finish(&text, Exit::AsExpected)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Row, corpus};
+
+    #[test]
+    fn the_head_of_each_built_in_trace_gives_the_same_row_as_the_whole() {
+        for (file, fixture) in corpus::files().iter().zip(corpus::read()) {
+            assert_eq!(Row::of_built_in(file), Row::of(&fixture.unwrap()));
+        }
     }
 }
