@@ -17,7 +17,9 @@ use super::reporting::{IDS_SHOWN, Outcome, ReportArgs, run_and_report};
 use super::target::{TargetArgs, launcher};
 use crate::bootstrap::Cluster;
 use crate::replay::annotation::Annotations;
-use crate::replay::bugs::{mutant_in_release, names_bugs, require_traces, variant_named};
+use crate::replay::bugs::{
+    mutant_in_release, names_bugs, only_cited, release_with_fixes, require_traces, variant_named,
+};
 use crate::replay::compatibility::Release;
 use crate::replay::document::replay_annotated;
 use crate::replay::fingerprint::records_a_fault;
@@ -73,7 +75,7 @@ pub struct ReplayArgs {
     #[arg(long, value_name = "WHICH", help_heading = "Traces")]
     hold_against: Option<HoldAgainst>,
     /// Compare with a Kafka release, such as kafka-4.4; where it has a known bug, the fixed behaviour also passes
-    /// [default with --bootstrap: kafka-4.4]
+    /// [default with --bootstrap, or for a bug that Kafka has fixed: kafka-4.4]
     #[arg(long, value_name = "RELEASE", conflicts_with = "hold_against", help_heading = "Traces")]
     compatible_with: Option<Release>,
     #[command(flatten)]
@@ -90,7 +92,15 @@ enum HoldAgainst {
 
 impl ReplayArgs {
     fn release(&self) -> Option<Release> {
-        self.compatible_with.or((self.broker.is_set() && self.hold_against.is_none()).then(Release::baseline))
+        if self.compatible_with.is_some() || self.hold_against.is_some() {
+            return self.compatible_with;
+        }
+        if self.broker.is_set() {
+            return Some(Release::baseline());
+        }
+        // Without `--variant`, the reference runs each trace's own.
+        let has_one_design = self.variant.is_some() || !self.target.is_reference();
+        release_with_fixes(&self.traces, self.variant.as_deref()).filter(|_| has_one_design).map(Release)
     }
 
     /// False if `--variant` or `--compatible-with` names something that this protocol lacks, and so deselects it.
@@ -161,7 +171,8 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     notes.extend(input_notes(arguments, &input, &run));
     let mut assessment = match arguments.release() {
         Some(release) => {
-            notes.splice(..0, [format!("Compared with {release}.")].into_iter().chain(release.untried()));
+            let untried = arguments.compatible_with.and_then(Release::untried);
+            notes.splice(..0, [format!("Compared with {release}.")].into_iter().chain(untried));
             Assessment::of_compatibility(run, &annotations)
         }
         None => Assessment::new(run, apart),
@@ -211,11 +222,11 @@ fn run_target(
         jobs: arguments.jobs.map_or(if cluster.is_some() { BOOTSTRAP_JOBS } else { 1 }, usize::from),
         cancelled: &cancelled,
     };
-    let traces: Vec<&Document> = traces.iter().collect();
+    let (traces, release): (Vec<&Document>, _) = (traces.iter().collect(), arguments.release());
     let judge =
         |document: &Document, hello: &Hello, implementation: &mut dyn Implementation, settings: Settings<'_>| {
             if let Some(cluster) = cluster {
-                return cluster.judge(document, arguments.release());
+                return cluster.judge(document, release);
             }
             // A release has another variant in each protocol.
             let variant = settings.variant.and_then(|name| variant_named(document.header().protocol, name));
@@ -225,7 +236,7 @@ fn run_target(
             let mut play = |document: &Document, settings: Settings<'_>| {
                 replay_annotated(document, hello, implementation, settings)
             };
-            if let Some(release) = arguments.release() {
+            if let Some(release) = release {
                 return release.judge(document, hello, settings, &mut play);
             }
             let mut played = play(document, settings);
@@ -254,7 +265,7 @@ fn run_target(
 }
 
 fn input_notes(arguments: &ReplayArgs, input: &Input, run: &Run) -> Vec<String> {
-    let mut notes = Vec::new();
+    let mut notes: Vec<_> = arguments.traces.iter().filter_map(|name| only_cited(name)).collect();
     if let Some(broker) = &arguments.at
         && !input.left_out.is_empty()
     {

@@ -11,6 +11,7 @@ use fencepost_fixtures::open::{Fixture, OPEN_SCHEMA_VERSION, corpus};
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::{Header, Origin, Trace};
 use fencepost_fixtures::variants::bug_names::{cites, is_id, resolve, traces_citing};
+use fencepost_fixtures::variants::history::{Bug, history};
 use fencepost_fixtures::variants::{self, KafkaRelease};
 use serde::Deserialize;
 
@@ -99,6 +100,35 @@ pub(crate) fn require_traces(argument: &str) -> Result<(), String> {
         format!(", and `conformance/drivers/kafka/finding {bug}` runs it on Kafka")
     };
     Err(format!("no trace shows {bug}. `fencepost-model show {bug}` describes it{demo}"))
+}
+
+/// If all `names` are bugs that Kafka has fixed, returns a release with their fixes, as close to `variant` as possible.
+///
+/// A twin has the responses of our fixed variant. A target must not fail it for lacking one of our own rules.
+pub(crate) fn release_with_fixes(names: &[String], variant: Option<&str>) -> Option<KafkaRelease> {
+    let fixed = |id| history().bugs.iter().find(|bug| bug.id == id && !bug.fixed.is_empty());
+    let of_name = |name: &String| bugs_named(name).into_iter().map(fixed).collect::<Option<Vec<&Bug>>>();
+    let named = names.iter().map(|name| of_name(name).filter(|bugs| !bugs.is_empty() && names_bugs(name)));
+    let bugs = named.collect::<Option<Vec<_>>>()?.concat();
+    let first = *bugs.iter().filter_map(|bug| bug.fixed.last()).max()?;
+    let own = variant.map(base_name).and_then(|name| {
+        let mut same = variants::all().filter(|known| known.name == name);
+        KafkaRelease::named(same.find_map(|known| known.kafka.last().copied()).unwrap_or(name))
+    });
+    Some(match own {
+        Some(own) if bugs.iter().all(|bug| bug.is_fixed_in(own)) => own,
+        // The reference has one variant for all patch releases of a line.
+        Some(own) if !own.shares_branch(first) => first,
+        _ => KafkaRelease::latest(),
+    })
+}
+
+/// A warning for a name that selects no counterexample, but only the traces that cite it.
+pub(crate) fn only_cited(name: &str) -> Option<String> {
+    let has_own =
+        |bug: &&str| INDEX.get(*bug).is_some_and(|entry| entry.exported.is_some() || !entry.traces.is_empty());
+    (names_bugs(name) && !bugs_named(name).iter().any(has_own))
+        .then(|| format!("{name} has no counterexample. These traces only cite it, so a target without it may pass."))
 }
 
 /// The protocol's variant that `name` means, followed by the rules that `name` changes.

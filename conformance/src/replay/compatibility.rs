@@ -27,7 +27,7 @@ const OLDEST_FENCING: &str = "kafka-4.0";
 
 /// A Kafka release, such as `kafka-4.4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Release(KafkaRelease);
+pub(crate) struct Release(pub(crate) KafkaRelease);
 
 impl Release {
     pub(crate) fn baseline() -> Self {
