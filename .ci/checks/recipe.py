@@ -24,9 +24,6 @@ HISTORY, RULES, MUTANTS, HARMLESS = "history", "rules", "mutants", "harmless"
 LEAST_MUTANT_SHARE = 0.95
 # With --sample, only these models also run a harmless change, with the least effort.
 SAMPLED_HARMLESS = ["classic", "gaps"]
-# In tiering's fixed variant, `rechecks_uploads` also removes the findings of these rules. No violation is known that
-# undoing one of them causes, so the job passes, and the result lists them.
-REDUNDANT = ["forgets_deleted_uploads=false", "truncates_uploaded_offset=false"]
 
 
 @dataclass(frozen=True)
@@ -87,7 +84,9 @@ def changes(program: str, model: str) -> Iterator[Change]:
         yield Change(MUTANTS, mutant, tuple(Design(model, variant, (), mutant) for variant in variants))
     for variant in (FIXED, KAFKA):
         yield Change(HARMLESS, variant, (Design(model, variant),))
-    costly = rejected | {limit.get("with") for limit in limits}
+    # Some rules violate no property, and do harm only in a comparison with Kafka. They belong to neither kind.
+    compared = re.findall(r"^harmful \S+ (\S+)", (ROOT / "model/tests/fixes/harmful.txt").read_text(), re.MULTILINE)
+    costly = rejected | {limit.get("with") for limit in limits} | set(compared)
     for rule in sorted((fixes | set(fixed.values())) - set(kafka.values()) - costly):
         yield Change(HARMLESS, rule, (Design(model, KAFKA, (rule,)),))
 
@@ -116,6 +115,19 @@ def exit_codes(args: argparse.Namespace, change: Change) -> Iterator[int]:
             yield check_starter(args.program, change.designs[0])
 
 
+def is_redundant(program: str, change: Change) -> bool:
+    """True if another rule of the fixed variant also removes this rule's findings, so that undoing it is no regression."""
+    design, key = change.designs[0], change.name.partition("=")[0]
+    own = [one for one in designs.findings(design.model).values() if one.get("rule", [])[:1] == [key]]
+
+    def violations(finding: Any, flags: list[str]) -> set[tuple[str, int]]:
+        name = f"{design.name}/{finding['configuration'].rpartition('/')[2]}"
+        verdicts = report(program, ["check", name, *flags])["verdicts"]
+        return {(verdict["property"], len(verdict["steps"])) for verdict in verdicts if "path" in verdict}
+
+    return bool(own) and all(violations(one, design.flags) == violations(one, []) for one in own)
+
+
 def is_judged_rightly(args: argparse.Namespace, change: Change) -> bool:
     codes = exit_codes(args, change)
     is_right = not any(codes) if change.kind == HARMLESS else 1 in codes
@@ -137,13 +149,15 @@ def main() -> int:
         every, recorded = list(changes(args.program, model)), results.setdefault(model, {})
         for kind in args.kind or [HISTORY, RULES, MUTANTS, HARMLESS]:
             chosen = [change for change in every if change.kind == kind]
-            excused = recorded.get(kind, {}).get("wrong", []) if kind == MUTANTS else REDUNDANT
+            excused = recorded.get(kind, {}).get("wrong", []) if kind == MUTANTS else []
             if args.sample:
                 chosen = [change for change in chosen if change.name not in excused]
                 chosen = chosen[:1] if kind != HARMLESS else chosen[-1:] if model in SAMPLED_HARMLESS else []
             with ThreadPoolExecutor(args.jobs) as pool:
                 verdicts = pool.map(lambda change: is_judged_rightly(args, change), chosen)
-            wrong = [change.name for change, is_right in zip(chosen, verdicts, strict=True) if not is_right]
+            misjudged = [change for change, is_right in zip(chosen, verdicts, strict=True) if not is_right]
+            wrong = [change.name for change in misjudged]
+            excused = excused + [one.name for one in misjudged if kind == RULES and is_redundant(args.program, one)]
             if args.bless:
                 recorded[kind] = {"changes": len(chosen), "wrong": wrong, "effort": args.effort or "as written"}
                 designs.record(RESULTS, model, recorded)
