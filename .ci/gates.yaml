@@ -151,6 +151,8 @@
       run: |
         for script in replay replay-at replay-consumer; do bash "$drivers/kafka/$script" 4.4.0; done
         $drivers/kafka/finding lost-ack
+        fencepost-conformance replay $drivers/kafka/fixes/traces/truncated-commit.yaml
+        python3 $drivers/kafka-broker/test_survey.py
         python3 $drivers/kafka/test_origins.py
         python3 $drivers/kafka/fixes/test_commit.py
     fuzz-kafka:

@@ -74,14 +74,19 @@ models:
     needs: [tests]
     inputs: *workspace
     run: |
-      cargo test --release --workspace --no-fail-fast -- --ignored --skip children:: --skip claims:: --skip within_large_bounds
+      cargo test --release --workspace --no-fail-fast -- --ignored --skip children:: --skip refutation:: --skip within_large_bounds
   claims:
-    guards: The models confirm the recorded claims about Kafka's settings.
+    guards: The models confirm the recorded releases of each finding, and the claims about Kafka's settings.
     was: [slow-tests]
     needs: [tests]
-    inputs: [*checker, model/results/claims.json]
+    inputs: [*checker, model/results/claims.json, model/results/presence.json]
+    run: cargo run --release --example record -- --check presence claims
+  pinned-hunts:
+    guards: No hunt finds a bug under a setting that is said to rule it out.
+    needs: [tests]
+    inputs: [*checker, model/results/claims.json, model/results/demos.json]
     run: |
-      cargo test --release --workspace --lib claims:: -- --ignored
+      cargo test --release --workspace --lib refutation:: -- --ignored --nocapture
   compared-rules:
     guards: Within the large bounds, each proposed rule has an effect, and no cost that is not listed.
     was: [slow-tests]
@@ -155,7 +160,7 @@ models:
     inputs: [*checker, .ci/checks/*.py]
     run: python3 .ci/checks/starters.py --model "$FENCEPOST_MODEL" {}
   searched-route:
-    guards: A search by each bug's name finds it.
+    guards: A search by each bug's name finds it, and its traces tell the releases with it from those with its fix.
     needs: [programs]
     inputs: [*checker, *replayer, .ci/checks/route.py, model/untraced.txt]
     run: python3 .ci/checks/route.py --bin-dir "$bin" --search
@@ -170,7 +175,7 @@ demos:
     guards: A demo gives its recorded results on the latest Kafka.
     was: [findings, scenarios, broker, survey]
     each: latest_demos
-    inputs: &survey [*cluster, conformance/drivers/kafka-broker/survey_demos.py]
+    inputs: &survey [*cluster, conformance/drivers/kafka-broker/survey_demos.py, conformance/drivers/kafka-broker/explained.yaml]
     run: $drivers/kafka-broker/survey_demos.py --check {}
   older:
     guards: A demo gives its recorded results on an older Kafka.
@@ -344,7 +349,7 @@ seeds:
     run: |
       PROPTEST_RNG_SEED=$SEED cargo test --release --workspace {} _on_real_files -- --include-ignored
       PROPTEST_RNG_SEED=$SEED PROPTEST_CASES=${PROPTEST_CASES:-2000} cargo test --release --workspace {} -- \
-        --include-ignored --skip children:: --skip claims:: --skip tla_parity:: --skip _on_real_files
+        --include-ignored --skip children:: --skip refutation:: --skip tla_parity:: --skip _on_real_files
   fuzz:
     guards: A reader of traces, batches or indexes survives libFuzzer.
     each: [reader, record_batch, index_files]

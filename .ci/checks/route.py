@@ -15,14 +15,20 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
+import yaml
+
 INDEX = Path("conformance/bugs/index.json")
 EXPORTED = Path("conformance/bugs/exported.yaml")
 UNTRACED = Path("model/untraced.txt")
+# Without --search, only this many bugs are replayed on their releases.
+SAMPLED_RELEASES = 8
 
 
 @dataclass
 class Bug:
     name: str
+    # The first release with a historic bug, and the first line with its fix.
+    releases: list[str] = field(default_factory=list)
     # The other fields are empty for a bug in Kafka's history.
     is_finding: bool = False
     aliases: list[str] = field(default_factory=list)
@@ -32,8 +38,8 @@ class Bug:
 
 
 def known_bugs() -> Iterator[Bug]:
-    history = Path("fixtures/history.yaml").read_text()
-    yield from (Bug(name) for name in re.findall(r"^- id: (.*)", history.partition("\nbugs:")[2], re.MULTILINE))
+    for entry in yaml.safe_load(Path("fixtures/history.yaml").read_text())["bugs"]:
+        yield Bug(entry["id"], releases=[entry["since"], *entry.get("fixed", [])[-1:]])
     for path in sorted(Path("model/core/findings").glob("*.json")):
         keys = json.loads(path.read_text())
         aliases = sorted({keys[key] for key in ("alias", "demo", "patch") if key in keys} - {path.stem})
@@ -132,6 +138,15 @@ class Route:
         lines = ",\n".join(f'  "{name}": {json.dumps(entry)}' for name, entry in entries)
         return {INDEX: f"{{\n{lines}\n}}\n", EXPORTED: "---\n".join(self.exported)}
 
+    def problems_of_releases(self, bug: Bug) -> Iterator[str]:
+        """`replay NAME` must fail on a release with the bug, and pass with its fix, whatever other bugs remain."""
+        if len(set(bug.releases)) < 2 or not any(map(self.index[bug.name].get, ["traces", "exported"])):
+            return
+        # The reference does not cover the oldest releases in every protocol, and then exits with 2.
+        for variant, codes in zip([*bug.releases, "latest", "fixed"], [(1, 2), (0,), (0,), (0,)], strict=True):
+            if (code := self.run("conformance", "replay", bug.name, "--variant", variant).returncode) not in codes:
+                yield f"{bug.name}: its traces give the exit code {code} on {variant}"
+
     def problems_of_commands(self, names: list[str], *, searches: bool) -> Iterator[str]:
         traced = [name for name in names if self.index[name]["traces"] or "exported" in self.index[name]]
         commands = [["conformance", "replay", *traced]] if traced else []
@@ -154,11 +169,13 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as pages:
         route = Route(args.bin_dir, Path(pages))
         route.run(
-            "model", "gallery", "--out", pages, "KAFKA-*", "KIP-*", *(bug.name for bug in bugs if bug.properties)
+            "model", "gallery", "--out", pages, "KAFKA-*", "KIP-*", "PR-*", *(bug.name for bug in bugs if bug.properties)
         ).check_returncode()
         problems = [f"{bug.name}: {problem}" for bug in bugs for problem in route.problems(bug)]
         if not args.bless:
             problems += route.problems_of_commands([bug.name for bug in bugs], searches=args.search)
+            replayed = bugs if args.search else bugs[:SAMPLED_RELEASES]
+            problems += [problem for bug in replayed for problem in route.problems_of_releases(bug)]
     for path, text in route.files().items():
         if path.read_text() == text:
             continue

@@ -1426,6 +1426,187 @@ steps:
       partition_epoch: 3
       failed: false
 ---
+schema: 1
+id: replication/controller/kafka-4.4-with-directory-clears-elr/new-disk/c1
+title: 'Counterexample to: the leader has every acknowledged record'
+protocol: replication
+variant: kafka-4.4
+mutant: directory-clears-elr
+holds_for: []
+origin:
+  counterexample:
+    property: C1
+    configuration: controller/kafka-4.4+directory-clears-elr/new-disk
+    path: 0/3/0/0/1/0/0/0
+rests_on: []
+decisive: 7
+configure:
+  brokers:
+  - A
+  - B
+  - C
+  min_isr: 2
+  elr: true
+  log_directories: 2
+setup: []
+start: {}
+steps:
+- at: controller
+  do:
+    control:
+      elect_preferred: {}
+  answer:
+    metadata:
+      partition:
+        leader: A
+        leader_epoch: 0
+        partition_epoch: 0
+        isr:
+        - A
+        - B
+        - C
+      replicas:
+      - A
+      - B
+      - C
+- at: controller
+  do:
+    control:
+      stop: C
+  answer:
+    metadata:
+      partition:
+        leader: A
+        leader_epoch: 0
+        partition_epoch: 1
+        isr:
+        - A
+        - B
+      replicas:
+      - A
+      - B
+      - C
+      fenced:
+      - C
+- at: controller
+  do:
+    control:
+      stop: B
+  answer:
+    metadata:
+      partition:
+        leader: A
+        leader_epoch: 0
+        partition_epoch: 2
+        isr:
+        - A
+        elr:
+        - B
+      replicas:
+      - A
+      - B
+      - C
+      fenced:
+      - B
+      - C
+- at: controller
+  do:
+    control:
+      stop: A
+  answer:
+    metadata:
+      partition:
+        leader: null
+        leader_epoch: 1
+        partition_epoch: 3
+        isr: []
+        elr:
+        - A
+        - B
+      last_known_leader: A
+      replicas:
+      - A
+      - B
+      - C
+      fenced:
+      - A
+      - B
+      - C
+- at: controller
+  do:
+    control:
+      register:
+        broker: A
+        unclean: true
+        directories:
+        - 1
+        - 2
+  answer:
+    metadata:
+      partition:
+        leader: null
+        leader_epoch: 1
+        partition_epoch: 4
+        isr: []
+        elr:
+        - B
+      last_known_leader: A
+      replicas:
+      - A
+      - B
+      - C
+      fenced:
+      - A
+      - B
+      - C
+- at: controller
+  do:
+    control:
+      assign_directory:
+        broker: A
+        directory: 1
+  answer:
+    metadata:
+      partition:
+        leader: null
+        leader_epoch: 1
+        partition_epoch: 5
+        isr: []
+      last_known_leader: A
+      replicas:
+      - A
+      - B
+      - C
+      directories:
+        A: 1
+      fenced:
+      - A
+      - B
+      - C
+- at: controller
+  do:
+    control:
+      heartbeat:
+        broker: A
+  answer:
+    metadata:
+      partition:
+        leader: A
+        leader_epoch: 2
+        partition_epoch: 6
+        isr:
+        - A
+        recovering: true
+      replicas:
+      - A
+      - B
+      - C
+      directories:
+        A: 1
+      fenced:
+      - B
+      - C
+---
 schema: 0
 id: replication/kafka-4.0/general-3fc290d7/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'

@@ -22,6 +22,7 @@ PAGES = ROOT / "docs/findings"
 HARMS = {"loss": 0, "wrong data": 1, "duplicates": 2, "outage": 2, "minor": 4}
 LIKELIHOODS = {"common": 0, "occasional": 1, "rare": 2, "very rare": 3}
 KINDS = {"bug": 0, "by design": 3, "improvement": 3}
+FIRST_REPORTS = 15
 HEAD = r"(?:(?:- \*\*.+\n)+\n)?"
 
 
@@ -36,7 +37,8 @@ class Finding:
     @property
     def order(self) -> tuple[int, int, str]:
         keys = self.keys
-        return HARMS[keys["harm"]] + LIKELIHOODS[keys["likelihood"]] + KINDS[keys["kind"]], keys["rank"], self.name
+        harm = 3 if keys.get("early_expiry") else HARMS[keys["harm"]]
+        return harm + LIKELIHOODS[keys["likelihood"]] + KINDS[keys["kind"]], keys["rank"], self.name
 
     @property
     def title(self) -> str:
@@ -161,6 +163,8 @@ def head(finding: Finding, catalogue: Catalogue) -> str:
     lines += [releases_line(finding), workaround_line(finding, catalogue)]
     if "arranges" in keys:
         lines.append(f"**Demo:** {keys['arranges'].removeprefix('The demo ')}")
+    if "patch_review" in keys:
+        lines.append(f"**Our patch is a proposal for review:** {keys['patch_review']}")
     if "patch_withdrawn" in keys:
         lines.append(f"**Our patch is withdrawn:** {keys['patch_withdrawn']}")
     if "page" not in keys:
@@ -190,7 +194,8 @@ def table(catalogue: Catalogue) -> str:
             continue
         also = f"; also {', '.join(other.link() for other in others)}" if others else ""
         remarks = "; ".join(filter(None, ["" if keys["kind"] == "bug" else keys["kind"], evidence([first, *others])]))
-        harm = f"{keys['harm']}, {keys['likelihood']}" + (f" ({remarks})" if remarks else "")
+        harm = "early expiry" if keys.get("early_expiry") else keys["harm"]
+        harm += f", {keys['likelihood']}" + (f" ({remarks})" if remarks else "")
         rows.append(f"| {first.link(first.title)}{also} | {harm} |")
     return "\n".join([*rows, "", f"Minor, by design, or improvements: {', '.join(lesser)}.", ""])
 
@@ -200,18 +205,27 @@ def private_list(catalogue: Catalogue) -> str:
 
 
 def filing_list(catalogue: Catalogue) -> str:
-    reports: dict[int, list[str]] = {}
-    for finding in catalogue.values():
-        if "filing" in finding.keys:
-            mark = " (**private first**)" if finding.keys.get("private") else ""
-            reports.setdefault(finding.keys["filing"], []).append(finding.link() + mark)
-    return "".join(f"{number}. {', '.join(links)}\n" for number, links in sorted(reports.items())) + "\n"
+    """Return the first reports, in the order of the table."""
+    reports: dict[str, list[str]] = {}
+    for findings in bugs(catalogue):
+        links = [one.link() + (" (**private first**)" if one.keys.get("private") else "") for one in findings]
+        reports.setdefault(findings[0].keys.get("filed_with", findings[0].name), []).extend(links)
+    first = list(reports.values())[:FIRST_REPORTS]
+    return "".join(f"{number}. {', '.join(links)}\n" for number, links in enumerate(first, 1)) + "\n"
+
+
+def bugs(catalogue: Catalogue) -> list[list[Finding]]:
+    return [findings for findings in root_causes(catalogue) if findings[0].keys["kind"] == "bug"]
 
 
 def figures(catalogue: Catalogue) -> str:
-    bugs = [findings for findings in root_causes(catalogue) if findings[0].keys["kind"] == "bug"]
-    losses = sum(any(one.keys["harm"] == "loss" and one.clusters for one in findings) for findings in bugs)
-    return f"We count {len(bugs)} bugs by root cause, of which {losses} lose acknowledged records on a cluster."
+    losses = [first.keys for first, *_ in bugs(catalogue) if first.keys["harm"] == "loss" and first.clusters]
+    tiered = sum(keys["protocol"] == "tiering" for keys in losses)
+    unclean = sum("an unclean election" in keys["takes"] for keys in losses)
+    return (
+        f"We count {len(bugs(catalogue))} bugs by root cause, of which {len(losses)} lose acknowledged records on a "
+        f"cluster. Of those losses, {tiered} need tiered storage, and {unclean} need an unclean election."
+    )
 
 
 def passages(catalogue: Catalogue) -> Iterator[tuple[Path, str, str, str]]:
@@ -229,7 +243,7 @@ def passages(catalogue: Catalogue) -> Iterator[tuple[Path, str, str, str]]:
     for heading, text in (("First, in private", private_list(catalogue)), ("Then, in Jira", filing_list(catalogue))):
         place = rf"(^## {heading}\n\n(?:.+\n)+\n)(?:(?:(?:-|\d+\.) .+\n)+\n)?"
         yield PAGES / "filing.md", f"`## {heading}` and a paragraph", place, text
-    yield ROOT / "README.md", "a line that starts with `We count`", r"(^)We count [^.]+\.", figures(catalogue)
+    yield ROOT / "README.md", "a line that starts with `We count`", r"(^)We count .+", figures(catalogue)
 
 
 def main() -> int:

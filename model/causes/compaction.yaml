@@ -34,9 +34,12 @@ limits:
   trigger: [Unreplicated + Swapped|CrashSwap|CrashDeleted|CrashRenamed]
   with: removal=replicated
 
-- cause: A truncation removes an ABORT marker from the active segment. The running round then treats its data as committed.
+- cause: A truncation removes a transaction's marker from the active segment. The running round then treats its data as committed.
+  name: limit-a-truncation-removes-an-abort-marker
   harm: wrong records
-  trigger: [AbortTruncated + ChangeDuringRound + !RoundInterrupted]
+  trigger: [MarkerTruncated + ChangeDuringRound + !RoundInterrupted]
+  fix: round_abort=always
+  finding: truncated-marker
 
 - cause: A truncation skips the replay after all producers have expired, so the log forgets an open transaction.
   harm: wrong records

@@ -499,6 +499,16 @@ rows:
   - C3
   - C4
   - C8
+- configuration: controller/fixed+directory-clears-elr/new-disk
+  unique: 9656
+  generated: 16205
+  fails:
+    C1: 7
+    C2: 4
+  vacuous:
+  - C3
+  - C4
+  - C8
 - configuration: controller/fixed/general
   unique: 1
   generated: 1
@@ -594,6 +604,14 @@ rows:
 - configuration: controller/fixed/rejected-proposal
   unique: 134
   generated: 182
+  fails: {}
+  vacuous:
+  - C3
+  - C4
+  - C8
+- configuration: controller/fixed/new-disk
+  unique: 8782
+  generated: 14665
   fails: {}
   vacuous:
   - C3

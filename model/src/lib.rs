@@ -22,6 +22,8 @@ pub mod export;
 mod hunt;
 pub mod matrix;
 pub mod measure;
+#[doc(hidden)]
+pub mod record;
 mod released;
 pub mod render;
 mod route;

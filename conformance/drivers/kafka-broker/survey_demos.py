@@ -3,7 +3,7 @@
 
 It runs only what that file lacks, so it can resume; `.ci/run --status demos` shows which results are out of date.
 A release that lacks a finding's feature is skipped.
-Exit codes: 0 done, 1 a repeated run differs from the file, 2 usage.
+Exit codes: 0 done, 1 a repeated run differs from the file or a result is not explained, 2 usage.
 """
 
 import argparse
@@ -64,6 +64,29 @@ def subjects() -> dict[str, Keys]:
     findings = {path.stem: json.loads(path.read_text(encoding="utf-8")) for path in files}
     fixed = {bug["demo"]: bug for bug in read_yaml(ROOT / "fixtures/history.yaml")["bugs"] if "demo" in bug}
     return {name: finding for name, finding in findings.items() if "demo" in finding} | fixed
+
+
+def oddity(bug: Keys, release: str, result: Keys) -> str | None:
+    """Return what needs an explanation. A model has its bug from the release `since` on, until Kafka's fix."""
+    if result["bug"] == "unknown":
+        return str(result["why"])
+    is_fixed = any(numbers(fix) <= numbers(release) for fix in bug.get("fixed", [])[-1:])
+    is_expected = numbers(bug.get("since", "0")) <= numbers(release) and not is_fixed
+    return None if is_expected == (result["bug"] == "present") else f"the bug is {result['bug']}"
+
+
+def unexplained(results: dict[str, Keys]) -> list[str]:
+    """Compare the odd results with explained.yaml. An explanation covers one result, and must not outlive it."""
+    bugs = subjects()
+    runs = [(name, release, result) for name, own in results.items() for release, result in own.items()]
+    odd = {(name, release, what) for name, release, result in runs if (what := oddity(bugs[name], release, result))}
+    entries = [entry for entry in read_yaml(HERE / "explained.yaml") if entry["because"]]
+    explained = {(entry["finding"], release, entry["result"]) for entry in entries for release in entry["releases"]}
+    stale = {entry for entry in explained - odd if entry[1] in results.get(entry[0], {})}
+    return [
+        *(f"{name} on {release}: {what}; explain that in explained.yaml" for name, release, what in odd - explained),
+        *(f"{name} on {release}: explained.yaml still says that {what}" for name, release, what in stale),
+    ]
 
 
 def has_features(finding: Keys, release: str) -> bool:
@@ -246,8 +269,9 @@ def main() -> int:
             list(pool.map(lambda run: record(*run), runs))
         finally:
             pool.shutdown(cancel_futures=True)
-    print("\n".join([*differences, f"{len(runs)} runs, {len(differences)} differences"]))
-    return 1 if differences else 0
+    odd = sorted(unexplained({name: results.get(name, {}) for name in options.names or findings}))
+    print("\n".join([*differences, *odd, f"{len(runs)} runs, {len(differences)} differences, {len(odd)} unexplained"]))
+    return 1 if differences or odd else 0
 
 
 if __name__ == "__main__":

@@ -37,6 +37,10 @@ pub(crate) fn a_new_minimum_clears_the_elr(rules: Rules) -> bool {
     after(rules, &[Request::Stop(C), Request::Stop(B), Request::SetMinIsr(1)]).state().elr.is_empty()
 }
 
+pub(crate) fn a_reported_directory_keeps_the_elr(rules: Rules) -> bool {
+    after(rules, &[Request::Stop(C), Request::Stop(B), Request::AssignDirectory(A, 0)]).state().elr == [B]
+}
+
 pub(crate) fn an_untouched_replica_does_not_block_a_reassignment(rules: Rules) -> bool {
     let mut controller = after(rules, &[Request::Stop(C), Request::Reassign(vec![A, C, D])]);
     let (leader_epoch, partition_epoch) = (controller.state().leader_epoch, controller.state().partition_epoch);

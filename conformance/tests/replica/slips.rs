@@ -77,6 +77,7 @@ fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
         Slip::OldMetadataApplied => oracle(isr::metadata_overtaken_by_a_response_is_dropped),
         Slip::MinimumKeepsElr => oracle(administration::a_new_minimum_clears_the_elr),
         Slip::CompletionNeedsAll => oracle(administration::an_untouched_replica_does_not_block_a_reassignment),
+        Slip::DirectoryClearsElr => oracle(administration::a_reported_directory_keeps_the_elr),
         Slip::CancelKeepsAdded => oracle(administration::a_cancellation_restores_the_replicas),
         Slip::ElrNotElected => oracle(administration::an_eligible_replica_is_elected),
         Slip::DeletionKeepsElrIndex => oracle(administration::a_member_of_a_deleted_elr_can_register),

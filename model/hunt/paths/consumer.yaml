@@ -134,3 +134,19 @@
   configuration: consumer/kip-320/general:start.ends=1,0,0:start.read=1:appends=2,0,0:recreations=1:metadata=1:seeks=1:targets=end:rule.topic=topic-id
   property: P5-told
   path: 0/1/0/3/0/1/1/0/0/0
+- about: limit-a-late-listoffsets-response-from-the
+  configuration: consumer/strict/general:start.epoch=2:start.ends=1,1,0:start.high=1:start.read=1:appends=2,2,0:recreations=1:unclean=1:metadata=3:seeks=1:targets=beginning,end:late_hearing=true
+  property: P5-zombie
+  path: 0/5/0/3/1/2/2/2/0/0/2/0
+- about: limit-topic-ids-have-no-order-so
+  configuration: consumer/strict/general:start.epoch=1:start.ends=1,1,0:start.high=1:appends=2,2,0:recreations=1:unclean=2:metadata=4:stale=2:elapses=2:late_hearing=true
+  property: P5-zombie
+  path: 0/4/0/0/0/3/3/1/4/1/0
+- about: limit-without-a-leader-epoch-in-its
+  configuration: consumer/strict/old-brokers
+  property: P5-zombie
+  path: 0/0/0/1/2/0/0
+- about: limit-a-guessed-divergence-offset-is-committed
+  configuration: consumer/strict/general:start.ends=2,0,0:unclean=3:appends=1,2,0:metadata=5:elapses=2:commits=1:restarts=1
+  property: P5-calm
+  path: 0/0/0/1/1/0/2/0/0/0/0/2/1/0/3/3/5/2/0

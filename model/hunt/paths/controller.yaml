@@ -86,3 +86,11 @@
   configuration: controller/fixed/general:brokers=2:replicas=2:down=B:settings=1:crashes=1:lossy=true:rule.clearing_keeps_last_leader=true
   property: C1
   path: 0/5/0/0/3/0/0/0/0/0
+- about: limit-a-reassignment-completes-with-fewer-complete
+  configuration: controller/fixed/general:brokers=5:min_isr=3:down=C:writes=1:reassignments=1:crashes=2:lossy=true:acked_records_survive=true
+  property: C9
+  path: 0/9/0/1/0/0/2/1/1/1/0/0/4/6
+- about: PR-20716
+  configuration: controller/fixed+directory-clears-elr/new-disk
+  property: C1
+  path: 0/3/0/0/1/0/0/0

@@ -214,3 +214,19 @@
   configuration: fencing/fixed/alone-with-smaller-subscription:rule.heartbeat_fields=all
   property: S6
   path: 0/0/0/0/1/2/2/3/2/1/1
+- about: limit-h4-an-outdated-owned-set-releases
+  configuration: fencing/assignment-epoch-owned/stuck-after-a-lost-answer
+  property: L4
+  path: 0/0/0/0/0/0/2/0/0/1/1/2/2/3/3/2/0/0/0/0/0/0/0/0
+- about: limit-a-heartbeat-fails-and-its-retry
+  configuration: fencing/kafka-4.4/general:partitions=2:targets=2:commits=1:give_ups=1:outside=1:assign_step=true
+  property: S3
+  path: 0/0/7/1/0/0/1/1/1/5/0/1/1/3/5/0/3/2/2/4/2/0/0/6
+- about: limit-a-commit-with-the-current-member
+  configuration: fencing/kafka-4.4/general:targets=1:commits=1:leaves=1:returns=1:interval=true
+  property: S3
+  path: 0/2/3/1/2/2/0/2/2/3/3/2
+- about: limit-the-older-release-after-a-fail
+  configuration: fencing/fixed/general:partitions=2:targets=2:commits=1:fail_overs=1:other=4.2
+  property: S3
+  path: 0/1/0/1/2/3/3/0/2/0/3/2/5/3/0/1

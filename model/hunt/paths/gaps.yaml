@@ -30,3 +30,7 @@
   configuration: gaps/kafka-4.4/lost-response
   property: G1
   path: 0/0/2/0/1/1/1
+- about: limit-a-truncation-inside-a-batch-leaves
+  configuration: gaps/gaps-closed/general:writes=1:pairs=2:elections=2:unclean=true:shrinks=1:retentions=1:new_replicas=1
+  property: G5
+  path: 0/1/3/0/3/3/1/2/2/1

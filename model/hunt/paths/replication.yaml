@@ -182,3 +182,7 @@
   configuration: replication/kafka-4.4/old-broker-fast-fail-over
   property: P1c
   path: 0/0/2/2/2/2/3/0
+- about: limit-stale-future-replica-a-future-replica
+  configuration: replication/kafka-4.4/disk-away:unclean=2:epochs=4:fences=2:unfences=1:shrinks=1:writes=2,2,0,0:offsets=3:rule.moved_epoch=kept
+  property: P2a
+  path: 0/5/3/2/6/4/7/7/7/7/8/8/3/4/0/0/0/2/2/0/0/0/2/0/0

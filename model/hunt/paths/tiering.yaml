@@ -98,3 +98,19 @@
   configuration: tiering/tier-checked/unclean-marker
   property: T4
   path: 0/0/0/0/1/2/2/2/5/0/0/2/1/1/1/1/0/1/1/2
+- about: limit-a-segment-that-outlives-switching-tiering
+  configuration: tiering/kafka-4.4/failed-purge:writes=1:rolls=1:late_records=1:rule.forgets_deleted_uploads=true
+  property: T2
+  path: 0/5/2/2/2/2
+- about: limit-a-follower-s-lagging-index-still
+  configuration: tiering/tier-checked/unclean-lag
+  property: T1
+  path: 0/4/5/5/3/8/0
+- about: limit-the-uploader-of-a-segment-had
+  configuration: tiering/fixed/general:brokers=3:outside=2:uploaded=1:writes=1:rolls=3:deletions=1:elections=1:unclean=true
+  property: T5
+  path: 0/0/2/0/0/2/5/2/2/5/2/3/1/1/1/1
+- about: limit-a-follower-bootstraps-from-a-segment
+  configuration: tiering/tier-checked/general:brokers=3:outside=2:writes=4:rolls=2:deletions=1:elections=3:unclean=true
+  property: T3
+  path: 0/0/1/0/3/4/4/4/8/3/0/3/1/1/1/2/1/1/1/4/2/2/4/2/5/0

@@ -7,8 +7,8 @@
 //! | `claims` | the releases on which a claim about a setting was checked |
 //! | `search` | the bugs that a word or a log line refers to |
 
-mod claims;
-mod presence;
+pub(crate) mod claims;
+pub(crate) mod presence;
 mod runs;
 mod search;
 

@@ -1,24 +1,18 @@
 //! Whether a release has a finding. Only a run shows that it does. Only a run, or a missing feature, shows that it does not.
 
+use std::collections::BTreeMap;
 use std::fmt;
+use std::sync::LazyLock;
 
 use fencepost_fixtures::variants::KafkaRelease;
 
-use super::is_modelled;
 use super::runs::{Outcome, runs};
-use crate::cause::{Case, Lab, Repair};
-use crate::engine::limits::Limits;
 use crate::findings::Finding;
-use crate::registry::Registry;
-use crate::registry::custom::Question;
-use crate::registry::names::Name;
-use crate::registry::release::Release;
 
-/// A search for a finding's counterexample under another release's rules gives up after this many states.
-const EVIDENCE_STATES: u64 = 40_000;
+const DEMO_RAN: &str = "its demo ran on";
 
-/// Where a release of Kafka has shown a bug.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Where a release of Kafka has shown a bug. The strongest evidence comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Setup {
     Cluster,
     ScriptedController,
@@ -95,15 +89,15 @@ pub(crate) enum Presence {
 
 impl Presence {
     /// What the recorded runs and the model of the release show.
-    pub(crate) fn of(finding: &Finding, release: KafkaRelease, registry: &Registry) -> Self {
+    pub(crate) fn of(finding: &Finding, release: KafkaRelease) -> Self {
         let recorded = Self::recorded(finding, release);
-        if matches!(recorded, Self::Absent(_)) || model_shows(finding, release, registry).is_none() {
+        if matches!(recorded, Self::Absent(_)) || !model_shows(finding, release) {
             return recorded;
         }
         Self::Present([Evidence::Model].into_iter().chain(recorded.evidence().iter().copied()).collect())
     }
 
-    /// What the recorded runs show. It needs no search.
+    /// What the recorded runs of Kafka show.
     pub(crate) fn recorded(finding: &Finding, release: KafkaRelease) -> Self {
         let notes = &finding.notes;
         if let Some(feature) = release.missing_features().find(|feature| notes.features.contains(&feature.id.as_str()))
@@ -124,7 +118,7 @@ impl Presence {
         let (evidence, absent) = (evidence.collect::<Vec<_>>(), with(Outcome::Absent).find(|ran| covers(*ran)));
         match absent {
             Some(ran) if ran == release || evidence.is_empty() => {
-                Self::Absent(format!("its demo ran on {ran} without the bug"))
+                Self::Absent(format!("{DEMO_RAN} {ran} without the bug"))
             }
             _ if !evidence.is_empty() => Self::Present(evidence),
             _ => {
@@ -151,6 +145,18 @@ impl Presence {
         }
     }
 
+    /// The strongest kind of evidence, in words that fit a range of releases.
+    pub(crate) fn best_ground(&self) -> String {
+        let setups =
+            self.evidence().iter().filter_map(|one| if let Evidence::Run(setup, _) = one { Some(setup) } else { None });
+        match self {
+            Self::Present(_) => setups.min().map_or_else(|| "only the model".to_owned(), ToString::to_string),
+            Self::Absent(reason) if reason.starts_with(DEMO_RAN) => Setup::Cluster.to_string(),
+            Self::Absent(reason) => reason.clone(),
+            Self::Unknown(_) => "no run decides".to_owned(),
+        }
+    }
+
     /// The evidence, or the reason.
     pub(crate) fn grounds(&self) -> String {
         match self {
@@ -160,21 +166,13 @@ impl Presence {
     }
 }
 
-/// The counterexample that the release's rules have in the finding's bounds, if the finding's fix removes it.
-pub(super) fn model_shows(finding: &Finding, release: KafkaRelease, registry: &Registry) -> Option<Case> {
-    // The model of an older release can have code that came later.
-    if !finding.can_be_in(release) || !is_modelled(finding.notes.protocol, release) {
-        return None;
-    }
-    let (subject, lab, version) =
-        (registry.find(finding.configuration).ok()?, Lab::quick(registry), release.to_string());
-    let base = Name { variant: &version, ..Name::of(finding.configuration) }.to_string();
-    let property = subject.find_property(finding.properties[0]).ok()?;
-    let script = subject.internal()?.script(&finding.path.parse().expect("a finding has a valid path"));
-    // Another bug of the release could hide this one, or cause the same violation.
-    let rules = Release::of(finding.notes.protocol, &version)?.fixes();
-    let question = Question { base, rules, ..Question::default() };
-    let limits = Limits { states: Some(EVIDENCE_STATES), ..Limits::default() };
-    let case = lab.case(question.clone(), property, &script).or_else(|| lab.searched(question, property, &limits))?;
-    Repair::of(finding).is_none_or(|fix| !lab.survives(&case, [&fix])).then_some(case)
+/// By a finding's name, the releases at which its model starts and stops to show it, in turn.
+type Shown = BTreeMap<String, Vec<KafkaRelease>>;
+
+/// True if the model of the release has the finding, as `crate::record` has found.
+pub(crate) fn model_shows(finding: &Finding, release: KafkaRelease) -> bool {
+    static SHOWN: LazyLock<Shown> = LazyLock::new(|| {
+        serde_json::from_str(include_str!("../../results/presence.json")).expect("the results are valid")
+    });
+    SHOWN.get(finding.name).is_some_and(|changes| changes.partition_point(|change| *change <= release) % 2 == 1)
 }

@@ -37,6 +37,21 @@ fn a_findings_first_release_and_symptoms_are_those_that_its_demo_saw() {
     }
 }
 
+/// `survey_demos.py` compares each result with the finding's `since`, and this test compares the model with both.
+#[test]
+fn a_model_shows_a_finding_on_the_releases_where_its_demo_does() {
+    let (mut differing, mut compared) = (Vec::new(), 0);
+    for finding in Finding::all().filter(|finding| !finding.path.is_empty()) {
+        for (ran, run) in runs(finding.name).filter(|(ran, _)| is_modelled(finding.notes.protocol, *ran)) {
+            let is_shown = super::presence::model_shows(finding, ran);
+            let differs = run.bug != Outcome::Unknown && is_shown != (run.bug == Outcome::Present);
+            differing.extend(differs.then(|| format!("{} is {:?} on {ran}", finding.name, run.bug)));
+            compared += 1;
+        }
+    }
+    assert!(differing.is_empty() && compared > 100, "the models disagree: {differing:#?}");
+}
+
 #[test]
 fn the_catalogue_is_complete_and_its_names_exist() {
     for Finding { name, notes, .. } in Finding::all() {

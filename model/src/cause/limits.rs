@@ -62,7 +62,7 @@ impl Limit {
     }
 
     /// The limits that can do the case's harm, that have its rules, and whose events are on its path.
-    pub(super) fn fitting(case: &Case) -> impl Iterator<Item = &'static Self> {
+    pub(crate) fn fitting(case: &Case) -> impl Iterator<Item = &'static Self> {
         let (property, path) = (case.custom.subject.property_name(case.property_id()), case.events());
         let has = |wanted: &Repair| {
             case.custom.rules.iter().any(|rule| *wanted == Repair::rule(&rule.name, &text(&rule.value)))

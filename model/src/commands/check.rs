@@ -46,7 +46,7 @@ Examples:
   fencepost-model check --all --bless --matrix expected            # record the results as expected")]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CheckArgs {
-    /// Configurations: a full name, a finding, a prefix that ends at a `/`, or a glob with `*` and `?`
+    /// Configurations: a full name, a KIP, a Jira id, a finding, a prefix that ends at a `/`, or a glob with `*` and `?`
     #[arg(value_name = "GLOB", help_heading = None)]
     pub globs: Vec<String>,
     /// Also run the large configurations

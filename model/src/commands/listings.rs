@@ -6,6 +6,9 @@ use std::fmt::Write;
 use clap::Args;
 
 use super::{CliError, print};
+use crate::engine::keys::text;
+use crate::findings::Finding;
+use crate::matrix::Matrix;
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
 use crate::registry::{Entry, Registry, Subject, UnknownName};
@@ -76,7 +79,12 @@ pub(super) fn variants(arguments: &VariantArguments, registry: &Registry) -> Res
             };
             (shipped.variants)()
                 .iter()
-                .map(|variant| [variant.name.to_owned(), releases(variant.kafka), variant.summary.to_owned()])
+                .map(|variant| {
+                    let limits =
+                        (variant.name == shipped.fixed).then(|| limits_of(variant.name, &variant.rules, entry));
+                    let summary = variant.summary.to_owned() + &limits.unwrap_or_default();
+                    [variant.name.to_owned(), releases(variant.kafka), summary]
+                })
                 .collect()
         }
         None => {
@@ -86,6 +94,27 @@ pub(super) fn variants(arguments: &VariantArguments, registry: &Registry) -> Res
             names.into_iter().map(|name| [name.to_owned(), String::new(), String::new()]).collect()
         }
     })
+}
+
+/// Says what the fixed variant still violates in the matrix, and which of its rules have a withdrawn patch.
+fn limits_of(variant: &str, values: &serde_json::Value, entry: &Entry) -> String {
+    let mut rows = Matrix::embedded(entry.name).rows;
+    rows.retain(|row| row.configuration.starts_with(&format!("{}/{variant}/", entry.name)));
+    let subject = with_all_properties(entry).expect("a shipped model has configurations");
+    let ids = subject.properties().into_iter().map(|property| property.id);
+    let violated = ids.filter(|id| rows.iter().any(|row| row.fails.contains_key(*id)));
+    let names: Vec<_> = violated.map(|id| subject.property_name(id)).collect();
+    let mut summary = String::new();
+    if !names.is_empty() {
+        let (failing, names) = (rows.iter().filter(|row| !row.fails.is_empty()).count(), names.join(", "));
+        let _ = write!(summary, " {failing} of its {} recorded configurations still fail: {names}.", rows.len());
+    }
+    let rules = Finding::all().filter(|one| one.notes.patch_withdrawn.is_some()).filter_map(|one| one.notes.rule);
+    let own: BTreeSet<_> = rules.filter(|(key, value)| text(&values[key]) == *value).map(|(key, _)| key).collect();
+    if !own.is_empty() {
+        let _ = write!(summary, " The patches for these rules are withdrawn: {}.", Vec::from_iter(own).join(", "));
+    }
+    summary
 }
 
 fn list(

@@ -62,7 +62,7 @@ enum Command {
     ///
     /// Searches small clusters exhaustively, with more and more faults, and samples larger ones with random walks. Reports
     /// one shrunk counterexample per cause, and what was not covered. Without a violation, it exits with 0 only if it
-    /// completed a search that had a fault or client activity, such as a write.
+    /// completed a search in which the model's work occurred, such as a write.
     Hunt(hunt::Arguments),
     /// Write the counterexamples as web pages that work offline
     Gallery(gallery::Arguments),

@@ -117,10 +117,9 @@ impl Arguments {
             }
             code = code.max(match selection::steps_of(*bug) {
                 Some(name) => self.show(&name, registry)?,
-                None => self.describe(
-                    &(description(*bug, registry) + "No model has stored steps for it.\n"),
-                    without_steps(*bug),
-                )?,
+                None => {
+                    self.describe(&(description(*bug) + "No model has stored steps for it.\n"), without_steps(*bug))?
+                }
             });
         }
         selection::mention_others(&self.what, others, "show");

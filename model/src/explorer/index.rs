@@ -25,6 +25,8 @@ pub(super) struct Bug<'a> {
     symptoms: &'a [&'a str],
     /// The title of the finding under which it is listed.
     same_cause_as: Option<&'a str>,
+    /// True if the count of bugs includes it.
+    counts: bool,
     /// Further text for the search.
     words: String,
     /// The link to the finding's page.
@@ -119,6 +121,7 @@ pub(super) fn bugs<'a>(entries: &'a [Counterexample], findings: &[&'static Findi
             impact: Some(finding.impact),
             symptoms: notes.symptoms,
             same_cause_as: notes.same_cause_as.map(|_| finding.lead().title),
+            counts: finding.counts_as_bug(),
             words: [&words, notes.related].concat().join(" "),
             page: Some(manual::link(finding)),
             releases: releases_of(finding, &releases),
@@ -135,6 +138,7 @@ pub(super) fn bugs<'a>(entries: &'a [Counterexample], findings: &[&'static Findi
             impact: first.finding.map(|finding| finding.impact),
             symptoms: first.finding.map_or(&[], |finding| finding.notes.symptoms),
             same_cause_as: None,
+            counts: false,
             words: String::new(),
             page: first.finding.map(manual::link),
             releases: releases_of_design(first, &releases),

@@ -25,7 +25,7 @@ mod plan;
 pub(crate) mod report;
 mod schedule;
 mod searches;
-mod stored;
+pub(crate) mod stored;
 mod triage;
 
 use std::collections::HashSet;
@@ -111,6 +111,12 @@ impl Outcome {
             FailOn::New => entry.is_new(),
         }
     }
+}
+
+/// The keys that break Kafka's assumptions, and that a hunt therefore does not raise.
+#[cfg(test)]
+pub(crate) fn keys_that_are_off(custom: &Custom) -> Vec<String> {
+    Plan::new(custom, &[], &|_| true).off.into_keys().collect()
 }
 
 pub(crate) struct Hunt<'a> {

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use fencepost_fixtures::variants::history::{Bug, history};
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::Hunt;
 use super::plan::Change;
@@ -24,16 +24,17 @@ const LIKELY_TIME: Duration = Duration::from_secs(3);
 const UNLIKELY_TIME: Duration = Duration::from_millis(150);
 
 /// An entry of a file in `model/hunt/paths`.
-#[derive(Deserialize)]
+#[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-struct Record {
-    about: String,
-    configuration: String,
-    property: String,
-    path: String,
+pub(crate) struct Record {
+    pub(crate) about: String,
+    pub(crate) configuration: String,
+    pub(crate) property: String,
+    #[serde(default)]
+    pub(crate) path: String,
 }
 
-fn records(model: &Model) -> Vec<Record> {
+pub(crate) fn records(model: &Model) -> Vec<Record> {
     yaml::from_checked_str(model.paths).expect("the built-in paths are valid")
 }
 

@@ -1,5 +1,6 @@
 //! A known bug in words: for `findings`, and for `show` if the bug has no steps.
 
+use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use fencepost_fixtures::variants::history::{Bug, history};
@@ -9,9 +10,8 @@ use super::unmodelled::instead;
 use crate::bugs::{Known, Presence, in_words, lines, runs};
 use crate::engine::program;
 use crate::findings::Finding;
-use crate::registry::Registry;
 use crate::route::Example;
-use crate::settings::Effect;
+use crate::settings::{Effect, Loss, exception};
 
 /// The words that introduce the conditions with each effect, and those that join them.
 pub(crate) const CLAIMS: [(Effect, &str, &str); 3] = [
@@ -21,9 +21,9 @@ pub(crate) const CLAIMS: [(Effect, &str, &str); 3] = [
 ];
 
 /// Everything that does not depend on the user's release and settings.
-pub(crate) fn description(bug: Known, registry: &Registry) -> String {
+pub(crate) fn description(bug: Known) -> String {
     let (mut facts, commands) = match bug {
-        Known::Finding(finding) => of_finding(finding, registry),
+        Known::Finding(finding) => of_finding(finding),
         Known::Fixed(fixed) => of_fixed(fixed),
         Known::Limit(_, protocol) => (
             vec![format!("A known limit of the {protocol} model. It has no finding and no stored steps.")],
@@ -45,18 +45,24 @@ pub(crate) fn claim(bug: Known, condition: &str, effect: Effect) -> Option<Strin
     if effect == Effect::MakesRarer {
         return Some(condition.to_owned());
     }
-    let releases = bug.checked_on(condition, effect);
-    (!releases.is_empty()).then(|| format!("{condition} (checked on {})", in_words(&releases)))
+    let lines = bug.checked_on(condition, effect).into_iter();
+    let (ran, searched): (Vec<_>, Vec<_>) = lines.partition(|line| bug.cluster_confirms(condition, effect, *line));
+    let evidence =
+        [("on clusters of", ran), ("in the model of", searched)].into_iter().filter(|(_, all)| !all.is_empty());
+    let evidence: Vec<_> = evidence.map(|(kind, all)| format!("{kind} {}", in_words(&all))).collect();
+    let unless = exception(condition, effect).map(|command| format!(", unless {command}")).unwrap_or_default();
+    (!evidence.is_empty()).then(|| format!("{condition}{unless} (checked {})", evidence.join(", and ")))
 }
 
-fn of_finding(finding: &'static Finding, registry: &Registry) -> (Vec<String>, Vec<String>) {
+fn of_finding(finding: &'static Finding) -> (Vec<String>, Vec<String>) {
     let Finding { name, impact, notes, .. } = finding;
-    let mut facts = vec![format!("Impact: {impact}."), kind(finding), releases(finding, registry)];
+    let mut facts = vec![format!("Impact: {impact}."), kind(finding), releases(finding)];
     facts.extend(symptoms(finding));
     facts.push(format!("Conditions: {}", notes.conditions));
     facts.push(format!("Cause: {}", notes.cause));
     facts.push(workaround(finding));
     facts.push(format!("Fix: {}", notes.fix));
+    facts.extend(notes.patch_review.map(|review| format!("Our patch is a proposal for review. {review}")));
     facts.extend(notes.patch_withdrawn.map(|reason| format!("Our patch is withdrawn. {reason}")));
     facts.push(format!("Upstream: {} Searched on {}.", notes.upstream, notes.searched));
     facts.extend(notes.arranges.map(str::to_owned));
@@ -106,18 +112,17 @@ pub(crate) fn same_cause(finding: &Finding) -> impl Iterator<Item = &'static Fin
 }
 
 /// The lines that have it and those that do not, each by the release that ran or else by its first.
-fn releases(finding: &Finding, registry: &Registry) -> String {
+fn releases(finding: &Finding) -> String {
     let ran = |line: &_| runs(finding.name).map(|(ran, _)| ran).find(|ran| ran.shares_branch(*line)).unwrap_or(*line);
-    let all: Vec<_> = lines().iter().map(ran).map(|one| (one, Presence::of(finding, one, registry))).collect();
-    let with = |word: &str| {
-        let releases: Vec<_> = all.iter().filter(|(_, own)| own.word() == word).map(|(one, _)| *one).collect();
-        (!releases.is_empty()).then(|| format!("{word} in {}", in_words(&releases)))
-    };
+    let all: Vec<_> = lines().iter().map(ran).map(|one| (one, Presence::of(finding, one))).collect();
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    for (release, presence) in &all {
+        let is_present = matches!(presence, Presence::Present(_));
+        groups.entry((!is_present, presence.word(), presence.best_ground())).or_default().push(*release);
+    }
+    let ranges = groups.iter().map(|((_, word, ground), all)| format!("{word} in {} ({ground})", in_words(all)));
     let subject = if finding.notes.client { "Releases of the Java client" } else { "Releases" };
-    format!(
-        "{subject}: {}.",
-        ["present", "absent", "unknown"].into_iter().filter_map(with).collect::<Vec<_>>().join("; ")
-    )
+    format!("{subject}: {}.", ranges.collect::<Vec<_>>().join("; "))
 }
 
 /// What an operator observes, and each log line, exception or metric that the demo saw.
@@ -136,7 +141,10 @@ pub(crate) fn seen(symptom: &str) -> String {
 
 /// The workaround, where it was tested, and what it can lead to.
 pub(crate) fn workaround(finding: &Finding) -> String {
-    let Some(workaround) = finding.notes.workaround else { return "Workaround: We know of none.".to_owned() };
+    let Some(workaround) = finding.notes.workaround else {
+        let has_setting = finding.notes.ruled_out_by.iter().any(|condition| !Loss::is_permitted_by(condition));
+        return format!("Workaround: {}", if has_setting { "Only the settings below." } else { "We know of none." });
+    };
     let mut text = format!("Workaround: {workaround} {}", tested(finding));
     if !finding.notes.workaround_sets_up.is_empty() {
         let _ = write!(text, " It can lead to {}.", finding.notes.workaround_sets_up.join(", "));

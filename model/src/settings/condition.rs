@@ -33,6 +33,8 @@ pub(crate) struct Check {
     pub(crate) claim: &'static str,
     /// The lines of Kafka on which a run has checked the claim.
     pub(crate) checked_on: Vec<String>,
+    /// What an operator can do by command although the condition is met.
+    pub(crate) unless: Option<&'static str>,
     pub(crate) effect: Effect,
     /// True if all the user's topics, brokers or clients meet it, false if one does not, and otherwise `None`.
     pub(crate) met: Option<bool>,
@@ -54,6 +56,17 @@ pub(crate) struct Check {
     /// Whether each topic or client meets it.
     #[serde(skip)]
     each: Vec<Option<bool>>,
+}
+
+/// The command that can bring a bug back although this condition rules it out. It completes "unless ...".
+pub(crate) fn exception(condition: &str, effect: Effect) -> Option<&'static str> {
+    match (condition, effect) {
+        ("unclean.leader.election.enable is false", Effect::RulesOut) => {
+            Some("an operator holds an unclean election with kafka-leader-election.sh")
+        }
+        ("replication.factor is 1", Effect::RulesOut) => Some("a reassignment adds a replica, even for a while"),
+        _ => None,
+    }
 }
 
 impl Settings {
@@ -84,10 +97,11 @@ impl Settings {
         let all = self.values(setting, release);
         let limits = self.values(other.unwrap_or(setting), release);
         let known = |value: &Value| value.text.clone().expect("a possible value is known");
+        let may_be_overridden = self.may_be_overridden(setting);
         let decide = |(own, limits): (&Possible, &Possible)| {
             let limit = known(limits.values.first()?);
             let is_met = own.values.iter().all(|value| meets(&known(value), &limit));
-            (!is_met || own.is_complete).then_some(is_met)
+            (!is_met || own.is_complete && !may_be_overridden).then_some(is_met)
         };
         let each: Vec<_> = all.iter().zip(&limits).map(decide).collect();
         let met =
@@ -104,11 +118,12 @@ impl Settings {
             condition: if effect == Effect::None { setting.name } else { condition },
             claim: condition,
             checked_on: Vec::new(),
+            unless: exception(condition, effect),
             effect,
             met: if effect == Effect::None { None } else { met },
             values: described(setting, own().chain(of_limits)),
             meeting: described(setting, own().filter(|value| meets(&known(value), default))),
-            is_partly_unknown,
+            is_partly_unknown: is_partly_unknown || may_be_overridden,
             unsafe_default: (is_usual && is_partly_unknown).then(in_words),
             is_met_by_default: is_usual && met.is_none(),
             scope: setting.scope,

@@ -64,6 +64,13 @@ pub(crate) struct Loss {
     pub(crate) check: Option<&'static str>,
 }
 
+impl Loss {
+    /// True if this condition permits a loss, so that no advice may recommend it.
+    pub(crate) fn is_permitted_by(condition: &str) -> bool {
+        KINDS.iter().any(|kind| kind.condition == condition)
+    }
+}
+
 impl Settings {
     /// The losses that the settings permit in `release`, and the settings that are unknown and may permit others.
     /// `installed` is the release that the cluster comes from, because an upgrade keeps the levels of features.

@@ -4,11 +4,12 @@
 //! |---|---|
 //! | `table` | the settings that findings depend on |
 //! | `syntax` | properties files, and the output of Kafka's tools |
-//! | `tree`, `manifests` | YAML, and where it has Kafka's settings |
+//! | `tree`, `manifests`, `compose` | YAML, and where it has Kafka's settings |
 //! | `reading` | whose settings a file has |
 //! | `condition` | whether the settings rule a bug out |
 //! | `losses` | the losses that they permit |
 
+mod compose;
 mod condition;
 mod losses;
 mod manifests;
@@ -20,7 +21,7 @@ mod tree;
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::IndexMap;
 
-pub(crate) use self::condition::{Check, Effect};
+pub(crate) use self::condition::{Check, Effect, exception};
 pub(crate) use self::losses::Loss;
 pub(crate) use self::table::Setting;
 use self::table::{Reader, Scope};
@@ -31,6 +32,10 @@ enum Role {
     /// `--set`, which overrides all files.
     CommandLine,
     Topic,
+    /// The settings of topics among another program's. They can keep a bug, but never rule it out.
+    SomeTopics,
+    /// A value of a broker's setting that one group or topic has. It too can only keep a bug.
+    Override,
     /// The dynamic settings of one node. They override the cluster's defaults.
     Dynamic,
     /// The dynamic defaults of all nodes, which override their files, and the features.
@@ -52,7 +57,8 @@ enum Role {
 impl Role {
     fn noun(self) -> &'static str {
         match self {
-            Self::Topic => "topics",
+            Self::Topic | Self::SomeTopics => "topics",
+            Self::Override => "groups",
             Self::Dynamic | Self::Broker | Self::Combined | Self::Part => "broker",
             Self::Cluster => "cluster",
             Self::Controller => "controller",
@@ -71,6 +77,8 @@ struct Entity {
     values: IndexMap<&'static str, Vec<Value>>,
     /// A node's id.
     id: Option<String>,
+    /// A node's name in Docker Compose.
+    service: Option<String>,
     /// True if a node can have settings that we have not seen, so that Kafka's defaults may not apply.
     has_more: bool,
     /// True if a running node has reported these values, so that nothing overrides them.
@@ -85,8 +93,8 @@ struct Value {
     text: Option<String>,
     /// A file and a line, a topic, `--set` or a release's default.
     source: String,
-    /// The file's position among those that were read.
-    file: usize,
+    /// The positions of its file and of its section there.
+    section: String,
 }
 
 /// The values that a setting may have for one topic or client, or on the nodes.
@@ -121,12 +129,20 @@ pub(crate) struct Settings {
     /// The number of keys that no finding depends on. Their values are not kept, because they may be passwords.
     pub(crate) ignored: usize,
     pub(crate) warnings: Vec<String>,
+    /// The releases that the files name, each with its place.
+    pub(crate) releases: Vec<(KafkaRelease, String)>,
+    /// The parts of the files that are not understood, each with its place.
+    pub(crate) unread: Vec<String>,
+    /// Whose settings those parts can override.
+    cluster_is_unread: bool,
+    clients_are_unread: bool,
+    services: compose::Services,
 }
 
 impl Settings {
     /// Gives every broker, topic or client this value, which [`Setting::parse`] has returned.
     pub(crate) fn set(&mut self, setting: &'static Setting, text: String) {
-        let value = Value { name: setting.name, text: Some(text), source: "--set".to_owned(), file: 0 };
+        let value = Value { name: setting.name, text: Some(text), source: "--set".to_owned(), section: String::new() };
         self.entities.entry((Role::CommandLine, String::new())).or_default().values.insert(setting.name, vec![value]);
     }
 
@@ -141,6 +157,13 @@ impl Settings {
     /// True if the files describe single topics. Otherwise a broker's value is taken to hold for all.
     pub(crate) fn has_topics(&self) -> bool {
         self.with_role(Role::Topic).next().is_some()
+    }
+
+    /// True if an unread part of a file can override the values that were read.
+    fn may_be_overridden(&self, setting: &Setting) -> bool {
+        let is_of_clients = matches!(setting.scope, Scope::Consumer | Scope::Producer);
+        let is_unread = if is_of_clients { self.clients_are_unread } else { self.cluster_is_unread };
+        is_unread && self.get(Role::CommandLine, "", setting).is_none()
     }
 
     /// The values of each topic or client that has the setting, or of all nodes together. The list is never empty.
@@ -170,6 +193,11 @@ impl Settings {
         };
         if all.is_empty() {
             all.push(Possible::default());
+        }
+        let others = self.with_role(Role::Override).chain(self.with_role(Role::SomeTopics));
+        for other in others.filter_map(|entity| entity.get(setting)).map(Some).map(Possible::of) {
+            all[0].is_complete &= other.is_complete;
+            all[0].values.extend(other.values);
         }
         if let Some(given) = self.get(Role::CommandLine, "", setting) {
             all.fill(Possible::of(Some(given)));
@@ -228,6 +256,6 @@ impl Entity {
 impl Value {
     fn default_of(setting: &Setting, name: &'static str, release: KafkaRelease) -> Option<Vec<Self>> {
         let text = Some(setting.default(release)?.to_owned());
-        Some(vec![Self { name, text, source: format!("the default of {release}"), file: 0 }])
+        Some(vec![Self { name, text, source: format!("the default of {release}"), section: String::new() }])
     }
 }

@@ -1,11 +1,19 @@
 //! Assigns the keys of a file to a broker, a topic or a client.
 
-use super::syntax::{self, Origin, Owner, Pair, Section};
+use fencepost_fixtures::variants::KafkaRelease;
+
+use super::compose::Services;
+use super::manifests::{Reader, is_among};
+use super::syntax::{self, Content, Origin, Owner, Pair, Section, is_key, key_of_variable};
 use super::table::{Kind, Scope, Setting};
-use super::{Entity, Role, Settings, Value, manifests, tree};
+use super::{Entity, Role, Settings, Value, tree};
 
 /// A longer value in an error message could be a line that was joined by mistake.
 const LONGEST_QUOTED_VALUE: usize = 30;
+
+/// The first words of the settings that a topic can have.
+const OF_TOPICS: &str = "cleanup compression delete file flush follower index leader local max message min partitions \
+    preallocate remote replication retention segment unclean";
 
 const COMMANDS: &str = "\
 These commands print a cluster's settings in a form that --config reads:
@@ -16,40 +24,44 @@ These commands print a cluster's settings in a form that --config reads:
 impl Settings {
     /// Adds the settings in one file. The error has the file's name and the line.
     pub(crate) fn read(&mut self, file: &str, bytes: &[u8]) -> Result<(), String> {
-        let sections = sections(file, &syntax::decode(bytes)).map_err(|cause| format!("{cause}\n{COMMANDS}"))?;
+        let mut content = content(file, &syntax::decode(bytes), &mut self.services)
+            .map_err(|cause| format!("{cause}\n{COMMANDS}"))?;
+        let mut sections = std::mem::take(&mut content.sections);
+        sections.iter_mut().flat_map(|section| &mut section.pairs).for_each(normalise);
+        for (line, version) in content.releases {
+            match KafkaRelease::named(&version) {
+                Some(release) => self.releases.push((release, format!("{file}:{line}"))),
+                None => self.warnings.push(format!("{file}:{line}: `{version}` is no release that fencepost knows")),
+            }
+        }
         let mut kinds = Vec::new();
-        for (index, Section { owner, mut pairs }) in sections.into_iter().enumerate() {
-            pairs.iter_mut().for_each(normalise);
+        for (index, section) in sections.iter().enumerate() {
             // Two files can describe nodes with one id, or two clients.
             let place = format!("{} {index}", self.files.len());
-            let (role, name) = match &owner {
-                Owner::Unnamed | Owner::Part if pairs.is_empty() => continue,
-                Owner::Unnamed => (identify(&pairs), place.clone()),
-                Owner::Part => (identify(&pairs).as_part(), place.clone()),
-                Owner::Node { .. } | Owner::Running => (role_of_node(&pairs), place.clone()),
-                Owner::Topic(name) => (Role::Topic, name.clone()),
-                Owner::Dynamic(id) => (Role::Dynamic, id.clone()),
-                Owner::Cluster => (Role::Cluster, String::new()),
-                Owner::Other => (Role::Other, String::new()),
-            };
+            let Some((role, name)) = self.holder_of(section, &place) else { continue };
+            let Section { owner, pairs } = section;
+            let is_client = matches!(role, Role::Consumer | Role::Producer | Role::Client);
+            let prefixed = pairs.iter().filter(|pair| is_client && has_unknown_prefix(&pair.key));
+            content.unread.extend(prefixed.map(|pair| (pair.line, "a client's setting with a prefix".to_owned())));
             let entity = self.entity(role, &name);
-            let id = value(&pairs, "node.id").or_else(|| value(&pairs, "broker.id")).map(str::to_owned);
-            entity.id = if role == Role::Dynamic { Some(name.clone()) } else { id };
-            entity.has_more = owner == Owner::Node { is_whole: false };
-            entity.is_running = owner == Owner::Running;
-            let topic = matches!(owner, Owner::Topic(_)).then(|| format!("topic {name}"));
-            let holder = Holder { file, role, name: &name, place: &place, topic };
-            // `log.dirs` replaces `log.dir`, wherever they stand.
-            let is_set = |pair: &Pair| !pair.value.is_empty() || pair.origin == Origin::Unresolved;
-            let has_dirs = pairs.iter().any(|pair| pair.key == "log.dirs" && is_set(pair));
-            for pair in &pairs {
-                match pair.key.as_str() {
-                    "log.dir" if !has_dirs => self.add(&holder, "log.dirs", pair)?,
-                    "log.dirs" if !has_dirs => self.ignored += 1,
-                    key => self.add(&holder, key, pair)?,
-                }
+            let id = value(pairs, "node.id").or_else(|| value(pairs, "broker.id")).map(str::to_owned);
+            entity.id = if role == Role::Dynamic { Some(name.clone()) } else { id.or(entity.id.take()) };
+            entity.has_more |= !content.unread.is_empty();
+            entity.is_running = *owner == Owner::Running;
+            if let Owner::Service { name, is_overriding } = owner {
+                entity.service = Some(name.clone());
+                // Without any variable, an image takes its own file.
+                entity.has_more |= pairs.is_empty() && !is_overriding;
             }
+            let topic = matches!(owner, Owner::Topic(_)).then(|| format!("topic {name}"));
+            self.add_all(&Holder { file, role, name: &name, place: &place, topic }, pairs)?;
             kinds.push(role.noun());
+        }
+        if !content.unread.is_empty() {
+            let is_client = |kind: &&str| is_among(kind, "consumer producer client");
+            self.clients_are_unread |= kinds.iter().any(is_client);
+            self.cluster_is_unread |= kinds.len() != 1 || !is_client(&kinds[0]);
+            self.unread.extend(content.unread.iter().map(|(line, part)| format!("{part} ({file}:{line})")));
         }
         kinds.sort_unstable();
         kinds.dedup();
@@ -57,6 +69,48 @@ impl Settings {
             self.warnings.push(format!("{file} is no known kind of Kafka settings, and rules out nothing\n{COMMANDS}"));
         }
         self.files.push((file.to_owned(), kinds.join(", ")));
+        Ok(())
+    }
+
+    /// The role and the name of a section's owner, or `None` if it says nothing.
+    fn holder_of(&self, Section { owner, pairs }: &Section, place: &str) -> Option<(Role, String)> {
+        let role = match owner {
+            Owner::Unnamed | Owner::Part if pairs.is_empty() => return None,
+            Owner::Topic(name) => return Some((Role::Topic, name.clone())),
+            Owner::Dynamic(id) => return Some((Role::Dynamic, id.clone())),
+            Owner::Cluster => return Some((Role::Cluster, String::new())),
+            Owner::Service { name, is_overriding: true } if value(pairs, "process.roles").is_none() => {
+                let earlier = self.entities.iter().rfind(|(_, entity)| entity.service.as_ref() == Some(name));
+                return earlier.map(|(key, _)| key.clone());
+            }
+            Owner::Unnamed => identify(pairs),
+            Owner::Part => identify(pairs).as_part(),
+            Owner::Node | Owner::Service { .. } | Owner::Running => role_of_node(pairs),
+            Owner::Group => Role::Override,
+            Owner::Other | Owner::Unknown => Role::Other,
+        };
+        Some((role, place.to_owned()))
+    }
+
+    fn add_all(&mut self, holder: &Holder<'_>, pairs: &[Pair]) -> Result<(), String> {
+        // `log.dirs` replaces `log.dir`, wherever they stand.
+        let is_set = |pair: &Pair| !pair.value.is_empty() || pair.origin == Origin::Unresolved;
+        let has_dirs = pairs.iter().any(|pair| pair.key == "log.dirs" && is_set(pair));
+        for pair in pairs {
+            match pair.key.as_str() {
+                _ if holder.role == Role::Override && pair.value.is_empty() => self.ignored += 1,
+                // The brokers' name for a group's setting has this prefix.
+                key if holder.role == Role::Override => self.add(holder, &format!("group.{key}"), pair)?,
+                "log.dir" if !has_dirs => self.add(holder, "log.dirs", pair)?,
+                "log.dirs" if !has_dirs => self.ignored += 1,
+                // A tiered topic shows that its brokers have tiered storage, whatever their files say.
+                "remote.storage.enable" if holder.role == Role::Topic && pair.value.eq_ignore_ascii_case("true") => {
+                    let brokers = Holder { role: Role::Override, name: holder.place, topic: None, ..*holder };
+                    self.add(&brokers, "remote.log.storage.system.enable", pair)?;
+                }
+                key => self.add(holder, key, pair)?,
+            }
+        }
         Ok(())
     }
 
@@ -72,8 +126,10 @@ impl Settings {
             self.ignored += 1;
             return Ok(());
         };
-        let (is_client, is_topic) =
-            (matches!(role, Role::Consumer | Role::Producer | Role::Client), role == Role::Topic);
+        let (is_client, is_topic) = (
+            matches!(role, Role::Consumer | Role::Producer | Role::Client),
+            matches!(role, Role::Topic | Role::SomeTopics),
+        );
         let (role, name, own_name) = match setting.scope {
             // One file can have the settings of several programs.
             Scope::Consumer => (if role == Role::Consumer { role } else { Role::Client }, section, setting.name),
@@ -99,18 +155,17 @@ impl Settings {
         {
             _ if pair.origin == Origin::Unresolved => None,
             Ok(text) => Some(text),
-            Err(error) if setting.is_lenient => {
+            Err(error) if setting.is_lenient || holder.role == Role::Override => {
                 self.warnings.push(error);
                 None
             }
             Err(error) => return Err(error),
         };
         let source = if role == Role::Topic { holder.topic.clone().unwrap_or(place) } else { place };
-        let file = self.files.len();
         let values = self.entity(role, name).values.entry(setting.name).or_default();
-        // Within a file, the last line counts.
-        values.retain(|value| value.file != file);
-        values.push(Value { name: own_name, text, source, file });
+        // Within a section, the last line counts.
+        values.pop_if(|value| value.section == section);
+        values.push(Value { name: own_name, text, source, section: section.to_owned() });
         Ok(())
     }
 }
@@ -138,7 +193,7 @@ impl Role {
 }
 
 /// Recognises the file's syntax. The error says why the file cannot be read.
-fn sections(file: &str, text: &str) -> Result<Vec<Section>, String> {
+fn content(file: &str, text: &str, services: &mut Services) -> Result<Content, String> {
     let unknown = |place: String| {
         format!(
             "{place}: this is neither a properties file, nor the output of Kafka's tools, nor YAML for Docker Compose, \
@@ -153,14 +208,18 @@ fn sections(file: &str, text: &str) -> Result<Vec<Section>, String> {
     if is_yaml && !text.trim().is_empty() || syntax::is_nested(text) {
         let documents = tree::documents(text)
             .map_err(|line| format!("{file}:{line}: this is not valid YAML or JSON, so it rules out nothing"))?;
-        let sections: Vec<_> = documents.iter().flat_map(|document| manifests::sections(document)).collect();
-        return if sections.is_empty() { Err(unknown(file.to_owned())) } else { Ok(sections) };
+        let mut reader = Reader::new(text.len(), services);
+        for document in &documents {
+            reader.object(document);
+        }
+        return if reader.content.sections.is_empty() { Err(unknown(file.to_owned())) } else { Ok(reader.content) };
     }
-    let sections = syntax::sections(text).map_err(at_line)?;
+    let content = syntax::content(text).map_err(at_line)?;
+    let sections = &content.sections;
     if sections.len() == 1 && sections[0].pairs.iter().all(|pair| pair.value.is_empty() || !is_key(&pair.key)) {
         return Err(format!("{file}: the file has no settings"));
     }
-    Ok(sections)
+    Ok(content)
 }
 
 fn unreadable(place: &str, setting: &Setting, key: &str, pair: &Pair, allowed: &str) -> String {
@@ -187,15 +246,16 @@ fn role_of_node(pairs: &[Pair]) -> Role {
     }
 }
 
-/// False for the first word of a sentence, such as a tool's error message.
-fn is_key(key: &str) -> bool {
-    key.contains(['.', '_']) && !key.ends_with('.') || key == "acks" || key == "listeners" || key == "retries"
+/// True for a key such as `east.consumer.client.rack`, which another program passes to one of its clients.
+fn has_unknown_prefix(key: &str) -> bool {
+    let mut ends = key.match_indices('.').filter_map(|(at, _)| Setting::named(&key[at + 1..]));
+    ends.any(|setting| matches!(setting.scope, Scope::Consumer | Scope::Producer))
 }
 
 /// Removes the prefixes of Kafka Connect, Kafka Streams and container images from a key.
 fn normalise(pair: &mut Pair) {
-    if let Some(variable) = pair.key.strip_prefix("KAFKA_CFG_").or_else(|| pair.key.strip_prefix("KAFKA_")) {
-        pair.key = variable.to_ascii_lowercase().replace('_', ".");
+    if let Some(key) = key_of_variable(&pair.key) {
+        pair.key = key;
         pair.value = pair.value.trim_matches(['"', '\'']).to_owned();
     }
     // librdkafka's name.
@@ -218,7 +278,11 @@ fn identify(pairs: &[Pair]) -> Role {
     let known = || pairs.iter().filter_map(|pair| Some((pair.key.as_str(), Setting::named(&pair.key)?)));
     let has_scope = |scope: Scope| known().any(|(_, setting)| setting.scope == scope);
     let is_consumer = has_scope(Scope::Consumer) || has(&["group.id", "key.deserializer", "value.deserializer"]);
-    let is_client = has(&["bootstrap.servers"]) || is_consumer && has(&["zookeeper.connect"]);
+    // MirrorMaker and connectors have an address for each cluster.
+    let has_addresses = pairs.iter().any(|pair| pair.key.ends_with(".bootstrap.servers"));
+    let is_client = has(&["bootstrap.servers", "connector.class"])
+        || has_addresses && has(&["clusters"])
+        || is_consumer && has(&["zookeeper.connect"]);
     // Every node's file has one of these, so a file without them is only a part.
     if has(&["node.id", "broker.id", "process.roles"]) || has(&["zookeeper.connect"]) && !is_client {
         return role_of_node(pairs);
@@ -232,7 +296,11 @@ fn identify(pairs: &[Pair]) -> Role {
         () if is_consumer => Role::Consumer,
         () if has_scope(Scope::Producer) || has(&["key.serializer", "value.serializer"]) => Role::Producer,
         () if is_client => Role::Client,
-        () if is_of_topic => Role::Topic,
+        () if is_of_topic && pairs.iter().all(|pair| is_among(pair.key.split('.').next().unwrap_or(""), OF_TOPICS)) => {
+            Role::Topic
+        }
+        // Its values can be those of some topics, but it does not describe them all.
+        () if is_of_topic && !has_addresses => Role::SomeTopics,
         () if has_scope(Scope::Feature) => Role::Cluster,
         () => Role::Other,
     }

@@ -1,5 +1,10 @@
 //! Splits a file of settings into keys and values: Java properties, or the output of Kafka's admin tools.
 
+use std::collections::BTreeMap;
+
+/// A longer name in a report could be a value, and so a password.
+const LONGEST_NAME: usize = 60;
+
 /// A key with its value, and the line on which it starts.
 #[derive(Debug, PartialEq)]
 pub(super) struct Pair {
@@ -40,10 +45,15 @@ pub(super) enum Owner {
     Unnamed,
     /// The file does not say, and has only some of its owner's settings.
     Part,
-    /// A broker or a controller. Unless it is whole, it has other settings too.
-    Node {
-        is_whole: bool,
+    /// A broker or a controller.
+    Node,
+    /// A node in Docker Compose. It may add to the service with this name in an earlier file.
+    Service {
+        name: String,
+        is_overriding: bool,
     },
+    /// A group, whose settings override the brokers' for itself.
+    Group,
     Topic(String),
     /// The dynamic settings of the node with this id.
     Dynamic(String),
@@ -51,13 +61,59 @@ pub(super) enum Owner {
     Running,
     /// The dynamic defaults of all brokers, and the features.
     Cluster,
-    /// A user, a client's quota, a group or a logger.
+    /// A user, a client's quota or a logger.
     Other,
+    /// Another kind of entity in a tool's output.
+    Unknown,
 }
 
 pub(super) struct Section {
     pub(super) owner: Owner,
     pub(super) pairs: Vec<Pair>,
+}
+
+/// What a file says.
+#[derive(Default)]
+pub(super) struct Content {
+    pub(super) sections: Vec<Section>,
+    /// By line, the parts that may set Kafka's settings, and that are not understood.
+    pub(super) unread: BTreeMap<usize, String>,
+    /// By line, the versions of Kafka that it names.
+    pub(super) releases: BTreeMap<usize, String>,
+}
+
+impl Content {
+    pub(super) fn skip(&mut self, line: usize, part: &str) {
+        let is_name = part.len() <= LONGEST_NAME && !part.contains(['=', ':']);
+        self.unread.entry(line).or_insert_with(|| String::from(if is_name { part } else { "this part" }));
+    }
+
+    pub(super) fn name_release(&mut self, line: usize, version: &str) {
+        if version.len() <= LONGEST_NAME {
+            self.releases.insert(line, version.to_owned());
+        }
+    }
+
+    /// Adds a file that starts after this many lines of a manifest.
+    pub(super) fn embed(&mut self, mut file: Self, lines: usize) {
+        for pair in file.sections.iter_mut().flat_map(|section| &mut section.pairs) {
+            pair.line += lines;
+            pair.allow_variable();
+        }
+        self.sections.extend(file.sections);
+        self.unread.extend(file.unread.into_iter().map(|(line, part)| (line + lines, part)));
+    }
+}
+
+/// The setting that a container image makes of a variable.
+pub(super) fn key_of_variable(variable: &str) -> Option<String> {
+    let rest = variable.strip_prefix("KAFKA_CFG_").or_else(|| variable.strip_prefix("KAFKA_"))?;
+    Some(rest.to_ascii_lowercase().replace('_', "."))
+}
+
+/// False for the first word of a sentence, such as a tool's error message.
+pub(super) fn is_key(key: &str) -> bool {
+    key.contains(['.', '_']) && !key.ends_with('.') || key == "acks" || key == "listeners" || key == "retries"
 }
 
 /// Decodes UTF-8, UTF-16 with a byte order mark, or else Latin-1, which Kafka itself assumes.
@@ -82,12 +138,17 @@ pub(super) fn is_nested(text: &str) -> bool {
     let mut lines = text.lines().map(str::trim_end).filter(|line| !line.trim_start().starts_with(['#', '!', '$']));
     let opens = |line: &str| line.strip_suffix(':').is_some_and(|key| !key.trim().contains([' ', '=', '.']));
     let is_start = |line: &str| line == "---" || line.starts_with("apiVersion:") || line.starts_with(['{', '%']);
-    lines.any(|line| is_start(line) || opens(line))
+    // No manifest starts a line with an assignment, whereas a property's value can continue with any text.
+    let is_property = |line: &str| {
+        line.split_once('=').is_some_and(|(key, _)| is_key(key) && !key.trim_end().contains([' ', ':', '"']))
+    };
+    !lines.clone().any(is_property) && lines.any(|line| is_start(line) || opens(line))
 }
 
-/// The error is a line that belongs to another syntax, such as TOML, XML, HCL or source code.
-pub(super) fn sections(text: &str) -> Result<Vec<Section>, usize> {
+/// Fails if much of the text has another syntax, such as TOML, XML, HCL or source code. The error is the first such line.
+pub(super) fn content(text: &str) -> Result<Content, usize> {
     let mut sections = vec![Section { owner: Owner::Unnamed, pairs: Vec::new() }];
+    let (mut content, mut foreign) = (Content::default(), Vec::new());
     // A copy of a terminal can have colour codes.
     let text = anstream::adapter::strip_str(text).to_string();
     let mut lines = text.lines().map(str::trim_start).zip(1..);
@@ -95,12 +156,24 @@ pub(super) fn sections(text: &str) -> Result<Vec<Section>, usize> {
         if start.starts_with('[') && start.trim_end().ends_with(']') && !start.trim_end().contains(' ') {
             return Err(line);
         }
-        // `$` starts the command in a copy of a terminal, and `[` a tool's log message.
+        // `$` starts the command in a copy of a terminal, and the others a comment or a tool's log message.
         if start.is_empty() || start.starts_with(['#', '!', '$', '[']) || start.starts_with("SLF4J") {
+            if start.starts_with("${") || start.starts_with("$(") {
+                content.skip(line, "a variable");
+            }
             continue;
         }
         let start = start.strip_prefix("export ").unwrap_or(start);
         if let Some(section) = heading(start.trim_end(), line) {
+            if section.owner == Owner::Unknown {
+                content.skip(line, "an unknown kind of entity");
+            }
+            // The newest metadata version that a node supports is named after its release.
+            if column(start, "Feature:") == Some("metadata.version")
+                && let Some((version, _)) = column(start, "SupportedMaxVersion:").and_then(|max| max.split_once("-IV"))
+            {
+                content.name_release(line, version);
+            }
             sections.push(section);
             continue;
         }
@@ -120,22 +193,27 @@ pub(super) fn sections(text: &str) -> Result<Vec<Section>, usize> {
             whole.push_str(lines.next().map_or("", |(next, _)| next));
         }
         let pair = property(&whole, line, if whole == start { Origin::Plain } else { Origin::Joined });
-        // A value can be any text, so only a key shows another syntax. A here-document ends with a line of its own.
-        let delimiter = pair.value.strip_prefix("<<").map(|rest| rest.trim_matches(['-', '\'', '"', ' ']));
-        let is_document = delimiter.is_some_and(|end| !end.is_empty() && text.lines().any(|other| other.trim() == end));
-        if pair.key.contains(['"', '(', '{', '}', '<', ';']) || is_document {
-            return Err(line);
+        let is_foreign = pair.key.contains(['"', '(', '{', '}', '<', ';']);
+        let has_separator = whole.get(pair.key.len()..).is_some_and(|rest| rest.trim_start().starts_with(['=', ':']));
+        if is_foreign || pair.key.contains(['/', '$']) || !(has_separator || is_key(&pair.key)) {
+            content.skip(line, "a line that is no setting");
         }
+        foreign.extend(is_foreign.then_some(line));
         pairs.push(pair);
     }
-    Ok(sections)
+    let pairs: usize = sections.iter().map(|section| section.pairs.len()).sum();
+    if 4 * foreign.len() > pairs { Err(foreign[0]) } else { Ok(Content { sections, ..content }) }
+}
+
+/// `kafka-topics.sh --describe` and `kafka-features.sh describe` print `Name: value` columns.
+fn column<'a>(text: &'a str, name: &str) -> Option<&'a str> {
+    text.split_once(name).and_then(|(_, rest)| rest.split_whitespace().next())
 }
 
 /// Reads a line that names whose settings follow, or that has them all.
 fn heading(text: &str, line: usize) -> Option<Section> {
     let pair = |key: &str, value: &str| Pair::new(key, value, line, Origin::Plain);
-    // `kafka-topics.sh --describe` and `kafka-features.sh describe` print `Name: value` columns.
-    let column = |name: &str| text.split_once(name).and_then(|(_, rest)| rest.split_whitespace().next());
+    let column = |name| column(text, name);
     if text.starts_with("Topic:") {
         let factor = column("ReplicationFactor:").map(|factor| pair("replication.factor", factor));
         let configs = text.split_once("Configs:").map(|(_, list)| listed(list, line)).unwrap_or_default();
@@ -159,7 +237,11 @@ fn heading(text: &str, line: usize) -> Option<Section> {
         "broker" | "brokers" if start.starts_with("Default") || name.contains("default") => Owner::Cluster,
         "broker" | "brokers" if start.starts_with("All") => Owner::Running,
         "broker" | "brokers" => Owner::Dynamic(name),
-        _ => Owner::Other,
+        "group" | "groups" => Owner::Group,
+        _ if ["user", "client", "broker-logger", "ip", "the"].iter().any(|known| kind.starts_with(known)) => {
+            Owner::Other
+        }
+        _ => Owner::Unknown,
     };
     Some(Section { owner, pairs: listed(list, line) })
 }

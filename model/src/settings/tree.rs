@@ -13,43 +13,49 @@ pub(super) struct Node {
     content: Content,
     /// The levels below it. An alias can make that more than the file's own nesting.
     height: usize,
+    /// True for a collection with another tool's tag, such as Compose's `!override`.
+    pub(super) is_tagged: bool,
 }
 
 enum Content {
     Text(String),
     List(Vec<Rc<Node>>),
     Map(Vec<(Rc<Node>, Rc<Node>)>),
-    /// A null, or a value with a tag that another tool resolves.
+    Null,
+    /// A value with a tag that another tool resolves.
     Unknown,
 }
 
 /// Returns the documents, or the line of the first error. The parser's message is dropped, because it can quote the file.
 pub(super) fn documents(text: &str) -> Result<Vec<Rc<Node>>, usize> {
-    // Each open collection has its line, its anchor and its children. The first holds the documents.
-    let mut open = vec![(0, 0, Vec::<Rc<Node>>::new())];
+    // Each open collection has its line, its anchor, whether it has a tag, and its children. The first holds the documents.
+    let mut open = vec![(0, 0, false, Vec::<Rc<Node>>::new())];
     let mut anchors: HashMap<usize, Rc<Node>> = HashMap::new();
     for event in Parser::new_from_str(text) {
         let (event, span) = event.map_err(|error| error.marker().line())?;
         let line = span.start.line();
         let (node, anchor) = match event {
-            Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) if open.len() <= DEEPEST => {
-                open.push((line, anchor, Vec::new()));
+            Event::SequenceStart(anchor, tag) | Event::MappingStart(anchor, tag) if open.len() <= DEEPEST => {
+                open.push((line, anchor, tag.is_some_and(|tag| !tag.is_yaml_core_schema()), Vec::new()));
                 continue;
             }
             Event::SequenceStart(..) | Event::MappingStart(..) => return Err(line),
             Event::SequenceEnd | Event::MappingEnd => {
-                let (line, anchor, children) = open.pop().expect("the parser pairs starts and ends");
+                let (line, anchor, is_tagged, children) = open.pop().expect("the parser pairs starts and ends");
                 let height = 1 + children.iter().map(|child| child.height).max().unwrap_or(0);
                 let pairs = children.chunks_exact(2).map(|pair| (Rc::clone(&pair[0]), Rc::clone(&pair[1])));
                 let content =
                     if event == Event::MappingEnd { Content::Map(pairs.collect()) } else { Content::List(children) };
-                (Rc::new(Node { line, content, height }), anchor)
+                (Rc::new(Node { line, content, height, is_tagged }), anchor)
             }
             Event::Scalar(text, style, anchor, tag) => {
                 let is_null = style == ScalarStyle::Plain && matches!(&*text, "" | "~" | "null");
-                let is_known = !is_null && tag.is_none_or(|tag| tag.is_yaml_core_schema());
-                let content = if is_known { Content::Text(text.into_owned()) } else { Content::Unknown };
-                (Rc::new(Node { line, content, height: 0 }), anchor)
+                let content = match tag {
+                    Some(tag) if !tag.is_yaml_core_schema() => Content::Unknown,
+                    _ if is_null => Content::Null,
+                    _ => Content::Text(text.into_owned()),
+                };
+                (Rc::new(Node { line, content, height: 0, is_tagged: false }), anchor)
             }
             Event::Alias(anchor) => (anchors.get(&anchor).cloned().ok_or(line)?, 0),
             _ => continue,
@@ -58,14 +64,32 @@ pub(super) fn documents(text: &str) -> Result<Vec<Rc<Node>>, usize> {
             return Err(line);
         }
         anchors.insert(anchor, Rc::clone(&node));
-        open.last_mut().expect("the first entry is never closed").2.push(node);
+        open.last_mut().expect("the first entry is never closed").3.push(node);
     }
-    Ok(open.swap_remove(0).2)
+    Ok(open.swap_remove(0).3)
 }
 
 impl Node {
     pub(super) fn text(&self) -> Option<&str> {
         if let Content::Text(text) = &self.content { Some(text) } else { None }
+    }
+
+    /// True if [`Self::entries`] shows all of it.
+    pub(super) fn is_plain_map(&self) -> bool {
+        let is_plain = |(key, value): &(Rc<Self>, Rc<Self>)| {
+            key.text().is_some_and(|key| key != "<<" || matches!(value.content, Content::Map(_) | Content::List(_)))
+        };
+        match &self.content {
+            Content::Map(pairs) => !self.is_tagged && pairs.iter().all(is_plain),
+            Content::List(items) => !self.is_tagged && items.is_empty(),
+            Content::Null => true,
+            Content::Text(_) | Content::Unknown => false,
+        }
+    }
+
+    /// True for a map, unless it is a template such as `{{ name }}`.
+    pub(super) fn has_keys(&self) -> bool {
+        matches!(&self.content, Content::Map(pairs) if pairs.first().is_some_and(|(key, _)| key.text().is_some()))
     }
 
     /// Empty unless it is a list.

@@ -25,7 +25,7 @@ Dynamic configs for topic orders are:
 Dynamic configs for topic clicks are:
 ";
 
-fn folder(files: &[(&str, &str)]) -> Folder {
+pub(crate) fn folder(files: &[(&str, &str)]) -> Folder {
     let folder = Folder::new();
     for (name, text) in files {
         fs::write(folder.0.path().join(name), text).expect("written");
@@ -41,7 +41,7 @@ fn entries(folder: &Folder, flags: &str) -> Vec<Value> {
 }
 
 /// Asserts each bug's status. An empty one means that the bug is not listed at all.
-fn statuses(folder: &Folder, flags: &str, expected: &[(&str, &str)]) {
+pub(crate) fn statuses(folder: &Folder, flags: &str, expected: &[(&str, &str)]) {
     let entries = entries(folder, flags);
     for (name, status) in expected {
         let entry = entries.iter().find(|entry| entry["name"] == *name);
@@ -66,7 +66,7 @@ fn the_options_of_tiered_storage_rule_out_their_findings() {
 fn a_release_has_the_bugs_that_kafka_fixed_later_and_none_of_a_later_feature() {
     let folder = Folder::new();
     statuses(&folder, "--release 0.10.2", &[("KAFKA-1211", "applies"), ("proposal-taken-back", ""), ("KIP-903", "")]);
-    statuses(&folder, "--release 3.7.1", &[("epoch-of-an-emptied-marker", ""), ("KAFKA-17076", "applies")]);
+    statuses(&folder, "--release 3.7.1", &[("minimum-raised", ""), ("KAFKA-17076", "applies")]);
     for (release, status) in [("3.9.0", "applies"), ("3.9.1", ""), ("4.0.0", "applies"), ("4.0.1", "")] {
         statuses(&folder, &format!("--release {release}"), &[("KAFKA-18991", status), ("lost-ack", "applies")]);
     }
@@ -153,7 +153,7 @@ fn every_format_starts_with_the_losses_that_the_settings_permit() {
     let (folder, all_safe) = (Folder::new(), safe.map(|pair| format!("--set {pair}")).join(" "));
     let text =
         expect(&folder, &format!("findings --format actions {all_safe}"), 0, &["no setting that you gave permits"]);
-    assert!(text.lines().count() <= 12, "{text}");
+    assert!(text.lines().count() <= 16, "{text}");
     for (change, format) in [
         ("acks=1", "actions"),
         ("replication.factor=1", "summary"),
@@ -217,6 +217,55 @@ fn a_jira_report_has_every_part_and_none_of_our_terms() {
         }
     }
     expect(&folder, "findings stale-join --format report", 0, &["PRIVATE"]);
+}
+
+#[test]
+fn a_report_on_kafka_4_0_to_4_2_leads_with_the_loss_of_one_disk() {
+    let folder = Folder::new();
+    for (release, is_affected) in [("3.9.1", false), ("4.0.0", true), ("4.2.2", true), ("4.3.0", false)] {
+        let text = expect(&folder, &format!("findings --release {release} --format actions"), 0, &[]);
+        let first = text.lines().next().expect("a report");
+        assert_eq!(first.contains("PR-20716"), is_affected, "{text}");
+    }
+    let parts = ["Backport PR-20716 to 4.0 to 4.2", "4.2.2 (reproduced)", "#handleAssignReplicasToDirs"];
+    expect(&folder, "findings PR-20716 --format report", 0, &parts);
+}
+
+#[test]
+fn a_claim_names_the_command_that_defeats_it_and_a_patch_its_cost() {
+    let folder = Folder::new();
+    expect(&folder, "findings unclean-election-after-compaction", 0, &["kafka-leader-election.sh"]);
+    let name = "epoch-of-an-emptied-marker";
+    statuses(&folder, &format!("{name} --set transaction.version=1"), &[(name, "applies")]);
+    expect(
+        &folder,
+        "findings unreplicated-decision --format report",
+        0,
+        &["a proposal for review", "below the minimum ISR"],
+    );
+    expect(
+        &folder,
+        "findings size-counted-twice --format report",
+        0,
+        &["retention.bytes is", "#buildRetentionSizeData"],
+    );
+}
+
+#[test]
+fn the_controller_says_that_it_cannot_forget_a_log_start_offset() {
+    let (folder, check) =
+        (Folder::new(), "check controller/fixed/general:brokers=2:replicas=2:min_isr=1:writes=1:deletions=1");
+    for (fault, is_blind) in [("crashes", true), ("elections", false)] {
+        let text = folder.run(&format!("{check}:{fault}=1")).1;
+        assert_eq!(text.contains("crash-forgets-log-start"), is_blind, "{fault}");
+    }
+}
+
+#[test]
+fn the_readme_and_the_program_count_the_same_bugs() {
+    let readme = fs::read_to_string("../README.md").expect("the README");
+    let count = readme.split("We count ").nth(1).and_then(|rest| rest.split(' ').next()).expect("a count");
+    expect(&Folder::new(), "findings --format actions", 0, &[&format!("In all, {count} known bugs apply, and 0 may")]);
 }
 
 #[test]

@@ -2,10 +2,6 @@
 
 use std::fs;
 
-use fencepost_fixtures::yaml;
-use fencepost_model::engine::limits::{Limits, Silent};
-use fencepost_model::registry::Registry;
-use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use crate::hunt::entry;
@@ -14,38 +10,6 @@ use crate::questions::{expect, read};
 
 fn write(folder: &Folder, text: &str) {
     fs::write(folder.0.path().join("q.yaml"), text).expect("written");
-}
-
-#[derive(Deserialize, Serialize)]
-struct StoredPath {
-    about: String,
-    configuration: String,
-    property: String,
-    #[serde(default)]
-    path: String,
-}
-
-#[test]
-fn each_stored_path_violates_its_property() {
-    let registry = Registry::shipped();
-    for file in fs::read_dir("hunt/paths").expect("a folder").map(|file| file.expect("a file").path()) {
-        let mut all: Vec<StoredPath> = yaml::from_str(&fs::read_to_string(&file).expect("text")).expect("a list");
-        let mut has_changed = false;
-        for StoredPath { about, configuration, property, path } in &mut all {
-            let subject = registry.resolve(configuration).expect("a configuration");
-            let index = subject.find_property(property).expect("a property");
-            let violated = path.parse().ok().and_then(|path| subject.violated(&path).ok()).unwrap_or_default();
-            if violated.iter().all(|one| one.id != subject.properties()[index].id) {
-                assert!(std::env::var_os("FENCEPOST_BLESS").is_some(), "{about} is stale; set FENCEPOST_BLESS=1");
-                let found = subject.shortest(index, &Limits::default(), &Silent).path;
-                *path = found.unwrap_or_else(|| panic!("{configuration} satisfies {property}")).to_string();
-                has_changed = true;
-            }
-        }
-        if has_changed {
-            fs::write(file, yaml::to_string(&all).expect("plain data")).expect("written");
-        }
-    }
 }
 
 #[test]

@@ -26,6 +26,7 @@ mod releases;
 mod resend;
 mod route;
 mod scope;
+mod settings_files;
 mod show;
 mod starter;
 mod toy;

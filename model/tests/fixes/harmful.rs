@@ -13,9 +13,13 @@ fn entries() -> Vec<[String; 4]> {
     lines.map(|line| fields(line).expect("four fields")).collect()
 }
 
-/// True for a rule that must not be used.
-pub(crate) fn is_listed(model: &str, rule: &str) -> bool {
-    entries().iter().any(|[kind, name, own, _]| kind == "harmful" && name.starts_with(model) && own == rule)
+fn is_listed(wanted: &str, model: &str, rule: &str) -> bool {
+    entries().iter().any(|[kind, name, own, _]| kind == wanted && name.starts_with(model) && own == rule)
+}
+
+/// True for a rule that no patch may have.
+pub(crate) fn has_a_cost(model: &str, rule: &str) -> bool {
+    is_listed("harmful", model, rule) || is_listed("released", model, rule)
 }
 
 #[test]
@@ -39,10 +43,10 @@ fn each_listed_change_does_its_harm() {
 #[test]
 fn no_patch_and_no_fixed_variant_has_a_harmful_rule() {
     for model in crate::MODELS {
-        assert_eq!(rules_of(model, "fixed").iter().find(|rule| is_listed(model, rule)), None);
+        assert_eq!(rules_of(model, "fixed").iter().find(|rule| is_listed("harmful", model, rule)), None);
     }
     for finding in Finding::all().filter(|one| one.notes.patch.is_some() && one.notes.patch_withdrawn.is_none()) {
-        assert!(patch_rule(finding).is_none_or(|rule| !is_listed(finding.notes.protocol, &rule)), "{}", finding.name);
+        assert!(patch_rule(finding).is_none_or(|rule| !has_a_cost(finding.notes.protocol, &rule)), "{}", finding.name);
     }
 }
 

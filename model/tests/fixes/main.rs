@@ -1,4 +1,5 @@
-//! Looks for the costs of our proposed rules, by comparing each with the latest release on the same events.
+//! Looks for the costs of our proposed rules, by comparing each with the latest release on the same events. The bounds are
+//! small, so this cannot show that a rule is harmless.
 //!
 //! `conformance/drivers/kafka/fixes/README.md` describes the method. `--nocapture` shows where each fix had an effect.
 
@@ -15,10 +16,7 @@ use self::bounds::{Bounds, Size};
 use self::rules::Fix;
 
 /// A larger graph takes too much memory.
-const MOST_STATES: usize = 1_500_000;
-
-/// This rule has no patch. The only known bounds in which it has an effect, `static-return`, have two million states.
-const BEYOND_THE_BOUNDS: &str = "static_leave=keeps-epochs";
+const MOST_STATES: usize = 3_000_000;
 
 static REGISTRY: LazyLock<Registry> = LazyLock::new(Registry::shipped);
 
@@ -32,15 +30,17 @@ fn compared(name: &str, changes: &str) -> Result<(), Harmful> {
     compare(&graph(name), &graph(&format!("{name}{changes}")))
 }
 
-/// Every fix must be harmless within all bounds. The fix of a finding must have an effect within some of the large ones.
+/// No fix may show a cost that is not listed. A fix must have an effect within the bounds that are listed for it, and the
+/// fix of a finding within some of the large ones.
 fn check(model: &str, size: Size) {
-    let fixes: Vec<_> = Fix::all(model).into_iter().filter(|fix| !harmful::is_listed(model, &fix.rule)).collect();
+    let fixes: Vec<_> = Fix::all(model).into_iter().filter(|fix| !harmful::has_a_cost(model, &fix.rule)).collect();
     let (mut failures, mut effects) = (Vec::new(), vec![0; fixes.len()]);
     let (all_bounds, mut states) = (bounds::of(model, size), 0);
     for Bounds { bounds, only } in &all_bounds {
         let name = format!("{model}/latest/{bounds}");
         let release = graph(&name);
         states += release.states();
+        let before: usize = effects.iter().sum();
         for (fix, effects) in fixes.iter().zip(&mut effects) {
             if only.as_ref().is_some_and(|key| !fix.rule.starts_with(key)) {
                 continue;
@@ -52,11 +52,13 @@ fn check(model: &str, size: Size) {
                     .extend(compare(&release, &patched).err().map(|harm| format!("{name}{} {harm}", fix.changes())));
             }
         }
+        let idle = only.as_ref().filter(|_| effects.iter().sum::<usize>() == before);
+        failures.extend(idle.map(|key| format!("{key} has no effect in {name}")));
     }
     println!("{model}: {} bounds, in which the release has {states} states", all_bounds.len());
     for (fix, effects) in fixes.iter().zip(effects) {
         println!("  {} has an effect within {effects}", fix.rule);
-        let is_idle = effects == 0 && fix.has_finding && size == Size::Large && fix.rule != BEYOND_THE_BOUNDS;
+        let is_idle = effects == 0 && fix.has_finding && size == Size::Large;
         failures.extend(is_idle.then(|| format!("{} has no effect within any bounds", fix.rule)));
     }
     assert!(!fixes.is_empty() && failures.is_empty(), "{}", failures.join("\n"));

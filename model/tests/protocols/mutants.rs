@@ -103,7 +103,7 @@ fn every_mutant_of_a_log_with_gaps_violates_a_property_that_its_control_satisfie
 
 #[test]
 fn every_mutant_of_the_controller_violates_a_property_that_its_control_satisfies() {
-    assert_each_mutant_fails_alone("controller", 10);
+    assert_each_mutant_fails_alone("controller", 11);
 }
 
 #[test]

@@ -5,7 +5,9 @@ import harness.Topic;
 import harness.Wait;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Future;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -53,9 +55,18 @@ public final class OfflineReplicaJoins extends Scenario {
         });
         Wait.until("the registration of broker 2", () -> start.isDone() || logged(NO_REPLICA).isPresent());
         boolean isBlocked = !Wait.within(10, start::isDone);
-        bug(isBlocked, isBlocked ? "broker 2 cannot register, and the controller's epoch rose by %d: %s"
-                .formatted(cluster.controllerEpoch() - epoch, logged(NO_REPLICA).orElseThrow()) : "broker 2 has started");
+        // Kafka 4.0 records the last known leader only when the ISR becomes empty. That is too late here, so it elects nobody.
+        boolean isStranded = !isBlocked && !Wait.within(15, () -> bug.state().leader() == 2);
+        bug(isBlocked || isStranded, isBlocked ? "broker 2 cannot register, and the controller's epoch rose by %d: %s"
+                .formatted(cluster.controllerEpoch() - epoch, logged(NO_REPLICA).orElseThrow())
+                : "broker 2 has started: " + bug.state());
 
+        if (isStranded) {
+            cluster.stop(1);
+            cluster.admin().electLeaders(ElectionType.UNCLEAN, Set.of(bug.partition())).partitions().get();
+            workaround(Wait.within(15, () -> bug.state().leader() == 2), "after an unclean election: " + bug.state());
+            return;
+        }
         if (isBlocked) {
             cluster.stop(1);
             Wait.until("the start of broker 2", () -> cluster.node(2).isRunning());

@@ -86,7 +86,8 @@ def paragraphs(fix: str, test_only: bool) -> list[str]:
     if test_only:
         return [f"{keys['title']}. {keys['cause']}"]
     upstream = keys.get("patch_upstream", "neither a KIP nor a metadata version")
-    return [f"{keys['title']}. {keys['cause']}", keys["fix"], f"This change needs {upstream}."]
+    review = f"This patch is a proposal for review. {keys['patch_review']}"
+    return [f"{keys['title']}. {keys['cause']}", keys["fix"], review, f"This change needs {upstream}."]
 
 
 def message(fixes: list[str], needed: list[str], test_only: bool) -> str:
@@ -124,12 +125,12 @@ def commit(names: list[str], test_only: bool = False) -> str:
 
 def main() -> int:
     available = select(["all"])
-    withdrawn = [fix for fix in findings_by_fix() if fix not in available]
+    tests = [fix for fix in findings_by_fix() if fix not in available]
     parser = argparse.ArgumentParser(
         prog="fix",
-        description=f"Print fixes for Kafka {KAFKA_VERSION}, with their tests and the fixes that they need, "
+        description=f"Print proposed fixes for Kafka {KAFKA_VERSION}, with their tests and the fixes that they need, "
         "as one commit for `git am` or `git apply`.",
-        epilog=f"The fixes are {', '.join(available)}. These are withdrawn: {', '.join(withdrawn)}.",
+        epilog=f"The fixes are {', '.join(available)}. These have only a test: {', '.join(tests)}.",
     )
     parser.add_argument("names", nargs="+", metavar="NAME", help="a fix, a part of one, a finding, or `all`")
     mode = parser.add_mutually_exclusive_group()

@@ -12,7 +12,8 @@ from catalogue import findings
 from commit import commit, gradle_command
 from unit_tests import added_methods
 
-WITHDRAWN = [fix for fix in findings_by_fix() if fix not in select(["all"])]
+ONLY_TESTS = [fix for fix in findings_by_fix() if fix not in select(["all"])]
+WITHDRAWN = [fix for fix in ONLY_TESTS if "patch_withdrawn" in data_of(fix)]
 # Git reads no identity from this machine.
 ANONYMOUS = {key: value for key, value in os.environ.items() if not key.startswith("GIT_") and key != "EMAIL"}
 ANONYMOUS |= {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_NOSYSTEM": "1"}
@@ -61,6 +62,21 @@ class CommitTest(unittest.TestCase):
                 files = {source.repository_path() for source in changes(with_needs(select([name])))}
                 self.assertEqual(self.applied(commit([name])), files)
                 self.assertTrue(headers("subject", select([name])))
+                body = " ".join(self.git("log", "-1", "--format=%b").split())
+                for fix in select([name]):
+                    self.assertIn(f"a proposal for review. {data_of(fix)['patch_review']}", body)
+
+    def test_every_bug_that_loses_records_has_a_test_and_names_its_method(self):
+        for name, keys in findings().items():
+            if (keys["kind"], keys["harm"]) == ("bug", "loss"):
+                with self.subTest(name):
+                    self.assertEqual(keys.get("patch_test"), gradle_command(*select([name])))
+                    self.assertRegex(keys["root_cause"], r"^[\w.]+#\w+")
+
+    def test_a_finding_without_a_patch_offers_its_test(self):
+        refused, test = self.fix("size-counted-twice"), self.fix("size-counted-twice", "--test-only")
+        self.assertEqual((refused.returncode, refused.stdout, test.returncode), (2, "", 0))
+        self.assertIn("--test-only", refused.stderr)
 
     def test_git_accepts_each_test_alone(self):
         for name in findings_by_fix():
@@ -85,7 +101,7 @@ class CommitTest(unittest.TestCase):
             self.assertIn(author, self.git("log", "-1", "--format=%an <%ae>"))
 
     def test_a_withdrawn_fix_says_why_and_changes_no_class(self):
-        for name in WITHDRAWN:
+        for name in ONLY_TESTS:
             self.assertTrue(all(source.is_test for source in changes([name])), name)
         for options in ([], ["--compile"]):
             result = self.fix(WITHDRAWN[0], *options)
@@ -97,7 +113,7 @@ class CommitTest(unittest.TestCase):
             if fix := keys.get("patch"):
                 with self.subTest(name):
                     self.assertEqual(keys.get("patch_test"), gradle_command(fix))
-                    for key in ("patch_needs", "patch_upstream", "patch_withdrawn"):
+                    for key in ("patch_needs", "patch_upstream", "patch_withdrawn", "patch_review"):
                         self.assertEqual(keys.get(key), data_of(fix).get(key))
 
     def test_the_gradle_command_runs_exactly_the_added_tests(self):

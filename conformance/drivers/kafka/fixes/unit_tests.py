@@ -84,10 +84,11 @@ def selectors_of(methods: list[tuple[str, str]]) -> list[str]:
 
 
 def fails_on_the_release(fix: str) -> tuple[str, bool, str]:
-    """A withdrawn fix has only its tests, which must still show the bug."""
+    """Without a patch that makes a test pass, only a failed assertion counts as showing the bug."""
     cases = junit([compile_fixes([fix], tests=True)], selectors_of(added_methods(fix)))
-    caught = [case for case in failed(cases) if not LINKAGE_ERROR.search(case.failure or "")]
-    title = f"it is withdrawn; {len(caught)} of its {len(cases)} JUnit tests fail on the release"
+    caught = [case for case in failed(cases) if "AssertionFailedError" in (case.failure or "")]
+    title = f"it has no patch; {len(caught)} of its {len(cases)} JUnit tests fail on the release"
+    title += "".join(f"\n{'':12}{case.name}: {first_line(case)}" for case in failed(cases))
     return title, bool(caught), describe(cases)
 
 

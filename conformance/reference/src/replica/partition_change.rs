@@ -87,7 +87,10 @@ impl Controller {
     /// Applies a change and holds an election. Returns `None` if that has no effect.
     pub(super) fn build(&self, change: &Change) -> Result<Option<ChangeRecord>, ErrorCode> {
         let (before, fixes) = (&self.state, &self.books.fixes);
-        let has_elr = self.setup.elr || fixes.elr_drains && (before.isr.is_empty() || !before.elr.is_empty());
+        // Mutant: `DirectoryClearsElr` builds the change of a directory as if the feature were off.
+        let forgets_elr = change.directory.is_some() && self.setup.slip == Some(Slip::DirectoryClearsElr);
+        let has_elr =
+            self.setup.elr && !forgets_elr || fixes.elr_drains && (before.isr.is_empty() || !before.elr.is_empty());
         let mut assignment = change.assignment.clone().unwrap_or_else(|| self.assignment());
         let mut isr = without(change.isr.as_ref().unwrap_or(&before.isr), change.leaving.as_slice());
         self.complete(&mut assignment, &mut isr);

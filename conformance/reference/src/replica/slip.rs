@@ -156,6 +156,8 @@ pub enum Slip {
     DeletionKeepsElrIndex,
     /// A broker keeps a replica that a reassignment has removed (KAFKA-13198).
     RemovedReplicaKept,
+    /// The report of a replica's directory clears the ELR (PR-20716).
+    DirectoryClearsElr,
 }
 
 impl Slip {

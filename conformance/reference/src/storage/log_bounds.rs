@@ -15,6 +15,8 @@ use super::segment_files::FileKind;
 pub(super) struct ReadBounds {
     /// The first offset of the oldest transaction that is open or whose marker is not replicated.
     first_unstable: Option<Offset>,
+    /// The segment and the position that Kafka has cached for that offset, if the cleaner has rewritten the segment since.
+    pub(super) outdated_position: Option<(Offset, u64)>,
     /// True if the high watermark's file position is known.
     high_watermark_aligned: bool,
 }
@@ -55,6 +57,7 @@ impl Log {
     /// transaction that it appended itself. It looks up any other position on every call, which moves the offset to a
     /// batch boundary.
     pub(super) fn update_first_unstable(&mut self) {
+        self.read_bounds.outdated_position = None;
         self.read_bounds.first_unstable = self.producers.first_unstable_offset().map(|first| {
             if first >= self.log_start && !self.producers.was_reloaded(first) {
                 return first;
@@ -63,6 +66,22 @@ impl Log {
             let first = first.max(self.log_start);
             self.locate(first).unwrap_or(first)
         });
+    }
+
+    /// Call this before the cleaner replaces the segments `old`. They hold the first unstable offset only if a truncation
+    /// has reopened a transaction during the round (docs/findings/truncated-marker.md).
+    pub(super) fn keep_unstable_position(&mut self, old: &[Offset]) -> Result<(), LogError> {
+        let Some(first) = self.read_bounds.first_unstable else { return Ok(()) };
+        if !self.rules.is_fixed()
+            && first < self.high_watermark
+            && self.producers.was_reloaded(first)
+            && let Some((base, segment)) = self.segments.range(..=first).next_back()
+            && old.contains(base)
+            && let Some(batch) = segment.find(&*self.fs, first)?
+        {
+            self.read_bounds.outdated_position = Some((*base, batch.position));
+        }
+        Ok(())
     }
 
     /// The base offset of the batch that contains `offset`, else of the next batch, else the log end offset.

@@ -67,7 +67,7 @@ impl Log {
             if segment.base() >= upper_bound {
                 break;
             }
-            let next = self.read_segment(segment, from, max_bytes, upper_bound, &mut fetched.batches)?;
+            let next = self.read_segment(segment, from, max_bytes, isolation, &mut fetched.batches)?;
             if let Some(next) = next {
                 if isolation == Isolation::Committed {
                     fetched.aborted = self.aborted_transactions(from, next);
@@ -84,10 +84,12 @@ impl Log {
         segment: &Segment,
         from: Offset,
         max_bytes: usize,
-        upper_bound: Offset,
+        isolation: Isolation,
         out: &mut Vec<u8>,
     ) -> Result<Option<Offset>, LogError> {
         let path = segment.path(FileKind::Log);
+        let upper_bound = self.upper_bound(isolation);
+        let outdated = self.read_bounds.outdated_position.filter(|_| isolation == Isolation::Committed);
         let mut next = None;
         for batch in segment.batches(&*self.fs, segment.start_of(&*self.fs, from)?) {
             let batch = batch?;
@@ -98,7 +100,12 @@ impl Log {
             let too_much = !out.is_empty() && out.len().saturating_add(batch.bytes.len()) > max_bytes;
             // Only the base offset is compared, so a batch that starts below the bound is returned whole even if it
             // ends above it.
-            if view.base_offset() >= upper_bound || too_much {
+            let is_beyond = match outdated {
+                None => view.base_offset() >= upper_bound,
+                // Kafka ends a read at the bound's file position, even if other batches have moved there.
+                Some(end) => (segment.base(), batch.position + batch.bytes.len() as u64) > end,
+            };
+            if is_beyond || too_much {
                 break;
             }
             next = Some(view.next_offset());

@@ -139,6 +139,7 @@ impl LogRules {
 #[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(clippy::exhaustive_structs, reason = "hidden, and the adapter must set every rule")]
+#[expect(clippy::struct_excessive_bools, reason = "each is a rule of its own")]
 pub struct AddedLogRules {
     /// A log that never held a record accepts only sequence number 0 from an unknown producer (KAFKA-15591).
     pub new_log_starts_at_zero: bool,
@@ -146,6 +147,8 @@ pub struct AddedLogRules {
     pub always_replays: bool,
     /// The cleaner deletes the snapshots in which a transaction is open whose marker it removes.
     pub deletes_outdated_snapshots: bool,
+    /// Any truncation that removes a batch aborts the cleaning round (docs/findings/truncated-marker.md).
+    pub always_aborts_round: bool,
     /// The rule by which markers expire. `Rules::removal` then applies only to tombstones.
     pub markers: Removal,
 }
@@ -156,7 +159,13 @@ impl AddedLogRules {
     pub fn implied_by(rules: &LogRules) -> Self {
         let fixed = rules.is_fixed();
         let markers = rules.cleaner.removal.of_markers();
-        Self { new_log_starts_at_zero: fixed, always_replays: fixed, deletes_outdated_snapshots: fixed, markers }
+        Self {
+            new_log_starts_at_zero: fixed,
+            always_replays: fixed,
+            deletes_outdated_snapshots: fixed,
+            always_aborts_round: false,
+            markers,
+        }
     }
 
     /// The rule by which the cleaner records the times of its rounds, if tombstones or markers need them.

@@ -448,7 +448,8 @@ impl Partition {
         let rules = self.setup.rules.cleaner;
         // A round never reads the active segment's records, so it can continue if only those are removed.
         let reaches_closed_segments = offset < self.log.active_base();
-        if reaches_closed_segments && !rules.slips(Mutation::TruncationKeepsRound) {
+        let aborts = reaches_closed_segments || self.log.added.always_aborts_round && offset < self.log.next_offset;
+        if aborts && !rules.slips(Mutation::TruncationKeepsRound) {
             self.abort_round();
         }
         self.log.truncate_to(offset, self.now)?;

@@ -29,6 +29,7 @@ impl Log {
         let fs = self.fs.clone();
         cleaned.flush(&*fs)?;
         self.remove_outdated_snapshots(old, &cleaned)?;
+        self.keep_unstable_position(old)?;
         fs.sync_dir(&self.directory)?;
         cleaned.change_stage(&*fs, FileStage::Swap)?;
         fs.sync_dir(&self.directory)?;

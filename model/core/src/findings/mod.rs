@@ -87,6 +87,8 @@ pub struct Notes {
     pub patch_needs: &'static [&'static str],
     /// What Apache Kafka needs before it can merge our fix, such as a KIP.
     pub patch_upstream: Option<&'static str>,
+    /// The patch's known costs, and what it was compared on.
+    pub patch_review: Option<&'static str>,
     /// Why we have withdrawn our fix.
     pub patch_withdrawn: Option<&'static str>,
     /// The Gradle command that runs the fix's unit tests in a checkout of Kafka.
@@ -118,7 +120,8 @@ pub struct Notes {
     pub introduced_by: Option<&'static str>,
     pub arranges: Option<&'static str>,
     pub private: bool,
-    pub filing: Option<u8>,
+    pub filed_with: Option<&'static str>,
+    pub early_expiry: bool,
     /// What Kafka does wrong, in one sentence that holds for every path to the bug.
     pub mistake: Option<&'static str>,
     /// The event of the step at which Kafka errs, if the fix takes effect at another step.
@@ -165,6 +168,7 @@ const EMPTY: Finding = Finding {
         despite: &[],
         patch_needs: &[],
         patch_upstream: None,
+        patch_review: None,
         patch_withdrawn: None,
         patch_test: None,
         patch_rule: None,
@@ -188,7 +192,8 @@ const EMPTY: Finding = Finding {
         introduced_by: None,
         arranges: None,
         private: false,
-        filing: None,
+        filed_with: None,
+        early_expiry: false,
         mistake: None,
         mistake_event: None,
         story: &[],
@@ -234,6 +239,8 @@ impl Finding {
     /// Lower comes first.
     fn priority(&self) -> u8 {
         let harm = match self.notes.harm {
+            // Records that would soon have expired count less than any recent ones.
+            "loss" if self.notes.early_expiry => 3,
             "loss" => 0,
             "wrong data" => 1,
             "duplicates" | "outage" => 2,
@@ -248,6 +255,13 @@ impl Finding {
             other => panic!("{} has the unknown likelihood `{other}`", self.name),
         };
         harm + rarity + if self.notes.kind == "bug" { 0 } else { 3 }
+    }
+
+    /// True for the findings that every count of bugs includes: one per root cause, unless Kafka intends the behaviour.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn counts_as_bug(&self) -> bool {
+        self.notes.kind == "bug" && self.notes.same_cause_as.is_none()
     }
 
     /// Its position in [`Self::all`].

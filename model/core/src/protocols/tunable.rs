@@ -59,6 +59,10 @@ pub trait Tunable: Exported {
     fn validate(_: &Self::Bounds, _: Self::Mutant) -> Result<(), String> {
         Ok(())
     }
+    /// What a report must say if the model cannot see a known bug within these bounds.
+    fn blind_spot(_: &Self::Bounds) -> Option<&'static str> {
+        None
+    }
     /// Returns a copy of this configuration with the given variant, rules, mutant and bounds.
     fn rebuilt(&self, variant: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Self::Bounds) -> Self;
     /// Plants all bugs of a release, given a configuration whose mutant is the first of them.

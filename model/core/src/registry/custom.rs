@@ -146,13 +146,16 @@ impl Registry {
         let question = &Question { base: self.unaliased(&question.base).to_owned(), ..question.clone() };
         let name = Name::of(&question.base);
         let having = |test: &dyn Fn(Name<'_>) -> bool| -> Option<&Entry> {
-            let fits = |other: Name<'_>| other.protocol == name.protocol && test(other);
-            self.protocols.iter().find(|entry| entry.subjects.iter().any(|subject| fits(Name::of(subject.name()))))
+            // A hunt asks thousands of questions, so the prefix spares it from parsing every name.
+            let fits = |other: &str| {
+                other.starts_with(name.protocol) && Name::of(other).protocol == name.protocol && test(Name::of(other))
+            };
+            self.protocols.iter().find(|entry| entry.subjects.iter().any(|subject| fits(subject.name())))
         };
         // The TLA+ modules share a prefix, so the variant decides between them.
         let entry = having(&|other| other.variant == name.variant).or_else(|| having(&|_| true));
         if let Some(shipped) = entry.and_then(|entry| Shipped::named(entry.name)) {
-            return (shipped.customize)(question);
+            return (shipped.customize)(&release::with_rules_of_bugs(shipped.name, question));
         }
         let subject = Arc::clone(self.find(&question.base)?);
         let unchanged = Question { base: question.base.clone(), ..Question::default() };
@@ -227,6 +230,7 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     let mut described = (about(P::keys(&mut bounds)), about(rule_keys(schema, &mut rules)));
     let assumptions = release.as_ref().and_then(|release| release.assumptions(&described.0));
     let notes = assumptions.into_iter().chain(returned.as_ref().map(|bug| bug.note(planted.is_some())));
+    let notes = notes.chain(P::blind_spot(&bounds).map(str::to_owned));
     let assumptions = notes.reduce(|all, note| format!("{all} {note}"));
     if let Some(Returned { switch, shows, .. }) = planted {
         // The name must say that the feature is off, even where that is the default.
@@ -359,7 +363,9 @@ pub(super) fn apply<'a>(
             let kafka = keys.iter().filter_map(|key| Some(key.about.kafka_name?.0.to_owned()));
             let unknown = UnknownName::new(kind, name, keys.iter().map(|key| key.about.name.clone()).chain(kafka));
             let mut text = format!("{unknown}\n`check {} --print-config` lists the keys", question.base);
-            if is_rule && !keys.is_empty() {
+            if let Some(advice) = release::how_to_plant(name) {
+                text = format!("{text}\n{advice}");
+            } else if is_rule && !keys.is_empty() {
                 let names: Vec<&str> = keys.iter().map(|key| key.about.name.as_str()).collect();
                 text = format!(
                     "{text}\nThe rules are {}.\nTo model another, see CONTRIBUTING.md#add-a-rule",

@@ -3,6 +3,7 @@
 
 use fencepost_fixtures::trace::Protocol;
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::bug_names::{is_id, resolve};
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::GENERAL;
@@ -30,6 +31,31 @@ pub fn closest<'a>(protocol: &str, variants: &'a [Variant], release: KafkaReleas
 #[must_use]
 pub fn key_of(bug: &Bug) -> String {
     bug.id.to_ascii_lowercase().replace('-', "_")
+}
+
+/// Replaces a rule such as `KIP-279=present` or `KIP-279=fixed` by the rules that Kafka changed for that bug.
+pub(super) fn with_rules_of_bugs(protocol: &str, question: &Question) -> Question {
+    let mut rules = Vec::new();
+    for (name, value) in &question.rules {
+        let place = ["present", FIXED].iter().position(|word| word == value).filter(|_| is_id(name));
+        let ids = place.map_or_else(Vec::new, |_| resolve(name, []));
+        let bugs = history().bugs.iter().filter(|bug| bug.protocol == protocol && ids.contains(&bug.id.as_str()));
+        let own = bugs.flat_map(|bug| &bug.rules).filter_map(|[key, values @ ..]| Some((key, &values[place?])));
+        let own: Vec<_> = own.map(|(key, value)| (key.clone(), value.clone())).collect();
+        rules.extend(if own.is_empty() { vec![(name.clone(), value.clone())] } else { own });
+    }
+    Question { rules, ..question.clone() }
+}
+
+/// For the name of a bug that a mutant models, says how to plant it.
+pub(super) fn how_to_plant(name: &str) -> Option<String> {
+    let ids = resolve(name, []);
+    let bug = history().bugs.iter().find(|bug| ids.contains(&bug.id.as_str()))?;
+    let mutant = bug.mutant.as_ref()?;
+    Some(format!(
+        "{} is a rule only in the releases that have it. To plant it, use {}/VARIANT+{mutant}.",
+        bug.id, bug.protocol
+    ))
 }
 
 /// A bug whose fix needs a feature that the question switches off.

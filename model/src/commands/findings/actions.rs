@@ -1,17 +1,16 @@
-//! What to do, in about ten lines: the default output of `findings` in a terminal.
+//! What to do, in about fifteen lines: the default output of `findings` in a terminal.
 
 use std::borrow::Borrow;
 use std::fmt::Write;
 
 use indexmap::IndexMap;
 
-use super::assessment::{Assessment, Entry, Given};
+use super::advice;
+use super::assessment::{Assessment, Entry, Given, ReleaseSource};
 use super::text::{by_feature, undecided};
-use crate::findings::{Finding, Notes};
-use crate::settings::Effect;
 
 /// The number of pieces of advice under each heading, and of names in a line.
-const MOST: usize = 3;
+pub(super) const MOST: usize = 3;
 
 pub(super) fn report(assessments: &[Assessment], given: &Given) -> String {
     let target = assessments.last().expect("there is a release");
@@ -20,44 +19,72 @@ pub(super) fn report(assessments: &[Assessment], given: &Given) -> String {
         [old, new] => out += &upgrade(old, new),
         _ => out += &later_fixes(target),
     }
-    out += &advice("During an outage", target, |notes| notes.in_outage);
+    out += &advice::sentences("During an outage", target, given, |notes| notes.in_outage);
     if assessments.len() == 1 {
-        out += &advice("At any time", target, |notes| notes.at_any_time);
-        let is_unavoidable = |finding: &&Finding| {
-            let notes = &finding.notes;
-            notes.harm == "loss" && notes.in_outage.or(notes.at_any_time).is_none()
-        };
-        let races: Vec<_> = likely(target).filter(is_unavoidable).map(|finding| finding.name).collect();
-        if !races.is_empty() {
-            let _ = writeln!(out, "Rare bugs can lose acknowledged records whatever you do: {}.", some(&races));
-        }
+        out += &advice::sentences("At any time", target, given, |notes| notes.at_any_time);
+        out += &advice::other_losses(target, given);
     }
-    let count = |test: fn(&Entry) -> bool| causes(target.entries.iter().filter(|entry| test(entry))).len();
+    let bugs = || target.entries.iter().filter(|entry| entry.finding().is_none_or(|one| one.lead().counts_as_bug()));
+    let applying = causes(bugs().filter(|entry| entry.applies())).len();
+    let possible = causes(bugs().filter(|entry| entry.applies() || entry.is_unknown())).len() - applying;
     let _ = writeln!(
         out,
-        "In all, {} known problems apply, and {} may. `--format full` lists them. `findings WORD` looks up a name or a log line.",
-        count(Entry::applies),
-        count(Entry::is_unknown)
+        "In all, {applying} known bugs apply, and {possible} may. `--format full` lists them. `findings WORD` looks up a name or a log line."
     );
     out
 }
 
-/// The losses that the settings permit. Every format starts with them.
+/// The release, and where it comes from unless the user has named it.
+fn subject(assessment: &Assessment, given: &Given) -> String {
+    let release = assessment.release;
+    match &given.release_source {
+        ReleaseSource::Flag => format!("Kafka {release}"),
+        ReleaseSource::File(place) => format!("Kafka {release} (from {place})"),
+        ReleaseSource::Assumed => format!("Kafka {release} (assumed; use --release)"),
+    }
+}
+
+fn unread(given: &Given) -> String {
+    match &given.settings.unread[..] {
+        [] => String::new(),
+        parts => {
+            format!("  Not read: {}. That can override what was read, which therefore rules out no bug.\n", some(parts))
+        }
+    }
+}
+
+/// What a look-up of single bugs must say first.
+pub(super) fn basis(assessments: &[Assessment], given: &Given) -> String {
+    let is_plain = matches!(given.release_source, ReleaseSource::Flag) && given.settings.unread.is_empty();
+    let first = assessments.first().filter(|_| !is_plain);
+    first.map(|assessment| format!("{}\n{}", subject(assessment, given), unread(given))).unwrap_or_default()
+}
+
+/// The bugs that need a backport, and the losses that the settings permit. Every format starts with them.
 pub(super) fn losses(assessment: &Assessment, given: &Given) -> String {
-    let Assessment { release, losses, unknown_settings, .. } = assessment;
-    let whose = if given.is_empty { "its default" } else { "your" };
-    let mut out = if losses.is_empty() {
-        format!("Kafka {release}: no setting that you gave permits the loss of acknowledged records.\n")
-    } else {
-        format!("Kafka {release}: {whose} settings permit the loss of acknowledged records.\n")
+    let Assessment { losses, unknown_settings, .. } = assessment;
+    let verdict = match (losses.is_empty(), given.is_empty) {
+        (true, _) if !given.settings.unread.is_empty() => "your files were only partly read",
+        (true, _) => "no setting that you gave permits the loss of acknowledged records",
+        (false, true) => "its defaults permit the loss of acknowledged records",
+        (false, false) => "your settings permit the loss of acknowledged records",
     };
+    let (mut out, mut subject) = (String::new(), subject(assessment, given));
+    let fixed = assessment.entries.iter().filter(|entry| entry.applies()).filter_map(Entry::fixed);
+    for bug in fixed.filter(|bug| !bug.backport_request.is_empty()) {
+        let (id, fix, advice) = (&bug.id, assessment.fixed_in(bug), bug.advice.as_deref().unwrap_or_default());
+        let _ = writeln!(out, "{subject}: upgrade to {fix}, which fixes {id}.\n  {}.\n  {advice}", bug.title);
+        subject = format!("Kafka {}", assessment.release);
+    }
+    let _ = writeln!(out, "{subject}: {verdict}.");
     for loss in losses {
         let _ = writeln!(out, "  {}. With {}, {}.", loss.action, loss.values.join(" and "), loss.harm);
     }
     if !unknown_settings.is_empty() {
-        let _ = writeln!(out, "  Not given, so not checked: {}.", unknown_settings.join(", "));
+        let reason = if given.settings.unread.is_empty() { "Not given" } else { "Not certain" };
+        let _ = writeln!(out, "  {reason}, so not checked: {}.", unknown_settings.join(", "));
     }
-    out
+    out + &unread(given)
 }
 
 fn later_fixes(assessment: &Assessment) -> String {
@@ -99,27 +126,6 @@ fn upgrade(old: &Assessment, new: &Assessment) -> String {
     out
 }
 
-fn advice(heading: &str, assessment: &Assessment, of: fn(&Notes) -> Option<&'static str>) -> String {
-    let mut all = IndexMap::new();
-    for finding in likely(assessment) {
-        if let Some(text) = of(&finding.notes) {
-            all.entry(text).or_insert(finding.name);
-        }
-    }
-    let lines: String = all.iter().take(MOST).flat_map(|(text, name)| ["  ", text, " [", name, "]\n"]).collect();
-    if lines.is_empty() { lines } else { format!("{heading}:\n{lines}") }
-}
-
-/// The findings that are not ruled out, by rank. Those that the user is not known to be exposed to come last.
-fn likely(assessment: &Assessment) -> impl Iterator<Item = &'static Finding> {
-    let mut entries: Vec<_> = assessment.entries.iter().filter(|entry| entry.applies() || entry.is_unknown()).collect();
-    entries.sort_by_key(|entry| {
-        let is_off = entry.checks.iter().any(|check| check.effect == Effect::RulesOut && check.is_met_by_default);
-        (entry.is_unknown(), is_off)
-    });
-    entries.into_iter().filter_map(Entry::finding)
-}
-
 /// The name of the first entry with each root cause.
 pub(super) fn causes<'a>(entries: impl Iterator<Item = &'a Entry>) -> Vec<&'static str> {
     let mut all = IndexMap::new();
@@ -129,7 +135,7 @@ pub(super) fn causes<'a>(entries: impl Iterator<Item = &'a Entry>) -> Vec<&'stat
     all.into_values().collect()
 }
 
-fn some(names: &[impl Borrow<str>]) -> String {
+pub(super) fn some(names: &[impl Borrow<str>]) -> String {
     match names.split_at_checked(MOST) {
         Some((first, rest @ [_, ..])) => format!("{} and {} more", first.join(", "), rest.len()),
         _ => names.join(", "),

@@ -3,10 +3,9 @@
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
 
-use crate::bugs::{Evidence, Known, Presence, counterexample, is_modelled};
+use crate::bugs::{Evidence, Known, Outcome, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;
 use crate::findings::{Finding, terms};
-use crate::registry::Registry;
 use crate::settings::{Check, Effect, Loss, Settings};
 
 /// What the user has said, apart from the release.
@@ -16,6 +15,32 @@ pub(super) struct Given {
     pub(super) bounds: Vec<Bound>,
     /// True if the user gave no setting at all.
     pub(super) is_empty: bool,
+    pub(super) release_source: ReleaseSource,
+}
+
+/// Where the release of a report comes from.
+#[derive(Default)]
+pub(super) enum ReleaseSource {
+    #[default]
+    Flag,
+    /// A file and a line.
+    File(String),
+    Assumed,
+}
+
+/// The features in Kafka's history that a setting switches off.
+const SWITCHES: [(&str, &str); 5] = [
+    ("KIP-405", "remote.log.storage.system.enable is false"),
+    ("KIP-848", "group.coordinator.rebalance.protocols lacks consumer"),
+    ("KIP-966", "eligible.leader.replicas.version is 0"),
+    ("KIP-1023", "follower.fetch.last.tiered.offset.enable is false"),
+    ("KIP-1071", "group.coordinator.rebalance.protocols lacks streams"),
+];
+
+/// True for a condition that switches a whole feature off.
+pub(super) fn is_switch(condition: &str) -> bool {
+    let of_models = MODELS.iter().flat_map(|model| model.off_if);
+    SWITCHES.iter().map(|(_, switch)| switch).chain(of_models).any(|switch| *switch == condition)
 }
 
 /// A model's bound from `--set`.
@@ -76,7 +101,6 @@ impl Assessment {
         [release, installed]: [KafkaRelease; 2],
         given: &Given,
         is_wanted: &dyn Fn(Known) -> bool,
-        registry: &Registry,
     ) -> Self {
         let is_possible = |condition: &'static str| {
             given.settings.check(condition, Effect::Permits, release).is_some_and(|check| check.is_possible())
@@ -86,7 +110,7 @@ impl Assessment {
             let (name, impact, presence, by_bounds) = match bug {
                 Known::Finding(finding) => {
                     let presence = early_access(finding, release, &is_possible);
-                    let presence = presence.unwrap_or_else(|| Presence::of(finding, release, registry));
+                    let presence = presence.unwrap_or_else(|| Presence::of(finding, release));
                     (finding.name, finding.impact, presence, given.lacks_bounds_of(finding))
                 }
                 Known::Fixed(fixed) if fixed.shown_by.is_some() => {
@@ -144,6 +168,29 @@ impl Assessment {
 }
 
 impl Given {
+    /// Returns the releases of `--release`, or else the oldest one in the files, or else the latest.
+    pub(super) fn choose_releases(&mut self, named: Vec<KafkaRelease>) -> Vec<KafkaRelease> {
+        let (chosen, source) = match self.settings.releases.iter().min() {
+            _ if !named.is_empty() => (named, ReleaseSource::Flag),
+            Some((oldest, place)) => (vec![*oldest], ReleaseSource::File(place.clone())),
+            None => (vec![KafkaRelease::latest()], ReleaseSource::Assumed),
+        };
+        self.release_source = source;
+        let is_chosen = |release: KafkaRelease| chosen.iter().any(|own| own.shares_branch(release));
+        if let Some((other, place)) = self.settings.releases.iter().find(|(release, _)| !is_chosen(*release)) {
+            let warning = format!("{place} names Kafka {other}, but this report is for {}; see --release", chosen[0]);
+            self.settings.warnings.push(warning);
+        }
+        chosen
+    }
+
+    /// True if the finding needs a feature that is off. A change of that switch can still lead to the bug.
+    pub(super) fn lacks_feature_of(&self, finding: &Finding, release: KafkaRelease) -> bool {
+        let switches = SWITCHES.iter().filter(|(feature, _)| finding.notes.features.contains(feature));
+        let mut checks = switches.filter_map(|(_, switch)| self.settings.check(switch, Effect::RulesOut, release));
+        checks.any(|check| check.met == Some(true))
+    }
+
     fn lacks_bounds_of(&self, Finding { notes, .. }: &Finding) -> bool {
         let bound = |key: &str| {
             let bound = self.bounds.iter().rfind(|bound| bound.key == key && bound.protocol == notes.protocol);
@@ -172,7 +219,10 @@ fn of_fixed(bug: &Bug, release: KafkaRelease, returns: bool) -> Presence {
             if release < bug.since { format!("it dates from {}", bug.since) } else { "it is fixed".to_owned() };
         return Presence::Absent(reason);
     }
-    Presence::Present(vec![if is_modelled(&bug.protocol, release) { Evidence::Model } else { Evidence::Sources }])
+    let read = if is_modelled(&bug.protocol, release) { Evidence::Model } else { Evidence::Sources };
+    let shown = runs(bug.demo.as_deref().unwrap_or_default())
+        .filter(|(ran, run)| ran.shares_branch(release) && run.bug == Outcome::Present);
+    Presence::Present([read].into_iter().chain(shown.map(|(ran, _)| Evidence::Run(Setup::Cluster, ran))).collect())
 }
 
 fn checks(bug: Known, release: KafkaRelease, settings: &Settings) -> Vec<Check> {
@@ -180,12 +230,19 @@ fn checks(bug: Known, release: KafkaRelease, settings: &Settings) -> Vec<Check> 
         let mut check = settings.check(condition, effect, release)?;
         let lines = bug.checked_on(condition, effect);
         check.checked_on = lines.iter().map(|line| line.minor()).collect();
-        (effect == Effect::MakesRarer || lines.iter().any(|line| line.shares_branch(release))).then_some(check)
+        // The code of a feature that is off does not run, so one confirmation covers every release.
+        let is_general =
+            effect == Effect::RulesOut && is_switch(condition) && !lines.is_empty() && !bug.refutes(condition);
+        (effect == Effect::MakesRarer || is_general || lines.iter().any(|line| line.shares_branch(release)))
+            .then_some(check)
     };
     bug.claims().into_iter().filter_map(check).collect()
 }
 
 fn reason(checks: &[Check]) -> Option<String> {
-    let values: Vec<_> = Check::ruling_out(checks).into_iter().flat_map(|check| check.values.clone()).collect();
-    (!values.is_empty()).then(|| values.join(", "))
+    let ruling = Check::ruling_out(checks);
+    let values = ruling.iter().flat_map(|check| check.values.clone());
+    let parts: Vec<_> =
+        values.chain(ruling.iter().filter_map(|check| Some(format!("unless {}", check.unless?)))).collect();
+    (!parts.is_empty()).then(|| parts.join(", "))
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::assessment::{Assessment, Entry, Given};
+use super::assessment::{Assessment, Entry, Given, ReleaseSource};
 use super::text::{by_feature, undecided};
 use crate::bugs::runs;
 use crate::findings::Finding;
@@ -11,9 +11,15 @@ pub(super) fn report(assessments: &[Assessment], given: &Given) -> String {
     let files: Vec<_> =
         given.settings.files.iter().map(|(file, read_as)| json!({"file": file, "read_as": read_as})).collect();
     let releases: Vec<_> = assessments.iter().map(release).collect();
+    let source = match &given.release_source {
+        ReleaseSource::Flag => "--release",
+        ReleaseSource::File(place) => place,
+        ReleaseSource::Assumed => "assumed",
+    };
     let mut report = json!({
         "releases": releases, "files": files, "ignored_keys": given.settings.ignored, "exit_code": 0,
         "has_topics": given.settings.has_topics(), "warnings": given.settings.warnings,
+        "unread": given.settings.unread, "release_source": source,
     });
     if let [old, new] = assessments {
         let names = |entries: Vec<&Entry>| entries.iter().map(|entry| entry.name).collect::<Vec<_>>();
@@ -92,7 +98,7 @@ fn finding(finding: &Finding) -> Value {
     json!({
         "protocol": notes.protocol, "alias": finding.alias, "page": finding.page(), "in_client": notes.client,
         "conditions": notes.conditions, "cause": notes.cause, "workaround": notes.workaround, "fix": notes.fix,
-        "fix_warning": notes.patch_withdrawn, "related": notes.related,
+        "fix_warning": notes.patch_withdrawn, "patch_review": notes.patch_review, "related": notes.related,
         "workaround_worked_on": workaround(true), "workaround_failed_on": workaround(false),
         "workaround_sets_up": notes.workaround_sets_up, "symptom": notes.actual, "symptoms": notes.symptoms,
         "kind": notes.kind, "harm": notes.harm, "likelihood": notes.likelihood, "takes": notes.takes,

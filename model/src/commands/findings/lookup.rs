@@ -8,7 +8,6 @@ use indexmap::IndexMap;
 use super::assessment::Assessment;
 use crate::bugs::{Known, Match, search};
 use crate::engine::program;
-use crate::registry::Registry;
 use crate::render::bug::description;
 use crate::render::check::paragraph;
 use crate::route::lead_named;
@@ -24,9 +23,9 @@ pub(super) fn matches(text: &str) -> Vec<Match> {
 }
 
 /// Describes the one match, or lists several. `assessments` are empty unless the user gave a release or settings.
-pub(super) fn report(matches: &[Match], assessments: &[Assessment], is_full: bool, registry: &Registry) -> String {
+pub(super) fn report(matches: &[Match], assessments: &[Assessment], is_full: bool) -> String {
     if is_full || matches.len() == 1 {
-        let one = |found: &Match| description(found.bug, registry) + &standing(found.bug, assessments);
+        let one = |found: &Match| description(found.bug) + &standing(found.bug, assessments);
         return matches.iter().map(one).collect::<Vec<_>>().join("\n");
     }
     let mut causes = IndexMap::<String, Vec<&Match>>::new();

@@ -1,6 +1,7 @@
 //! `fencepost-model findings`.
 
 mod actions;
+mod advice;
 mod assessment;
 mod jira;
 mod json;
@@ -43,7 +44,7 @@ pub(super) struct Arguments {
     /// A bug's name, words from its description, or a log line, exception or metric; `-` reads them from standard input
     #[arg(value_name = "WORD")]
     words: Vec<String>,
-    /// A Kafka release, such as 3.9.1; give two to see what an upgrade changes [default: latest]
+    /// A Kafka release, such as 3.9.1; give two to see what an upgrade changes [default: that of the files, or latest]
     #[arg(long)]
     release: Vec<String>,
     /// Read settings from a broker's or client's properties, from the output of `kafka-configs.sh --describe`, or
@@ -73,7 +74,7 @@ enum Format {
     Summary,
     /// Each bug's conditions, settings and workaround
     Full,
-    /// One finding as an issue for Kafka's Jira
+    /// One finding as an issue for Kafka's Jira, or a request for a backport
     Report,
 }
 
@@ -92,25 +93,29 @@ impl Arguments {
             write_interim_report(path, &json::failure(UNFINISHED, CUT_SHORT)).map_err(in_json)?;
         }
         let save = |text: String| self.json.as_ref().map_or(Ok(()), |path| write_report(path, &text));
-        let read = || Ok::<_, CliError>((self.releases()?, self.given(registry)?, self.matches()?));
+        let read = || {
+            let (named, mut given) = (self.releases()?, self.given(registry)?);
+            Ok::<_, CliError>((given.choose_releases(named), given, self.matches()?))
+        };
         let (releases, given, matches) = read().inspect_err(|error| {
             // The error itself is reported, so a second one adds nothing.
             let _ = save(json::failure(&error.to_string(), error.exit_code()));
         })?;
         given.settings.warnings.iter().for_each(|warning| warn(warning));
         let is_wanted = |bug: Known| matches.is_empty() || matches.iter().any(|found| found.bug.name() == bug.name());
-        let assess = |release: &KafkaRelease| Assessment::new([*release, releases[0]], &given, &is_wanted, registry);
+        let assess = |release: &KafkaRelease| Assessment::new([*release, releases[0]], &given, &is_wanted);
         let assessments: Vec<_> = releases.iter().map(assess).collect();
-        let saved = save(json::report(&assessments, &given));
+        let saved = if self.json.is_some() { save(json::report(&assessments, &given)) } else { Ok(()) };
         let usual = if io::stdout().is_terminal() { Format::Actions } else { Format::Full };
         let text = match (self.format.unwrap_or(usual), &matches[..]) {
             (Format::Report, [Match { bug: Known::Finding(finding), .. }]) => jira::report(finding),
+            (Format::Report, [Match { bug: Known::Fixed(bug), .. }]) => jira::backport(bug),
             (Format::Report, _) => unreachable!("`matches` has checked that"),
             (Format::Actions, []) => actions::report(&assessments, &given),
             (format, []) => text::report(&assessments, &given, format == Format::Summary),
             (_, _) => {
                 let asked = if self.release.is_empty() && given.is_empty { &[] } else { &assessments[..] };
-                lookup::report(&matches, asked, self.format == Some(Format::Full), registry)
+                actions::basis(asked, &given) + &lookup::report(&matches, asked, self.format == Some(Format::Full))
             }
         };
         // A file's name or a topic's may have control characters.
@@ -136,7 +141,12 @@ impl Arguments {
             };
             return Err(CliError::invalid(message));
         }
-        if self.format == Some(Format::Report) && !matches!(matches[..], [Match { bug: Known::Finding(_), .. }]) {
+        let has_report = match matches[..] {
+            [Match { bug: Known::Finding(_), .. }] => true,
+            [Match { bug: Known::Fixed(bug), .. }] => !bug.backport_request.is_empty(),
+            _ => false,
+        };
+        if self.format == Some(Format::Report) && !has_report {
             return Err(CliError::Usage("--format report needs the name of one finding, such as lost-ack"));
         }
         Ok(matches)
@@ -163,8 +173,7 @@ impl Arguments {
             KafkaRelease::named(name).ok_or_else(|| CliError::invalid(unknown))
         };
         match self.release.len() {
-            0 => Ok(vec![latest]),
-            1 | 2 => self.release.iter().map(named).collect(),
+            0..=2 => self.release.iter().map(named).collect(),
             _ => Err(CliError::Usage("--release takes one release, or two to compare")),
         }
     }
@@ -175,6 +184,9 @@ impl Arguments {
             let bytes = read(path).map_err(|source| CliError::File { path: path.clone(), source })?;
             let name = if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() };
             given.settings.read(&name, &bytes).map_err(CliError::invalid)?;
+        }
+        if self.set.is_empty() {
+            return Ok(given);
         }
         let general = |protocol| {
             registry.customize(&Question { base: format!("{protocol}/fixed/{GENERAL}"), ..Question::default() })

@@ -116,6 +116,11 @@ fn list(assessment: &Assessment, is_brief: bool) -> (Vec<List<'_>>, String) {
     let (release, entries) = (assessment.release, &assessment.entries);
     let (findings, fixed): (Vec<_>, Vec<_>) =
         entries.iter().filter(|one| one.applies()).partition(|one| one.finding().is_some());
+    let bugs = findings.iter().copied().filter(|one| one.finding().is_some_and(|one| one.lead().counts_as_bug()));
+    let count = format!(
+        "By root cause, {} of the findings are bugs. The others are related, by design or improvements.\n",
+        actions::causes(bugs).len()
+    );
     let mut lists = vec![List {
         heading: format!("Findings in Kafka {release}, most harmful first"),
         entries: findings,
@@ -129,7 +134,7 @@ fn list(assessment: &Assessment, is_brief: bool) -> (Vec<List<'_>>, String) {
         });
     }
     let without_evidence = entries.iter().filter(|entry| entry.is_unknown());
-    (lists, names("No evidence for this release, so unknown", without_evidence, is_brief))
+    (lists, count + &names("No evidence for this release, so unknown", without_evidence, is_brief))
 }
 
 fn compare<'a>(old: &'a Assessment, new: &'a Assessment, is_brief: bool) -> (Vec<List<'a>>, String) {

@@ -2,7 +2,7 @@
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::added::{
-    self, AllRules, FirstSequence, OutdatedSnapshot, ReferenceRules, SnapshotReplay,
+    self, AllRules, FirstSequence, OutdatedSnapshot, ReferenceRules, RoundAbort, SnapshotReplay,
 };
 use fencepost_fixtures::variants::{
     self, AbortedRule, ClampRule, ClientHorizon, CompactionRules, EmptiedMarker, HorizonRule, LastOfRound, RemovalRule,
@@ -42,11 +42,13 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<ReplicaRul
         EmptiedMarker::KeepsEpoch => EmptyMarker::RestoresEpoch,
     };
     // `first_log` chooses between two logs, and a trace has only one.
-    let added::CompactionRules { first_sequence, snapshot_replay, outdated_snapshot, first_log: _ } = added;
+    let added::CompactionRules { first_sequence, snapshot_replay, outdated_snapshot, round_abort, first_log: _ } =
+        added;
     let added = AddedLogRules {
         new_log_starts_at_zero: first_sequence == FirstSequence::ZeroInNewLog,
         always_replays: snapshot_replay == SnapshotReplay::Always,
         deletes_outdated_snapshots: outdated_snapshot == OutdatedSnapshot::Deleted,
+        always_aborts_round: round_abort == RoundAbort::Always,
         markers: removal(rules.markers),
     };
     let waits_for_replicas = rules.removal == RemovalRule::Replicated;

@@ -2,6 +2,7 @@
 //!
 //! Every input is one step.
 
+use fencepost_fixtures::variants::added::RoundAbort;
 use fencepost_fixtures::variants::{ClampRule, ClientHorizon, HorizonRule};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
@@ -397,7 +398,7 @@ impl Broker {
         let shrinks = self.log.batches_of(self.log.segment_of(to)).any(|batch| batch.next() > to);
         let by_file = [setting.rules.tombstones, setting.rules.markers].contains(&HorizonRule::SegmentMtime);
         // A round reads only inactive segments, so Kafka aborts it only if the truncation reaches one of them.
-        if to < self.log.active() {
+        if to < self.log.active() || added.rules.round_abort == RoundAbort::Always && to < self.log.end {
             self.round = None;
         }
         if !added.bounds.snapshots {

@@ -15,6 +15,8 @@ pub(super) struct Change<'a> {
     /// The partition with the fields that the request sets.
     pub(super) new: Partition,
     pub(super) preferred: bool,
+    /// Each caller must tell Kafka's builder that the feature is on.
+    pub(super) has_elr: bool,
     /// The brokers that are unfenced once the request is handled.
     pub(super) active: Set,
     /// The brokers that may have lost records.
@@ -45,7 +47,17 @@ impl Election {
 impl<'a> Change<'a> {
     pub(super) fn of(setting: &'a Setting, image: &'a Image, old: &'a Partition) -> Self {
         let active = Set::first(setting.bounds.brokers).filter(|broker| !image.broker(broker).fenced);
-        Self { setting, image, old, new: *old, preferred: false, active, unclean: Set::EMPTY, longest_log: None }
+        Self {
+            setting,
+            image,
+            old,
+            new: *old,
+            preferred: false,
+            has_elr: image.elr,
+            active,
+            unclean: Set::EMPTY,
+            longest_log: None,
+        }
     }
 
     /// Lets a broker that this request unfences take part in the election.
@@ -83,7 +95,7 @@ impl<'a> Change<'a> {
     }
 
     fn tracks_elr(&self) -> bool {
-        self.image.elr || fixes::elr_drains(self.setting, self.old)
+        self.has_elr || fixes::elr_drains(self.setting, self.old)
     }
 
     /// `PartitionChangeBuilder#completeReassignmentIfNeeded`.
@@ -104,7 +116,7 @@ impl<'a> Change<'a> {
             return false;
         }
         let (replicas, isr) = (new.replicas.set() - new.removing, new.isr - new.removing);
-        if self.setting.mutant == Mutant::CompletionNeedsAll && !isr.covers(replicas) {
+        if self.setting.has(Mutant::CompletionNeedsAll) && !isr.covers(replicas) {
             return false;
         }
         // Some replica that stays must have the committed records.
@@ -198,7 +210,7 @@ impl<'a> Change<'a> {
 
     /// The ISR, or the ELR once the ISR is empty.
     fn electable(&self) -> Set {
-        if self.setting.mutant == Mutant::ElrNotElected {
+        if self.setting.has(Mutant::ElrNotElected) {
             return self.new.isr;
         }
         if self.new.isr.is_empty() { self.new.elr } else { self.new.isr }

@@ -14,7 +14,7 @@ use crate::engine::keys::{Key, only_existing_brokers, positive, within};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::scenario::Scenarios;
-use crate::protocols::tunable::{Tunable, Variant, mutants};
+use crate::protocols::tunable::{Bugs, Tunable, Variant, mutants};
 
 pub(super) const KAFKA: &str = "kafka-4.4";
 pub(super) const FIXED: &str = "fixed";
@@ -114,6 +114,10 @@ fn planted(list: &mut List) {
     list.case(Mutant::WatermarkBelowMinimum, ("below-minimum", with("down=B,C:writes=1")));
     list.case(Mutant::DeletionAnsweredAtOnce, ("one-deletion", with("deletions=1:stops=1")));
     list.case(Mutant::RejectedProposalKept, ("rejected-proposal", with("down=C:fences=1")));
+    // The traces of dropped-disk-elected already show this one.
+    list.add(Full, "new-disk", with("brokers=3:down=A,B,C:disk_failures=1:replaces_disks=true"))
+        .about("the last leader returns first from an outage, with a new disk")
+        .mutant(FIXED, Mutant::DirectoryClearsElr);
 }
 
 pub(super) fn scenarios() -> List {
@@ -125,7 +129,7 @@ impl Catalogue for Controller {
     fn configurations() -> Vec<Configuration<Self>> {
         scenarios().configurations(|variant, mutant, scenario| {
             let rules = if variant == FIXED { ControllerRules::FIXED } else { ControllerRules::KAFKA };
-            Some(Self::new(Setting { rules, mutant, bounds: scenario.bounds }))
+            Some(Self::new(Setting::new(rules, mutant, scenario.bounds)))
         })
     }
 
@@ -203,6 +207,11 @@ impl Tunable for Controller {
                 .needs(crashes, "crashes"),
             Key::budget("disk_failures", &mut cluster.disk_failures, 4, "Failures of one of a broker's two disks")
                 .fault(Event::DiskFailure, "disk failures"),
+            Key::flag(
+                "replaces_disks",
+                &mut bounds.replaces_disks,
+                "A failed disk is always replaced before a restart",
+            ),
             Key::budget("shrinks", &mut cluster.shrinks, 6, "Proposals to remove lagging followers from the ISR")
                 .fault(Event::Shrink, "ISR shrinks"),
             Key::budget("elections", &mut controller.elections, 6, "Preferred elections that replace a leader")
@@ -255,6 +264,17 @@ impl Tunable for Controller {
     }
 
     fn rebuilt(&self, _: &'static str, rules: ControllerRules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::new(Setting { rules, mutant, bounds })
+        Self::new(Setting::new(rules, mutant, bounds))
+    }
+
+    fn with_bugs(self, bugs: &[Mutant]) -> Self {
+        Self::new(Setting { bugs: Bugs::of(bugs.iter().map(|bug| *bug as u8)), ..self.setting })
+    }
+
+    fn blind_spot(bounds: &Bounds) -> Option<&'static str> {
+        (bounds.cluster.deletions > 0 && bounds.cluster.crashes > 0).then_some(
+            "The controller model assumes that a crash keeps the log start offset, and deleted-stays-deleted depends on that. \
+             Kafka can forget it; the gaps model shows this as crash-forgets-log-start.",
+        )
     }
 }

@@ -95,7 +95,7 @@ fn first_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut
         each(Step::ElectMissing);
     }
     for (id, broker) in down() {
-        registrations(id, broker, each);
+        registrations(setting, id, broker, each);
     }
     let left = quorum.left;
     for (id, broker) in running().filter(|(_, broker)| broker.failed || left.stops > 0) {
@@ -109,7 +109,7 @@ fn first_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut
 }
 
 /// The ways in which a broker that is down can restart.
-fn registrations(id: u8, broker: &Broker, each: &mut dyn FnMut(Step)) {
+fn registrations(setting: &Setting, id: u8, broker: &Broker, each: &mut dyn FnMut(Step)) {
     let working = broker.working_disks();
     // Without the failed disk, every remaining one has its clean shutdown marker.
     let restart = Step::Register { broker: id, clean: broker.process == Process::Stopped, disks: working };
@@ -119,6 +119,9 @@ fn registrations(id: u8, broker: &Broker, each: &mut dyn FnMut(Step)) {
     // A new disk has no marker.
     let last = broker.disks.iter().last().expect("a broker has a disk");
     let replacement = Step::Register { broker: id, clean: false, disks: working | Set::one(last + 1) };
+    if setting.bounds.replaces_disks {
+        return each(replacement);
+    }
     each(restart.min(replacement));
     each(restart.max(replacement));
 }

@@ -74,7 +74,7 @@ static CLAIMS: &[Claim<Controller>] = &[
     Claim {
         id: "C3",
         statement: "no leader serves a record that DeleteRecords has reported as deleted",
-        assumption: KEPT,
+        assumption: "a crash keeps the log start offset, which Kafka does not ensure, and the condition of C1 holds",
         holds: |world, state| claimed(world, state).is_none_or(|all| all.undeleting_leader().is_none()),
         applies: |world, state| {
             let has_new_leader = |all: Cluster<'_>| all.leader().is_some_and(|(_, leader)| leader.leader_epoch > 0);

@@ -5,12 +5,25 @@ use serde::{Deserialize, Serialize};
 
 use super::metadata::Set;
 use crate::engine::keys::ANY;
+use crate::protocols::tunable::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Setting {
     pub(super) rules: ControllerRules,
     pub(super) mutant: Mutant,
+    /// All bugs of a release. `mutant` is the first of them.
+    pub(super) bugs: Bugs,
     pub(super) bounds: Bounds,
+}
+
+impl Setting {
+    pub(super) fn new(rules: ControllerRules, mutant: Mutant, bounds: Bounds) -> Self {
+        Self { rules, mutant, bugs: Bugs::default(), bounds }
+    }
+
+    pub(super) fn has(&self, mutant: Mutant) -> bool {
+        self.mutant == mutant || self.bugs.contains(mutant as u8)
+    }
 }
 
 /// A planted bug. Each comment is also its summary.
@@ -40,6 +53,8 @@ pub(crate) enum Mutant {
     DeletionAnsweredAtOnce,
     /// The leader keeps waiting for a proposal that the controller has rejected as ineligible.
     RejectedProposalKept,
+    /// The controller handles the report of a replica's directory as if ELR were off, which clears the ELR (PR-20716).
+    DirectoryClearsElr,
 }
 
 /// The cluster, its first state and the budgets. `keys` in `configurations.rs` describes the fields.
@@ -56,6 +71,7 @@ pub(crate) struct Bounds {
     pub(super) resizes: bool,
     pub(super) topic_deletion: bool,
     pub(super) lossy: bool,
+    pub(super) replaces_disks: bool,
     pub(super) acked_records_survive: bool,
     pub(super) controller: ControllerBudget,
     pub(super) cluster: ClusterBudget,
@@ -110,6 +126,7 @@ impl Bounds {
             resizes: false,
             topic_deletion: false,
             lossy: false,
+            replaces_disks: false,
             acked_records_survive: false,
             controller: ControllerBudget::default(),
             cluster: ClusterBudget::default(),

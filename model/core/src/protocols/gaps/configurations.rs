@@ -142,7 +142,7 @@ impl Tunable for Gaps {
             },
             Variant {
                 name: FIXED,
-                summary: "The fixed variant: compaction keeps each epoch's start, and a follower discards a log that its leader cannot check.",
+                summary: "The fixed variant, with our proposed rules: compaction keeps each epoch's start, and a follower discards a log that its leader cannot check.",
                 kafka: &[],
                 rules: json!(Rules::FIXED),
             },

@@ -213,7 +213,7 @@ impl Tunable for Tiering {
             },
             Variant {
                 name: FIXED,
-                summary: "The fixed variant: a bootstrap is complete or repeated, and a replica trusts only uploads that exist and continue its log.",
+                summary: "The fixed variant, with our proposed rules: a bootstrap is complete or repeated, and a replica trusts only uploads that exist and continue its log.",
                 kafka: &[],
                 rules: json!(Rules::FIXED),
             },

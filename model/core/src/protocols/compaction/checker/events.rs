@@ -46,8 +46,8 @@ pub enum Event {
     EmptiedMarker,
     /// A log without producers is truncated, so Kafka does not replay it.
     ReplaySkipped,
-    /// A truncation removes an ABORT marker.
-    AbortTruncated,
+    /// A truncation removes a COMMIT or ABORT marker.
+    MarkerTruncated,
     /// The other replica has not fetched the whole log of the one that takes the step.
     Unreplicated,
     /// A log is not eligible for cleaning, and has a tombstone or marker whose retention is over.
@@ -143,7 +143,7 @@ impl Eventful for Compaction {
         let is_reload = self.added.bounds.snapshots && matches!(timer, Timer::Truncate { .. });
         marks.add_if(is_reload && old.log.producers.iter().all(|producer| !producer.exists), Event::ReplaySkipped);
         let mut truncated = old.log.batches.iter().filter(|batch| batch.base >= new.log.end);
-        marks.add_if(truncated.any(|batch| batch.kind() == Kind::Abort), Event::AbortTruncated);
+        marks.add_if(truncated.any(|batch| matches!(batch.kind(), Kind::Abort | Kind::Commit)), Event::MarkerTruncated);
     }
 }
 

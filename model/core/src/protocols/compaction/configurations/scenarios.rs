@@ -326,7 +326,7 @@ pub(super) fn round_events(list: &mut AddedList) {
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds { producers: 1, deletable: 0, rolls: 1, clock: 1, truncations: 1, ..steps };
     list.add(Full, "abort-truncated-during-a-round", (bounds, AddedBounds { snapshots: true, ..during }))
-        .about("a truncation below the high watermark removes an ABORT marker before the round maps its data")
+        .about("a truncation below the high watermark removes a transaction's marker before the round maps its data")
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds { policies: 2, deletes_records: true, ..steps };
     list.add(Full, "policy-and-deletion-during-a-round", (bounds, during))

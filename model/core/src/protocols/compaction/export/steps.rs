@@ -230,7 +230,12 @@ impl<'a> Rendering<'a> {
                     _ => false,
                 };
         let high = Self::path(before, at)?.log.high;
-        if asks && high != self.interpreter.replica(at)?.broker.log.high {
+        let log = &self.interpreter.replica(at)?.broker.log;
+        // A round can move the records of a transaction that a truncation has reopened. Kafka then reads up to an outdated
+        // file position until the high watermark is set again, and the model has no positions.
+        let can_reopen = self.protocol.added.bounds.round_events && self.protocol.setting.bounds.truncations > 0;
+        let may_be_outdated = can_reopen && matches!(operation, Operation::Read(_)) && log.stable() < log.high;
+        if asks && high != log.high || may_be_outdated {
             self.step(at, Operation::HighWatermark(high.into()), None, true)?;
         }
         Ok(())

@@ -62,7 +62,7 @@ impl Exported for Controller {
     }
 
     fn fixed(&self) -> Option<(&'static str, Self)> {
-        Some((FIXED, Self::new(Setting { rules: ControllerRules::FIXED, mutant: Mutant::None, ..self.setting })))
+        Some((FIXED, Self::new(Setting::new(ControllerRules::FIXED, Mutant::None, self.setting.bounds))))
     }
 
     /// A proposal's epochs depend on the rules.
@@ -94,7 +94,7 @@ impl Exported for Controller {
             _ => None,
         });
         let (requests, own): (Vec<_>, _) = (requests.collect(), world.protocol.setting);
-        let correct = |rules| Setting { rules, mutant: Mutant::None, ..own };
+        let correct = |rules| Setting::new(rules, Mutant::None, own.bounds);
         let is_twin = matches!(header.origin, Origin::Twin { .. });
         let setting = if is_twin { correct(ControllerRules::FIXED) } else { own };
         // The reference applies a configuration's changed rules to the variant that its name starts with.

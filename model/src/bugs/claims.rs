@@ -1,8 +1,5 @@
 //! The claims that a setting prevents a bug, or fails to. A claim counts only on the lines where a run has checked it: the
-//! bug's demo (`model/results/demos.json`), or a search of the bug's own configuration (`model/results/claims.json`, from `tests.rs`).
-
-#[cfg(test)]
-mod tests;
+//! bug's demo (`model/results/demos.json`), or a search of the bug's own configuration (`model/results/claims.json`, from `crate::record`).
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -14,16 +11,16 @@ use crate::embedded::Model;
 use crate::settings::Effect;
 
 /// By the bug's name and the claim's key, the lines on which the model confirms it, with spaces between them.
-type Searched = BTreeMap<String, BTreeMap<String, String>>;
+pub(crate) type Searched = BTreeMap<String, BTreeMap<String, String>>;
 
 fn searched() -> &'static Searched {
     static SEARCHED: LazyLock<Searched> = LazyLock::new(|| {
-        serde_json::from_str(include_str!("../../../results/claims.json")).expect("the results are valid")
+        serde_json::from_str(include_str!("../../results/claims.json")).expect("the results are valid")
     });
     &SEARCHED
 }
 
-fn key(condition: &str, effect: Effect) -> String {
+pub(crate) fn key(condition: &str, effect: Effect) -> String {
     format!("{} {condition}", if effect == Effect::RulesOut { "not if" } else { "even if" })
 }
 
@@ -58,13 +55,27 @@ impl Known {
         let name = self.name();
         let by_model = searched().get(&name).and_then(|claims| claims.get(&key(condition, effect)));
         let is_confirmed = |line: &KafkaRelease| {
-            let run = runs(&name).find(|(ran, _)| ran.shares_branch(*line)).map(|(_, run)| run);
-            let by_demo = run.and_then(|run| match effect {
-                Effect::RulesOut => run.ruled_out_by.get(condition).copied(),
-                _ => run.despite.iter().any(|seen| seen == condition).then_some(true),
-            });
+            let by_demo = by_demo(&name, condition, effect, *line);
             by_demo.unwrap_or_else(|| by_model.is_some_and(|all| all.split(' ').any(|one| one == line.minor())))
         };
         lines().into_iter().filter(is_confirmed).collect()
+    }
+
+    /// True if the demo has confirmed the claim on this line.
+    pub(crate) fn cluster_confirms(self, condition: &str, effect: Effect, line: KafkaRelease) -> bool {
+        by_demo(&self.name(), condition, effect, line) == Some(true)
+    }
+
+    /// True if the demo has shown the bug on some release, although this condition was met.
+    pub(crate) fn refutes(self, condition: &str) -> bool {
+        runs(&self.name()).any(|(_, run)| run.ruled_out_by.get(condition) == Some(&false))
+    }
+}
+
+fn by_demo(name: &str, condition: &str, effect: Effect, line: KafkaRelease) -> Option<bool> {
+    let (_, run) = runs(name).find(|(ran, _)| ran.shares_branch(line))?;
+    match effect {
+        Effect::RulesOut => run.ruled_out_by.get(condition).copied(),
+        _ => run.despite.iter().any(|seen| seen == condition).then_some(true),
     }
 }

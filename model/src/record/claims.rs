@@ -1,12 +1,12 @@
-//! Checks each claim on its bug's own configuration. `FENCEPOST_BLESS=1` and `--ignored` write `model/results/claims.json`.
+//! Checks each claim about a setting on its bug's own configuration.
 
 use std::collections::{BTreeMap, HashMap};
 
 use fencepost_fixtures::variants::KafkaRelease;
 use serde_json::Value;
 
-use super::{Searched, key, searched};
-use crate::bugs::presence::model_shows;
+use super::presence::shown;
+use crate::bugs::claims::{Searched, key};
 use crate::bugs::{Known, counterexample, is_modelled, lines};
 use crate::cause::{Case, Lab, repaired};
 use crate::engine::keys::{is_on, text};
@@ -21,7 +21,7 @@ const STATES: u64 = 3_000_000;
 /// How the events start that only a heartbeat of the consumer protocol causes.
 const OF_HEARTBEATS: [&str; 5] = ["Next", "Stable", "Epoch", "Static", "GroupFull"];
 /// The bounds that let a setting change during a run.
-const CHANGES: [(&str, &str); 4] = [
+pub(super) const CHANGES: [(&str, &str); 4] = [
     ("eligible.leader.replicas.version", "switches"),
     ("min.insync.replicas", "settings"),
     ("replication.factor", "resizes"),
@@ -29,7 +29,7 @@ const CHANGES: [(&str, &str); 4] = [
 ];
 
 /// The bounds that stand for a condition in a model.
-fn bounds(protocol: &str, condition: &str) -> Option<&'static str> {
+pub(super) fn bounds(protocol: &str, condition: &str) -> Option<&'static str> {
     Some(match (protocol, condition) {
         // These models acknowledge only committed records.
         ("replication" | "controller", "acks is all")
@@ -82,7 +82,7 @@ fn question_with(case: &Case, condition: &str) -> Option<Question> {
     Some(question)
 }
 
-struct Checker<'a> {
+pub(super) struct Checker<'a> {
     lab: Lab<'a>,
     /// Many releases have the same rules.
     is_clean: HashMap<(String, usize), Option<bool>>,
@@ -90,9 +90,9 @@ struct Checker<'a> {
 
 impl Checker<'_> {
     /// The bug's counterexample in the release, without the release's other mutants.
-    fn case(&self, bug: Known, release: KafkaRelease) -> Option<Case> {
+    pub(super) fn case(&self, bug: Known, release: KafkaRelease) -> Option<Case> {
         match bug {
-            Known::Finding(finding) => model_shows(finding, release, self.lab.registry),
+            Known::Finding(finding) => shown(finding, release, self.lab.registry),
             Known::Fixed(fixed) if fixed.affects(release) && is_modelled(&fixed.protocol, release) => {
                 let (name, property) = counterexample(fixed, Some(release))?;
                 let index = self.lab.registry.resolve(&name).ok()?.find_property(property).ok()?;
@@ -119,7 +119,7 @@ impl Checker<'_> {
         })
     }
 
-    fn confirms(&mut self, bug: Known, case: &Case, condition: &str, effect: Effect) -> bool {
+    pub(super) fn confirms(&mut self, bug: Known, case: &Case, condition: &str, effect: Effect) -> bool {
         let is_own = |lab: &Lab<'_>, other: &Case| {
             let found = lab.cause(other);
             let name =
@@ -177,51 +177,13 @@ impl Checker<'_> {
     }
 }
 
-fn checker(registry: &Registry) -> Checker<'_> {
+pub(super) fn checker(registry: &Registry) -> Checker<'_> {
     let limits = Limits { states: Some(STATES), ..Limits::default() };
     Checker { lab: Lab { limits, ..Lab::quick(registry) }, is_clean: HashMap::new() }
 }
 
-#[test]
-#[ignore = "runs in the regression run"]
-fn the_recorded_claims_are_those_that_the_models_confirm() {
-    let registry = Registry::shipped();
-    let mut checker = checker(&registry);
-    let mut results: Searched = Known::all().map(|bug| (bug.name(), checker.results(bug, &lines()))).collect();
-    results.retain(|_, claims| !claims.is_empty());
-    if std::env::var_os("FENCEPOST_BLESS").is_some() {
-        let text = serde_json::to_string_pretty(&results).expect("JSON") + "\n";
-        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/results/claims.json"), text).expect("written");
-    } else {
-        assert_eq!(*searched(), results, "run this test with FENCEPOST_BLESS=1");
-    }
-}
-
-#[test]
-fn a_search_confirms_a_true_claim_and_no_false_one() {
-    let registry = Registry::shipped();
-    let mut checker = checker(&registry);
-    for (name, condition, effect, is_true) in [
-        ("minimum-raised", "eligible.leader.replicas.version is 0", Effect::RulesOut, true),
-        ("minimum-raised", "unclean.leader.election.enable is false", Effect::None, true),
-        ("minimum-raised", "log.dirs has one entry", Effect::RulesOut, false),
-        ("minimum-raised", "eligible.leader.replicas.version is 0", Effect::None, false),
-        // It follows the switch to that value.
-        ("elr-off-strands-partition", "eligible.leader.replicas.version is 0", Effect::RulesOut, false),
-    ] {
-        let bug = Known::named(name).expect("a finding");
-        let case = checker.case(bug, KafkaRelease::latest()).expect("a counterexample");
-        assert_eq!(checker.confirms(bug, &case, condition, effect), is_true, "{name}: {}", key(condition, effect));
-    }
-}
-
-#[test]
-fn every_claim_of_a_finding_was_checked_on_some_release() {
-    let mut unchecked = Vec::new();
-    for bug in Finding::all().map(Known::Finding) {
-        let claims = bug.claims().into_iter().filter(|(_, effect)| *effect != Effect::MakesRarer);
-        let claims = claims.filter(|(condition, effect)| bug.checked_on(condition, *effect).is_empty());
-        unchecked.extend(claims.map(|(condition, effect)| format!("{}: {}", bug.name(), key(condition, effect))));
-    }
-    assert!(unchecked.is_empty(), "check these claims, or drop them: {unchecked:#?}");
+pub(super) fn results(registry: &Registry) -> Searched {
+    let mut checker = checker(registry);
+    let all = Known::all().map(|bug| (bug.name(), checker.results(bug, &lines())));
+    all.filter(|(_, claims)| !claims.is_empty()).collect()
 }

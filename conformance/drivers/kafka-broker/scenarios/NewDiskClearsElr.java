@@ -1,0 +1,39 @@
+import harness.Cluster;
+import harness.Scenario;
+import harness.Topic;
+import java.util.Map;
+
+/**
+ * On Kafka 4.0 to 4.2, the last leader's report of its new disk clears the ELR, and it is elected with an empty log (PR-20716 in
+ * fixtures/history.yaml). In the control, the last leader keeps its disk.
+ */
+public final class NewDiskClearsElr extends Scenario {
+    @Override
+    protected void run() throws Exception {
+        cluster.start(1, 2, 3, 4);
+        cluster.setFeature(Cluster.ELR, 1);
+        Topic bug = filled("bug", 1, 2);
+        Topic control = filled("control", 4, 2);
+        Topic workaround = filled("workaround", 1, 4);
+        cluster.stop(3, 2, 4, 1);
+        cluster.node(1).replaceDisk("a");
+        cluster.start(4);
+        say("all brokers have shut down cleanly, and broker 4 is back", bug, control, workaround);
+
+        cluster.start(1);
+        bug.awaitDisk(1, "a");
+        say("broker 1 is back with a new disk", bug, control, workaround);
+
+        cluster.start(2, 3);
+        for (Topic topic : new Topic[] {bug, control, workaround}) {
+            topic.await("a full ISR", state -> state.isr().size() == 3);
+        }
+        reportLosses(bug, control, workaround);
+    }
+
+    private Topic filled(String name, int leader, int follower) throws Exception {
+        Topic topic = cluster.createTopic(name, Map.of("min.insync.replicas", 2), leader, follower, 3);
+        topic.write(1000);
+        return topic;
+    }
+}

@@ -1,0 +1,109 @@
+//! Tries to refute each claim of "Impossible if" by a hunt with that setting pinned, beyond the bug's own bounds.
+//!
+//! A violation refutes a claim if the bug's own fix removes it. The bug's `needs` play no part, because they restate the claim.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use super::claims::{CHANGES, bounds, checker};
+use crate::bugs::{Known, lines};
+use crate::cause::{Case, Repair, trigger_of};
+use crate::engine::keys::{is_on, text};
+use crate::engine::limits::Limits;
+use crate::hunt::{Entry, FailOn, Hunt, Options, keys_that_are_off};
+use crate::registry::custom::Question;
+use crate::registry::names::Name;
+use crate::registry::{GENERAL, Registry};
+use crate::settings::Effect;
+
+const EFFORT: Duration = Duration::from_secs(4);
+
+/// The design of `case` under the condition, or `None` if its model has no key for that setting.
+fn pinned(case: &Case, condition: &str) -> Option<String> {
+    let custom = &case.custom;
+    // The hunt chooses the initial state.
+    let pins =
+        bounds(custom.protocol, condition)?.split(':').filter(|pin| !pin.is_empty() && !pin.starts_with("start."));
+    let mut pins: Vec<_> = pins.map(str::to_owned).collect();
+    // The claim is about a setting that keeps its value. `settings::exception` names the commands that bypass it.
+    let changes = CHANGES.iter().filter(|(setting, _)| condition.starts_with(setting)).map(|(_, bound)| *bound);
+    for key in changes.chain((condition == "replication.factor is 1").then_some("reassignments")) {
+        pins.extend(custom.bound(key).map(|value| format!("{key}={}", if value.is_boolean() { "false" } else { "0" })));
+    }
+    // A hunt leaves these events off, but the bug needs them.
+    for key in keys_that_are_off(custom) {
+        let is_free = pins.iter().all(|pin| !pin.starts_with(&format!("{key}=")));
+        pins.extend(
+            custom.bound(&key).filter(|value| is_free && is_on(value)).map(|on| format!("{key}={}", text(&on))),
+        );
+    }
+    pins.insert(0, Name { bounds: GENERAL, ..Name::of(&case.question.base) }.to_string());
+    Some(pins.join(":"))
+}
+
+fn hunt(registry: &Registry, name: &str) -> Vec<Entry> {
+    let options = Options {
+        seed: 0,
+        threads: 1,
+        limits: Limits::default(),
+        effort: Some(EFFORT),
+        replays_stored: true,
+        until: None,
+        fail_on: FailOn::Any,
+    };
+    let hunt = Question::parse(name).and_then(|question| Hunt::new(registry, question, options));
+    let outcome = hunt.unwrap_or_else(|error| panic!("{name}: {error}")).run(name.to_owned(), &mut |_, _| {});
+    assert!(outcome.cut.is_none() && outcome.seconds > 0.0, "the hunt of {name} did not finish");
+    println!("{name}: {} causes", outcome.entries.len());
+    outcome.entries
+}
+
+fn shows(entry: &Entry, bug: Known) -> bool {
+    let named = entry.cause.reported_finding().map(|finding| finding.name);
+    let named = named.or(entry.cause.kafka_bug().map(|bug| bug.id.as_str()));
+    let (fix, has_trigger) = match bug {
+        Known::Finding(finding) => (Repair::of(finding), trigger_of(finding).is_on(&entry.case.events())),
+        Known::Fixed(fixed) => (Repair::of_bug(fixed), false),
+        Known::Limit(..) => (None, false),
+    };
+    // One rule can fix several bugs. Their events tell them apart.
+    let is_fixed_by_it = fix.is_some() && entry.cause.repair() == fix && (entry.cause.is_new() || has_trigger);
+    named == Some(&bug.name()) || is_fixed_by_it
+}
+
+/// Returns the number of claims that a model can express, and the refuted ones with their configurations.
+fn refuted(claims: impl Iterator<Item = (Known, &'static str)>) -> (usize, Vec<String>) {
+    let registry = Registry::shipped();
+    let (checker, mut hunts) = (checker(&registry), HashMap::new());
+    let (mut tried, mut refuted) = (0, Vec::new());
+    for (bug, condition) in claims {
+        let case = lines().into_iter().rev().find_map(|line| checker.case(bug, line));
+        let Some(name) = case.and_then(|case| pinned(&case, condition)) else { continue };
+        let entries = hunts.entry(name).or_insert_with_key(|name| hunt(&registry, name));
+        tried += 1;
+        refuted.extend(entries.iter().find(|entry| shows(entry, bug)).map(|Entry { case, .. }| {
+            format!("{} although {condition}: {} in {}", bug.name(), case.property_id(), case.custom.subject.name())
+        }));
+    }
+    (tried, refuted)
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn no_hunt_finds_a_bug_that_its_settings_rule_out() {
+    let printed = Known::all().flat_map(|bug| {
+        let is_printed =
+            move |&(condition, effect): &_| effect == Effect::RulesOut && !bug.checked_on(condition, effect).is_empty();
+        bug.claims().into_iter().filter(is_printed).map(move |(condition, _)| (bug, condition))
+    });
+    let (tried, refuted) = refuted(printed);
+    println!("{tried} claims");
+    assert!(refuted.is_empty() && tried > 50, "{refuted:#?}");
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn a_hunt_refutes_a_claim_that_holds_in_the_bugs_own_bounds() {
+    let bug = Known::named("epoch-of-an-emptied-marker").expect("a finding");
+    assert_eq!(refuted([(bug, "transaction.version is 1")].into_iter()).1.len(), 1);
+}

@@ -1,0 +1,74 @@
+use fencepost_fixtures::variants::KafkaRelease;
+
+use super::claims::checker;
+use super::presence::shown;
+use crate::bugs::Known;
+use crate::bugs::claims::key;
+use crate::bugs::presence::model_shows;
+use crate::cause::Limit;
+use crate::embedded::MODELS;
+use crate::findings::{FINDINGS, Finding};
+use crate::hunt::stored::{Record, records};
+use crate::registry::Registry;
+use crate::settings::Effect;
+
+#[test]
+fn the_record_has_the_findings_that_the_models_show_in_recent_releases() {
+    let registry = Registry::shipped();
+    for release in [KafkaRelease::latest(), KafkaRelease::named("3.9.1").expect("a release")] {
+        for finding in FINDINGS {
+            let is_shown = shown(finding, release, &registry).is_some();
+            assert_eq!(model_shows(finding, release), is_shown, "{} in {release}; record `presence`", finding.name);
+        }
+    }
+}
+
+#[test]
+fn a_search_confirms_a_true_claim_and_no_false_one() {
+    let registry = Registry::shipped();
+    let mut checker = checker(&registry);
+    for (name, condition, effect, is_true) in [
+        ("minimum-raised", "eligible.leader.replicas.version is 0", Effect::RulesOut, true),
+        ("minimum-raised", "unclean.leader.election.enable is false", Effect::None, true),
+        ("minimum-raised", "log.dirs has one entry", Effect::RulesOut, false),
+        ("minimum-raised", "eligible.leader.replicas.version is 0", Effect::None, false),
+        // It follows the switch to that value.
+        ("elr-off-strands-partition", "eligible.leader.replicas.version is 0", Effect::RulesOut, false),
+    ] {
+        let bug = Known::named(name).expect("a finding");
+        let case = checker.case(bug, KafkaRelease::latest()).expect("a counterexample");
+        assert_eq!(checker.confirms(bug, &case, condition, effect), is_true, "{name}: {}", key(condition, effect));
+    }
+}
+
+#[test]
+fn every_claim_of_a_finding_was_checked_on_some_release() {
+    let mut unchecked = Vec::new();
+    for bug in Finding::all().map(Known::Finding) {
+        let claims = bug.claims().into_iter().filter(|(_, effect)| *effect != Effect::MakesRarer);
+        let claims = claims.filter(|(condition, effect)| bug.checked_on(condition, *effect).is_empty());
+        unchecked.extend(claims.map(|(condition, effect)| format!("{}: {}", bug.name(), key(condition, effect))));
+    }
+    assert!(unchecked.is_empty(), "check these claims, or drop them: {unchecked:#?}");
+}
+
+#[test]
+fn each_stored_path_violates_its_property() {
+    let registry = Registry::shipped();
+    for Record { about, configuration, property, path } in MODELS.iter().flat_map(records) {
+        let subject = registry.resolve(&configuration).expect("a configuration");
+        let id = subject.properties()[subject.find_property(&property).expect("a property")].id;
+        let violated = path.parse().ok().and_then(|path| subject.violated(&path).ok()).unwrap_or_default();
+        assert!(violated.iter().any(|one| one.id == id), "{about} is stale; record `paths`");
+    }
+}
+
+#[test]
+fn each_known_limit_has_a_stored_path() {
+    let mut missing = Vec::new();
+    for model in MODELS {
+        let stored: Vec<_> = records(model).into_iter().map(|record| record.about).collect();
+        missing.extend(Limit::all(model.name()).iter().map(Limit::name).filter(|name| !stored.contains(name)));
+    }
+    assert_eq!(missing, [""; 0]);
+}
