@@ -284,6 +284,7 @@ impl Broker {
     }
 
     fn append(&mut self, setting: &Setting, batch: Batch, trail: &mut Trail) {
+        assert!(batch.base >= self.log.end, "the batches of a log do not overlap");
         self.log.append(&setting.rules, setting.mutant, batch, self.clock, trail);
         if setting.bounds.records_times() {
             self.log.times.resize(self.log.end.into(), self.clock);

@@ -108,6 +108,7 @@ impl Broker {
 
     pub(super) fn finish_round(&mut self, setting: &Setting, trail: &mut Trail) {
         let Some(round) = self.round.take() else { return };
+        assert!(round.cleaned_to >= round.from, "the offset map starts at the first dirty offset");
         let partial = round.cleaned_to < round.bound;
         trail.mark(if partial { Label::CheckpointedPartial } else { Label::Checkpointed });
         self.note_round_end(setting, &round);

@@ -204,6 +204,7 @@ impl Rewrite<'_> {
     /// Removes the records of an aborted batch at once, because no `read_committed` consumer may see them. Keeps the
     /// header if needed.
     fn aborted(&self, batch: Batch, source: &Source<'_>, trail: &mut Trail) -> Option<Batch> {
+        assert!(batch.is_transactional_data(), "only the data of a transaction can be aborted");
         let kept = self.keeps_header(&batch, source, trail);
         trail.mark(if kept { Label::A1Header } else { Label::A1Gone });
         kept.then(|| batch.emptied())
@@ -254,6 +255,7 @@ impl Rewrite<'_> {
             return false;
         }
         let newer = round.map[usize::from(key)];
+        assert!(newer == NONE || newer < round.cleaned_to, "only a record in the mapped range supersedes another");
         if newer != NONE && newer > offset {
             // A newer record replaces this one. A consumer will read that record, so a tombstone need not wait either.
             trail.mark(if tombstone { Label::B3Tombstone } else { Label::B3 });
@@ -294,6 +296,7 @@ impl Rewrite<'_> {
     /// round at t=3                l=v     the horizon has been reached
     /// ```
     fn written(&self, batch: &Batch, mut left: Batch, output: &mut Output, trail: &mut Trail) -> Batch {
+        assert!(!left.is_empty(), "a header without records gets no delete horizon");
         let Pass { setting, round, .. } = self.pass;
         let rules = &setting.rules;
         let all = left.image()[4] == batch.image()[4];
@@ -354,6 +357,7 @@ impl Rewrite<'_> {
         output: &mut Output,
         trail: &mut Trail,
     ) -> Option<Batch> {
+        assert!(batch.producer() != 0, "a marker ends the transaction of a producer");
         let Pass { setting, round, .. } = self.pass;
         let commit = batch.kind() == Kind::Commit;
         let slot = MAX_KEYS + usize::from(!commit);

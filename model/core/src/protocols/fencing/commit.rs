@@ -54,6 +54,7 @@ fn check_partition(
     others: Partitions,
     trail: &mut Trail,
 ) -> Result<(), ()> {
+    assert!(member.exists(), "the commit of an unknown member is decided before its epoch is compared");
     let owned = member.owned().contains(partition);
     // The `no-fencing` variant accepts every epoch.
     if rules.commit_check == CommitCheck::None {
@@ -247,6 +248,8 @@ impl Coordinator {
     }
 
     fn store(&mut self, partitions: Partitions, id: u8) {
+        let is_staged = |partition: u8| self.staged[usize::from(partition)] != 0;
+        assert!(self.newer.iter().all(is_staged), "a commit can be newer only than an open transaction's offset");
         for partition in partitions.iter() {
             let index = usize::from(partition);
             self.committed[index] = id;

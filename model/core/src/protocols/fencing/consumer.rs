@@ -171,6 +171,7 @@ impl Consumer {
     /// Calls `each` for every set of partitions that the consumer can commit: each owned partition alone, or all
     /// together with `wide_commits`. If the bounds allow offset fetches, a partition also needs a position.
     fn committable(&self, setting: &Setting, mut each: impl FnMut(Partitions)) {
+        assert!(self.life == Life::Active && self.epoch > 0, "only a member commits");
         let mut held = if setting.bounds.fetches > 0 { self.owned & self.positions } else { self.owned };
         // Mutant: `CommitsUnowned` commits any partition, even one that the client does not own.
         if setting.mutant == Mutant::CommitsUnowned {

@@ -97,6 +97,8 @@ pub fn reconcile(
 
 /// Returns the member's next state, according to its current one (`CurrentAssignmentBuilder#build`).
 fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inputs, trail: &mut Trail) -> Member {
+    assert!(!member.assigned.meets(member.pending), "a partition is either assigned or pending revocation");
+    assert!(member.pending.is_empty() || member.phase == Phase::Unrevoked, "only UNREVOKED waits for a revocation");
     match member.phase {
         // There is a newer target, so the member starts to move towards it.
         Phase::Stable if member.epoch != inputs.epoch => {
@@ -239,6 +241,7 @@ fn next(
 /// Revokes the partitions of unsubscribed topics, and keeps the member epoch (STRIP in
 /// `docs/protocols/fencing.md` 2.5).
 fn strip(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inputs, trail: &mut Trail) -> Member {
+    assert!(member.phase != Phase::Unreleased, "an UNRELEASED member gets a whole new assignment");
     let moved = member.assigned.minus(inputs.subscribed);
     if moved.is_empty() {
         trail.mark(Label::StripNothing);

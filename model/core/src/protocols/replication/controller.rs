@@ -278,6 +278,8 @@ impl Controller {
             next.last_leader = if leader == NOBODY { before.leader } else { NOBODY };
         }
         next.isr = isr;
+        assert!(leader == NOBODY || isr & bit(leader) != 0, "the leader is in the ISR");
+        assert!(isr & next.elr == 0, "no replica is in both the ISR and the ELR");
         let partition = |image: &Image| (image.leader, image.epoch, image.isr, image.elr, image.recovering);
         if partition(next) != partition(&before) {
             next.partition_epoch = before.partition_epoch + 1;
@@ -286,6 +288,11 @@ impl Controller {
 
     /// Appends `next` to the metadata log, unless nothing changed.
     fn publish(&mut self, setting: &Setting, mut next: Image, ruling: &mut Ruling) {
+        assert!(next.leader == self.now.leader || next.epoch > self.now.epoch, "each leader has its own epoch");
+        assert!(
+            next.isr == self.now.isr || next.partition_epoch > self.now.partition_epoch,
+            "a new ISR fences older proposals"
+        );
         if next == self.now {
             return;
         }

@@ -181,6 +181,7 @@ impl Handler<'_> {
 
     /// Appends fetched records, and then takes the leader's high watermark (`docs/protocols/replication.md` 1.7).
     fn append_fetched(&mut self, records: &Log, high: Offset) {
+        assert!(self.broker.role == Role::Follower, "a leader takes no records from another replica");
         if self.broker.entry.offset != self.broker.log.end {
             self.broker.entry.phase = Phase::Failed;
             return;
@@ -240,6 +241,7 @@ impl Handler<'_> {
     }
 
     fn append_follower(&mut self, offset: Offset, record: Record) {
+        assert!(offset >= self.broker.log.end, "a fetched record overwrites nothing");
         if record.epoch() == UNDEFINED {
             // A record in an old format has no epoch, so the cache would no longer describe the log (KAFKA-7601).
             if !self.broker.epochs.is_empty() {
@@ -256,6 +258,7 @@ impl Handler<'_> {
 
     /// Handles a diverging fetch response by truncating once. The next fetch checks for divergence again.
     fn diverged(&mut self, at: EpochEnd, high: Offset) {
+        assert!(self.broker.role == Role::Follower, "a leader never truncates");
         self.mark(Label::ReplyDiverging);
         if self.has_bug(Mutant::DivergingHighWatermark) {
             // Mutant: this high watermark can cover the follower's diverging records, which are not committed

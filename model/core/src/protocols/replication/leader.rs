@@ -97,6 +97,7 @@ impl Handler<'_> {
     /// Kafka also rejects a fetch below the log start offset (`docs/protocols/replication.md` 3.3), but that offset
     /// never moves here.
     fn divergence(&mut self, offset: Offset, last: Epoch) -> Result<Option<EpochEnd>, Refusal> {
+        assert!(self.broker.leads(), "only the leader's log decides where a follower diverges");
         let end = self.own_epoch_end(last);
         if end.epoch == UNDEFINED || end.end == UNDEFINED {
             // The leader has no epoch at or above the follower's, so it cannot compare the logs.
@@ -230,6 +231,7 @@ impl Handler<'_> {
     /// (`docs/protocols/replication.md` 4.4).
     fn update_follower(&mut self, fetch: ReadFetch) -> Result<(), Refusal> {
         let ReadFetch { from, sent: Sent { offset, .. }, end, broker_epoch, .. } = fetch;
+        assert!(from != self.me, "a leader is not its own follower");
         let place = usize::from(from);
         // A fetch from before the follower's last restart must not count, because the restart may have lost records.
         // The check skips fenced brokers, for which `MetadataCache#getAliveBrokerEpoch` returns no epoch.
@@ -386,6 +388,8 @@ impl Handler<'_> {
     /// Proposes a new ISR. It counts as pending from now on, because the controller can accept it at any time after it
     /// is sent.
     fn propose(&mut self, isr: u8) {
+        assert!(self.broker.pending == 0 && !self.broker.in_flight, "the maximal ISR covers only one proposal");
+        assert!(isr != self.broker.isr, "a proposal changes the ISR");
         self.broker.pending = isr;
         self.broker.in_flight = true;
         self.send_proposal();

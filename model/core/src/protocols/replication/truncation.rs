@@ -67,6 +67,7 @@ impl Handler<'_> {
             return (to, true);
         }
         if own.epoch != reply.epoch {
+            assert!(own.epoch < reply.epoch, "each round asks for an earlier epoch, so the rounds end");
             // The replica lacks the leader's epoch, and the leader lacks all of the replica's later epochs, so those
             // diverge. The logs may also diverge earlier, so the replica must ask about the epoch that remains.
             self.mark(Label::TargetAgain);

@@ -58,6 +58,8 @@ impl Coordinator {
         }
         let slot = self.find_or_create(setting, rules, added, request, trail)?;
         let index = usize::from(slot);
+        assert!(self.members[index].exists(), "an accepted heartbeat has a member");
+        assert!(self.assignment_epoch <= self.group_epoch, "a target is computed for an epoch that the group has had");
         // A change to the assignor's input raises the group epoch, which marks the target assignment as outdated
         // (`docs/protocols/fencing.md` 2.4).
         let subscription = self.members[index].topics;
@@ -201,6 +203,7 @@ impl Coordinator {
     }
 
     fn create(&mut self, slot: u8, instance: u8) {
+        assert!(!self.member(slot).exists(), "a new member must not erase the partitions of another");
         self.members[usize::from(slot)] = Member {
             epoch: 0,
             instance,
@@ -221,6 +224,7 @@ impl Coordinator {
         trail: &mut Trail,
     ) -> Result<(), KafkaError> {
         let member = self.member(request.slot);
+        assert!(member.exists(), "only a member has an epoch to compare");
         let fenced = Err(KafkaError::FencedMemberEpoch);
         let received = request.epoch;
         // Mutant: `RejoinFenced` fences a known member that rejoins, as releases with KAFKA-19233 do.
@@ -268,6 +272,7 @@ impl Coordinator {
     fn replace(&mut self, old: u8, new: u8) {
         let (from, to) = (usize::from(old), usize::from(new));
         let mut member = self.members[from];
+        assert!(member.epoch == AWAY, "only a static member that has left is replaced");
         member.epoch = 0;
         member.previous = 0;
         member.armed = 0;
