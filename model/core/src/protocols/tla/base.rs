@@ -139,7 +139,7 @@ pub fn presumes_leadership(state: &State, replica: Id) -> bool {
 /// `ReplicaIsFollowing`: true if the metadata of `follower` names `leader` as the leader, in any epoch.
 #[must_use]
 pub fn is_following(state: &State, follower: Id, leader: Id) -> bool {
-    state.replica(follower).leader() == Some(leader)
+    state.replica(follower).follows(leader)
 }
 
 /// `ReplicaLog!HasOffset`: true if the replica has a record at `offset`.
@@ -159,8 +159,7 @@ pub(super) fn incremented(state: &State, leader: Id) -> State {
 pub(super) fn become_leader(state: &State, epoch: u8) -> Option<State> {
     let request = state.request(epoch)?;
     let leader = request.leader?;
-    (Some(epoch) > state.replica(leader).epoch())
-        .then(|| state.with_replica(leader, state.replica(leader).believing(request)))
+    state.replica(leader).is_before(epoch).then(|| state.with_replica(leader, state.replica(leader).believing(request)))
 }
 
 /// `QuorumUpdateLeaderAndIsr`: the leader changes its own ISR and the quorum's atomically.
@@ -207,7 +206,7 @@ pub(super) fn leader_expand_isr(state: &State, leader: Id, follower: Id) -> Opti
 pub(super) fn followed(state: &State, epoch: u8, replica: Id) -> Option<(Request, Id)> {
     let request = state.request(epoch)?;
     let leader = request.leader.filter(|leader| *leader != replica)?;
-    (Some(epoch) > state.replica(replica).epoch()).then_some((request, leader))
+    state.replica(replica).is_before(epoch).then_some((request, leader))
 }
 
 /// `BecomeFollowerAndTruncateTo`: applies a request that [`followed`] returned, and truncates the log to `truncation`.

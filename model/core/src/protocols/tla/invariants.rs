@@ -10,7 +10,7 @@
 
 use super::base::presumes_leadership;
 use super::module::Tla;
-use super::state::{Id, Ids, ROOM, Record, Request, State};
+use super::state::{Id, Ids, ROOM, Request, State};
 use super::variants::Replication;
 use crate::engine::protocol::Claim;
 use crate::engine::world::{World, WorldState};
@@ -66,58 +66,47 @@ fn leads_in_isr(state: &State) -> Option<bool> {
     state.quorum_leader().map(|leader| state.quorum_isr().contains(leader))
 }
 
-/// Returns the replicas that consider themselves the leader, including stale leaders.
-fn leaders((world, state): At<'_>) -> impl Iterator<Item = Id> + '_ {
-    let replicas = world.protocol.module().constants.all();
-    replicas.iter().filter(|id| presumes_leadership(&state.actors, *id))
+/// Returns the replicas that consider themselves the leader, including stale leaders, and have a record below their high watermark.
+fn exposing((world, state): At<'_>) -> impl Iterator<Item = Id> {
+    let leaders = world.protocol.module().constants.all().filter(|id| presumes_leadership(&state.actors, id));
+    leaders.filter(|id| state.actors.replica(id).high_watermark() > 0).iter()
 }
 
 fn some_exposes(at: At<'_>) -> bool {
-    leaders(at).any(|leader| at.1.actors.replica(leader).high_watermark() > 0)
+    exposing(at).next().is_some()
 }
 
 /// Returns true if, for each leader, every replica that `isr` returns has the same records below that leader's high
 /// watermark.
 fn exposed_is_on(at: At<'_>, isr: impl Fn(&State, Id) -> Ids) -> bool {
     let state = &at.1.actors;
-    leaders(at).all(|leader| {
+    exposing(at).all(|leader| {
         let log = state.replica(leader);
-        let lacks = |member| !log.shares_records(state.replica(member), log.high_watermark());
-        none(|id| isr(state, leader).contains(Id(id)) & lacks(Id(id)))
+        isr(state, leader).iter().all(|member| log.shares_records(state.replica(member), log.high_watermark()))
     })
 }
 
-/// True if `test` is false for every replica, offset or epoch that a state has room for. It always asks them all, because a loop
-/// whose length depends on the state is slower.
-#[inline]
-fn none(test: impl Fn(u8) -> bool) -> bool {
-    !(0..ROOM).fold(false, |found, index| found | test(index))
-}
-
-#[expect(clippy::needless_bitwise_bool, reason = "a branch on the state is slower")]
 fn type_ok((world, state): At<'_>) -> bool {
     let constants = world.protocol.module().constants;
     let state = &state.actors;
     let known = |ids: Ids| ids.union(constants.all()) == constants.all();
+    let leader_ok = |leader: Option<Id>| leader.map_or(0, |id| id.0 + 1) <= constants.replicas;
     let replica_ok = |id: Id| {
         let replica = state.replica(id);
-        let is_wrong =
-            |record: Record| (record.id >= constants.max_records) | (record.epoch > constants.max_leader_epoch);
         replica.is_clean()
             && replica.end() <= constants.log_size
-            && none(|offset| replica.record(offset).is_some_and(is_wrong))
+            && replica.has_records_below(constants.max_records, constants.max_leader_epoch + 1)
             && replica.high_watermark() <= constants.log_size
-            && replica.epoch().is_none_or(|epoch| epoch <= constants.max_leader_epoch)
-            && replica.leader().is_none_or(|leader| constants.all().contains(leader))
+            && replica.is_before(constants.max_leader_epoch + 1)
+            && leader_ok(replica.leader())
             && known(replica.isr())
     };
-    let request_ok =
-        |request: Request| known(request.isr) && request.leader.is_none_or(|leader| constants.all().contains(leader));
+    let request_ok = |request: Request| known(request.isr) && leader_ok(request.leader);
     state.next_epoch <= constants.max_leader_epoch + 1
         && state.next_record <= constants.max_records
         && constants.all().iter().all(replica_ok)
         && state.quorum_epoch().is_none_or(|epoch| epoch <= constants.max_leader_epoch)
-        && state.quorum_leader().is_none_or(|leader| constants.all().contains(leader))
+        && leader_ok(state.quorum_leader())
         && known(state.quorum_isr())
-        && none(|epoch| state.request(epoch).is_some_and(|request| !request_ok(request)))
+        && (0..ROOM).all(|epoch| state.request(epoch).is_none_or(request_ok))
 }

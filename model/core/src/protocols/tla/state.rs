@@ -49,6 +49,11 @@ impl Ids {
     pub const fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
+    /// Returns the members that pass `test`, without a branch.
+    #[inline]
+    pub(super) fn filter(self, test: impl Fn(Id) -> bool) -> Self {
+        Self(self.0 & (0..ROOM).fold(0, |set, id| set | u8::from(test(Id(id))) << id))
+    }
     /// Iterates over the replicas in ascending order.
     pub fn iter(self) -> impl Iterator<Item = Id> {
         let mut left = self.0;
@@ -156,6 +161,14 @@ impl Replica {
     pub const fn epoch(self) -> Option<u8> {
         some(get(self.0, Self::EPOCH))
     }
+    /// Returns true if the replica has applied no request of this epoch or a later one.
+    pub(super) const fn is_before(self, epoch: u8) -> bool {
+        get(self.0, Self::EPOCH) <= epoch
+    }
+    /// Returns true if the replica's metadata names this leader.
+    pub(super) const fn follows(self, leader: Id) -> bool {
+        get(self.0, Self::LEADER) as u16 == leader.0 as u16 + 1
+    }
     /// Returns the leader according to the replica's metadata, which may be stale.
     #[must_use]
     pub fn leader(self) -> Option<Id> {
@@ -183,6 +196,13 @@ impl Replica {
     pub(super) const fn shares_records(self, other: Self, length: u8) -> bool {
         let records = (1 << (4 * length as u32)) - 1;
         (self.end() >= length) & (other.end() >= length) & ((self.0 ^ other.0) & records == 0)
+    }
+    /// Returns true if all record ids are below `ids` and all epochs below `epochs`.
+    pub(super) const fn has_records_below(self, ids: u8, epochs: u8) -> bool {
+        // In each record's four bits, a sum reaches the third bit if the value is too large.
+        let ids = (self.0 >> 2 & 0x3333) + 0x1111 * ROOM.saturating_sub(ids) as u32;
+        let epochs = (self.0 & 0x3333) + 0x1111 * ROOM.saturating_sub(epochs) as u32;
+        (ids | epochs) & 0x4444 & ((1 << (4 * self.end() as u32)) - 1) == 0
     }
     /// Returns true if the log fits its field and all bits beyond its end are zero.
     #[must_use]
@@ -234,6 +254,7 @@ pub struct State {
 }
 
 impl Hash for State {
+    #[inline]
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let [first, second, third, fourth] = self.replicas.map(|replica| u64::from(replica.0));
         hasher.write_u64(first | second << 32);
@@ -265,7 +286,12 @@ impl State {
     /// Returns the state with one replica replaced.
     #[must_use]
     pub const fn with_replica(mut self, id: Id, replica: Replica) -> Self {
-        self.replicas[(id.0 % ROOM) as usize] = replica;
+        // A store at a computed index would stall the copy that follows it.
+        let mut at = 0;
+        while at < ROOM {
+            self.replicas[at as usize] = if at == id.0 % ROOM { replica } else { self.replicas[at as usize] };
+            at += 1;
+        }
         self
     }
     /// Returns the true leader, which the quorum stores.

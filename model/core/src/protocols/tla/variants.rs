@@ -11,7 +11,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::base::{self, Constants, Shrink, become_follower, followed, has, is_following, presumes_leadership};
-use super::state::{Id, State};
+use super::state::{Id, Ids, State};
 
 /// A version of the replication protocol. Each has its own TLA+ module.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -152,26 +152,44 @@ pub struct Replication {
 impl Replication {
     /// `Next`: calls `each` for every enabled disjunct and every value of its quantified variables, with the next state.
     pub(super) fn disjuncts(self, state: &State, each: &mut impl FnMut(Step, State)) {
+        // The conditions here only save time: they skip steps whose own guards are false.
         let all = self.constants.all();
-        for id in all.iter() {
-            self.offer(state, Step::ControllerElectLeader(id), each);
-            self.offer(state, Step::ControllerShrinkIsr(id), each);
+        let has_epochs_left = state.next_epoch <= self.constants.max_leader_epoch;
+        let leaders = all.filter(|id| presumes_leadership(state, id));
+        for id in if has_epochs_left { all } else { leaders }.iter() {
+            if has_epochs_left {
+                self.offer(state, Step::ControllerElectLeader(id), each);
+                self.offer(state, Step::ControllerShrinkIsr(id), each);
+            }
             self.offer(state, Step::LeaderWrite(id), each);
             self.offer(state, Step::LeaderIncHighWatermark(id), each);
         }
+        let is_fenced = self.variant == Variant::Kip320 && self.mutation != Mutation::UnfencedTruncation;
         for epoch in 0..state.next_epoch {
+            let behind = all.filter(|id| state.replica(id).is_before(epoch));
+            if behind == Ids::EMPTY {
+                continue;
+            }
             self.offer(state, Step::BecomeLeader(epoch), each);
-            for replica in all.iter() {
+            let Some(leader) = state.request(epoch).and_then(|request| request.leader) else { continue };
+            if is_fenced && state.replica(leader).epoch() != Some(epoch) {
+                continue;
+            }
+            for replica in behind.without(leader).iter() {
                 self.offer(state, Step::BecomeFollower(epoch, replica, Disjunct::Empty), each);
                 self.offer(state, Step::BecomeFollower(epoch, replica, Disjunct::Search), each);
             }
         }
         // The remaining actions all involve a replica that considers itself the leader.
-        for leader in all.iter().filter(|leader| presumes_leadership(state, *leader)) {
-            for follower in all.iter() {
-                self.offer(state, Step::LeaderExpandIsr(leader, follower), each);
-                for reason in [Reason::NotCaughtUp, Reason::NotFollowing, Reason::Behind] {
-                    self.offer(state, Step::LeaderShrinkIsr(leader, follower, reason), each);
+        for leader in leaders.iter() {
+            let is_current = state.replica(leader).epoch() == state.quorum_epoch();
+            let concerned = if is_current { all } else { all.filter(|id| is_following(state, id, leader)) };
+            for follower in concerned.without(leader).iter() {
+                if is_current {
+                    self.offer(state, Step::LeaderExpandIsr(leader, follower), each);
+                    for reason in [Reason::NotCaughtUp, Reason::NotFollowing, Reason::Behind] {
+                        self.offer(state, Step::LeaderShrinkIsr(leader, follower, reason), each);
+                    }
                 }
                 self.offer(state, Step::FollowerReplicate(leader, follower), each);
                 self.offer(state, Step::FollowerTruncate(leader, follower), each);
