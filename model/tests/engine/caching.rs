@@ -1,8 +1,10 @@
 //! Tests that fencepost's cached search agrees with Stateright's, and that `audit` catches a wrong `Reads`
 //! implementation.
 
+use fencepost_model::engine::protocol::Catalogue;
 use fencepost_model::engine::survey::{Hints, Reads, Scope, StateSpace};
 use fencepost_model::engine::world::{Action, ActionOf, Envelope};
+use fencepost_model::protocols::fencing::Fencing;
 use serde_json::Value;
 
 use crate::program::Folder;
@@ -79,6 +81,12 @@ fn the_audit_catches_each_kind_of_wrong_declaration() {
         let found = audit(StateSpace::cached, hidden);
         assert!(found.as_ref().is_err_and(|difference| difference.contains(expected)), "{hidden:?}: {found:?}");
     }
+}
+
+#[test]
+fn a_large_state_with_messages_in_flight_is_rebuilt_from_its_path() {
+    let found = Fencing::configurations().into_iter().find(|one| one.name == "fencing/kafka-4.4/two-commits");
+    assert_eq!(StateSpace::uncached(&found.expect("it is built in").protocol).audit(1000), Ok(1000));
 }
 
 #[test]

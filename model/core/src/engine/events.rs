@@ -162,6 +162,15 @@ impl<P: Protocol> Events<P> {
         self.add_bits(self.of_step(model, before, action, after));
     }
 
+    /// Records the events of a step that [`Protocol::handle_in_place`] has taken.
+    #[inline]
+    pub(crate) fn mark(&self, mark: impl FnOnce(&mut Marks<P::Event>))
+    where
+        P: Eventful,
+    {
+        self.add_bits(Marks::collect(mark));
+    }
+
     /// The events of one step, one bit each.
     #[inline]
     #[doc(hidden)]

@@ -6,6 +6,7 @@ pub mod actors;
 #[doc(hidden)]
 pub mod comparison;
 pub mod condition;
+pub(crate) mod copying;
 pub mod distributed;
 #[doc(hidden)]
 pub mod effort;

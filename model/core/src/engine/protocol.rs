@@ -104,6 +104,19 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
         let _ = (state, next);
         false
     }
+    /// A shortcut that copies no actor's state: runs the action's handler on `after`, and records the step's events. `after`
+    /// starts as `before` without the delivered message. Returns false if the model has no such shortcut.
+    #[doc(hidden)]
+    fn handle_in_place(&self, before: &Self::Actors, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
+        let _ = (before, action, after);
+        false
+    }
+    /// True only if an earlier action of this state has the same successor and events, so that a search can skip this one.
+    #[doc(hidden)]
+    fn repeats_earlier_action(&self, actors: &Self::Actors, action: &ActionOf<Self>) -> bool {
+        let _ = (actors, action);
+        false
+    }
     /// Converts the actions of a path in another model of the same protocol. They come as a `Vec`.
     #[doc(hidden)]
     fn adopted(actions: &dyn Any) -> Option<Vec<ActionOf<Self>>> {

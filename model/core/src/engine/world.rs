@@ -28,6 +28,7 @@ use stateright::actor::{Actor, Command, Id, Out};
 use stateright::{Model, Path, Property};
 
 use crate::engine::condition::observation;
+use crate::engine::copying::overwrite;
 use crate::engine::protocol::{Claim, Protocol};
 
 /// Stateright's id for the actor with this index.
@@ -72,6 +73,13 @@ pub struct WorldState<P: Protocol> {
 impl<P: Protocol> Clone for WorldState<P> {
     fn clone(&self) -> Self {
         Self { actors: self.actors.clone(), network: Network::from_slice(&self.network), violated: self.violated }
+    }
+
+    #[inline]
+    fn clone_from(&mut self, source: &Self) {
+        self.actors.clone_from(&source.actors);
+        overwrite(&mut self.network, &source.network);
+        self.violated = source.violated;
     }
 }
 
@@ -199,20 +207,42 @@ impl<P: Protocol> World<P> {
         if !next.consume(&action) {
             return None;
         }
-        if !matches!(action, Action::Drop(_)) {
-            let local = self.protocol.actor_state(&state.actors, action.actor());
-            let new = self.handle(&local, &action, |envelope| next.send(envelope));
-            if happens {
-                self.record(&local, &action, &new);
-            }
-            if let Cow::Owned(changed) = new {
-                self.protocol.set_actor_state(&mut next.actors, action.actor(), changed);
-            }
-        }
-        if self.marks {
-            next.violated |= self.protocol.step_violations(state, &action, &next);
-        }
+        self.run_actor(state, &action, &mut next, happens);
+        self.mark(state, &action, &mut next);
         Some(next)
+    }
+
+    /// Like [`Model::next_state`] for one of the state's actions, but overwrites `next` and reuses its memory.
+    #[inline]
+    pub(crate) fn step_into(&self, state: &WorldState<P>, action: &ActionOf<P>, next: &mut WorldState<P>) {
+        next.clone_from(state);
+        assert!(next.consume(action), "a listed action can be taken");
+        if !self.protocol.handle_in_place(&state.actors, action, next) {
+            self.run_actor(state, action, next, true);
+        }
+        self.mark(state, action, next);
+    }
+
+    #[inline]
+    fn run_actor(&self, state: &WorldState<P>, action: &ActionOf<P>, next: &mut WorldState<P>, happens: bool) {
+        if matches!(action, Action::Drop(_)) {
+            return;
+        }
+        let local = self.protocol.actor_state(&state.actors, action.actor());
+        let new = self.handle(&local, action, |envelope| next.send(envelope));
+        if happens {
+            self.record(&local, action, &new);
+        }
+        if let Cow::Owned(changed) = new {
+            self.protocol.set_actor_state(&mut next.actors, action.actor(), changed);
+        }
+    }
+
+    #[inline]
+    fn mark(&self, state: &WorldState<P>, action: &ActionOf<P>, next: &mut WorldState<P>) {
+        if self.marks {
+            next.violated |= self.protocol.step_violations(state, action, next);
+        }
     }
 
     /// Runs the handler for a reachable step, and records the step's events. The handler sees only its actor's state and
@@ -275,7 +305,12 @@ impl<P: Protocol> WorldState<P> {
     /// Takes the action's message, if it has one, out of the network. Returns false if that message is not in flight.
     pub(crate) fn consume(&mut self, action: &ActionOf<P>) -> bool {
         let (Action::Deliver(envelope) | Action::Drop(envelope)) = action else { return true };
-        self.network.binary_search(envelope).map(|at| self.network.remove(at)).is_ok()
+        self.place_of(envelope).map(|at| self.network.remove(at)).is_some()
+    }
+
+    /// Few messages are in flight, and testing for equality is cheaper than ordering them.
+    pub(crate) fn place_of(&self, envelope: &Envelope<P::Msg>) -> Option<usize> {
+        self.network.iter().position(|other| other == envelope)
     }
 }
 

@@ -20,6 +20,8 @@ mod exporter;
 pub mod fencing;
 pub(crate) mod gaps;
 mod goal_list;
+mod label_set;
+mod one_actor;
 mod rendering;
 pub mod replication;
 mod scenario;

@@ -54,9 +54,9 @@ pub(super) const SHIPPED: &[Shipped] = &[
     shipped!("tla-parity", Tla<tla::variants::Replication>, StateSpace::single),
     shipped!("tla-parity-async-isr", Tla<AsyncIsr>, StateSpace::single),
     shipped!("classic", Classic, StateSpace::cached),
-    shipped!("gaps", Gaps, StateSpace::single),
+    shipped!("gaps", Gaps, StateSpace::replayed),
     shipped!("controller", Controller, StateSpace::reducible),
-    shipped!("tiering", Tiering, StateSpace::single),
+    shipped!("tiering", Tiering, StateSpace::replayed),
 ];
 
 // Inlining `all` would compile every search again in the calling crate, which is not optimised.

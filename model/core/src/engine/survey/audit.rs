@@ -46,6 +46,9 @@ pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usiz
             let (expected_labels, print) = (protocol.labels(&state, &action, &after), fingerprint(&after));
             let (successor, number) = (new.len(), narrow(found.len()));
             let target = *found.entry(print).or_insert(number);
+            if protocol.repeats_earlier_action(&state.actors, &action) && !targets.contains(&target) {
+                return differs("reason to skip");
+            }
             targets.push(target);
             if successor == next.nodes.len() || next.step_of(successor) != position {
                 if target == number || !labels.sets.contains(&expected_labels) {

@@ -7,9 +7,12 @@
 //! |---|---|
 //! | `pass` | the search, in batches that several threads can share |
 //! | `visited`, `tree` | the set of state keys, and the path to each state |
+//! | `hasher` | the fingerprints |
 //! | `space` | what the search needs from a representation of states |
-//! | `uncached` | whole states, for any protocol |
-//! | `single` | the state of the only actor |
+//! | `uncached` | small states, whole |
+//! | `encoded` | states in a model's own encoding |
+//! | `replayed` | large states, as an ancestor and the steps from it |
+//! | `single` | the state of the only actor, if it is a few words |
 //! | `cached` | interned local states and cached handlers, for a protocol that implements [`Reads`] |
 //! | `reduced` | one state for all those with the same future, for a protocol that implements `Reducible` |
 //! | `scout` | random walks beside a large search |
@@ -19,8 +22,11 @@
 
 mod audit;
 mod cached;
+mod encoded;
+mod hasher;
 mod pass;
 mod reduced;
+mod replayed;
 mod rest;
 mod scout;
 mod single;
@@ -46,19 +52,35 @@ pub use tree::ones;
 
 pub use super::symbolic::Hints;
 pub(crate) use super::symbolic::Lean;
-pub(crate) use reduced::{Reducible, hash_of_bytes};
+pub(crate) use encoded::{Encodable, Reader, Writer};
+pub(crate) use hasher::Collector;
+pub(crate) use reduced::Reducible;
 
 use super::limits::{Cut, Limits, Observer, Progress, Silent};
 use super::path::Indices;
 use super::protocol::{Exported, Protocol};
 use super::runs::{Cost, Counted, Shortest};
 use super::symbolic::{Findings, Symbolic};
-use super::world::World;
+use super::world::{World, WorldState};
+use reduced::Reduction;
+use replayed::Replayed;
 use scout::{Scout, Walker};
 use space::{Space, StepAt};
 
 /// With a budget of `any`, the full search never ends. `audit` then compares this many states, unless the user sets a number.
 const UNLIMITED_AUDIT_STATES: usize = 100_000;
+
+/// A small state is always queued whole.
+const fn is_small<P: Protocol>() -> bool {
+    !std::mem::needs_drop::<P::Actors>() && size_of::<WorldState<P>>() <= 128
+}
+
+/// Larger states are queued whole until they fill this much, if a step is about as cheap as a copy.
+const SHORT_QUEUE_BYTES: usize = 1 << 20;
+/// The same for steps of a higher or unknown cost.
+const LONG_QUEUE_BYTES: usize = 16 << 20;
+
+const ONE_ACTOR: &str = "it has only one actor";
 
 /// The reachable states of a configuration, in the representation that the search uses.
 #[non_exhaustive]
@@ -80,7 +102,7 @@ trait Searchable {
 
 impl<S: Space> Searchable for S {
     fn search(&self, request: &Request<'_>, survey: &mut Survey) {
-        pass::run(self.initial(), S::HAS_BUDGETS, &|| Box::new(self.expander()), request, survey);
+        pass::run(self.initial(), self.has_budgets(), &|| Box::new(self.expander()), request, survey);
         survey.ignored = self.world().control.ignored.get().cloned();
     }
 
@@ -94,10 +116,24 @@ impl StateSpace {
         Self { explicit, symbolic, reduced: None, is_unlimited: false, walker: None }
     }
 
-    /// Whole states, identified by 64-bit fingerprints. Every handler runs at every step.
+    /// States are identified by 64-bit fingerprints, and every handler runs at every step.
     pub fn uncached<P: Protocol>(protocol: &P) -> Self {
-        let explicit = Box::new(uncached::Uncached(World::new(protocol.clone())));
+        let explicit: Box<dyn Searchable> = if const { is_small::<P>() } {
+            Box::new(uncached::Uncached(World::new(protocol.clone())))
+        } else {
+            Box::new(Replayed::new(protocol, None, LONG_QUEUE_BYTES))
+        };
         Self::new(explicit, Err("its protocol does not implement `Reads`"))
+    }
+
+    /// For one actor with a large state and cheap steps.
+    pub(crate) fn replayed<P: Protocol>(protocol: &P) -> Self {
+        Self::new(Box::new(Replayed::new(protocol, None, SHORT_QUEUE_BYTES)), Err(ONE_ACTOR))
+    }
+
+    /// For one actor whose steps cost more than decoding its state.
+    pub(crate) fn encoded<P: Encodable>(protocol: &P) -> Self {
+        Self::new(Box::new(encoded::Encoded(World::new(protocol.clone()))), Err(ONE_ACTOR))
     }
 
     /// Interned local states with exact keys. Handlers and properties are cached as far as [`Reads`] allows.
@@ -108,14 +144,14 @@ impl StateSpace {
         Self::new(Box::new(cached::Tables::new(World::new(protocol.clone()))), Symbolic::new(protocol))
     }
 
-    /// Like [`Self::uncached`], with the symbolic search and a lean explicit one. It suits actors whose states rarely repeat.
+    /// Like [`Self::replayed`], with the symbolic search and a lean explicit one. It suits actors whose states rarely repeat.
     pub(crate) fn reducible<P: Reads + Reducible>(protocol: &P) -> Self {
-        let reduced = Some(Box::new(reduced::Lean(World::new(protocol.clone()))) as _);
+        let reduced = Some(Box::new(Replayed::new(protocol, Some(Reduction::new()), LONG_QUEUE_BYTES)) as _);
         Self {
             reduced,
             is_unlimited: protocol.is_unlimited(),
             symbolic: Symbolic::new(protocol),
-            ..Self::uncached(protocol)
+            ..Self::replayed(protocol)
         }
     }
 
@@ -124,10 +160,10 @@ impl StateSpace {
         Self { walker: Some(Box::new(World::new(protocol.clone()))), ..self }
     }
 
-    /// For a configuration with one actor, no messages and no step violations.
-    pub(crate) fn single<P: Protocol<ActorState: Send>>(protocol: &P) -> Self {
+    /// For a configuration with one actor, no messages and no step violations, which lists its own successors.
+    pub(crate) fn single<P: Protocol<ActorState: Copy + Send>>(protocol: &P) -> Self {
         assert_eq!(protocol.actors().len(), 1, "the configuration has one actor");
-        Self::new(Box::new(single::Single(World::new(protocol.clone()))), Err("it has only one actor"))
+        Self::new(Box::new(single::Single(World::new(protocol.clone()))), Err(ONE_ACTOR))
     }
 
     /// Compares the successors, labels and property results of the first `states` states with the uncached ones, and

@@ -12,7 +12,7 @@ use std::collections::VecDeque;
 use std::sync::Mutex;
 use std::sync::atomic::Ordering;
 
-use super::space::{Expand, Facts, Key, LabelSets, StepAt, Successors, narrow};
+use super::space::{Expand, Facts, Key, LabelSets, Recent, StepAt, Successors, narrow};
 use super::tree::{Branches, ones};
 use super::visited::{Mixed, SHARDS, Shard};
 use super::{Request, Survey};
@@ -23,6 +23,8 @@ use crate::engine::limits::{Cut, Progress};
 const TASK_STATES: usize = 256;
 /// Tasks per thread in a shared batch: enough to pay for starting the threads.
 const THREAD_TASKS: usize = 32;
+/// Keys whose buckets are loaded together: few enough to stay in the processor's first cache.
+const LOADED_KEYS: usize = 128;
 /// States between two checks of the memory.
 const WATCH_STATES: u32 = 16_384;
 /// States have 32-bit numbers. This leaves room for the last batch.
@@ -38,6 +40,7 @@ struct Worker<'a, N> {
     /// The property violations and preconditions that this thread has not yet found in any state.
     open: Facts,
     labels: LabelSets,
+    recent: Option<Recent>,
     /// The number of distinct sets of coverage labels whose first step this thread has recorded.
     labels_placed: u32,
     new_facts: Vec<(u32, Facts)>,
@@ -86,6 +89,7 @@ pub(super) fn run<'a, N: Clone + Send>(
         workers.resize_with(workers.len().max(threads), || Worker::new(new_expander(), request.properties));
         for worker in &mut workers {
             worker.labels.wanted = survey.tree.states() < request.label_states;
+            worker.expander.note_queue(survey.tree.states() - expanded as usize);
         }
         let batch = take_batch(&mut level, &mut tasks, &mut expanded, threads);
         let generated = process(batch, &mut workers[..threads], &mut shards);
@@ -163,14 +167,30 @@ fn process<N: Clone + Send>(batch: &mut [Task<N>], workers: &mut [Worker<'_, N>]
     generated
 }
 
+/// Unlike `Vec::retain`, this does not branch on a result that the CPU cannot predict.
+fn drop_recent(keys: &mut Vec<(Mixed, u32)>, recent: &mut Recent) {
+    let (all, mut kept) = (keys.as_mut_slice(), 0);
+    for at in 0..all.len() {
+        let (key, position) = all[at];
+        all[kept] = (key, position);
+        kept += usize::from(!key.narrow().is_some_and(|hash| recent.repeats(hash)));
+    }
+    keys.truncate(kept);
+}
+
 fn retain_new(keys: &mut Vec<(Mixed, u32)>, shards: &mut [Shard], first_shard: usize) {
-    // These loads are independent, so their cache misses overlap.
-    std::hint::black_box(keys.iter().fold(0, |sum, (key, _)| sum ^ shards[key.shard() - first_shard].load(*key)));
     let mut kept = 0;
-    for at in 0..keys.len() {
-        let (key, _) = keys[at];
-        keys[kept] = keys[at];
-        kept += usize::from(shards[key.shard() - first_shard].insert(key));
+    for start in (0..keys.len()).step_by(LOADED_KEYS) {
+        let end = keys.len().min(start + LOADED_KEYS);
+        // These loads are independent, so their cache misses overlap.
+        std::hint::black_box(
+            keys[start..end].iter().fold(0, |sum, (key, _)| sum ^ shards[key.shard() - first_shard].load(*key)),
+        );
+        for at in start..end {
+            let (key, _) = keys[at];
+            keys[kept] = keys[at];
+            kept += usize::from(shards[key.shard() - first_shard].insert(key));
+        }
     }
     keys.truncate(kept);
 }
@@ -200,6 +220,7 @@ fn run_together(mut jobs: Vec<Job<'_>>) {
 impl<'a, N> Worker<'a, N> {
     fn new(expander: Box<dyn Expand<N> + 'a>, properties: u64) -> Self {
         Self {
+            recent: (!expander.omits_duplicates()).then(Recent::new),
             expander,
             open: Facts { failed: properties, applied: properties },
             labels: LabelSets::default(),
@@ -236,8 +257,14 @@ impl<'a, N> Worker<'a, N> {
         }
         task.next.labels.clear();
         task.lanes.resize_with(lane_of[SHARDS - 1] + 1, Vec::new);
-        for (position, key) in (0..).zip(task.next.keys.iter().copied().map(Mixed::of)) {
-            task.lanes[lane_of[key.shard()]].push((key, position));
+        let keys = task.next.keys.iter().copied().map(Mixed::of).zip(0..narrow(task.next.keys.len()));
+        if let [only] = &mut task.lanes[..] {
+            only.extend(keys);
+        } else {
+            keys.for_each(|(key, position)| task.lanes[lane_of[key.shard()]].push((key, position)));
+        }
+        if let Some(recent) = &mut self.recent {
+            task.lanes.iter_mut().for_each(|keys| drop_recent(keys, recent));
         }
     }
 
@@ -275,7 +302,7 @@ impl<N: Clone> Task<N> {
         steps.clear();
         keys.clear();
         if std::mem::needs_drop::<N>() {
-            // Such states are large. An iterator would copy each several times, and this copies the new ones twice.
+            // Such nodes own memory, so they must move.
             let mut won = won.into_iter();
             nodes.retain(|_| won.next().expect("every successor has a flag"));
             let first = self.blocks.len();

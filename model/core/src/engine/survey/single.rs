@@ -1,4 +1,4 @@
-//! A configuration with one actor. No local state recurs, so nothing is cached, but a step needs only one copy of it.
+//! A configuration with one actor, whose state is a few words and which implements [`Protocol::successors`].
 //!
 //! A whole block of states goes through each phase in turn. Neighbouring states are alike, so the processor predicts
 //! the branches of one phase better than those of all phases in a row.
@@ -9,7 +9,7 @@ use crate::engine::world::{Action, ActionOf, World, WorldState};
 
 pub(super) struct Single<P: Protocol>(pub(super) World<P>);
 
-impl<P: Protocol<ActorState: Send>> Space for Single<P> {
+impl<P: Protocol<ActorState: Copy + Send>> Space for Single<P> {
     type Protocol = P;
     type Node = P::ActorState;
 
@@ -28,7 +28,7 @@ impl<P: Protocol<ActorState: Send>> Space for Single<P> {
 
     fn state(&self, node: &P::ActorState) -> WorldState<P> {
         let mut state = self.0.initial();
-        self.0.protocol.set_actor_state(&mut state.actors, 0, node.clone());
+        self.0.protocol.set_actor_state(&mut state.actors, 0, *node);
         state
     }
 }
@@ -41,7 +41,7 @@ struct Expander<'a, P: Protocol> {
     actions: Vec<(usize, ActionOf<P>)>,
 }
 
-impl<P: Protocol> Expand<P::ActorState> for Expander<'_, P> {
+impl<P: Protocol<ActorState: Copy>> Expand<P::ActorState> for Expander<'_, P> {
     fn expand(
         &mut self,
         locals: &[P::ActorState],
@@ -54,33 +54,23 @@ impl<P: Protocol> Expand<P::ActorState> for Expander<'_, P> {
         states.resize(states.len().max(locals.len()), after.clone());
         let states = &mut states[..locals.len()];
         for (state, local) in states.iter_mut().zip(locals) {
-            protocol.set_actor_state(&mut state.actors, 0, local.clone());
+            protocol.set_actor_state(&mut state.actors, 0, *local);
         }
         open.of_each(world, states, &mut next.facts);
 
         let start = next.nodes.len();
-        let has_successors = locals.iter().all(|local| {
+        for local in locals {
             let before = next.nodes.len();
-            protocol.successors(local, &mut next.nodes).then(|| next.counts.push(next.nodes.len() - before)).is_some()
-        });
-        actions.clear();
-        if !has_successors || labels.wanted {
-            for (parent, state) in states.iter().enumerate() {
-                let before = actions.len();
-                protocol.timers(&state.actors, 0, &mut |timer| actions.push((parent, Action::Timeout(0, timer))));
-                if !has_successors {
-                    next.counts.push(actions.len() - before);
-                }
-            }
-        }
-        if !has_successors {
-            let send = |_| unreachable!("a single actor sends no messages");
-            let step = |(parent, action): &(usize, _)| world.react(&locals[*parent], action, send).into_owned();
-            next.nodes.extend(actions.iter().map(step));
+            assert!(protocol.successors(local, &mut next.nodes), "the model lists its successors");
+            next.counts.push(next.nodes.len() - before);
         }
         if labels.wanted {
+            actions.clear();
+            for (parent, state) in states.iter().enumerate() {
+                protocol.timers(&state.actors, 0, &mut |timer| actions.push((parent, Action::Timeout(0, timer))));
+            }
             for ((parent, action), new) in actions.iter().zip(&next.nodes[start..]) {
-                protocol.set_actor_state(&mut after.actors, 0, new.clone());
+                protocol.set_actor_state(&mut after.actors, 0, *new);
                 next.labels.push(labels.number(|| protocol.labels(&states[*parent], action, after)));
             }
         }
@@ -92,20 +82,24 @@ impl<P: Protocol> Expand<P::ActorState> for Expander<'_, P> {
 mod tests {
     use crate::engine::limits::{Limits, Silent};
     use crate::engine::protocol::Catalogue;
-    use crate::engine::survey::{Request, StateSpace};
-    use crate::protocols::compaction::Compaction;
+    use crate::engine::survey::{Replayed, Request, StateSpace};
+    use crate::protocols::tla::{Tla, variants::Replication};
 
     /// The audit expands one state at a time, so it cannot see a result that goes to another state of the block.
     #[test]
     fn labels_and_violations_are_found_at_the_same_states_as_without_blocks() {
-        let mut all = Compaction::configurations().into_iter();
-        let model = all.find(|one| one.name == "compaction/kafka-4.4/idle").expect("it is built in").protocol;
+        let mut all = Tla::<Replication>::configurations().into_iter();
+        let model =
+            all.find(|one| one.name == "replication/tla-parity/kip-320/2-2-2-2").expect("it is built in").protocol;
         let limits = Limits::default();
         let request = Request { label_states: usize::MAX, ..Request::new(&limits, &Silent) };
-        let [single, whole] = [StateSpace::single, StateSpace::uncached].map(|space| space(&model).survey(&request));
-        assert!(single.complete && !single.violations.is_empty() && !single.steps.is_empty());
-        assert!(single.steps == whole.steps, "a set of labels first occurs at another step");
-        assert_eq!((single.progress, single.applied), (whole.progress, whole.applied));
-        assert_eq!(single.violations, whole.violations);
+        let whole = StateSpace::uncached(&model).survey(&request);
+        assert!(whole.complete && !whole.violations.is_empty() && !whole.steps.is_empty());
+        for space in [StateSpace::single(&model), StateSpace::new(Box::new(Replayed::new(&model, None, 0)), Err(""))] {
+            let found = space.survey(&request);
+            assert!(found.steps == whole.steps, "a set of labels first occurs at another step");
+            assert_eq!((found.progress, found.applied), (whole.progress, whole.applied));
+            assert_eq!(found.violations, whole.violations);
+        }
     }
 }

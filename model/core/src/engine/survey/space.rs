@@ -4,7 +4,9 @@ use std::hash::Hash;
 
 use foldhash::HashMap;
 
+use super::hasher::by_field;
 use super::tree::ones;
+use super::visited::home;
 use crate::engine::condition::observation;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{World, WorldState};
@@ -12,10 +14,9 @@ use crate::engine::world::{World, WorldState};
 /// Identifies a state: either exactly, or by a fingerprint in the lower half.
 pub(super) type Key = u128;
 
+#[inline]
 pub(super) fn fingerprint(state: &impl Hash) -> Key {
-    const HASHER: ahash::RandomState =
-        ahash::RandomState::with_seeds(0x6665_6e63, 0x6570_6f73, 0x745f_6d6f, 0x6465_6c73);
-    HASHER.hash_one(state).into()
+    by_field(state).into()
 }
 
 /// A representation of one configuration's states, shared by all threads.
@@ -25,7 +26,9 @@ pub(super) trait Space: Sync {
     type Node: Clone + Send;
 
     /// True if the upper half of a key has budgets; see [`super::visited::with_budgets`].
-    const HAS_BUDGETS: bool = false;
+    fn has_budgets(&self) -> bool {
+        false
+    }
 
     fn world(&self) -> &World<Self::Protocol>;
     fn initial(&self) -> (Key, Self::Node);
@@ -43,6 +46,14 @@ pub(super) trait Expand<N>: Send {
 
     /// Learns which successors are new. This must happen before any of them is expanded.
     fn accept(&self, _next: &mut Successors<N>, _new: &[bool]) {}
+
+    /// True if the expander itself omits most duplicates that are close to each other.
+    fn omits_duplicates(&self) -> bool {
+        false
+    }
+
+    /// Learns how many states wait in the queue.
+    fn note_queue(&mut self, _states: usize) {}
 }
 
 /// A step whose successor was generated, and not skipped as a known duplicate.
@@ -87,11 +98,29 @@ impl<N> Successors<N> {
         self.steps.get(successor).map_or(successor, |step| step.position as usize)
     }
 
+    /// Notes the step from the last expanded state to the next successor. `position` is as in [`Taken`].
     #[inline]
-    pub(super) fn push(&mut self, key: Key, node: N, labels: u32) {
-        self.keys.push(key);
-        self.nodes.push(node);
+    pub(super) fn note_step(&mut self, position: usize, labels: u32) {
+        self.steps.push(Taken { parent: narrow(self.counts.len() - 1), position: narrow(position), event_bit: 0 });
         self.labels.push(labels);
+    }
+}
+
+/// Some of the latest fingerprints of one thread. Most duplicates are close to each other in the search's order, and
+/// those that are found here need neither a place among the successors nor a lookup in the visited set.
+pub(super) struct Recent(Vec<u64>);
+
+impl Recent {
+    const PLACES: usize = 1 << 13;
+
+    pub(super) fn new() -> Self {
+        Self(vec![0; Self::PLACES])
+    }
+
+    /// Notes a fingerprint. Returns true only if it was noted before.
+    #[inline]
+    pub(super) fn repeats(&mut self, hash: u64) -> bool {
+        std::mem::replace(&mut self.0[home(hash, Self::PLACES)], hash) == hash && hash != 0
     }
 }
 

@@ -1,4 +1,4 @@
-//! Whole states, stepped by [`World`] exactly as Stateright steps them.
+//! Whole states, if they are so small that a queue can hold them as they are.
 
 use stateright::Model;
 
@@ -49,8 +49,9 @@ impl<P: Protocol> Expand<WorldState<P>> for Expander<'_, P> {
             next.counts.push(self.actions.len());
             for action in self.actions.drain(..) {
                 let after = self.world.next_state(state, action).expect("a listed action can be taken");
-                let labels = labels.number(|| self.world.protocol.labels(state, &action, &after));
-                next.push(fingerprint(&after), after, labels);
+                next.labels.push(labels.number(|| self.world.protocol.labels(state, &action, &after)));
+                next.keys.push(fingerprint(&after));
+                next.nodes.push(after);
             }
         }
     }

@@ -27,6 +27,12 @@ impl Mixed {
         Self { low: low ^ low >> 32, high: (key >> 64) as u64 }
     }
 
+    /// The whole key, if it has only 64 bits.
+    #[inline]
+    pub(super) fn narrow(self) -> Option<u64> {
+        (self.high == 0).then_some(self.low)
+    }
+
     #[inline]
     pub(super) fn shard(self) -> usize {
         self.low as usize % SHARDS
@@ -55,7 +61,7 @@ impl Bucket {
 }
 
 const SEGMENT_BUCKETS: usize = 128;
-/// A shard doubles when its segments hold this many keys on average.
+/// A shard grows when its segments hold this many keys on average.
 const SEGMENT_KEYS: usize = SEGMENT_BUCKETS * BUCKET_KEYS * 4 / 5;
 
 /// All segments have the same size, so the memory that one shard frees when it grows fits the next.
@@ -98,12 +104,12 @@ impl Shard {
         Self { segments: segments(1), used: 0, others }
     }
 
-    /// Reads the bucket that [`Self::insert`] will read, and its neighbour.
+    /// Reads the bucket that [`Self::insert`] will read, and its neighbour if many buckets are full.
     #[inline]
     pub(super) fn load(&self, key: Mixed) -> u64 {
         let at = home(key.low, self.segments.len() * SEGMENT_BUCKETS);
         let (segment, at) = (&self.segments[at / SEGMENT_BUCKETS], at % SEGMENT_BUCKETS);
-        segment[at].0[0] ^ segment[at ^ 1].0[0]
+        segment[at].0[0] ^ segment[at ^ usize::from(self.used > self.segments.len() * SEGMENT_KEYS * 3 / 4)].0[0]
     }
 
     /// Returns true if the key is new.
@@ -113,7 +119,7 @@ impl Shard {
         if key.high != 0 || key.low < BUCKET_KEYS as u64 {
             return self.insert_other(key);
         }
-        let new = place(&mut self.segments, key.low);
+        let new = place::<true>(&mut self.segments, key.low);
         self.used += usize::from(new);
         if self.used > self.segments.len() * SEGMENT_KEYS {
             self.grow();
@@ -139,11 +145,14 @@ impl Shard {
 
     #[cold]
     fn grow(&mut self) {
-        let larger = segments(2 * self.segments.len());
+        // It doubles while it is small. Later it takes two steps for that, which wastes less memory.
+        let old = self.segments.len();
+        let larger =
+            segments(if old >= 16 && old.is_power_of_two() { old + old / 2 } else { (old + 1).next_power_of_two() });
         for segment in std::mem::replace(&mut self.segments, larger) {
             for bucket in segment.iter() {
                 for key in &bucket.0[..bucket.used()] {
-                    place(&mut self.segments, *key);
+                    place::<false>(&mut self.segments, *key);
                 }
             }
         }
@@ -152,12 +161,14 @@ impl Shard {
 
 /// Whether a key is new cannot be predicted, so the usual path does not branch on it.
 #[inline]
-fn place(segments: &mut [Segment], key: u64) -> bool {
+fn place<const MAY_BE_KNOWN: bool>(segments: &mut [Segment], key: u64) -> bool {
     let (home, mut tries) = (home(key, segments.len() * SEGMENT_BUCKETS), 0);
     loop {
         let at = home ^ tries;
-        let bucket = &mut segments[at / SEGMENT_BUCKETS][at % SEGMENT_BUCKETS];
-        let new = bucket.0.iter().map(|other| other ^ key).fold(u64::MAX, u64::min) != 0;
+        tries += 1;
+        let Some(segment) = segments.get_mut(at / SEGMENT_BUCKETS) else { continue };
+        let bucket = &mut segment[at % SEGMENT_BUCKETS];
+        let new = !MAY_BE_KNOWN || bucket.0.iter().map(|other| other ^ key).fold(u64::MAX, u64::min) != 0;
         let used = bucket.used();
         if used < BUCKET_KEYS {
             bucket.0[BUCKET_KEYS - 1] += u64::from(new);
@@ -167,7 +178,6 @@ fn place(segments: &mut [Segment], key: u64) -> bool {
         if !new {
             return false;
         }
-        tries += 1;
     }
 }
 
@@ -177,7 +187,7 @@ mod tests {
 
     #[test]
     fn each_key_is_new_exactly_once_whatever_its_width() {
-        let keys = || (0..5000_u128).chain((1..5000).flat_map(|number| [number << 50, number << 70 | 1]));
+        let keys = || (0..50_000_u128).chain((1..5000).flat_map(|number| [number << 50, number << 70 | 1]));
         let mut shard = Shard::new(false);
         assert!(keys().all(|key| shard.insert(Mixed::of(key))));
         assert!(keys().all(|key| !shard.insert(Mixed::of(key))));

@@ -14,6 +14,7 @@ use super::broker::Broker;
 use super::enabled;
 use super::message::{Msg, Timer};
 use super::reader::Reader;
+use crate::engine::copying::clone_by_field;
 use crate::engine::world::to;
 
 /// The state of a single actor, as Stateright passes it to a handler.
@@ -28,7 +29,7 @@ pub enum ActorState {
 }
 
 /// The states of all actors, packed into one value for the search.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Actors {
     /// Replica 0, which is the first leader.
@@ -38,6 +39,8 @@ pub struct Actors {
     /// The consumer. It keeps its initial state if the configuration has no consumer.
     pub reader: Reader,
 }
+
+clone_by_field!(Actors: broker, other, reader);
 
 impl Actors {
     /// Returns the replicas in order of their ids.

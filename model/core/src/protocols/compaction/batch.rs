@@ -97,6 +97,14 @@ impl Batch {
         [self.base, self.head, self.epoch, self.horizon, self.records, self.due, self.late, 0]
     }
 
+    pub(super) fn to_bytes(self) -> [u8; 7] {
+        [self.base, self.head, self.epoch, self.horizon, self.records, self.due, self.late]
+    }
+
+    pub(super) fn from_bytes([base, head, epoch, horizon, records, due, late]: [u8; 7]) -> Self {
+        Self { base, head, epoch, horizon, records, due, late }
+    }
+
     /// Returns the batch's type.
     #[must_use]
     pub fn kind(&self) -> Kind {

@@ -12,10 +12,11 @@ use super::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
 use super::bounds::{Isolation, MAX_PRODUCERS, Setting};
 use super::history::Truth;
 use super::labels::{Label, Trail};
-use super::log::{Log, copied, is_listed};
+use super::log::{Log, is_listed};
 use super::message::{Msg, Timer};
 use super::recovery::{Moment, recover};
 use super::round::{self, Round};
+use crate::engine::copying::clone_by_field;
 
 /// A replica's role for the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -82,12 +83,7 @@ pub struct Broker {
     pub wrong: u32,
 }
 
-impl Clone for Broker {
-    #[inline]
-    fn clone(&self) -> Self {
-        Self { log: self.log.clone(), pairs: copied(&self.pairs), ..*self }
-    }
-}
+clone_by_field!(Broker: log, round, clock, role, replicated, world, truth, wrong; lists: pairs);
 
 /// The outputs of one step of a replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -341,7 +337,6 @@ impl Broker {
     }
 
     fn crash(&mut self, setting: &Setting, added: &Added, moment: Moment, replays: bool, trail: &mut Trail) {
-        let written = self.rewritten(setting, added, &mut Trail::default());
         match (&self.round, moment) {
             (None, _) => trail.mark(Label::CrashIdle),
             (Some(round), Moment::Between) if round.is_mapped() && !round.has_group() => {
@@ -350,7 +345,7 @@ impl Broker {
             _ => {}
         }
         if moment != Moment::Between
-            && let Some((output, round)) = written
+            && let Some((output, round)) = self.rewritten(setting, added, &mut Trail::default())
         {
             let before = self.log.clone();
             let in_order = recover(&mut self.log, &output, moment, setting.mutant, trail);

@@ -10,6 +10,7 @@ use super::batch::{Batch, Kind, NONE, UNKNOWN};
 use super::bounds::MAX_PRODUCERS;
 use super::labels::{Label, Trail};
 use super::mutant::Mutant;
+use crate::engine::copying::clone_by_field;
 
 /// A log segment. Its batches are stored in [`Log::batches`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -81,6 +82,8 @@ pub struct Log {
     /// The write time of each offset. It is empty unless the bounds need these times.
     pub times: SmallVec<[u8; 8]>,
 }
+
+clone_by_field!(Log: producers, start, end, high, checkpoint; lists: batches, segments, aborted, times);
 
 impl Log {
     /// Creates an empty log with one segment, modified at the time `clock`.
@@ -218,6 +221,7 @@ impl Log {
     }
 
     /// Returns the producer state that replaying the log gives, as on a new replica or a broker without snapshots.
+    #[inline]
     #[must_use]
     pub fn replayed(&self, rules: &CompactionRules, trail: &mut Trail) -> [Producer; MAX_PRODUCERS] {
         let mut producers = [Producer::default(); MAX_PRODUCERS];
@@ -257,25 +261,6 @@ impl Log {
             out.extend([u8::from(exists), epoch, last_data, open, undecided, seen]);
         }
     }
-}
-
-/// The search copies a log at every step, and `SmallVec::clone` goes element by element.
-impl Clone for Log {
-    #[inline]
-    fn clone(&self) -> Self {
-        Self {
-            batches: copied(&self.batches),
-            segments: copied(&self.segments),
-            aborted: copied(&self.aborted),
-            times: copied(&self.times),
-            ..*self
-        }
-    }
-}
-
-#[inline]
-pub(super) fn copied<A: smallvec::Array<Item: Copy>>(items: &SmallVec<A>) -> SmallVec<A> {
-    if items.is_empty() { SmallVec::new() } else { SmallVec::from_slice(items) }
 }
 
 /// Updates a producer's state for one batch, during an append or a replay (`docs/protocols/compaction.md` 3.4).

@@ -507,13 +507,18 @@ impl Rewrite<'_> {
 pub fn swap(log: &mut Log, output: &Output) {
     let inside = |offset: u8| output.base <= offset && offset < output.end;
     let at = log.batches.partition_point(|batch| batch.base < output.base);
-    log.batches.retain(|batch| !inside(batch.base));
-    log.batches.insert_from_slice(at, &output.batches);
+    let old = log.batches[at..].iter().take_while(|batch| inside(batch.base)).count();
+    if old == output.batches.len() {
+        log.batches[at..at + old].copy_from_slice(&output.batches);
+    } else {
+        log.batches.drain(at..at + old);
+        log.batches.insert_from_slice(at, &output.batches);
+    }
     log.segments.retain(|segment| segment.base == output.base || !inside(segment.base));
     if let Some(segment) = log.segments.iter_mut().find(|segment| segment.base == output.base) {
         segment.mtime = output.mtime;
     }
     log.aborted.retain(|entry| !inside(entry.last));
-    log.aborted.extend(output.entries.iter().copied());
+    output.entries.iter().for_each(|entry| log.aborted.push(*entry));
     log.aborted.sort_unstable();
 }

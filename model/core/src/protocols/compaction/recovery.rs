@@ -41,7 +41,6 @@ impl Moment {
 /// segment followed by a suffix of the old ones.
 #[must_use]
 pub fn recover(log: &mut Log, output: &Output, moment: Moment, mutant: Mutant, trail: &mut Trail) -> bool {
-    let old = log.clone();
     match moment {
         Moment::Between => return true,
         Moment::Cleaned => {
@@ -52,7 +51,6 @@ pub fn recover(log: &mut Log, output: &Output, moment: Moment, mutant: Mutant, t
         Moment::FirstDeleted | Moment::AllDeleted => trail.mark(Label::CrashDeleted),
         Moment::Renamed => trail.mark(Label::CrashRenamed),
     }
-    swap(log, output);
     // Recovery infers the swap file's range from its batches. Old segments above that range survive unless already
     // renamed.
     let content_end = output.batches.last().map_or(output.base, Batch::next);
@@ -69,6 +67,13 @@ pub fn recover(log: &mut Log, output: &Output, moment: Moment, mutant: Mutant, t
     } else {
         output.sources.iter().skip(deleted).filter(above).copied().collect()
     };
+    if back.is_empty() {
+        swap(log, output);
+        log.aborted.dedup();
+        return true;
+    }
+    let old = log.clone();
+    swap(log, output);
     for base in &back {
         let at = old.segment_of(*base);
         let end = old.segment_end(at);
@@ -80,9 +85,7 @@ pub fn recover(log: &mut Log, output: &Output, moment: Moment, mutant: Mutant, t
     }
     log.aborted.sort_unstable();
     log.aborted.dedup();
-    if !back.is_empty() {
-        trail.mark(Label::CrashSuffix);
-    }
+    trail.mark(Label::CrashSuffix);
     let suffix = &output.sources[output.sources.len() - back.len()..];
     back.as_slice() == suffix
 }

@@ -42,9 +42,11 @@ impl Default for Tracker {
 pub type Waiting = SmallVec<[Entry; 3]>;
 
 /// Sorts transaction index entries into the order in which a scan reaches them.
+#[inline]
 #[must_use]
 pub fn waiting(entries: impl Iterator<Item = Entry>) -> Waiting {
-    let mut waiting: Waiting = entries.collect();
+    let mut waiting = Waiting::new();
+    entries.for_each(|entry| waiting.push(entry));
     waiting.sort_unstable_by_key(|entry| (entry.first, entry.last));
     waiting
 }
@@ -61,6 +63,11 @@ impl Tracker {
         image
     }
 
+    pub(super) fn from_image([committed, rest @ ..]: [u8; 1 + 3 * MAX_PRODUCERS]) -> Self {
+        let ongoing = |at: usize| Ongoing { first: rest[3 * at], last: rest[3 * at + 1], saw: rest[3 * at + 2] != 0 };
+        Self { aborted: std::array::from_fn(ongoing), committed }
+    }
+
     /// Returns true if the scan is currently inside an aborted transaction of `producer`.
     #[must_use]
     pub fn is_aborted(&self, producer: u8) -> bool {
@@ -68,6 +75,7 @@ impl Tracker {
     }
 
     /// Moves the aborted transactions that start at or before `offset` from `waiting` into the tracker.
+    #[inline]
     pub(super) fn meet(&mut self, waiting: &mut Waiting, offset: u8, trail: &mut Trail) {
         while waiting.first().is_some_and(|entry| entry.first <= offset) {
             let entry = waiting.remove(0);
@@ -83,6 +91,7 @@ impl Tracker {
     /// left.
     ///
     /// Index entries that the cleaned segment still needs are pushed to `kept`.
+    #[inline]
     pub fn see(
         &mut self,
         mutant: Mutant,

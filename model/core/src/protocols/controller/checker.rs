@@ -6,6 +6,7 @@ use strum::VariantNames;
 
 use super::brokers::Brokers;
 use super::enabled::{broker_steps, controller_steps, has_high_numbers};
+use super::events::{mark_brokers, mark_quorum};
 use super::labels::{Label, Labels};
 use super::message::{Step, Update};
 use super::properties::{self, cluster};
@@ -17,7 +18,7 @@ use crate::engine::condition::Condition;
 use crate::engine::events::Events;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
-use crate::engine::survey::{Reads, Scope, ones};
+use crate::engine::survey::{Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 
 impl Protocol for Controller {
@@ -74,6 +75,30 @@ impl Protocol for Controller {
         }
     }
 
+    #[inline]
+    fn handle_in_place(&self, before: &Self::Actors, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
+        let ((quorum, brokers), labels) = (&mut after.actors, &mut Labels::default());
+        match action {
+            Action::Timeout(QUORUM, step) => {
+                quorum.spend(*step);
+                let msg = quorum.handle(&self.setting, *step, labels);
+                after.send(Envelope { src: QUORUM, dst: BROKERS, msg });
+            }
+            Action::Timeout(_, step) => brokers.act(&self.setting, *step, labels),
+            Action::Deliver(sent) => brokers.receive(&self.setting, &sent.msg, labels),
+            Action::Drop(_) => unreachable!("no update is lost"),
+        }
+        self.events.mark(|marks| {
+            if action.actor() == QUORUM {
+                mark_quorum(&before.0, &after.actors.0, marks);
+            } else {
+                mark_brokers(&after.actors.1, marks);
+            }
+            self.mark_action(action, marks);
+        });
+        true
+    }
+
     fn properties(&self) -> &'static [Claim<Self>] {
         properties::claims(&self.setting.bounds)
     }
@@ -114,7 +139,7 @@ impl Protocol for Controller {
 
     fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
         let labels = labels_of(&self.setting, &before.actors, action);
-        ones(labels.0).filter_map(|label| label.try_into().ok()).collect()
+        labels.numbers()
     }
 
     fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,7 +1,9 @@
 //! The faults and the requests of the controller model.
 
+use super::brokers::Brokers;
 use super::labels::Label;
 use super::message::Step;
+use super::quorum::Quorum;
 use super::{Controller, State};
 use crate::engine::events::{Eventful, Fault, Marks};
 use crate::engine::protocol::Walk;
@@ -45,15 +47,33 @@ impl Eventful for Controller {
         faults_of(self)
     }
 
-    #[deny(clippy::wildcard_enum_match_arm)]
     fn in_step(&self, before: &State, action: &ActionOf<Self>, after: &State, marks: &mut Marks<Event>) {
         match (before, after) {
-            (_, State::Brokers(new)) => marks.add_if(!new.history.acknowledged.is_empty(), Event::RecordAcknowledged),
-            (State::Quorum(old), State::Quorum(new)) if old.image.elr != new.image.elr => {
-                marks.add(if new.image.elr { Event::SwitchOn } else { Event::SwitchOff });
-            }
+            (_, State::Brokers(new)) => mark_brokers(new, marks),
+            (State::Quorum(old), State::Quorum(new)) => mark_quorum(old, new, marks),
             _ => {}
         }
+        self.mark_action(action, marks);
+    }
+
+    fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
+        if let [.., (before, _), (after, _)] = walk {
+            marks.add_if(after.actors.0.image.min_isr > before.actors.0.image.min_isr, Event::MinimumRaised);
+        }
+    }
+}
+
+pub(super) fn mark_brokers(new: &Brokers, marks: &mut Marks<Event>) {
+    marks.add_if(!new.history.acknowledged.is_empty(), Event::RecordAcknowledged);
+}
+
+pub(super) fn mark_quorum(old: &Quorum, new: &Quorum, marks: &mut Marks<Event>) {
+    marks.add_if(old.image.elr != new.image.elr, if new.image.elr { Event::SwitchOn } else { Event::SwitchOff });
+}
+
+impl Controller {
+    #[deny(clippy::wildcard_enum_match_arm)]
+    pub(super) fn mark_action(&self, action: &ActionOf<Self>, marks: &mut Marks<Event>) {
         let Action::Timeout(_, mut step) = *action else { return };
         marks.add_if(matches!(step, Step::Resent(_) | Step::Abandoned(_)), Event::Resend);
         if let Step::Resent(request) = step {
@@ -92,11 +112,5 @@ impl Eventful for Controller {
             | Step::FetchWaits(_)
             | Step::Write(_) => return,
         });
-    }
-
-    fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
-        if let [.., (before, _), (after, _)] = walk {
-            marks.add_if(after.actors.0.image.min_isr > before.actors.0.image.min_isr, Event::MinimumRaised);
-        }
     }
 }

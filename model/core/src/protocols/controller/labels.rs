@@ -6,8 +6,10 @@ use super::change::{Change, Election};
 use super::message::{Error, Step};
 use super::metadata::{Image, Partition, Set};
 use super::setting::Setting;
+use crate::protocols::label_set::LabelSet;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
+#[derive(Debug, enumset::EnumSetType, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
+#[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Label {
     // Requests.
@@ -59,22 +61,9 @@ pub(crate) enum Label {
 }
 
 /// The labels of one step.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Labels(pub(super) u64);
+pub(super) type Labels = LabelSet<Label>;
 
 impl Labels {
-    pub(super) fn add(&mut self, label: Label) {
-        self.add_if(true, label);
-    }
-
-    pub(super) fn has(self, label: Label) -> bool {
-        self.0 >> label as u8 & 1 == 1
-    }
-
-    pub(super) fn add_if(&mut self, applies: bool, label: Label) {
-        self.0 |= u64::from(applies) << label as u8;
-    }
-
     /// Labels a step of the controller. `after` is the metadata before an exception discards the step's records.
     pub(super) fn note_request(
         &mut self,

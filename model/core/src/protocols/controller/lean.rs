@@ -9,37 +9,34 @@
 
 use std::hash::{Hash, Hasher};
 
+use super::Controller;
 use super::brokers::Brokers;
 use super::message::{Error, Proposal, Step, Update, broker_step};
 use super::metadata::{Image, MOST_BROKERS, Set};
 use super::quorum::Quorum;
 use super::resend::Request;
 use super::setting::{ClusterBudget, ControllerBudget, is_any};
-use super::{BROKERS, Controller, QUORUM};
-use crate::engine::survey::{Reducible, hash_of_bytes};
-use crate::engine::world::{Envelope, Network, WorldState};
+use crate::engine::survey::{Collector, Reducible};
+use crate::engine::world::WorldState;
 
-#[derive(Clone, Copy)]
-pub(crate) struct Reduced {
-    quorum: Quorum,
-    brokers: Brokers,
+struct Reduced<'a> {
+    quorum: &'a mut Quorum,
+    brokers: &'a mut Brokers,
     /// The cause and the error of the update in flight. There is at most one, and it has the controller's image.
     sent: Option<(Step, Option<Error>)>,
 }
 
 impl Reducible for Controller {
-    type Reduced = Reduced;
-
     #[inline]
-    fn reduce(&self, state: &WorldState<Self>) -> Reduced {
-        let (quorum, brokers) = state.actors;
+    fn reduce(&self, state: &mut WorldState<Self>) {
+        let (quorum, brokers) = &mut state.actors;
         assert!(state.network.len() <= 1, "the controller waits for its last update");
         let sent = state.network.first().map(|sent| as_received(sent.msg.cause, sent.msg.error));
         let mut reduced = Reduced { quorum, brokers, sent };
         // `turn` only makes the brokers' image differ while an update is in flight.
         (reduced.quorum.image.turn, reduced.brokers.latest.turn) = (false, sent.is_some());
         // Each further entry repeats a record, which only raises the epochs again.
-        reduced.quorum.stale_entries = quorum.stale_entries.map(|entries| entries.min(1));
+        reduced.quorum.stale_entries = reduced.quorum.stale_entries.map(|entries| entries.min(1));
         reduced.brokers.history.faults.forget_losses_beyond_promise();
         // A broker with a failed disk neither leads nor fetches until it restarts.
         reduced.brokers.all.iter_mut().filter(|broker| broker.failed).for_each(|broker| broker.leader_epoch = 0);
@@ -47,31 +44,23 @@ impl Reducible for Controller {
         if is_any(self.setting.bounds.cluster.disk_failures) {
             reduced.rank_disks();
         }
-        reduced
-    }
-
-    #[inline]
-    fn restore(&self, &Reduced { quorum, brokers, sent }: &Reduced) -> WorldState<Self> {
-        let mut network = Network::new();
-        if let Some((cause, error)) = sent {
-            network.push(Envelope { src: QUORUM, dst: BROKERS, msg: Update { image: quorum.image, cause, error } });
+        if let Some((cause, error)) = reduced.sent {
+            state.network[0].msg = Update { image: reduced.quorum.image, cause, error };
         }
-        WorldState { actors: (quorum, brokers), network, violated: 0 }
     }
 
     #[inline]
-    fn identify(&self, reduced: &Reduced) -> (u64, Option<u64>) {
-        let bounds = &self.setting.bounds;
-        let (first, left) =
-            (budgets(bounds.controller, bounds.cluster), budgets(reduced.quorum.left, reduced.brokers.left));
+    fn identify(&self, reduced: &WorldState<Self>, hasher: &mut Collector) -> (u64, Option<u64>) {
+        let (bounds, (quorum, brokers)) = (&self.setting.bounds, &reduced.actors);
+        let (first, left) = (budgets(bounds.controller, bounds.cluster), budgets(quorum.left, brokers.left));
         let counted = |left: u8| if is_any(left) { 0 } else { u64::from(left) };
         let pack = |budgets: [u8; 12]| budgets.into_iter().fold(0, |all, left| all << 4 | counted(left));
         // The antecedents of two properties ask if a request was made, which a state with more budget cannot stand for.
-        let has_reassigned = reduced.quorum.left.reassignments < bounds.controller.reassignments;
+        let has_reassigned = quorum.left.reassignments < bounds.controller.reassignments;
         let has_request = has_reassigned
-            || reduced.quorum.left.settings < bounds.controller.settings
-            || reduced.brokers.left.deletions < bounds.cluster.deletions;
-        let hash = hash_of_bytes(&(WithoutBudgets(reduced, bounds.brokers), has_reassigned, has_request));
+            || quorum.left.settings < bounds.controller.settings
+            || brokers.left.deletions < bounds.cluster.deletions;
+        let hash = hasher.hash_of(&(WithoutBudgets(reduced, bounds.brokers), has_reassigned, has_request));
         (hash, (pack(first) != 0).then(|| pack(left)))
     }
 
@@ -103,12 +92,13 @@ pub(super) fn budgets(controller: ControllerBudget, cluster: ClusterBudget) -> [
 }
 
 /// A state and its number of brokers.
-struct WithoutBudgets<'a>(&'a Reduced, u8);
+struct WithoutBudgets<'a>(&'a WorldState<Controller>, u8);
 
 impl Hash for WithoutBudgets<'_> {
     #[inline]
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let Reduced { quorum, brokers, sent } = self.0;
+        let (quorum, brokers) = &self.0.actors;
+        let sent = self.0.network.first().map(|sent| (&sent.msg.cause, &sent.msg.error));
         let Quorum { image, stale_entries, stale_disks, copies, left: _, told } = quorum;
         let Brokers { all, latest, left, history } = brokers;
         (image, stale_entries, stale_disks, copies, told).hash(hasher);
@@ -150,7 +140,7 @@ fn as_received(cause: Step, error: Option<Error>) -> (Step, Option<Error>) {
 const LEADER: usize = MOST_BROKERS;
 const PARTITION: usize = MOST_BROKERS + 1;
 
-impl Reduced {
+impl Reduced<'_> {
     #[inline]
     fn rank_epochs(&mut self) {
         // Zero stays zero, because the properties ask if an epoch has risen.

@@ -1,5 +1,6 @@
 //! The controller's metadata, as the brokers receive it (Kafka's `MetadataImage`).
 
+use std::hash::{Hash, Hasher};
 use std::ops::{BitAnd, BitOr, Sub};
 
 use serde::{Deserialize, Serialize};
@@ -120,7 +121,7 @@ impl LastLeader {
 }
 
 /// Kafka's `PartitionRegistration`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[allow(clippy::struct_field_names, reason = "these are Kafka's names")]
 pub(crate) struct Partition {
     pub(super) replicas: Replicas,
@@ -137,6 +138,34 @@ pub(crate) struct Partition {
     pub(super) recovering: bool,
     pub(super) leader_epoch: u8,
     pub(super) partition_epoch: u8,
+}
+
+/// A state has up to three of these, and whole words are much faster to hash than their fields.
+impl Hash for Partition {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        let Self {
+            replicas,
+            adding,
+            removing,
+            disks,
+            isr,
+            elr,
+            last_leader,
+            last_known_elr,
+            leader,
+            recovering,
+            leader_epoch,
+            partition_epoch,
+        } = *self;
+        let byte = |number: Option<u8>| number.unwrap_or(u8::MAX);
+        let word = |list: [Option<u8>; MOST_BROKERS], rest: [u8; 3]| {
+            let append = |word: u64, byte: u8| word << 8 | u64::from(byte);
+            list.iter().fold(rest.iter().copied().fold(0, append), |word, number| append(word, byte(*number)))
+        };
+        hasher.write_u64(word(replicas.0, [adding.0, removing.0, isr.0]));
+        hasher.write_u64(word(disks, [elr.0, last_known_elr.0, byte(leader)]));
+        (last_leader, recovering, leader_epoch, partition_epoch).hash(hasher);
+    }
 }
 
 impl Partition {

@@ -7,6 +7,8 @@ use super::fixes;
 use super::labels::Labels;
 use super::log::{Batch, Epoch, Key, Kind, Log, Offset, TRANSACTIONAL};
 use super::setting::{Bounds, Budget, Setting};
+use crate::engine::copying::clone_by_field;
+use crate::protocols::one_actor::push_if;
 
 pub(super) type Broker = u8;
 
@@ -58,7 +60,7 @@ impl Step {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(super) struct Replica {
     pub(super) log: Log,
     pub(super) in_isr: bool,
@@ -72,6 +74,8 @@ pub(super) struct Replica {
     /// The checkpointed log start offset and high watermark.
     checkpoint: (Offset, Offset),
 }
+
+clone_by_field!(Replica: log, in_isr, position, failed, checked, checkpoint);
 
 impl Replica {
     fn new(in_isr: bool) -> Self {
@@ -92,7 +96,7 @@ impl Replica {
 }
 
 /// What clients have observed. Only the properties read it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(super) struct History {
     /// The batches that a leader's high watermark has passed, as they were then.
     pub(super) committed: SmallVec<[Batch; 6]>,
@@ -103,15 +107,17 @@ pub(super) struct History {
     pub(super) had_unclean_election: bool,
 }
 
+clone_by_field!(History: deleting, deleted, had_unclean_election; lists: committed);
+
 impl History {
     pub(super) fn end(&self) -> Offset {
         self.committed.last().map_or(0, |batch| batch.next)
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Cluster {
-    pub(super) replicas: SmallVec<[Replica; 3]>,
+    pub(super) replicas: Vec<Replica>,
     pub(super) leader: Broker,
     pub(super) epoch: Epoch,
     /// The leader's log end offset when it was elected.
@@ -122,12 +128,13 @@ pub(crate) struct Cluster {
     pub(super) history: History,
 }
 
+clone_by_field!(Cluster: replicas, leader, epoch, epoch_start, transaction_began, left, history);
+
 impl Cluster {
     /// Broker A leads in epoch 0, and all logs are empty.
     pub(super) fn empty(setting: &Setting) -> Self {
         let Bounds { brokers, outside, .. } = setting.bounds;
-        let mut replicas: SmallVec<[_; 3]> =
-            (0..brokers).map(|broker| Replica::new(broker < brokers - outside)).collect();
+        let mut replicas: Vec<_> = (0..brokers).map(|broker| Replica::new(broker < brokers - outside)).collect();
         replicas[0].log.assign_epoch(0, 0);
         let (mut left, history) = (setting.bounds.budget, History::default());
         left.writes += u8::from(setting.bounds.committed);
@@ -181,14 +188,15 @@ impl Cluster {
 
     /// True if the follower's next fetch changes anything.
     pub(super) fn can_fetch(&self, setting: &Setting, follower: Broker) -> bool {
-        !self.replica(follower).failed && self.after(setting, Step::Fetch(follower)) != *self
+        let replica = self.replica(follower);
+        !replica.failed && (self.has_batch_for(setting, replica) || self.after(setting, Step::Fetch(follower)) != *self)
     }
 
     /// The steps that can happen and that change the state, in ascending order.
     pub(super) fn steps(&self, setting: &Setting) -> SmallVec<[Step; 24]> {
         let (bounds, left, leading) = (&setting.bounds, &self.left, self.leader_log());
         let mut steps = SmallVec::<[Step; 24]>::new();
-        let mut offer = |is_enabled: bool, step| steps.extend(is_enabled.then_some(step));
+        let mut offer = |is_enabled, step| push_if(&mut steps, is_enabled, step);
         let has_turn = leading.end - self.epoch_start < bounds.epoch_records[usize::from(self.leader)];
         if has_turn && self.isr_size() >= usize::from(bounds.min_isr) {
             (0..bounds.keys).for_each(|key| offer(left.writes > 0, Step::Write(key)));

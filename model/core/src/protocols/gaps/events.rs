@@ -1,11 +1,11 @@
 //! The faults of a log with gaps.
 
 use super::Gaps;
-use super::checker::step_of;
 use super::cluster::{Cluster, Step};
 use super::labels::Label;
 use crate::engine::events::{Eventful, Fault, Marks};
 use crate::engine::world::ActionOf;
+use crate::protocols::one_actor::step_of;
 use crate::protocols::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]

@@ -92,6 +92,13 @@ impl Cluster {
         Response::Records { batch, high_watermark, start }
     }
 
+    /// True if the follower's next fetch is sure to change it. That is cheaper to see than the fetch's whole effect.
+    pub(super) fn has_batch_for(&self, setting: &Setting, follower: &Replica) -> bool {
+        let (leader, log) = (self.leader_log(), &follower.log);
+        leader.batch_from(log.end).is_some_and(|batch| batch.base >= log.end)
+            && check(leader, log, setting.mutant, &mut Labels::default()).is_none()
+    }
+
     /// `Partition#needsExpandIsr`, for a follower that the leader counts at `position`.
     fn can_join(&self, setting: &Setting, follower: &Replica, position: Offset) -> bool {
         if follower.in_isr {

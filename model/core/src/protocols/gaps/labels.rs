@@ -1,11 +1,11 @@
 //! Coverage labels: one for each kind of step, and for each branch of the brokers' decisions.
 
-use strum::VariantArray as _;
-
 use super::fetch::Response;
 use super::log::{Batch, Kind, Log, Offset};
+use crate::protocols::label_set::LabelSet;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
+#[derive(Debug, enumset::EnumSetType, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
+#[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Label {
     // The leader's response to a fetch.
@@ -46,26 +46,9 @@ pub(crate) enum Label {
 }
 
 /// The labels of one step.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Labels(u32);
+pub(super) type Labels = LabelSet<Label>;
 
 impl Labels {
-    pub(super) fn add(&mut self, label: Label) {
-        self.0 |= 1 << label as u8;
-    }
-
-    pub(super) fn add_if(&mut self, applies: bool, label: Label) {
-        self.0 |= u32::from(applies) << label as u8;
-    }
-
-    pub(super) fn has(self, label: Label) -> bool {
-        self.0 >> label as u8 & 1 == 1
-    }
-
-    pub(super) fn iter(self) -> impl Iterator<Item = Label> {
-        Label::VARIANTS.iter().copied().filter(move |label| self.has(*label))
-    }
-
     pub(super) fn note_refusal(&mut self, refusal: Response) {
         self.add(if matches!(refusal, Response::Diverging { .. }) { Label::Diverging } else { Label::OutOfRange });
     }

@@ -2,12 +2,15 @@
 //!
 //! The log rolls after every batch, so the cleaner and retention can stop at any batch that the cleaner has not merged.
 
+use std::hash::{Hash, Hasher};
+
 use serde::{Deserialize, Serialize};
 use smallvec::{SmallVec, smallvec};
 
 use super::fixes;
 use super::labels::{Label, Labels};
 use super::setting::{Mutant, Rules, Setting};
+use crate::engine::copying::clone_by_field;
 
 pub(super) type Offset = u8;
 pub(super) type Epoch = u8;
@@ -23,7 +26,7 @@ pub(super) enum Kind {
     Abort,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Batch {
     pub(super) base: Offset,
     /// The offset after the batch. The cleaner changes neither bound.
@@ -32,6 +35,15 @@ pub(super) struct Batch {
     pub(super) kind: Kind,
     /// The keys of the records at `base` and after it, unless the cleaner has removed them.
     pub(super) keys: [Option<Key>; 2],
+}
+
+/// Batches are most of a state, and one word is faster to hash than their fields.
+impl Hash for Batch {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        let Self { base, next, epoch, kind, keys } = *self;
+        let [first, second] = keys.map(|key| key.unwrap_or(Key::MAX));
+        hasher.write_u64(u64::from_le_bytes([base, next, epoch, kind as u8, first, second, 0, 0]));
+    }
 }
 
 /// A leader writes each offset once in its epoch, so these two identify the record.
@@ -66,7 +78,7 @@ pub(super) struct Segment {
     open: Option<Offset>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(super) struct Log {
     /// The stored batches. Those below `start` stay until retention deletes their segments.
     pub(super) batches: SmallVec<[Batch; 6]>,
@@ -79,6 +91,8 @@ pub(super) struct Log {
     /// The first offset of the open transaction.
     pub(super) open: Option<Offset>,
 }
+
+clone_by_field!(Log: start, high_watermark, end, open; lists: batches, segments, epochs);
 
 impl Log {
     /// An empty log, as after `truncateFullyAndStartAt`.

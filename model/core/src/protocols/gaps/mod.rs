@@ -26,49 +26,8 @@ mod properties;
 mod setting;
 mod violations;
 
-use std::borrow::Cow;
-
-use stateright::actor::{Actor, Id, Out};
-
-use self::cluster::{Cluster, Step};
 use self::setting::Setting;
-use crate::engine::events::Events;
+use super::one_actor::OneActor;
 
 /// The model of a log with gaps for one configuration.
-#[derive(Clone, Debug)]
-pub(crate) struct Gaps {
-    variant: &'static str,
-    node: Node,
-    /// True if the properties are also checked after an unclean election.
-    unconditional: bool,
-    events: Events<Self>,
-}
-
-impl Gaps {
-    fn new(variant: &'static str, setting: Setting) -> Self {
-        Self { variant, node: Node(setting), unconditional: false, events: Events::new() }
-    }
-
-    fn setting(&self) -> &Setting {
-        &self.node.0
-    }
-}
-
-#[derive(Clone, Debug)]
-pub(crate) struct Node(Setting);
-
-impl Actor for Node {
-    type Msg = ();
-    type Timer = Step;
-    type State = Cluster;
-    type Random = ();
-    type Storage = ();
-
-    fn on_start(&self, _: Id, _: &Option<()>, _: &mut Out<Self>) -> Cluster {
-        Cluster::new(&self.0)
-    }
-
-    fn on_timeout(&self, _: Id, cluster: &mut Cow<'_, Cluster>, step: &Step, _: &mut Out<Self>) {
-        cluster.to_mut().take(&self.0, *step);
-    }
-}
+pub(crate) type Gaps = OneActor<Setting>;

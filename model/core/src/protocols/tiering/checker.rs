@@ -2,74 +2,48 @@
 
 use std::fmt;
 
-use strum::VariantNames;
-
 use super::cluster::Cluster;
-use super::labels::Label;
+use super::labels::{Label, Labels};
+use super::setting::Setting;
 use super::steps::Step;
 use super::violations::stuck_follower;
-use super::{Node, Tiering, display, properties};
+use super::{Tiering, display, properties};
 use crate::engine::comparison::{Outcome, Role, Service, violates};
-use crate::engine::events::Events;
-use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::engine::protocol::{Claim, Walk};
 use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
+use crate::engine::world::{World, WorldState};
+use crate::protocols::one_actor::ClusterModel;
 
-#[allow(clippy::trivially_copy_pass_by_ref, reason = "the engine lends its actions")]
-pub(super) fn step_of(action: &ActionOf<Tiering>) -> Step {
-    let Action::Timeout(_, step) = action else { unreachable!("the only actor sends no messages") };
-    *step
-}
-
-impl Protocol for Tiering {
-    type Msg = ();
-    type Timer = Step;
-    type ActorState = Cluster;
-    type Actor = Node;
-    type Actors = Cluster;
+impl ClusterModel for Setting {
+    type Cluster = Cluster;
+    type Step = Step;
+    type Label = Label;
 
     const NAME: &'static str = "tiering";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
 
-    fn actors(&self) -> &[Node] {
-        std::slice::from_ref(&self.node)
+    fn initial(&self) -> Cluster {
+        Cluster::new(self)
     }
 
-    fn pack(&self, mut states: Vec<Cluster>) -> Cluster {
-        states.remove(0)
+    fn steps(&self, cluster: &Cluster) -> impl AsRef<[Step]> {
+        cluster.steps(self)
     }
 
-    fn actor_state(&self, cluster: &Cluster, _: u8) -> Cluster {
-        cluster.clone()
+    fn take(&self, cluster: &mut Cluster, step: Step) -> Labels {
+        cluster.take(self, step)
     }
 
-    fn set_actor_state(&self, cluster: &mut Cluster, _: u8, state: Cluster) {
-        *cluster = state;
-    }
-
-    fn timers(&self, cluster: &Cluster, _: u8, each: &mut dyn FnMut(Step)) {
-        cluster.steps(self.setting()).into_iter().for_each(each);
-    }
-
-    fn properties(&self) -> &'static [Claim<Self>] {
+    fn properties() -> &'static [Claim<Tiering>] {
         properties::CLAIMS
     }
 
-    fn events(&self) -> Option<&Events<Self>> {
-        Some(&self.events)
-    }
-
-    /// A routine step that changes nothing is no step, and all others have a budget or end by themselves.
-    fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
-        state.actors.steps(world.protocol.setting()).is_empty()
-    }
-
     /// A follower can repeat its bootstrap forever. `followers-catch-up` reports that.
-    fn may_never_rest(world: &World<Self>, state: &WorldState<Self>) -> bool {
-        stuck_follower(&state.actors, world.protocol.setting()).is_some()
+    fn may_never_rest(&self, cluster: &Cluster) -> bool {
+        stuck_follower(cluster, self).is_some()
     }
 
-    fn role(step: &Step) -> Role {
+    fn role(step: Step) -> Role {
         match step {
             Step::Fetch(_)
             | Step::Download(_)
@@ -92,55 +66,38 @@ impl Protocol for Tiering {
         }
     }
 
-    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Outcome {
+    fn outcome(world: &World<Tiering>, state: &WorldState<Tiering>) -> Outcome {
         let (log, committed) = (state.actors.leader_log(), &state.actors.history.committed);
         let has_lost = violates(world, state, "T1") || violates(world, state, "T2");
         Outcome { acknowledged: (!committed.is_empty()).into(), ..Outcome::losing(has_lost) }
             .with(Service::Writes, log.high_watermark == log.end())
     }
 
-    fn label_names(&self) -> &'static [&'static str] {
-        Label::VARIANTS
+    fn describe_state(cluster: &Cluster, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        display::state(cluster, formatter)
     }
 
-    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
-        before.actors.clone().take(self.setting(), step_of(action)).iter().map(|label| label as u16).collect()
+    fn describe_action(step: Step) -> String {
+        display::action(step)
     }
 
-    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        display::state(&state.actors, formatter)
-    }
-
-    fn describe_action(&self, action: &ActionOf<Self>) -> String {
-        display::action(step_of(action))
-    }
-
-    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
-        display::step(self.setting(), &before.actors, step_of(action), &after.actors)
-    }
-
-    fn actor_name(&self, _: u8) -> String {
-        "cluster".to_owned()
+    fn describe_step(&self, before: &Cluster, step: Step, after: &Cluster) -> String {
+        display::step(self, before, step, after)
     }
 
     fn lanes(&self) -> Vec<String> {
-        (0..self.setting().bounds.brokers).map(display::broker).collect()
+        (0..self.bounds.brokers).map(display::broker).collect()
     }
 
-    /// The scene names the broker that takes a step of the leader.
-    fn lane_of_timer(&self, _: u8, step: &Step) -> u8 {
-        step.broker().unwrap_or(0)
+    fn broker(step: Step) -> Option<u8> {
+        step.broker()
     }
 
-    fn describe_message(&self, (): &()) -> String {
-        unreachable!("the only actor sends no messages")
+    fn scene(&self, walk: &Walk<Tiering>) -> Scene {
+        display::scene(self, walk)
     }
 
-    fn scene(&self, walk: &Walk<Self>) -> Scene {
-        display::scene(self.setting(), walk)
-    }
-
-    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
-        display::harm(self.setting(), &walk.last()?.0.actors, property)
+    fn harm(&self, walk: &Walk<Tiering>, property: &str) -> Option<Harm> {
+        display::harm(self, &walk.last()?.0.actors, property)
     }
 }

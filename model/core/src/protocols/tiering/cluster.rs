@@ -13,6 +13,7 @@ use super::log::{Checkpoint, Kind, Log, Record};
 use super::remote::{Remote, SegmentIds, State, Update};
 use super::setting::{Bounds, Budget, Context, Setting};
 use super::steps::Step;
+use crate::engine::copying::clone_by_field;
 
 pub(super) type Broker = u8;
 
@@ -41,7 +42,7 @@ impl Default for Replica {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Cluster {
     pub(super) replicas: List<Replica, { Bounds::MOST_BROKERS as usize }>,
     pub(super) leader: Broker,
@@ -56,6 +57,8 @@ pub(crate) struct Cluster {
     pub(super) left: Budget,
     pub(super) history: History,
 }
+
+clone_by_field!(Cluster: replicas, leader, epoch, epoch_start, is_copy_disabled, copy_task, expiration_task, remote, left, history);
 
 impl Cluster {
     /// Broker A leads in epoch 0, and all logs are empty.

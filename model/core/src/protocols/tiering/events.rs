@@ -1,7 +1,6 @@
 //! The faults and the work of tiered storage.
 
 use super::Tiering;
-use super::checker::step_of;
 use super::cluster::Cluster;
 use super::labels::Label;
 use super::steps::Step;
@@ -9,6 +8,7 @@ use super::violations::settle;
 use crate::engine::events::{Eventful, Fault, Marks, Steps};
 use crate::engine::protocol::Walk;
 use crate::engine::world::{Action, ActionOf};
+use crate::protocols::one_actor::step_of;
 use crate::protocols::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]

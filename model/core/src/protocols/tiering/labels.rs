@@ -1,8 +1,9 @@
 //! Coverage labels: one for each branch of the brokers' decisions.
 
-use strum::VariantArray as _;
+use crate::protocols::label_set::LabelSet;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
+#[derive(Debug, enumset::EnumSetType, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
+#[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Label {
     // A fetch.
@@ -78,19 +79,4 @@ pub(crate) enum Label {
 }
 
 /// The labels of one step.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Labels(u64);
-
-impl Labels {
-    pub(super) fn add_if(&mut self, applies: bool, label: Label) {
-        self.0 |= u64::from(applies) << label as u8;
-    }
-
-    pub(super) fn has(self, label: Label) -> bool {
-        self.0 >> label as u8 & 1 == 1
-    }
-
-    pub(super) fn iter(self) -> impl Iterator<Item = Label> {
-        Label::VARIANTS.iter().copied().filter(move |label| self.has(*label))
-    }
-}
+pub(super) type Labels = LabelSet<Label>;

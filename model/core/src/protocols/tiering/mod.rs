@@ -42,48 +42,8 @@ mod tests;
 mod unclean;
 mod violations;
 
-use std::borrow::Cow;
-
-use stateright::actor::{Actor, Id, Out};
-
-use self::cluster::Cluster;
 use self::setting::Setting;
-use self::steps::Step;
-use crate::engine::events::Events;
+use super::one_actor::OneActor;
 
 /// The model of tiered storage for one configuration.
-#[derive(Clone, Debug)]
-pub(crate) struct Tiering {
-    variant: &'static str,
-    node: Node,
-    events: Events<Self>,
-}
-
-impl Tiering {
-    fn new(variant: &'static str, setting: Setting) -> Self {
-        Self { variant, node: Node(setting), events: Events::new() }
-    }
-
-    fn setting(&self) -> &Setting {
-        &self.node.0
-    }
-}
-
-#[derive(Clone, Debug)]
-pub(crate) struct Node(Setting);
-
-impl Actor for Node {
-    type Msg = ();
-    type Timer = Step;
-    type State = Cluster;
-    type Random = ();
-    type Storage = ();
-
-    fn on_start(&self, _: Id, _: &Option<()>, _: &mut Out<Self>) -> Cluster {
-        Cluster::new(&self.0)
-    }
-
-    fn on_timeout(&self, _: Id, cluster: &mut Cow<'_, Cluster>, step: &Step, _: &mut Out<Self>) {
-        cluster.to_mut().take(&self.0, *step);
-    }
-}
+pub(crate) type Tiering = OneActor<Setting>;

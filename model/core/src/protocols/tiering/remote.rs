@@ -14,6 +14,7 @@ use super::epochs::{Epoch, Epochs, MOST_EPOCHS, Offset};
 use super::labels::Label;
 use super::log::{Aborts, Records};
 use super::setting::{Bounds, Context, Mutant, Setting};
+use crate::engine::copying::clone_by_field;
 
 /// The segments are numbered in the order in which their copies started.
 pub(super) type SegmentId = u8;
@@ -77,12 +78,14 @@ struct Entry {
     unreferenced: u16,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 struct Index {
     entries: SmallVec<[Entry; 6]>,
     /// For each epoch, the offset after its highest upload (`highestLogOffset` + 1), or 0. It never falls.
     highest: [Offset; MOST_EPOCHS],
 }
+
+clone_by_field!(Index: highest; lists: entries);
 
 impl Index {
     fn apply(&mut self, segments: &[Segment], Update { id, state }: Update, context: &mut Context<'_>) {
@@ -138,7 +141,7 @@ impl Index {
     }
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(super) struct Remote {
     /// Every segment whose copy has started, by its id.
     pub(super) segments: Vec<Segment>,
@@ -151,6 +154,8 @@ pub(super) struct Remote {
     /// The records that a task has sent, but no longer waits for. Each can still reach the log.
     pub(super) in_flight: SmallVec<[Update; 8]>,
 }
+
+clone_by_field!(Remote: segments, index, lags; lists: recent, in_flight);
 
 impl Remote {
     pub(super) fn segment(&self, id: SegmentId) -> &Segment {
@@ -202,12 +207,20 @@ impl Remote {
         self.view_before(0, setting)
     }
 
+    #[inline]
     fn view_before<'a>(&'a self, lag: u8, setting: &'a Setting) -> View<'a> {
-        let mut index = Cow::Borrowed(&self.index);
-        for update in &self.recent[..self.recent.len() - usize::from(lag)] {
-            index.to_mut().apply(&self.segments, *update, &mut Context::new(setting));
-        }
+        let read = &self.recent[..self.recent.len() - usize::from(lag)];
+        let index =
+            if read.is_empty() { Cow::Borrowed(&self.index) } else { Cow::Owned(self.index_after(read, setting)) };
         View { segments: &self.segments, index, setting }
+    }
+
+    fn index_after(&self, updates: &[Update], setting: &Setting) -> Index {
+        let mut index = self.index.clone();
+        for update in updates {
+            index.apply(&self.segments, *update, &mut Context::new(setting));
+        }
+        index
     }
 }
 

@@ -11,7 +11,7 @@ use super::steps::Step;
 use crate::protocols::tunable::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Setting {
+pub(crate) struct Setting {
     pub(super) rules: Rules,
     /// An old release has several.
     pub(super) mutants: Bugs,

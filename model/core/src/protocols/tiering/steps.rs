@@ -8,6 +8,7 @@ use super::epochs::Offset;
 use super::fetch::Stage;
 use super::log::replay;
 use super::setting::Setting;
+use crate::protocols::one_actor::push_if;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) enum Step {
@@ -119,7 +120,7 @@ impl Cluster {
         steps
             .extend(self.numbered().filter(|(_, one)| one.log.segments.len() > 1).map(|(id, _)| Step::DeleteLocal(id)));
         steps.retain(|step| self.is_changed_by(setting, *step));
-        let mut offer = |is_enabled: bool, step| steps.extend(is_enabled.then_some(step));
+        let mut offer = |is_enabled, step| push_if(&mut steps, is_enabled, step);
         self.offer_work(&mut offer);
         self.offer_faults(setting, &mut offer);
         steps.sort_unstable();
@@ -129,7 +130,7 @@ impl Cluster {
     /// The steps that the brokers take again and again without a cause from outside. Some of them may change nothing.
     pub(super) fn routine(&self) -> Steps {
         let mut steps = Steps::new();
-        let mut offer = |is_enabled: bool, step| steps.extend(is_enabled.then_some(step));
+        let mut offer = |is_enabled, step| push_if(&mut steps, is_enabled, step);
         let (task, has_segments) = (self.copy_task, self.is_tiered() && !self.remote.segments.is_empty());
         for (broker, replica) in self.numbered() {
             offer(self.is_tiered() && self.remote.lag(broker) > 0, Step::Apply(broker));

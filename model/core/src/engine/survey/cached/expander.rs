@@ -79,6 +79,10 @@ impl Expand<Node> for Expander<'_> {
         self.keys(successors, &mut next.keys);
     }
 
+    fn omits_duplicates(&self) -> bool {
+        true
+    }
+
     fn accept(&self, next: &mut Successors<Node>, new: &[bool]) {
         sleep::wake_later_steps(next, new);
     }

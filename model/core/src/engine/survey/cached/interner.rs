@@ -13,7 +13,7 @@ use crate::engine::survey::space::{Key, narrow};
 const LOCKS: usize = 32;
 
 /// Gives equal values the same number, starting at 0, and stores some data with each. Reading takes no lock.
-pub(super) struct Interner<T, D = ()> {
+pub(in crate::engine::survey) struct Interner<T, D = ()> {
     entries: boxcar::Vec<(T, D)>,
     /// Each number with a part of its value's hash, so that a table can grow without reading the values.
     tables: [Mutex<HashTable<(u32, u32)>>; LOCKS],
@@ -53,7 +53,7 @@ impl<T, D> Interner<T, D> {
     }
 
     #[inline]
-    pub(super) fn value(&self, number: u32) -> &T {
+    pub(in crate::engine::survey) fn value(&self, number: u32) -> &T {
         &self.entries[number as usize].0
     }
 
@@ -64,7 +64,7 @@ impl<T, D> Interner<T, D> {
 }
 
 impl<T: Eq + Hash> Interner<T> {
-    pub(super) fn intern(&self, value: T) -> u32 {
+    pub(in crate::engine::survey) fn intern(&self, value: T) -> u32 {
         self.number::<T, T>(value, |value, _| (value, ()))
     }
 }

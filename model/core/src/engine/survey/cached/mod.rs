@@ -17,7 +17,8 @@ use smallvec::SmallVec;
 use super::space::{Expand, Key, Space};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 use event::Event;
-use interner::{Interner, KeyBits};
+pub(super) use interner::Interner;
+use interner::KeyBits;
 use reads::{Reads, Scope};
 use sleep::{Awake, Footprint};
 

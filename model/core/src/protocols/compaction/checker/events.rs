@@ -60,22 +60,11 @@ pub enum Event {
     Overdue,
 }
 
-impl Eventful for Compaction {
-    type Event = Event;
-    type Label = Label;
-
-    const WORK: &'static [(Event, &'static str)] =
-        &[(Event::Written, "No record was written"), (Event::Cleaned, "The cleaner never cleaned the log")];
-
-    fn faults(&self) -> Vec<Fault> {
-        faults_of(self)
-    }
-
+impl Compaction {
     #[deny(clippy::wildcard_enum_match_arm)]
-    fn in_step(&self, before: &ActorState, action: &ActionOf<Self>, _: &ActorState, marks: &mut Marks<Event>) {
-        let (ActorState::Broker(old), Action::Timeout(_, timer)) = (before, action) else { return };
+    pub(super) fn mark_timer(&self, old: &Broker, timer: Timer, marks: &mut Marks<Event>) {
         let reloads = |end: u8| self.added.bounds.snapshots && old.snapshots().0.iter().any(|one| one.offset <= end);
-        match *timer {
+        match timer {
             Timer::Write { .. } | Timer::WritePair { .. } | Timer::WriteUnkeyed => marks.add(Event::Written),
             Timer::WriteStamped { .. } => {
                 marks.add(Event::Written);
@@ -121,6 +110,23 @@ impl Eventful for Compaction {
             | Timer::WriteOther
             | Timer::CleanOther => {}
         }
+    }
+}
+
+impl Eventful for Compaction {
+    type Event = Event;
+    type Label = Label;
+
+    const WORK: &'static [(Event, &'static str)] =
+        &[(Event::Written, "No record was written"), (Event::Cleaned, "The cleaner never cleaned the log")];
+
+    fn faults(&self) -> Vec<Fault> {
+        faults_of(self)
+    }
+
+    fn in_step(&self, before: &ActorState, action: &ActionOf<Self>, _: &ActorState, marks: &mut Marks<Event>) {
+        let (ActorState::Broker(old), Action::Timeout(_, timer)) = (before, action) else { return };
+        self.mark_timer(old, *timer, marks);
     }
 
     fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {

@@ -10,6 +10,7 @@ use crate::protocols::compaction::broker::{Broker, World};
 use crate::protocols::compaction::history::Truth;
 use crate::protocols::compaction::log::{Log, Producer};
 use crate::protocols::compaction::reader::Reader;
+use crate::protocols::compaction::round::Round;
 
 impl Hash for Actors {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
@@ -39,7 +40,10 @@ impl Hash for Broker {
         hasher.write_u64(u64::from(aborted) << 32 | u64::from(*wrong));
         Hash::hash_slice(pairs, hasher);
         if let Some(round) = round {
-            round.hash(hasher);
+            let Round { now, from, bound, cleaned_to, map, next, first, tracker, clean_mtime } = *round;
+            hasher.write_u64(word([now, from, bound, cleaned_to, next, first, clean_mtime]));
+            hasher.write_u64(word(map));
+            hasher.write_u64(word(tracker.image()));
         }
     }
 }
@@ -69,7 +73,9 @@ impl Hash for Log {
 #[inline]
 fn word<const N: usize>(bytes: [u8; N]) -> u64 {
     const { assert!(N <= 8) };
-    bytes.iter().rev().fold(0, |word, byte| word << 8 | u64::from(*byte))
+    let mut padded = [0; 8];
+    padded[..N].copy_from_slice(&bytes);
+    u64::from_le_bytes(padded)
 }
 
 impl Hash for Batch {

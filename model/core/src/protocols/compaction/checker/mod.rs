@@ -1,9 +1,11 @@
 //! Connects the compaction actors to the checker: the packed state, its hash, and the coverage labels.
 
+mod encoding;
 pub(super) mod events;
 mod hashing;
 pub mod labels;
 mod reads;
+mod repeats;
 
 use std::borrow::Cow;
 use std::fmt;
@@ -21,7 +23,7 @@ use crate::engine::condition::Condition;
 use crate::engine::events::Events;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{ActionOf, World, WorldState};
+use crate::engine::world::{Action, ActionOf, World, WorldState};
 
 impl Protocol for Compaction {
     type Msg = Msg;
@@ -72,6 +74,20 @@ impl Protocol for Compaction {
 
     fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
         self.actors[usize::from(id)].fire(&self.added, state, timer, out);
+    }
+
+    #[inline]
+    fn handle_in_place(&self, before: &Actors, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
+        // Without a second replica, a timer sends no message.
+        let (Action::Timeout(0, timer), None) = (action, &before.other) else { return false };
+        after.actors.broker.time_out_with(&self.setting, &self.added, *timer);
+        self.events.mark(|marks| self.mark_timer(&before.broker, *timer, marks));
+        true
+    }
+
+    #[inline]
+    fn repeats_earlier_action(&self, actors: &Actors, action: &ActionOf<Self>) -> bool {
+        matches!(action, Action::Timeout(0, timer) if self.repeats_earlier_timer(&actors.broker, *timer))
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {

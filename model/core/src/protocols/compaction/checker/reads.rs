@@ -9,7 +9,7 @@ use crate::protocols::compaction::message::Msg;
 
 impl Compaction {
     pub(crate) fn state_space(&self) -> StateSpace {
-        if self.actors.len() == 1 { StateSpace::single(self) } else { StateSpace::cached(self) }
+        if self.actors.len() == 1 { StateSpace::encoded(self) } else { StateSpace::cached(self) }
     }
 }
 

@@ -116,16 +116,18 @@ fn is_aborted(broker: &Broker, batch: &Batch) -> bool {
 /// `read-committed-isolated`.
 pub(super) fn serves_aborted(_: &Model, state: &State) -> bool {
     state.actors.leaders().any(|broker| {
-        broker.log.batches.iter().any(|batch| is_aborted(broker, batch) && batch.base < broker.log.stable())
+        broker.truth.aborted != 0
+            && broker.log.batches.iter().any(|batch| is_aborted(broker, batch) && batch.base < broker.log.stable())
     })
 }
 
 /// True if the cleaner is about to copy an ABORT marker that has a transaction index entry. This exercises
 /// `index-entry-has-marker`.
 pub(super) fn copies_indexed_marker(world: &Model, state: &State) -> bool {
-    will_copy(world, state, |broker, batch, _| {
-        batch.kind() == Kind::Abort && broker.log.aborted.iter().any(|entry| entry.last == batch.base)
-    })
+    state.actors.brokers().any(|broker| !broker.log.aborted.is_empty())
+        && will_copy(world, state, |broker, batch, _| {
+            batch.kind() == Kind::Abort && broker.log.aborted.iter().any(|entry| entry.last == batch.base)
+        })
 }
 
 /// True if an inactive segment reaches above the last stable offset, or a cleaned log has been truncated. This
@@ -202,12 +204,14 @@ pub(super) fn copies_removable(world: &Model, state: &State) -> bool {
 /// True if the cleaner is about to process a tombstone (or a marker, if `marker` is true) whose removal is due. This
 /// exercises `tombstone-removed` or `marker-removed`.
 pub(super) fn copies_overdue(world: &Model, state: &State, marker: bool) -> bool {
-    will_copy(world, state, |_, batch, now| batch.is_control() == marker && (2..=now + 1).contains(&batch.late))
+    world.protocol.setting.bounds.watch
+        && will_copy(world, state, |_, batch, now| batch.is_control() == marker && (2..=now + 1).contains(&batch.late))
 }
 
 /// True if the cleaner is about to process aborted records. This exercises `aborted-records-removed`.
 pub(super) fn copies_aborted(world: &Model, state: &State) -> bool {
-    will_copy(world, state, |broker, batch, _| is_aborted(broker, batch))
+    state.actors.brokers().any(|broker| broker.truth.aborted != 0)
+        && will_copy(world, state, |broker, batch, _| is_aborted(broker, batch))
 }
 
 /// True if the cleaner has written a checkpoint. This exercises `cleaner-advances`.

@@ -5,7 +5,6 @@ mod steps;
 use std::fmt;
 
 use super::Gaps;
-use super::checker::step_of;
 use super::cluster::{Broker, Cluster, Replica, Step};
 use super::fetch::Response;
 use super::labels::{Label, Labels};
@@ -14,6 +13,7 @@ use super::setting::Setting;
 use super::violations;
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Harm, Row, Scene, Status, last_step};
+use crate::protocols::one_actor::step_of;
 
 const COMMITTED: &str = "committed";
 

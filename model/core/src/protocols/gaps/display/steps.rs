@@ -4,11 +4,11 @@ use super::{action, broker, record};
 use crate::engine::protocol::Walk;
 use crate::engine::scene::Scene;
 use crate::protocols::gaps::Gaps;
-use crate::protocols::gaps::checker::step_of;
 use crate::protocols::gaps::cluster::{Broker, Cluster, Step};
 use crate::protocols::gaps::fetch::Response;
 use crate::protocols::gaps::labels::{Label, Labels};
 use crate::protocols::gaps::setting::Setting;
+use crate::protocols::one_actor::step_of;
 
 /// True if the broker was fenced, and has taken no step since that needs it to be back.
 pub(super) fn is_fenced(walk: &Walk<Gaps>, id: Broker) -> bool {

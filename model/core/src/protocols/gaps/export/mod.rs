@@ -10,7 +10,6 @@ use fencepost_fixtures::variants::{self, BatchCut, TruncationRule};
 
 pub(super) use self::goals::goals;
 use super::Gaps;
-use super::checker::step_of;
 use super::cluster::Step;
 use super::configurations::{FIXED, KAFKA};
 use super::labels::Label;
@@ -18,6 +17,7 @@ use super::setting::{Mutant, Rules, Setting};
 use super::violations::stuck_follower;
 use crate::engine::protocol::{Exported, Walk};
 use crate::engine::world::World;
+use crate::protocols::one_actor::step_of;
 
 /// The variant of replication that has the fixes of this model.
 const FIXED_IN_TRACES: &str = "proposal-kept";

@@ -9,7 +9,6 @@ use std::fmt;
 pub(super) use self::harms::harm;
 pub(super) use self::steps::{action, step};
 use super::Tiering;
-use super::checker::step_of;
 use super::cluster::{Broker, Cluster, Replica};
 use super::epochs::{Epochs, Offset};
 use super::fetch::Stage;
@@ -19,6 +18,7 @@ use super::setting::{Bounds, Rules, Setting};
 use super::steps::Step;
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Row, Scene, Status, last_step};
+use crate::protocols::one_actor::step_of;
 use crate::protocols::tunable::Bugs;
 
 const COMMITTED: &str = "committed";

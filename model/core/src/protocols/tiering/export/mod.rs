@@ -16,13 +16,13 @@ use strum::VariantArray as _;
 
 pub(super) use self::goals::goals;
 use super::Tiering;
-use super::checker::step_of;
 use super::configurations::{FIXED, KAFKA};
 use super::setting::{Mutant, Rules, Setting};
 use super::steps::Step;
 use super::violations::{missing_upload, overdue_segment, settle, stuck_follower};
 use crate::engine::protocol::{Exported, Goal, Walk};
 use crate::engine::world::World;
+use crate::protocols::one_actor::step_of;
 use crate::protocols::tunable::Bugs;
 
 /// The variant of replication that has the fixes of this model.

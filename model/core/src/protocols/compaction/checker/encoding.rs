@@ -1,0 +1,85 @@
+//! The states of a configuration whose only actor is one replica, as bytes.
+
+use crate::engine::survey::{Encodable, Reader, Writer};
+use crate::engine::world::WorldState;
+use crate::protocols::compaction::Compaction;
+use crate::protocols::compaction::batch::Batch;
+use crate::protocols::compaction::broker::{Broker, Role, World};
+use crate::protocols::compaction::history::Truth;
+use crate::protocols::compaction::log::{Entry, Log, Producer, Segment};
+use crate::protocols::compaction::round::Round;
+use crate::protocols::compaction::transactions::Tracker;
+
+impl Encodable for Compaction {
+    #[inline]
+    fn encode(state: &WorldState<Self>, bytes: &mut Writer<'_>) {
+        assert!(state.network.is_empty() && state.violated == 0, "the replica is the whole state");
+        let Broker { ref log, round, clock, role, replicated, ref pairs, world, truth, wrong } = state.actors.broker;
+        let World { epochs, rolls, cuts, policies, forgets, compacts, retention, elected, other, other_writes } = world;
+        let Truth { dead, ended, aborted, slack } = truth;
+        bytes.put([clock, (role == Role::Leader).into(), replicated, round.is_some().into()]);
+        bytes.put(wrong.to_le_bytes());
+        bytes.put([rolls, cuts, policies, forgets, compacts.into(), retention, elected.into(), other, other_writes]);
+        bytes.put(epochs);
+        bytes.put(dead);
+        bytes.put(ended);
+        bytes.put(aborted.to_le_bytes());
+        bytes.put(slack);
+        encode_log(log, bytes);
+        bytes.put_list(pairs, <[u8; 2]>::from);
+        if let Some(Round { now, from, bound, cleaned_to, map, next, first, tracker, clean_mtime }) = round {
+            bytes.put([now, from, bound, cleaned_to, next, first, clean_mtime]);
+            bytes.put(map);
+            bytes.put(tracker.image());
+        }
+    }
+
+    fn decode(mut bytes: Reader<'_>, state: &mut WorldState<Self>) {
+        let broker = &mut state.actors.broker;
+        let [clock, leads, replicated, has_round] = bytes.take();
+        (broker.clock, broker.replicated, broker.wrong) = (clock, replicated, u32::from_le_bytes(bytes.take()));
+        broker.role = if leads == 0 { Role::Follower } else { Role::Leader };
+        let [rolls, cuts, policies, forgets, compacts, retention, elected, other, other_writes] = bytes.take();
+        let (epochs, compacts, elected) = (bytes.take(), compacts != 0, elected != 0);
+        broker.world =
+            World { epochs, rolls, cuts, policies, forgets, compacts, retention, elected, other, other_writes };
+        broker.truth = Truth {
+            dead: bytes.take(),
+            ended: bytes.take(),
+            aborted: u16::from_le_bytes(bytes.take()),
+            slack: bytes.take(),
+        };
+        decode_log(&mut bytes, &mut broker.log);
+        bytes.take_list(&mut broker.pairs, |[first_dirty, time]| (first_dirty, time));
+        broker.round = (has_round != 0).then(|| {
+            let [now, from, bound, cleaned_to, next, first, clean_mtime] = bytes.take();
+            let (map, tracker) = (bytes.take(), Tracker::from_image(bytes.take()));
+            Round { now, from, bound, cleaned_to, map, next, first, tracker, clean_mtime }
+        });
+    }
+}
+
+#[inline]
+fn encode_log(log: &Log, bytes: &mut Writer<'_>) {
+    let Log { batches, segments, aborted, producers, start, end, high, checkpoint, times } = log;
+    bytes.put([*start, *end, *high, *checkpoint]);
+    for &Producer { exists, epoch, last_data, open, undecided, seen } in producers {
+        bytes.put([exists.into(), epoch, last_data, open, undecided, seen]);
+    }
+    bytes.put_list(batches, Batch::to_bytes);
+    bytes.put_list(segments, |Segment { base, mtime }| [base, mtime]);
+    bytes.put_list(aborted, |Entry { last, first, producer }| [last, first, producer]);
+    bytes.put_list(times, |time| [time]);
+}
+
+fn decode_log(bytes: &mut Reader<'_>, log: &mut Log) {
+    [log.start, log.end, log.high, log.checkpoint] = bytes.take();
+    for producer in &mut log.producers {
+        let [exists, epoch, last_data, open, undecided, seen] = bytes.take();
+        *producer = Producer { exists: exists != 0, epoch, last_data, open, undecided, seen };
+    }
+    bytes.take_list(&mut log.batches, Batch::from_bytes);
+    bytes.take_list(&mut log.segments, |[base, mtime]| Segment { base, mtime });
+    bytes.take_list(&mut log.aborted, |[last, first, producer]| Entry { last, first, producer });
+    bytes.take_list(&mut log.times, |[time]| time);
+}

@@ -1,0 +1,40 @@
+//! The coverage labels of one step, for the private models.
+
+use enumset::{EnumSet, EnumSetType};
+
+use crate::engine::survey::ones;
+
+/// A model adds its own `note_` methods to this type.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LabelSet<L: EnumSetType>(EnumSet<L>);
+
+impl<L: EnumSetType> Default for LabelSet<L> {
+    fn default() -> Self {
+        Self(EnumSet::new())
+    }
+}
+
+impl<L: EnumSetType> LabelSet<L> {
+    pub(super) fn add(&mut self, label: L) {
+        self.0 |= label;
+    }
+
+    pub(super) fn add_if(&mut self, applies: bool, label: L) {
+        if applies {
+            self.add(label);
+        }
+    }
+
+    pub(super) fn has(self, label: L) -> bool {
+        self.0.contains(label)
+    }
+
+    pub(super) fn iter(self) -> impl Iterator<Item = L> {
+        self.0.iter()
+    }
+
+    /// The labels' positions in their enum.
+    pub(super) fn numbers(self) -> Vec<u16> {
+        ones(self.0.as_u64()).filter_map(|number| number.try_into().ok()).collect()
+    }
+}
