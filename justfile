@@ -57,8 +57,8 @@ fuzz SECONDS="60":
     FUZZ_SECONDS={{SECONDS}} bash .ci/run fuzz
 
 # Compare the checker with Spin and Stateright (needs spin, gnuplot and a C compiler); see docs/internals/measurements.md.
-bench *ARGS="default mid spin threads plot":
-    cargo build --release -p fencepost-model
+bench *ARGS="default models compaction printing spin threads plot":
+    cargo build --release --workspace --bins
     python3 model/benches/compare.py {{ARGS}}
 
 # TLC and our checker on the same TLA+ modules, side by side (needs a JVM, TLA_JAR=tla2tools.jar, TLA_DIR=kafka-specification).

@@ -75,6 +75,38 @@ WITH_CAUSES = [
     f"consumer/kip-320/{READER}:stale=1:fails=1:commits=1:restarts=1",
     f"compaction/kafka-4.4/{SEVEN_OFFSETS}:truncations=1",
 ]
+# One question per model, of which the explicit search visits the first million states.
+MODELS = [
+    LARGE,
+    THREE_ACTORS[1],
+    f"consumer/fixed/{READER}",
+    "classic/kafka-4.4/three-members",
+    "compaction/delete-horizon-repaired/any-map",
+    f"{CONTROLLER[2]}:reassignments=1",
+    "gaps/fixed/general:brokers=3:writes=3:elections=2:shrinks=1:cleanings=1:deletions=1",
+    "tiering/fixed/general:uploaded=1:writes=2:rolls=3:elections=2:shrinks=1:expirations=1:restarts=1",
+]
+# The first three have one actor, and the others have a consumer or a follower too.
+COMPACTION = [
+    f"compaction/delete-horizon-repaired/{bounds}"
+    for bounds in ("crash-protocol-2", "pairs", "any-map", "uncommitted-reader", "away-follower-transactions")
+]
+# The commands that search and replay nothing. The first word names the program.
+PRINTING = [
+    "model --help",
+    "model findings",
+    "model findings --release 3.9.1",
+    "model findings lost-ack",
+    "model show lost-ack",
+    "model check --list",
+    "model properties",
+    "model variants",
+    "model completions bash",
+    "conformance --help",
+    "conformance list",
+    "conformance show compaction/checkpoint-above-a-lost-end",
+    "conformance completions bash",
+]
 FIRST_SECONDS = 12
 SPIN_SETTINGS = ["", "-DNOCOMP", "-DBFS"]
 # The constants of the TLA+ module, with the size of Spin's hash table as a power of two.
@@ -102,6 +134,8 @@ def run(command: Command, folder: Path, exit_code: int = 0) -> Cost:
         sys.exit(f"{' '.join(command)} failed:\n{text[-2000:]}")
     if stored := re.search(r"(\d+) states, stored", text):
         states = int(stored[1])
+    elif "--report=report.json" not in command:
+        states = 0
     else:
         verdicts = json.loads((folder / "report.json").read_text())["verdicts"]
         states = sum(verdict["unique"] for verdict in verdicts if verdict["property"] in ("all", "others"))
@@ -139,9 +173,12 @@ class Bench:
         rounds = [[run(command, self.folder, exit_code) for command in commands] for _ in range(self.options.rounds)]
         costs = [Cost(*map(statistics.median, zip(*runs, strict=True))) for runs in zip(*rounds, strict=True)]
         for name, cost in zip(contenders, costs, strict=True):
+            rates = " | "
+            if cost.states:
+                rates = f"{cost.states / cost.cpu:,.0f} | {cost.megabytes * 1e6 / cost.states:.0f}"
             print(
                 f"| {work} | {name} | {cost.states:,.0f} | {cost.cpu:.2f} | {cost.cpu / costs[0].cpu:.2f} "
-                f"| {cost.wall:.2f} | {cost.megabytes:.0f} | {cost.megabytes * 1e6 / cost.states:.0f} |",
+                f"| {cost.wall:.2f} | {cost.megabytes:.0f} | {cost.megabytes / costs[0].megabytes:.2f} | {rates} |",
                 flush=True,
             )
             # An earlier build may have a model that was corrected since.
@@ -163,6 +200,31 @@ class Bench:
         for name in THREE_ACTORS:
             self.compare(name, self.contenders(name, "--memory-limit=16000"))
 
+    def builds(self) -> dict[str, Path]:
+        programs = {"fencepost": self.options.program, "baseline": self.options.baseline}
+        return {build: program.resolve() for build, program in programs.items() if program}
+
+    def models(self) -> None:
+        for name in MODELS:
+            arguments = [name, "--engine=fencepost", "--state-limit=1000000"]
+            commands = {build: check(program, *arguments) for build, program in self.builds().items()}
+            self.compare(name.split("/")[0], commands, exit_code=4)
+
+    def compaction(self) -> None:
+        for name in COMPACTION:
+            self.compare(name, self.contenders(name))
+
+    def kip320(self) -> None:
+        """The larger question of `spin`, without Spin."""
+        self.compare("KIP-320", self.contenders("replication/tla-parity/kip-320/3-3-3-2"))
+
+    def printing(self) -> None:
+        """Each build's fencepost-conformance must be beside its checker."""
+        for line in PRINTING:
+            name, *arguments = f"fencepost-{line}".split()
+            commands = {build: [str(program.with_name(name)), *arguments] for build, program in self.builds().items()}
+            self.compare(f"fencepost-{line}", commands)
+
     def lean(self) -> None:
         for name in CONTROLLER:
             full = check(self.options.baseline or self.options.program, name)
@@ -170,8 +232,7 @@ class Bench:
 
     def causes(self) -> None:
         for name in WITH_CAUSES:
-            programs = {"fencepost": self.options.program, "baseline": self.options.baseline}
-            walks = {key: check(one, name, "--walks=500", "--seed=1") for key, one in programs.items() if one}
+            walks = {key: check(one, name, "--walks=500", "--seed=1") for key, one in self.builds().items()}
             self.compare(name, walks, exit_code=1)
 
     def first(self) -> None:
@@ -231,13 +292,14 @@ class Bench:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     benchmarks = ["default", "all", "mid", "large", "lean", "causes", "first", "threads", "spin", "plot"]
+    benchmarks += ["models", "compaction", "kip320", "printing"]
     parser.add_argument("benchmarks", nargs="+", choices=benchmarks)
     parser.add_argument("--program", type=Path, default=ROOT / "target/release/fencepost-model")
     parser.add_argument("--baseline", type=Path, help="compare with this build instead of --engine stateright")
     parser.add_argument("--rounds", type=int, default=3)
     options = parser.parse_args()
-    print("| Work | Checker | States | CPU, s | CPU ratio | Wall, s | Peak, MB | Bytes per state |")
-    print("| --- | --- |" + " ---: |" * 6)
+    print("| Work | Checker | States | CPU, s | Ratio | Wall, s | Peak, MB | Ratio | States per s | Bytes per state |")
+    print("| --- | --- |" + " ---: |" * 8)
     with tempfile.TemporaryDirectory() as folder:
         for benchmark in options.benchmarks:
             getattr(Bench(options, Path(folder)), benchmark)()
