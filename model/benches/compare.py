@@ -81,7 +81,7 @@ MODELS = [
     THREE_ACTORS[1],
     f"consumer/fixed/{READER}",
     "classic/kafka-4.4/three-members",
-    "compaction/delete-horizon-repaired/any-map",
+    "compaction/kafka-4.4/pairs",
     f"{CONTROLLER[2]}:reassignments=1",
     "gaps/fixed/general:brokers=3:writes=3:elections=2:shrinks=1:cleanings=1:deletions=1",
     "tiering/fixed/general:uploaded=1:writes=2:rolls=3:elections=2:shrinks=1:expirations=1:restarts=1",
