@@ -2,8 +2,8 @@
 
 mod vocabularies;
 
-pub use self::vocabularies::{compaction, fencing, replication};
-pub use crate::protocols::{consumer, replayable};
+pub use self::vocabularies::{compaction, consumer, fencing, replication};
+pub use crate::protocols::replayable;
 pub use crate::replay::{expectations, fingerprint, replayer, runner, selection, smoke};
 pub use crate::report::show;
 pub use crate::targets::driver::{self, lines as wire, process, schema as driver_schema};

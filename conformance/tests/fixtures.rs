@@ -17,6 +17,7 @@ use fencepost_conformance::replayer::Verdict;
 use fencepost_conformance::report::terminal;
 use fencepost_conformance::target::{self, Fault, Kind, Settings, Target, Unseen};
 use fencepost_fixtures::compaction::Compaction;
+use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::{Document, OPEN_SCHEMA_VERSION, Released as _, corpus};
@@ -34,6 +35,8 @@ fn main() {
         if broken.is_empty() { Ok(()) } else { Err(broken.join("\n").into()) }
     })];
     let documents: Vec<_> = documents.into_iter().map(Arc::new).collect();
+    let all = documents.clone();
+    tests.push(Trial::test("a_written_trace_needs_its_subject", move || subjects_are_needed(&all)));
     let (all, mut generated) = (documents.clone(), Vec::new());
     tests.push(Trial::test("no_target_passes_both_a_bug_and_its_fix", move || pairs_are_told_apart(&all)));
     for document in documents {
@@ -94,16 +97,49 @@ fn views(protocol: Protocol) -> Vec<Hello> {
     ]
 }
 
-/// True if two traces have the same inputs and different expectations.
-fn differ_only_in_results(bug: &Document, fix: &Document) -> bool {
-    let [bug, fix] = [bug, fix].map(|it| yaml::from_str::<Value>(&it.to_yaml().expect("a trace")).expect("YAML"));
-    let parts = |trace: &Value, keys: &[&str]| -> Vec<Value> {
-        let mappings = std::iter::once(trace).chain(trace["steps"].as_array().into_iter().flatten());
+const INPUTS: [&str; 6] = ["configure", "setup", "given", "call", "at", "do"];
+const RESULTS: [&str; 5] = ["answer", "error", "sends", "completes", "state"];
+
+/// True if two traces, and each of their steps, have the same values under these keys.
+fn agree(bug: &Document, fix: &Document, keys: &[&str]) -> bool {
+    let parts = |document: &Document| -> Vec<Value> {
+        let trace: Value = yaml::from_str(&document.to_yaml().expect("a trace")).expect("YAML");
+        let mappings = std::iter::once(&trace).chain(trace["steps"].as_array().into_iter().flatten());
         mappings.flat_map(|mapping| keys.iter().map(|key| mapping[key].clone())).collect()
     };
-    let agree = |keys: &[&str]| parts(&bug, keys) == parts(&fix, keys);
-    agree(&["configure", "setup", "given", "call", "at", "do"])
-        && !agree(&["answer", "error", "sends", "completes", "state"])
+    parts(bug) == parts(fix)
+}
+
+fn differ_only_in_results(bug: &Document, fix: &Document) -> bool {
+    agree(bug, fix, &INPUTS) && !agree(bug, fix, &RESULTS)
+}
+
+fn is_copy(bug: &Document, fix: &Document) -> bool {
+    bug.header().holds_for == fix.header().holds_for && agree(bug, fix, &INPUTS) && agree(bug, fix, &RESULTS)
+}
+
+/// Checks that a target that hides the subject of a written trace without a twin gets no pass.
+fn subjects_are_needed(documents: &[Arc<Document>]) -> Result<(), Failed> {
+    let listed = include_str!("../src/replay/replayer/subjects.txt").lines().filter(|line| !line.starts_with('#'));
+    let states = listed.map(|line| match line.split_once(' ') {
+        Some((id, part)) => (id, Hello { unseen: [yaml::from_str(part).expect("a part")].into(), ..HELLO.clone() }),
+        None => (line, Hello { kinds: [Kind::Wire].into(), ..HELLO.clone() }),
+    });
+    let outputs = [
+        "fencing/heartbeat/full-request-needs-every-field",
+        "consumer/truncation/told-again",
+        "replication/metadata/new-epoch-ends-the-back-off",
+    ]
+    .map(|id| (id, Hello { kinds: [Kind::State].into(), ..HELLO.clone() }));
+    for (id, hello) in states.chain(outputs) {
+        let document = documents.iter().find(|it| it.header().id.as_str() == id).ok_or(format!("no trace {id}"))?;
+        let settings = Settings { variant: Some(&document.header().variant), ..Settings::default() };
+        let verdict = replay_document(document, &hello, &mut Reference::default(), settings).verdict;
+        if !matches!(verdict, Verdict::Inconclusive(_)) {
+            return Err(format!("{id} is not inconclusive: {verdict:?}").into());
+        }
+    }
+    Ok(())
 }
 
 /// Checks that neither the buggy nor the fixed implementation passes both traces of a pair.
@@ -111,6 +147,10 @@ fn pairs_are_told_apart(documents: &[Arc<Document>]) -> Result<(), Failed> {
     check_each(documents, |bug| {
         let Some(twin) = &bug.header().twin else { return Ok(()) };
         let fix = documents.iter().find(|it| it.header().id == *twin).ok_or("its twin does not exist")?;
+        // A finding whose fix did harm keeps its released twin, which must not claim to show a fix.
+        if is_copy(bug, fix) && !fix.header().title.ends_with("no harmless fix is known") {
+            return Err("its twin is equal to it, but claims to show a fix".into());
+        }
         for (own, other) in [(bug, &**fix), (fix, bug)] {
             let header = own.header();
             let settings = Settings { variant: Some(&header.variant), slip: header.mutant.as_deref(), only: None };
@@ -148,6 +188,10 @@ impl Implementation for Version0 {
 
     fn replication(&mut self) -> Option<&mut dyn Target<Replication>> {
         self.0.replication()
+    }
+
+    fn consumer(&mut self) -> Option<&mut dyn Target<Consumer>> {
+        self.0.consumer()
     }
 }
 
@@ -245,6 +289,13 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
         let expected = header.holds_for.iter().any(|name| name == variant.name);
         match &verdict {
             Verdict::Passed if expected => {}
+            // Kafka 4.0 has no assignment epochs. It agrees with every step of a model's trace about them, which is all that the
+            // model claims, but that earns no pass.
+            Verdict::Inconclusive(reason)
+                if expected
+                    && variant.name == "kafka-4.0"
+                    && header.protocol == Protocol::Fencing
+                    && reason.contains("what the trace is about") => {}
             // A function trace is inconclusive under a variant that needs data that the trace lacks, such as a file's
             // age.
             Verdict::Failed(_) | Verdict::Inconclusive(_) if !expected => {}

@@ -111,12 +111,11 @@
       <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- For strength/measure.py. -->
+    <!-- For SyncHooks and strength/measure.py. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
       <version>9.7</version>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use fencepost_fixtures::names::{ProducerName, RecordName};
 use fencepost_fixtures::open::compaction::{
-    Answer, Append, Compaction, Configure, EndTransaction, Isolation, LogRecord, Operation, Read, State,
+    Alter, Answer, Append, Compaction, Configure, EndTransaction, Isolation, LogRecord, Operation, Read, State,
     TransactionResult, Verification,
 };
 use fencepost_fixtures::trace::Behaviour;
@@ -26,6 +26,7 @@ use super::partition::{MAX_TIMESTAMP, Partition, Reader, consume, now_ms, record
 use super::produced::{self, Produced};
 use super::resources::{Namespace, Resources};
 use super::target::Session;
+use crate::protocols::compaction::padding;
 use crate::targets::{Action, Answered, Input, Reply};
 
 /// The longest step of a trace's clock, which the run waits out.
@@ -82,6 +83,8 @@ pub(super) struct CompactedTopic<'a> {
     produced: Produced,
     /// True if a batch's size matters, so that its records cannot get headers.
     has_size_limit: bool,
+    /// The `max.message.bytes` of the last `alter`. A client cannot tell when the leader applies it.
+    new_size_limit: Option<u32>,
     /// The furthest that a record's timestamp was ahead of the real clock.
     lead_ms: i64,
     /// The offsets of the sentinels, in ascending order.
@@ -128,6 +131,7 @@ impl<'a> CompactedTopic<'a> {
             dated: Vec::new(),
             produced: Produced::default(),
             has_size_limit: configure.max_message_bytes.is_some(),
+            new_size_limit: None,
             lead_ms: 0,
             sentinels: Vec::new(),
         })
@@ -152,7 +156,8 @@ impl<'a> CompactedTopic<'a> {
             let chosen = record.timestamp_ms.map(|timestamp| timestamp.saturating_add(self.clock_offset_ms));
             let timestamp = chosen.unwrap_or(now + produced::delay_ms(index));
             let identity = format!("{}.{index}", self.produced.len());
-            let headers = if self.has_size_limit { Vec::new() } else { produced::headers(identity.as_bytes()) };
+            let mut headers = if self.has_size_limit { Vec::new() } else { produced::headers(identity.as_bytes()) };
+            headers.extend(padding(append, index));
             let [key, value] =
                 [&record.key, &record.value].map(|name| name.as_ref().map(RecordName::as_str).map(str::as_bytes));
             Record { headers, ..Record::new(Offset(0), Millis(timestamp), key, value) }
@@ -327,6 +332,16 @@ impl Session<Compaction> for CompactedTopic<'_> {
         let answered = match operation {
             Operation::Read(_) | Operation::LookUp(_) | Operation::LookUpMaxTimestamp(_) if self.has_uncommitted => {
                 Err(Error::unsupported("--bootstrap cannot hold back the high watermark"))
+            }
+            Operation::Append(_) if self.new_size_limit.is_some() => {
+                Err(Error::unsupported("--bootstrap cannot tell when a new max.message.bytes applies"))
+            }
+            Operation::Alter(alter @ Alter { max_message_bytes: Some(limit), .. })
+                if *alter == (Alter { max_message_bytes: Some(*limit), ..Alter::default() }) =>
+            {
+                self.new_size_limit = Some(*limit);
+                let Partition { client, topic, .. } = &self.partition;
+                client.configure_topic(topic, &[("max.message.bytes", &limit.to_string())]).map(nothing)
             }
             Operation::Append(append) => self.append(append).map(Answered::Answer),
             Operation::EndTransaction(end) => self.end_transaction(end).map(Answered::Answer),

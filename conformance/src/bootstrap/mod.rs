@@ -22,9 +22,9 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use fencepost_fixtures::consumer::{CONSUMER, Consumer, Operation, Position};
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::open::compaction::{self as log, Compaction};
+use fencepost_fixtures::open::consumer::{CONSUMER, Consumer, Operation, Position};
 use fencepost_fixtures::open::fencing::Fencing;
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Step};
 use fencepost_fixtures::{Protocol, Trace};
@@ -47,7 +47,8 @@ use fencing::{Controls, Group, Plan, Pool, excuse_rebalance, lower_versions};
 use leader_epochs::{Brokers, Histories};
 use resources::Namespace;
 
-const FEATURES: [Feature; 13] = [
+const FEATURES: [Feature; 14] = [
+    Feature::PaddedRecords,
     Feature::ClassicGroups,
     Feature::IsolatedLookUp,
     Feature::MaxTimestampLookUp,
@@ -114,7 +115,8 @@ impl Cluster {
             Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) => is_black_box(behaviour),
             Document::Consumer(Trace { header, body: Body::Behaviour(behaviour) }) => {
                 let mut steps = behaviour.steps.iter().take(header.decisive.unwrap_or(usize::MAX));
-                last_request(behaviour).is_some()
+                behaviour.configure.timeouts.is_none()
+                    && last_request(behaviour).is_some()
                     && (steps.clone().any(is_request) || steps.next_back().is_some_and(|step| !step.sends.is_empty()))
             }
             _ => false,
@@ -214,7 +216,7 @@ impl Cluster {
         hello.features.extend([Feature::TopicsChange, Feature::Restart]);
         let mut trace = Trace { header, body: Body::Behaviour(behaviour.clone()) };
         let Annotated { replay: on_reference, .. } =
-            replay_without(Some(CONSUMER), &trace, &hello, &mut ReferenceConsumer::new(), Settings::default());
+            replay_without(Some(CONSUMER), &trace, &hello, &mut ReferenceConsumer::new().hosted, Settings::default());
         let claims_correct =
             trace.header.holds_for.iter().any(|name| Some(name.as_str()) == oracle(Protocol::Consumer));
         if !claims_correct && matches!(on_reference.verdict, Verdict::Failed(_)) {

@@ -30,10 +30,11 @@ impl Client {
         if version >= BATCHED {
             return single(self.send(coordinator, &request.with_groups(vec![group]), version..=version)?.groups);
         }
-        let topics = group.topics.into_iter().flatten().map(|topic| {
+        let old_layout = |topic: OffsetFetchRequestTopics| {
             OffsetFetchRequestTopic::default().with_name(topic.name).with_partition_indexes(topic.partition_indexes)
-        });
-        let request = request.with_group_id(group.group_id).with_topics(Some(topics.collect()));
+        };
+        let topics = group.topics.map(|topics| topics.into_iter().map(old_layout).collect());
+        let request = request.with_group_id(group.group_id).with_topics(topics);
         self.send(coordinator, &request, version..=version).map(as_group)
     }
 

@@ -4,7 +4,7 @@
 pub(crate) mod adapter;
 mod brokers;
 pub(crate) mod compaction;
-pub mod consumer;
+pub(crate) mod consumer;
 mod epochs;
 pub(crate) mod fencing;
 mod formatting;

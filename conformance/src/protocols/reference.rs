@@ -56,9 +56,9 @@ impl<V: Terms, A: Adapter<V>> Target<V> for Hosted<A> {
     }
 }
 
-/// Defines the public target type for an [`Adapter`]. `$view` presents it in the released vocabulary.
+/// Defines the public target type for an [`Adapter`]. It has the released vocabulary.
 macro_rules! reference_target {
-    ($name:ident, $protocol:ident, $adapter:ty, $view:ident) => {
+    ($name:ident, $protocol:ident, $adapter:ty) => {
         #[doc = concat!("The reference as an in-process target for [`", stringify!($protocol), "`] traces.")]
         #[derive(Debug, Default)]
         pub struct $name {
@@ -79,24 +79,24 @@ macro_rules! reference_target {
             }
 
             fn reset(&mut self, reset: &Reset<'_, $protocol>) -> Result<Ready, Fault> {
-                $view(&mut self.hosted).reset(reset)
+                Narrowed(&mut self.hosted).reset(reset)
             }
 
             fn step(&mut self, input: &Input<'_, $protocol>) -> Result<Reply<$protocol>, Fault> {
-                $view(&mut self.hosted).step(input)
+                Narrowed(&mut self.hosted).step(input)
             }
 
             fn call(&mut self, question: &Question<'_, $protocol>) -> Result<Decision<$protocol>, Fault> {
-                $view(&mut self.hosted).call(question)
+                Narrowed(&mut self.hosted).call(question)
             }
         }
     };
 }
 
-reference_target!(ReferenceTarget, Fencing, fencing::adapter::System, Narrowed);
-reference_target!(ReferenceLog, Compaction, compaction::adapter::System, Narrowed);
-reference_target!(ReferenceCluster, Replication, replication::adapter::Cluster, Narrowed);
-reference_target!(ReferenceConsumer, Consumer, consumer::adapter::Cluster, Borrowed);
+reference_target!(ReferenceTarget, Fencing, fencing::adapter::System);
+reference_target!(ReferenceLog, Compaction, compaction::adapter::System);
+reference_target!(ReferenceCluster, Replication, replication::adapter::Cluster);
+reference_target!(ReferenceConsumer, Consumer, consumer::adapter::Cluster);
 
 /// The reference implementation, with one target per protocol.
 #[derive(Debug, Default)]
@@ -143,6 +143,10 @@ impl Implementation for Reference {
 
     fn open_compaction(&mut self) -> OpenTarget<'_, open::compaction::Compaction> {
         Some(Box::new(Borrowed(&mut self.log.hosted)))
+    }
+
+    fn open_consumer(&mut self) -> OpenTarget<'_, open::consumer::Consumer> {
+        Some(Box::new(Borrowed(&mut self.client.hosted)))
     }
 
     fn open_replication(&mut self) -> OpenTarget<'_, open::replication::Replication> {

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::{self, Released};
-use fencepost_fixtures::replication::Operation;
 use fencepost_fixtures::trace::{Behaviour, Function};
 
 use crate::protocols::playable::Playable;
@@ -81,18 +80,23 @@ macro_rules! replayable {
     };
 }
 
+/// The result borrows from the operation, so it cannot come from a converted copy.
+macro_rules! message_use {
+    () => {
+        fn message_use(operation: &Self::Operation) -> Option<MessageUse<'_>> {
+            match operation {
+                Self::Operation::Deliver(name) => Some(MessageUse::Arrives(name)),
+                Self::Operation::Fail(name) => Some(MessageUse::GivenUp(name)),
+                _ => None,
+            }
+        }
+    };
+}
+
 replayable!(fencing::Fencing {});
 replayable!(compaction::Compaction {});
-replayable!(replication::Replication {
-    // The result borrows from the operation, so it cannot come from a converted copy.
-    fn message_use(operation: &Operation) -> Option<MessageUse<'_>> {
-        match operation {
-            Operation::Deliver(name) => Some(MessageUse::Arrives(name)),
-            Operation::Fail(name) => Some(MessageUse::GivenUp(name)),
-            _ => None,
-        }
-    }
-});
+replayable!(replication::Replication { message_use!(); });
+replayable!(consumer::Consumer { message_use!(); });
 
 macro_rules! phrases {
     ($($(#[$doc:meta])* $name:ident($argument:ident: $type:ty) -> $result:ty = $widened:expr;)*) => {$(
@@ -220,6 +224,25 @@ pub mod replication {
             call(call: &Call) -> String = &call.widen();
             /// Formats the result of a function call.
             outcome(outcome: &Outcome) -> String = &outcome.widen();
+        }
+    }
+}
+
+/// Replay support for consumers.
+pub mod consumer {
+    /// Formats the parts of a consumer trace for reports.
+    pub mod phrases {
+        use fencepost_fixtures::consumer::{Operation, Setup};
+        use fencepost_fixtures::open::Released as _;
+
+        use crate::protocols::consumer::phrases as open;
+        pub use crate::protocols::consumer::phrases::{answer, broker, call, consumer, given, message, outcome, state};
+
+        phrases! {
+            /// Formats an operation, as in `seek to offset 3, last epoch 1`.
+            operation(operation: &Operation) -> String = &operation.widen();
+            /// Formats a setup operation, as in `the consumer reads from A up to 3`.
+            setup(setup: &Setup) -> String = &setup.widen();
         }
     }
 }

@@ -6,9 +6,9 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::consumer::{CONSUMER, Configure, Consumer, Content, Operation, ResetPolicy, Setup};
 use fencepost_fixtures::names::{BrokerName, MessageName};
 use fencepost_fixtures::open::Document;
+use fencepost_fixtures::open::consumer::{CONSUMER, Configure, Consumer, Content, Operation, ResetPolicy, Setup};
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Step};
 use fencepost_fixtures::{Protocol, variants};
 use fencepost_reference::client::leader::{Broker, BrokerRole, BrokerSetup, Followed};
@@ -56,6 +56,8 @@ pub(super) enum Unplayable {
     OldBrokers,
     #[error("the application must seek")]
     Seek,
+    #[error("it sets the consumer's clock")]
+    Clock,
     #[error("the topic must be deleted and created again")]
     Recreate,
     #[error("a response must be lost or overtaken by metadata, which a broker cannot force")]
@@ -76,6 +78,9 @@ impl Script {
         let Body::Behaviour(Behaviour { configure, setup, steps, .. }) = &trace.body else {
             return Err(Unplayable::Function);
         };
+        if configure.timeouts.is_some() {
+            return Err(Unplayable::Clock);
+        }
         if !is_released_or_fixed(&trace.header) {
             return Err(Unplayable::Unreleased);
         }

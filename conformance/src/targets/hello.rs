@@ -44,7 +44,7 @@ released::extend_feature! {
     Reassignments,
     /// The brokers share a remote tier, and run the tasks of tiered storage step by step. The target runs all brokers.
     TieredStorage,
-    /// The target can vary the headers and timestamps of a compacted log's records, and checks that they never change.
+    /// The target can vary the headers and timestamps of a log's records, and checks that they never change.
     VariedRecords,
     /// The group coordinator's clock can advance by a given time.
     GroupClock,
@@ -52,6 +52,18 @@ released::extend_feature! {
     WaitingFetches,
     /// A request to the controller can be outdated, and an election can report why it changed nothing.
     ControllerChecks,
+    /// The consumer's timeouts can be set, and its clock can advance by a given time.
+    ConsumerClock,
+    /// A log's `retention.bytes`, `segment.ms` and `flush.messages` can be set.
+    LogLimits,
+    /// A crash can damage a log that has the same files as Kafka's.
+    DamagedFiles,
+    /// A record can be padded to make its batch large.
+    PaddedRecords,
+    /// A `JoinGroup` request can have given timeouts and assignors, repeat its subscription, or only get a member id.
+    JoinOptions,
+    /// A consumer group that has only classic members becomes a classic group.
+    GroupDowngrade,
 }
 released::extend_hello! {}
 unchanged!(Kind, Unseen);

@@ -7,7 +7,7 @@ use fencepost_fixtures::open::{self, Released as _};
 use fencepost_fixtures::replication::Replication;
 
 use super::v0::Hello;
-use super::versions::{Borrowed, Widened};
+use super::versions::Widened;
 use super::{Fault, Target};
 
 /// The target through which the replayer reaches one protocol of an implementation.
@@ -66,8 +66,8 @@ pub trait Implementation: Send {
     }
 
     #[doc(hidden)]
-    fn open_consumer(&mut self) -> OpenTarget<'_, Consumer> {
-        Some(Box::new(Borrowed(self.consumer()?)))
+    fn open_consumer(&mut self) -> OpenTarget<'_, open::consumer::Consumer> {
+        Some(Box::new(Widened(self.consumer()?)))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Adapts a target of a released vocabulary to the open one, and the reverse.
 
 use fencepost_fixtures::open::{self, Released, Terms};
-use fencepost_fixtures::{compaction, fencing, replication};
+use fencepost_fixtures::{compaction, consumer, fencing, replication};
 
 use super::{Action, Answered, Decision, Delivery, Fault, Input, Question, Ready, Reply, Reset, Target, v0};
 
@@ -85,7 +85,7 @@ macro_rules! convert_targets {
     )*};
 }
 
-convert_targets!(fencing::Fencing, compaction::Compaction, replication::Replication);
+convert_targets!(fencing::Fencing, compaction::Compaction, replication::Replication, consumer::Consumer);
 
 impl<V: Terms> Target<V> for Borrowed<'_, V> {
     fn hello(&mut self) -> Result<v0::Hello, Fault> {

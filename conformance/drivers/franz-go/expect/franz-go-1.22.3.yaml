@@ -295,13 +295,15 @@
   message: 'answer: expected committed 4 behind a record of epoch 1, got committed 3 behind a record of epoch 1'
   reason: same cause as consumer/regression/librdkafka-4434-commit-after-a-marker
 - pinned:
-    count: 424
+    count: 431
+    subjects_shown: true
     compared:
     - consumer/*
     except:
     - consumer/accept-metadata/*
     - consumer/answer-after-a-seek/*
     - consumer/clean-elections/strict/*
+    - consumer/clock/*
     - consumer/commit/assigned-before-metadata
     - consumer/detect-truncation/*
     - consumer/divergence/*
@@ -343,13 +345,13 @@
       2cc857fc 2d04e7fa 2d12d1fc 2d171ec2 2e65a56b 2ef35d1c 2f1891db 2fbf4662
       30022713 304a085e 30ca298f 315d7f11 3178dd66 32136b59 32297cac 325a5cdc 32bc2209 32d3f6d3 33da8ebd
       340b145c 34682837 34f55f2d 365cc255 36a4b4c2 36cd0e93 36f0b97c 36f29c4d 37963728 37fca9e3
-      38c5d91f 38d7df67 38f57789 395c7e86 3a94e858 3b24792f 3b6ae02f 3b968c56 3bb9a8b0 3bc2e432
+      3821eebb 38c5d91f 38d7df67 38f57789 395c7e86 3a94e858 3b24792f 3b6ae02f 3b968c56 3bb9a8b0 3bc2e432
       3cd22d5b 3cdd4ed9 3d21b0f2 3dfcafbb 3f339705
       400a5d6e 400f21a8 411186b1 415fbafa 417d7336 42ca9fc7 42eec87d 43ce267a
       452d4d82 4534a1d6 4610dc66 46157822 47a4911d
       4860808c 4a3f4785 4a81d514 4af7dccf
       4cdc02ae 4ceb107a 4de0bacc 4debe63e 4f964a01
-      503adb03 50513e0a 50e4ddc8 513a9331 51a0cf16 51c8868e 51cf745e 51eefe99 522cb346 5297547d
+      503adb03 50513e0a 50e4ddc8 50e53bb0 513a9331 51a0cf16 51c8868e 51cf745e 51eefe99 522cb346 5297547d
       541ff077 55d6a864 55f368e5 566624b5 567da6b8 568a324a 56cf1301
       587fa353 5996aac7 5a7b80bb 5ad81d7b 5b8385d9 5bca9dfc
       5c8b5996 5d344f89 5d61276a 5ddff93d 5defbdb8 5df571b6 5ef800b8 5fa2fcb1
@@ -360,25 +362,25 @@
       71d6feee 729e1166 72b4aec0 72da3731 72dbcb79 73004ee4 7310cfbd 739d8e41 73d6f000 73f5a5a6
       741a5569 756f56b6 75f78952 7625e55b 77181a65 77275917 777af343 777ec9e3 779ce6c7 77a6cdfe
       785887f3 7871aa45 7942e182 79f77e86 7a4e7031 7b22ec44
-      7c5c4643 7c6f64b8 7c83bfb4 7e3840ce 7e5d9b38 7e8c4d20 7f9e587f
+      7c5c4643 7c6f64b8 7c83bfb4 7ddbdddb 7e3840ce 7e5d9b38 7e8c4d20 7f9e587f
       802a7587 815acf12 81748474 81fa729e 82079268 821753e0 8229b21f 822a987f 82a6fe71 83c65c90
       8463d2b6 855ac9de 855ca4bb 8595f389 85bed283 85ce63e2
-      8bae8706
+      8abbeafc 8bae8706
       8c22efeb 8d11e285 8d676893 8d9f5ff1 8ded8df0 8ee2b48d 8f5b739b
       901ca494 905b9212 90f74fb4 92244adf 938352a7
       940ff8e7 94428f60 94e98dde 9516ad04 95939c71 9791d3db
       9824c339 98de2abf 99d24148 99d489b1 99f0f526 9ad04bde 9b35bac9 9bd8d72d 9bde25ea
       9c27b6a2 9c3dfc3e 9c527734 9cb4b05f 9cf53b10 9dbeee0b 9e34d519 9e53971f 9f8d6735 9f97a881
       a0cb4321 a1059bf1 a1a6f0ce a36eab5a a3c7f526
-      a41019a9 a4850774 a55a9b80 a57ffe49 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a79a4f88 a7ec7ff8
+      a41019a9 a4850774 a55a9b80 a57ffe49 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a7850c97 a79a4f88 a7ec7ff8
       a8aa9ac2 a951e250 a995161b aaaa9229 ab6af6ae abb78259
-      accaf53e ae35f2a7 ae592ffb aff6b83b
+      accaf53e ae35f2a7 ae592ffb ae787345 aff6b83b
       b105f739 b1742b8a b1c32548 b3db4cfc b3dfb166
       b410a7cc b455f753 b4bd10ee b55ba341 b5ee1d89 b61e0eea b65e8403 b6929dc8 b7765db5
       ba1371dd ba1ee515 baddbd2d bb762b5c
       bc0f29d3 bcb29b17 bd8cd3a7 bebf4093 bee74788
       c0b231db c0f5a061 c2389c86 c37aa4b2 c3f8cf5f
-      c4039ab2 c4e1d75e c5bb5e88 c5fad8fe c6c4c10f c7ec9faf
+      c4039ab2 c4e1d75e c56904f5 c5bb5e88 c5fad8fe c6c4c10f c7ec9faf
       c8b0c7d0 c92c8405 c9cb78e0 caa7db80 cabe8d60 cacfa900
       ccf0fbd6 cf164eac cf1b664f cfbfb5eb cfe1315c
       d07fed4a d0c036a1 d0d88bf5 d11121f6 d19f06ac d26d2d1d d33794ca d3a0a180

@@ -88,10 +88,14 @@ class Census:
                 self.plant(list(group.values()), trace)
 
 
+def survivor_classes() -> dict[str, str]:
+    groups = yaml.safe_load((HERE / "survivors.yaml").read_text())
+    return {mutant: group["class"] for group in groups for mutant in group["mutants"]}
+
+
 def print_rates(results: dict[str, str | None], protocols: dict[str, str]) -> None:
     """A survivor without a class counts as one that matters."""
-    groups = yaml.safe_load((HERE / "survivors.yaml").read_text())
-    classes = {mutant: group["class"] for group in groups for mutant in group["mutants"]}
+    classes = survivor_classes()
     columns = ["killed", "matters", "unclassified", "harmless", "out-of-scope"]
     print(f"{'':<22}", *(f"{name:>12}" for name in [*columns, "raw rate", "that matter"]))
     for protocol in [*sorted({protocols[mutant] for mutant in results}), "all"]:

@@ -15,8 +15,9 @@ from typing import Any
 HERE = Path(__file__).resolve().parent
 BUILD = HERE.parent / "target-4.4.0"
 WORK = BUILD / "strength"
+REPLAYER = str(HERE.parents[1] / "fencepost-conformance")
 JAVA = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g"]
-CLASS_PATH = f"{BUILD}/test-classes:{BUILD}/fencepost-kafka-driver.jar:{WORK}/tools/*"
+CLASS_PATH = f"{BUILD}/test-classes:{BUILD}/fencepost-kafka-driver.jar"
 DRIVER = [*JAVA, "-cp", f"{WORK}/mutated:{CLASS_PATH}", "fencepost.kafka.MutantDriver"]
 # Prints the lines of a file as its responses, and exits at `bye`.
 SCRIPTED_DRIVER = """cat "$0" & exec grep -q '"cmd":"bye"' >/dev/null"""
@@ -48,8 +49,6 @@ def build(methods: Path) -> dict[str, str]:
         shutil.rmtree(WORK, ignore_errors=True)
         maven = ["mvn", "-q", "-B", "-f", str(HERE.parent), "-Dkafka.version=4.4.0"]
         subprocess.run([*maven, "package", "-DskipTests"], check=True)
-        tools = ["-DincludeGroupIds=org.ow2.asm", f"-DoutputDirectory={WORK}/tools"]
-        subprocess.run([*maven, "dependency:copy-dependencies", *tools], check=True)
         mutator = [*JAVA, "-cp", CLASS_PATH, "fencepost.kafka.Mutator", str(methods), str(WORK / "mutated")]
         listing.write_bytes(subprocess.check_output(mutator))
     return {row[1]: row[0] for row in map(str.split, listing.read_text().splitlines())}
@@ -57,7 +56,7 @@ def build(methods: Path) -> dict[str, str]:
 
 def replay(target: list[str], *arguments: str) -> dict[str, Any]:
     """Returns the verdict, step and message of each trace that counts in a user's run."""
-    command = [str(HERE.parents[1] / "fencepost-conformance"), "replay", "--format=json", "--hold-against=right"]
+    command = [REPLAYER, "replay", "--format=json", "--hold-against=right"]
     command += [f"--start-timeout={START_SECONDS}", "--step-timeout=60", "--target", shlex.join(target), *arguments]
     report = json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=False).stdout)
     if not report["traces"]:

@@ -1,75 +1,10 @@
 # The mutants that no trace kills. A language model chose each class from the lines around the mutant.
 # A name is CLASS.METHOD:LINE:N:KIND in Kafka 4.4.0. N counts the jumps or the statements of that line.
 - class: matters
-  reason: This can lose or expose records. It needs a power failure, a damaged file or retention by size, which no trace has
-    in this form.
+  reason: This may expose truncated records after a power failure, because a clean shutdown does not sync an empty active
+    segment.
   mutants:
-  - Cleaner.cleanSegments:272:1:drop
-  - LocalLog.flush:264:1:negate
-  - LocalLog.flush:266:1:negate
-  - LocalLog.flush:267:1:drop
-  - LocalLog.flush:270:1:negate
-  - LocalLog.flush:270:2:boundary
-  - LocalLog.flush:270:2:negate
-  - LocalLog.flush:273:1:drop
-  - LocalLog.replaceSegments:1064:1:drop
-  - LocalLog.roll:626:1:negate
-  - LocalLog.roll:629:1:drop
-  - LogLoader.load:141:1:negate
-  - LogLoader.loadSegmentFiles:378:1:drop
-  - LogLoader.recoverLog:478:1:boundary
-  - LogLoader.recoverLog:478:1:negate
-  - LogLoader.recoverLog:482:1:drop
-  - LogLoader.recoverLog:483:1:drop
-  - LogLoader.removeTempFilesAndCollectSwapFiles:296:1:boundary
-  - LogSegment.recover:491:1:drop
-  - LogSegment.sanityCheck:188:1:drop
-  - ProducerStateManager.loadFromSnapshot:311:1:drop
-  - ProducerStateManager.writeSnapshot:691:1:negate
-  - ProducerStateManager.writeSnapshot:692:1:drop
-  - UnifiedLog.append:1139:1:drop
-  - UnifiedLog.append:1300:1:boundary
-  - UnifiedLog.append:1300:1:drop
-  - UnifiedLog.deleteRetentionSizeBreachedSegments:2057:1:boundary
-  - UnifiedLog.deleteRetentionSizeBreachedSegments:2057:2:boundary
-  - UnifiedLog.deleteRetentionSizeBreachedSegments:2057:2:negate
-  - UnifiedLog.deleteRetentionSizeBreachedSegments:2062:1:boundary
-  - UnifiedLog.deleteRetentionSizeBreachedSegments:2062:1:negate
-  - UnifiedLog.deleteRetentionSizeBreachedSegments:2065:1:negate
-  - UnifiedLog.flush:2260:1:drop
   - UnifiedLog.flush:2280:1:negate
-  - UnifiedLog.flush:2289:1:drop
-  - UnifiedLog.roll:2244:1:drop
-  - UnifiedLog.roll:2244:2:drop
-- class: matters
-  reason: This can lose or expose records, and no trace has the case yet.
-  mutants:
-  - LogSegment.recover:485:1:drop
-  - ProducerStateManager.truncateFullyAndStartAt:511:1:drop
-  - ProducerStateManager.truncateFullyAndStartAt:512:1:drop
-  - RemoteLogManager.buildRetentionSizeData:1655:1:negate
-  - RemoteLogManager.buildRetentionSizeData:1684:1:negate
-  - RemoteLogManager.buildRetentionSizeData:1684:2:negate
-  - RemoteLogManager.cleanupExpiredRemoteLogSegments:1546:1:negate
-  - RemoteLogManager.cleanupExpiredRemoteLogSegments:1546:2:negate
-  - RemoteLogManager.deleteLogSegmentsDueToLeaderEpochCacheTruncation:1359:1:boundary
-  - RemoteLogManager.findFirstBatch:2129:1:negate
-  - RemoteLogManager.findNextSegmentWithTxnIndex:2107:1:boundary
-  - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1797:1:negate
-  - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1800:1:boundary
-  - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1800:1:negate
-  - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1815:3:boundary
-  - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1835:2:negate
-  - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1843:1:boundary
-  - RemoteLogManager.isSegmentBreachedByRetentionSize:1306:2:negate
-  - ReplicaManager.applyDelta:2373:1:negate
-  - ReplicaManager.applyDelta:2374:1:negate
-  - ReplicaManager.applyDelta:2374:2:negate
-  - TierStateMachine.buildProducerSnapshotFile:171:1:drop
-  - TierStateMachine.buildProducerSnapshotFile:174:1:drop
-  - TierStateMachine.buildProducerSnapshotFile:175:1:drop
-  - TierStateMachine.buildRemoteLogAuxState:259:1:drop
-  - TransactionIndex.collectAbortedTxns:171:1:boundary
 - class: matters
   reason: No trace fences the epoch request of a future replica. That needs a fetcher round in the middle of a `metadata`
     step, which the format cannot express. The reference's tests cover the same decision for a follower.
@@ -84,10 +19,7 @@
   reason: The code serves tiered storage or other callers of the epoch cache, which the driver does not run.
   mutants:
   - AbstractFetcherThread.processFetchRequest:434:1:negate
-  - LeaderEpochFileCache.assign:113:1:negate
-  - LeaderEpochFileCache.assign:117:1:negate
   - LeaderEpochFileCache.epochEntriesInRange:462:1:boundary
-  - LeaderEpochFileCache.epochForOffset:423:1:boundary
   - LeaderEpochFileCache.nonEmpty:183:1:negate
 - class: matters
   reason: A trace cannot set an index size or the cleaner's size limits, or corrupt a batch's length.
@@ -100,7 +32,8 @@
   - Cleaner.growBuffersOrFail:452:1:boundary
   - Cleaner.growBuffersOrFail:455:1:boundary
 - class: matters
-  reason: Traces have no waiting DeleteRecords request, no reassignment, and no broker without a replica.
+  reason: These need a second DeleteRecords request, a reassignment in progress at a broker, or a fetch from a broker without
+    a replica.
   mutants:
   - Partition.followerReplicaOrThrow:1346:1:negate
   - Partition.updateAssignmentAndIsr:854:1:negate
@@ -108,11 +41,9 @@
   - Partition.updateFollowerFetchState:776:1:boundary
   - Partition.updateFollowerFetchState:776:1:negate
   - Partition.updateFollowerFetchState:791:1:boundary
-  - Partition.updateFollowerFetchState:791:1:negate
   - Partition.updateFollowerFetchState:794:1:boundary
-  - Partition.updateFollowerFetchState:794:1:negate
 - class: matters
-  reason: A trace cannot fetch all stable offsets of a group, or call offsetsForTimes, endOffsets or currentLag.
+  reason: A trace cannot call offsetsForTimes, endOffsets or currentLag.
   mutants:
   - OffsetFetcherUtils.buildListOffsetsResult:225:1:negate
   - OffsetFetcherUtils.buildListOffsetsResult:228:1:negate
@@ -124,71 +55,33 @@
   - OffsetFetcherUtils.updateSubscriptionState:278:1:negate
   - OffsetFetcherUtils.updateSubscriptionState:285:1:negate
   - OffsetFetcherUtils.updateSubscriptionState:287:1:negate
-  - OffsetFetcherUtils.updateSubscriptionState:295:1:negate
-  - OffsetMetadataManager.fetchAllOffsets:1001:1:negate
-  - OffsetMetadataManager.fetchAllOffsets:1008:1:negate
-  - OffsetMetadataManager.fetchAllOffsets:1008:2:negate
-  - OffsetMetadataManager.fetchAllOffsets:1022:1:negate
-  - OffsetMetadataManager.fetchAllOffsets:1022:2:negate
-  - OffsetMetadataManager.fetchAllOffsets:1024:1:negate
 - class: matters
   reason: No trace has this case or compares this result yet.
   mutants:
   - AbstractFetcherThread.maybeFetch:123:1:drop
   - AbstractFetcherThread.truncateOnFetchResponse:236:1:drop
   - AbstractFetcherThread.truncateToEpochEndOffsets:227:1:drop
-  - BrokerHeartbeatManager.calculateNextBrokerState:444:1:negate
   - BrokerHeartbeatManager.touch:281:1:drop
   - ClassicGroup.initNextGeneration:1300:1:drop
   - ClassicGroup.initNextGeneration:1301:1:drop
-  - ClassicGroup.maybeElectNewJoinedLeader:516:1:drop
-  - ClassicGroup.validateOffsetCommit:850:1:negate
-  - Cleaner.buildOffsetMapForSegment:771:1:drop
-  - Cleaner.cleanSegments:276:1:drop
   - DelayedFetch.tryComplete:110:1:drop
   - DelayedFetch.tryComplete:94:1:negate
-  - GroupMetadataManager.acceptJoiningMember:8086:2:negate
-  - GroupMetadataManager.addMemberThenRebalanceOrCompleteJoin:7750:1:drop
   - GroupMetadataManager.cancelTimers:5185:1:drop
-  - GroupMetadataManager.cancelTimers:5186:1:drop
-  - GroupMetadataManager.classicGroupHeartbeatToConsumerGroup:8621:1:drop
-  - GroupMetadataManager.classicGroupHeartbeatToConsumerGroup:8635:1:drop
-  - GroupMetadataManager.classicGroupJoinToClassicGroup:7068:1:drop
-  - GroupMetadataManager.classicGroupJoinToConsumerGroup:2737:1:drop
-  - GroupMetadataManager.classicGroupJoinToConsumerGroup:2907:1:drop
-  - GroupMetadataManager.classicGroupSyncToConsumerGroup:8383:1:drop
-  - GroupMetadataManager.classicGroupSyncToConsumerGroup:8391:1:drop
-  - GroupMetadataManager.convertToClassicGroup:1377:2:drop
   - GroupMetadataManager.prepareRebalance:7811:1:drop
   - GroupMetadataManager.removeSyncExpiration:8016:1:drop
   - GroupMetadataManager.resetAndPropagateAssignmentWithError:7916:1:drop
-  - GroupMetadataManager.throwIfRebalanceInProgress:2009:1:drop
-  - GroupMetadataManager.validateConsumerGroupMember:8945:1:drop
-  - LeaderEpochFileCache.assign:117:1:drop
   - LeaderEpochFileCache.clear:488:1:drop
-  - LogCleanerManager.grabFilthiestCompactedLog:282:2:boundary
-  - LogCleanerManager.maxCompactionDelay:672:1:boundary
   - LogLoader.deleteSegmentsIfLogStartGreaterThanLogEnd:433:1:drop
   - LogLoader.deleteSegmentsIfLogStartGreaterThanLogEnd:434:1:drop
   - LogLoader.load:226:1:drop
-  - LogLoader.removeAndDeleteSegmentsAsync:533:1:drop
   - LogLoader.removeAndDeleteSegmentsAsync:542:1:drop
-  - LogSegment.append:272:1:drop
   - LogSegment.getFirstBatchTimestamp:724:2:boundary
   - LogSegment.readLargestTimestamp:601:1:boundary
   - LogSegment.shouldRoll:170:1:boundary
-  - LogSegment.truncateTo:582:1:negate
-  - LogSegment.truncateTo:584:1:drop
-  - LogSegment.truncateTo:587:1:drop
   - LogSegment.truncateTo:588:1:boundary
-  - LogSegment.updateProducerState:369:1:drop
   - MemoryRecords.filterTo:195:1:drop
-  - MemoryRecords.filterTo:207:1:drop
-  - OffsetFetcherUtils.onFailedResponseForValidatingPositions:400:1:drop
   - OffsetFetcherUtils.onFailedResponseForValidatingPositions:404:1:drop
-  - OffsetFetcherUtils.onSuccessfulResponseForValidatingPositions:375:1:drop
   - OffsetFetcherUtils.validatePositionsOnMetadataChange:198:1:drop
-  - OffsetMetadataManager.replay:1239:1:drop
   - Partition.makeFollower:722:1:drop
   - Partition.updateAssignmentAndIsr:851:1:drop
   - Partition.updateAssignmentAndIsr:857:1:drop
@@ -199,19 +92,8 @@
   - ProducerStateManager.onLogStartOffsetIncremented:492:1:negate
   - ProducerStateManager.truncateFullyAndStartAt:516:1:drop
   - ProducerStateManager.truncateFullyAndStartAt:517:1:drop
-  - RemoteLogManager.buildRetentionSizeData:1643:1:boundary
-  - RemoteLogManager.buildRetentionTimeData:1619:1:boundary
   - RemoteLogManager.cleanupExpiredRemoteLogSegments:1475:1:drop
-  - RemoteLogManager.cleanupExpiredRemoteLogSegments:1585:1:boundary
   - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1815:1:negate
-  - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1815:2:negate
-  - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1815:3:negate
-  - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1823:1:negate
-  - RemoteLogManager.isSegmentBreachByLogStartOffset:1338:1:negate
-  - RemoteLogManager.isSegmentBreachByLogStartOffset:1341:2:negate
-  - RemoteLogManager.isSegmentBreachedByRetentionSize:1298:1:boundary
-  - RemoteLogManager.isSegmentBreachedByRetentionTime:1322:1:drop
-  - RemoteLogManager.onLeadershipChange:481:1:negate
   - RemoteLogManager.onLeadershipChange:485:1:negate
   - RemoteLogManager.read:1919:1:negate
   - RemoteLogManager.read:1927:1:negate
@@ -225,29 +107,15 @@
   - ReplicaManager.maybeAddLogDirFetchers:2069:1:negate
   - ReplicaManager.stopPartitions:399:1:negate
   - ReplicaManager.stopPartitions:403:1:drop
-  - ReplicaManager.stopPartitions:429:1:drop
-  - ReplicaManager.stopPartitions:432:1:negate
-  - ReplicaManager.stopPartitions:433:1:drop
   - ReplicationControlManager.alterPartition:1140:1:negate
-  - ReplicationControlManager.cancelPartitionReassignment:2254:1:negate
-  - UnifiedLog.analyzeAndValidateRecords:1525:1:boundary
-  - UnifiedLog.analyzeAndValidateRecords:1525:1:negate
   - UnifiedLog.analyzeAndValidateRecords:1555:1:boundary
-  - UnifiedLog.analyzeAndValidateRecords:1578:1:negate
   - UnifiedLog.analyzeAndValidateRecords:1586:1:negate
   - UnifiedLog.analyzeAndValidateRecords:1591:1:negate
   - UnifiedLog.append:1141:1:negate
-  - UnifiedLog.append:1181:1:drop
-  - UnifiedLog.append:1208:1:negate
-  - UnifiedLog.append:1209:1:negate
   - UnifiedLog.append:1234:1:negate
   - UnifiedLog.append:1236:1:drop
   - UnifiedLog.append:1295:1:drop
-  - UnifiedLog.deletableSegments:1904:1:negate
-  - UnifiedLog.deletableSegments:1912:2:negate
-  - UnifiedLog.deletableSegments:1912:4:negate
   - UnifiedLog.deleteOldSegments:1988:1:negate
-  - UnifiedLog.deleteOldSegments:1993:1:negate
   - UnifiedLog.fetchOffsetByTimestamp:1766:2:negate
   - UnifiedLog.fetchOffsetByTimestamp:1767:1:negate
   - UnifiedLog.maybeIncrementLogStartOffset:1387:1:drop
@@ -259,22 +127,10 @@
 - class: matters
   reason: A trace cannot express this case, or the driver hides its result. The driver's README lists those limits.
   mutants:
-  - BrokerHeartbeatManager.touch:288:1:drop
-  - BrokerHeartbeatManager.touch:290:1:negate
-  - BrokerHeartbeatManager.touch:294:1:negate
   - ClassicGroup.initNextGeneration:1297:1:drop
-  - ClassicGroup.updateMember:1207:1:drop
-  - ClassicGroup.updateMember:1209:1:drop
-  - ClassicGroup.updateMember:1210:1:drop
   - ClassicGroup.updateMember:1214:1:negate
   - ClassicGroup.updateMember:1214:2:negate
   - ClassicGroup.updateMember:1215:1:drop
-  - ClusterControlManager.registerBroker:384:1:negate
-  - ClusterControlManager.registerBroker:395:1:negate
-  - ClusterControlManager.registerBroker:416:1:negate
-  - ClusterControlManager.registerBroker:425:1:drop
-  - ClusterControlManager.registerBroker:426:1:negate
-  - ClusterControlManager.registerBroker:426:2:negate
   - ClusterControlManager.registerBroker:466:1:negate
   - ClusterControlManager.registerBroker:468:1:drop
   - ClusterControlManager.registerBroker:470:1:drop
@@ -283,57 +139,34 @@
   - GroupMetadataManager.addMemberThenRebalanceOrCompleteJoin:7753:1:negate
   - GroupMetadataManager.addMemberThenRebalanceOrCompleteJoin:7753:2:negate
   - GroupMetadataManager.addMemberThenRebalanceOrCompleteJoin:7754:1:drop
-  - GroupMetadataManager.classicGroupJoinExistingMember:7375:1:negate
-  - GroupMetadataManager.classicGroupJoinExistingMember:7376:1:negate
-  - GroupMetadataManager.classicGroupJoinExistingMember:7381:1:negate
-  - GroupMetadataManager.classicGroupJoinExistingMember:7402:1:negate
-  - GroupMetadataManager.classicGroupJoinNewDynamicMember:7275:1:drop
   - GroupMetadataManager.classicGroupJoinToClassicGroup:7056:1:negate
   - GroupMetadataManager.classicGroupJoinToClassicGroup:7089:1:negate
   - GroupMetadataManager.classicGroupJoinToClassicGroup:7089:2:negate
   - GroupMetadataManager.classicGroupJoinToClassicGroup:7094:1:negate
   - GroupMetadataManager.classicGroupJoinToConsumerGroup:2724:1:drop
-  - GroupMetadataManager.classicGroupJoinToConsumerGroup:2738:1:drop
-  - GroupMetadataManager.classicGroupLeaveToClassicGroup:9088:1:drop
   - GroupMetadataManager.classicGroupSyncToClassicGroup:8327:1:drop
   - GroupMetadataManager.classicGroupSyncToConsumerGroup:8385:1:drop
-  - GroupMetadataManager.consumerGroupFenceMembers:4891:1:drop
-  - GroupMetadataManager.convertToClassicGroup:1342:1:drop
-  - GroupMetadataManager.convertToClassicGroup:1350:1:drop
-  - GroupMetadataManager.convertToClassicGroup:1370:1:drop
   - GroupMetadataManager.convertToClassicGroup:1374:1:drop
-  - GroupMetadataManager.convertToClassicGroup:1377:1:drop
-  - GroupMetadataManager.convertToClassicGroup:1379:1:negate
-  - GroupMetadataManager.propagateAssignment:7947:1:negate
   - GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin:8154:1:drop
   - GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin:8156:1:drop
   - GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin:8168:1:negate
-  - GroupMetadataManager.validateOnlineDowngradeWithFencedMembers:1283:1:negate
   - GroupMetadataManager.validateOnlineDowngradeWithFencedMembers:1287:1:boundary
-  - GroupMetadataManager.validateOnlineDowngradeWithFencedMembers:1287:1:negate
-  - GroupMetadataManager.validateOnlineDowngradeWithReplacedMember:1310:1:negate
-  - GroupMetadataManager.validateOnlineDowngradeWithReplacedMember:1314:1:boundary
-  - GroupMetadataManager.validateOnlineDowngradeWithReplacedMember:1314:1:negate
   - LogCleanerManager.abortAndPauseCleaning:375:1:negate
   - LogCleanerManager.checkCleaningAborted:454:1:negate
   - LogCleanerManager.doneDeleting:601:1:negate
   - LogCleanerManager.resumeCleaning:410:1:negate
   - LogCleanerManager.updateCheckpoints:484:1:drop
   - LogLoader.load:214:1:negate
-  - LogSegment.timeWaitedForRoll:713:1:boundary
   - LogSegment.truncateTo:583:1:drop
   - OffsetFetcherUtils.maybeSetPartitionEndOffsetRequest:318:1:drop
   - OffsetFetcherUtils.updateSubscriptionState:289:1:drop
   - OffsetFetcherUtils.updateSubscriptionState:292:1:drop
-  - OffsetMetadataManager.fetchAllOffsets:987:1:drop
   - RemoteLogManager.copyLogSegment:1145:1:boundary
   - RemoteLogManager.copyLogSegment:1145:1:negate
   - RemoteLogManager.copyLogSegment:1155:1:negate
   - RemoteLogManager.copyLogSegmentsToRemote:1080:1:drop
-  - RemoteLogManager.read:1933:1:negate
   - RemoteLogManager.read:1933:2:boundary
   - RemoteLogManager.read:1933:2:negate
-  - RemoteLogManager.read:1940:1:negate
   - ReplicaManager.appendRecords:926:1:drop
   - ReplicaManager.appendToLocalLog:1434:1:negate
   - ReplicaManager.appendToLocalLog:1434:2:negate
@@ -343,6 +176,8 @@
   - ReplicaManager.appendToLocalLog:1438:1:negate
   - ReplicaManager.appendToLocalLog:1439:1:negate
   - ReplicaManager.appendToLocalLog:1440:1:negate
+  - ReplicaManager.applyDelta:2373:1:negate
+  - ReplicaManager.applyDelta:2374:2:negate
   - ReplicaManager.applyDelta:2413:1:drop
   - ReplicaManager.applyDelta:2413:2:drop
   - ReplicaManager.applyLocalFollowersDelta:2472:1:negate
@@ -356,8 +191,6 @@
   - ReplicaManager.delayedDeleteRecordsRequired:1117:1:negate
   - ReplicaManager.delayedDeleteRecordsRequired:1117:2:boundary
   - ReplicaManager.delayedDeleteRecordsRequired:1117:2:negate
-  - ReplicaManager.deleteRecords:1314:1:negate
-  - ReplicaManager.deleteRecords:1340:1:drop
   - ReplicaManager.fetchMessages:1693:1:drop
   - ReplicaManager.fetchMessages:1705:4:boundary
   - ReplicaManager.fetchOffset:1510:2:boundary
@@ -375,10 +208,8 @@
   - ReplicationControlManager.changePartitionReassignment:2305:1:drop
   - ReplicationControlManager.maybeFenceOneStaleBroker:1780:1:drop
   - ReplicationControlManager.maybeFenceOneStaleBroker:1794:1:drop
-  - ReplicationControlManager.processBrokerHeartbeat:1723:1:drop
   - ReplicationControlManager.processBrokerHeartbeat:1729:1:negate
   - ReplicationControlManager.processBrokerHeartbeat:1730:1:drop
-  - UnifiedLog.append:1265:1:drop
   - UnifiedLog.append:1266:1:drop
   - UnifiedLog.fetchOffsetByTimestamp:1726:1:negate
   - UnifiedLog.fetchOffsetByTimestamp:1729:1:negate
@@ -415,6 +246,7 @@
   - AbstractFetcherThread.processFetchRequest:442:1:negate
   - AbstractFetcherThread.processFetchRequest:448:1:negate
   - AbstractFetcherThread.processFetchRequest:454:1:negate
+  - ClassicGroup.validateOffsetCommit:850:1:negate
   - Cleaner.buildOffsetMap:682:1:negate
   - Cleaner.buildOffsetMapForSegment:743:2:drop
   - Cleaner.cleanSegments:241:1:negate
@@ -434,6 +266,7 @@
   - GroupMetadataManager.getOrMaybeSubscribeStaticConsumerGroupMember:3442:1:negate
   - GroupMetadataManager.propagateAssignment:7953:1:negate
   - GroupMetadataManager.propagateAssignment:7953:2:negate
+  - LeaderEpochFileCache.assign:113:1:negate
   - LeaderEpochFileCache.maybeTruncateNonMonotonicEntries:155:1:boundary
   - LeaderEpochFileCache.maybeTruncateNonMonotonicEntries:155:1:negate
   - LeaderEpochFileCache.maybeTruncateNonMonotonicEntries:155:3:negate
@@ -452,6 +285,7 @@
   - MemoryRecords.filterBatch:228:1:drop
   - MemoryRecords.filterTo:182:2:drop
   - OffsetFetcherUtils.onFailedResponseForResettingPositions:363:2:negate
+  - OffsetFetcherUtils.updateSubscriptionState:295:1:negate
   - OffsetMetadataManager.commitOffset:675:1:negate
   - OffsetMetadataManager.commitTransactionalOffset:753:1:negate
   - OffsetMetadataManager.replay:1209:1:negate
@@ -539,6 +373,8 @@
   - ReplicationControlManager.updatePartitionInfo:2516:1:drop
   - ReplicationControlManager.updatePartitionInfo:2517:1:negate
   - UnifiedLog.append:1183:1:drop
+  - UnifiedLog.append:1208:1:negate
+  - UnifiedLog.append:1209:1:negate
   - UnifiedLog.append:1211:1:negate
   - UnifiedLog.append:1213:1:negate
   - UnifiedLog.append:1215:1:negate
@@ -600,7 +436,6 @@
   - MemoryRecords.filterTo:182:1:negate
   - MemoryRecords.filterTo:189:1:drop
   - MemoryRecords.filterTo:189:1:negate
-  - MemoryRecords.filterTo:206:1:negate
   - Partition.updateFollowerFetchState:812:1:negate
   - ProducerStateManager.removeStraySnapshots:202:1:negate
   - ProducerStateManager.takeSnapshot:437:1:boundary
@@ -611,6 +446,7 @@
   - ProducerStateManager.writeSnapshot:694:1:negate
   - RemoteLogManager.buildRetentionSizeData:1647:1:boundary
   - RemoteLogManager.buildRetentionSizeData:1684:1:drop
+  - RemoteLogManager.buildRetentionSizeData:1684:1:negate
   - RemoteLogManager.collectAbortedTransactionInLocalSegments:2066:1:negate
   - RemoteLogManager.maybeUpdateLogStartOffsetOnBecomingLeader:911:1:drop
   - RemoteLogManager.onLeadershipChange:499:1:drop
@@ -675,6 +511,7 @@
   - GroupMetadataManager.removePendingSyncMember:8483:1:drop
   - GroupMetadataManager.removeSyncExpiration:8017:1:drop
   - GroupMetadataManager.resetAndPropagateAssignmentWithError:7916:2:drop
+  - LeaderEpochFileCache.epochForOffset:423:1:boundary
   - LeaderEpochFileCache.isUpdateNeeded:121:2:boundary
   - LeaderEpochFileCache.maybeTruncateNonMonotonicEntries:153:1:boundary
   - LocalLog.flush:264:1:boundary
@@ -728,8 +565,10 @@
   - ProducerStateManager.removeStraySnapshots:230:1:boundary
   - RemoteLogManager.buildRetentionSizeData:1695:1:boundary
   - RemoteLogManager.buildRetentionTimeData:1619:2:boundary
+  - RemoteLogManager.cleanupExpiredRemoteLogSegments:1585:1:boundary
   - RemoteLogManager.copyLogSegmentsToRemote:1024:1:boundary
   - RemoteLogManager.copyLogSegmentsToRemote:1024:2:boundary
+  - RemoteLogManager.isSegmentBreachedByRetentionSize:1298:1:boundary
   - RemoteLogManager.isSegmentBreachedByRetentionSize:1306:2:boundary
   - RemoteLogManager.isSegmentBreachedByRetentionTime:1325:2:boundary
   - RemoteLogManager.read:1940:2:boundary
@@ -778,6 +617,22 @@
   - UnifiedLog.updateHighWatermarkWithLogEndOffset:802:1:drop
   - UnifiedLog.updateLogStartOffset:808:1:boundary
   - UnifiedLog.updateLogStartOffset:811:1:boundary
+- class: harmless
+  reason: Kafka deletes the downloaded producer snapshot anyway (bootstrap-drops-producers). With that bug fixed, these would
+    expose records.
+  mutants:
+  - TierStateMachine.buildProducerSnapshotFile:171:1:drop
+  - TierStateMachine.buildProducerSnapshotFile:174:1:drop
+  - TierStateMachine.buildProducerSnapshotFile:175:1:drop
+  - TierStateMachine.buildRemoteLogAuxState:259:1:drop
+- class: harmless
+  reason: A leader's own epoch starts at or below its log end, so the check of the epochs has rejected such a segment already.
+  mutants:
+  - RemoteLogManager.isRemoteSegmentWithinLeaderEpochs:1843:1:boundary
+- class: harmless
+  reason: The transaction ends at the first batch that is read, so none of its records is read.
+  mutants:
+  - TransactionIndex.collectAbortedTxns:171:1:boundary
 - class: out-of-scope
   reason: Regex subscriptions are out of scope.
   mutants:

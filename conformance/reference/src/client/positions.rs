@@ -134,6 +134,7 @@ impl Client {
                     position.leader = self.metadata.current_leader();
                     partition.state = FetchState::AwaitValidation;
                     (partition.waits, partition.in_flight) = (true, false);
+                    (partition.backs_off, partition.waited_ms) = (false, 0);
                     (partition.preferred, partition.walk) = (None, None);
                     return Some(Returned::Thrown(Exception::LogTruncation { offset, divergent: None }));
                 }

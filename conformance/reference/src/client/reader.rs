@@ -139,6 +139,7 @@ pub(super) enum Asked {
 
 /// The client's state for its assigned partition.
 #[derive(Debug, Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags change independently")]
 pub(super) struct Partition {
     pub(super) state: FetchState,
     pub(super) position: Option<Position>,
@@ -150,6 +151,9 @@ pub(super) struct Partition {
     /// True if the client is waiting for a response, so that the end of a backoff does not end the wait. After an error
     /// it waits only for the backoff.
     pub(super) in_flight: bool,
+    /// True if the wait began with an error. A wait that began with a request can last for the request timeout.
+    pub(super) backs_off: bool,
+    pub(super) waited_ms: u32,
     /// An earlier position that the client is validating to find the exact divergence (docs/protocols/consumers.md 7c).
     pub(super) walk: Option<Position>,
     pub(super) preferred: Option<BrokerId>,
@@ -242,6 +246,8 @@ impl Client {
             reset: None,
             waits: false,
             in_flight: false,
+            backs_off: false,
+            waited_ms: 0,
             walk: None,
             preferred: None,
             nearest: false,

@@ -103,11 +103,21 @@ impl Client {
         }
     }
 
+    /// Lets time pass, and ends the wait if it has lasted long enough (`SubscriptionState#awaitingRetryBackoff`).
+    #[doc(hidden)]
+    pub fn advance(&mut self, time_ms: u32, retry_backoff_ms: u32, request_timeout_ms: u32) {
+        let Some(partition) = &mut self.partition else { return };
+        let limit_ms = if partition.backs_off { retry_backoff_ms } else { request_timeout_ms };
+        partition.waited_ms = partition.waited_ms.saturating_add(time_ms);
+        partition.waits &= partition.waited_ms < limit_ms;
+    }
+
     /// Holds back further validation and reset requests: until a response arrives if `in_flight` is true, else until
     /// the backoff ends.
     fn wait(&mut self, in_flight: bool) {
         if let Some(partition) = &mut self.partition {
             (partition.waits, partition.in_flight) = (true, in_flight);
+            (partition.backs_off, partition.waited_ms) = (!in_flight, 0);
         }
     }
 

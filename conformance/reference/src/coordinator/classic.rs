@@ -37,6 +37,15 @@ pub(crate) fn join(
         request.member_id.clone()
     };
     check_size(context, draft, &member_id, request.instance_id.as_ref())?;
+    // The group may become a classic group again, which needs an assignor that all its members support.
+    let all_support = |name: &String| {
+        let mut others =
+            draft.group().members.values().filter_map(|it| it.metadata.as_ref()?.classic_member_metadata.as_ref());
+        others.all(|other| other.supported_protocols.iter().any(|it| it.name == *name))
+    };
+    if !request.protocols.iter().any(|it| all_support(&it.name)) {
+        return Err(ErrorCode::InconsistentGroupProtocol);
+    }
     let known = request.instance_id.as_ref().map(|id| draft.group().static_members.get(id).cloned());
     match known {
         Some(None) if !is_first => return Err(ErrorCode::UnknownMemberId),

@@ -211,6 +211,7 @@ impl Group<'_> {
             .with_member_id(member.map(|name| self.names.member(name)))
             .with_member_epoch(member.map_or(fetch.epoch.0, |name| self.names.broker_epoch(name, fetch.epoch)))
             .with_topics(Some(topics.collect()));
+        let of_all_partitions = group.clone().with_topics(None);
         let response = self.client.fetch_offsets(&self.coordinator, group, fetch.require_stable, oldest..=9)?;
         compared(response.error_code)?;
         let (mut offsets, mut refused) = (BTreeMap::new(), BTreeMap::new());
@@ -230,6 +231,18 @@ impl Group<'_> {
                     metadata_bytes,
                 };
                 offsets.insert(partition, (offset.offset != -1).then_some(offset));
+            }
+        }
+        if needs_stable && !refused.is_empty() {
+            // Brokers have separate code for a fetch that names no partition. It must withhold the same offsets.
+            for topic in self.client.fetch_offsets(&self.coordinator, of_all_partitions, true, oldest..=9)?.topics {
+                for result in topic.partitions.iter().filter(|it| it.error_code == 0 && it.committed_offset != -1) {
+                    if let Ok(partition) = requested.find(&topic.name, topic.topic_id, result.partition_index)
+                        && refused.contains_key(&partition)
+                    {
+                        return Err(Error::Response(format!("(a stable fetch of all partitions returns {partition})")));
+                    }
+                }
             }
         }
         Ok(Answer { offsets: Some(offsets), refused, ..Answer::default() })

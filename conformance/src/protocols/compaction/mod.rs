@@ -6,8 +6,9 @@ pub(crate) mod phrases;
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::names::BrokerName;
-use fencepost_fixtures::open::compaction::{Call, CleanupPolicy, Compaction, Configure, Operation, State};
+use fencepost_fixtures::open::compaction::{Append, Call, CleanupPolicy, Compaction, Configure, Operation, State};
 use fencepost_fixtures::trace::{Behaviour, Function, Never, Step};
+use fencepost_reference::storage::record::Header;
 
 use crate::protocols::playable::{Difference, Playable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
@@ -20,6 +21,8 @@ impl Playable for Compaction {
             (deletes, Feature::SegmentDeletion),
             (configure.max_message_bytes.is_some(), Feature::MaxMessageBytes),
             (configure.varied_records, Feature::VariedRecords),
+            (configure.retention_bytes.is_some(), Feature::LogLimits),
+            (configure.segment_ms.or(configure.flush_messages).is_some(), Feature::LogLimits),
         ];
         first_lacking(&needs, has)
     }
@@ -34,6 +37,7 @@ impl Playable for Compaction {
                 (append.producer.is_some(), Feature::Transactions),
                 // A client can set a delete horizon only by writing the batch's bytes itself.
                 (append.horizon_ms.is_some(), Feature::Bytes),
+                (append.padding_kib.is_some(), Feature::PaddedRecords),
                 (append.verification.is_some(), Feature::TransactionVerification),
             ],
             Operation::AppendBytes(_) => &[(true, Feature::Bytes)],
@@ -49,7 +53,11 @@ impl Playable for Compaction {
             | Operation::CleanGroup(_)
             | Operation::FinishRound(_)
             | Operation::AbortRound(_) => &[(true, Feature::RoundsInSteps)],
-            Operation::Crash(crash) => &[(true, Feature::Restart), (crash.during_swap.is_some(), Feature::CrashInSwap)],
+            Operation::Crash(crash) => &[
+                (true, Feature::Restart),
+                (crash.during_swap.is_some(), Feature::CrashInSwap),
+                (crash.damage.is_some(), Feature::DamagedFiles),
+            ],
             Operation::Restart(_) | Operation::LoseCheckpoint(_) => &[(true, Feature::Restart)],
             Operation::Truncate(_) | Operation::Fetch(_) => &[(true, Feature::Followers)],
             Operation::DeleteRecords(_) | Operation::DeleteSegments(_) => &[(true, Feature::SegmentDeletion)],
@@ -181,12 +189,19 @@ impl Playable for Compaction {
     worded_by_phrases!();
 }
 
+/// The header that pads the record with this index in a batch.
+pub(crate) fn padding(append: &Append, index: i64) -> Option<Header> {
+    let size_kib = append.padding_kib.filter(|_| index == 0)?;
+    Some(Header { key: "padding".to_owned(), value: Some(vec![0; usize::from(size_kib) * 1024]) })
+}
+
 /// True if an expected result may depend on the size of a batch, or on a timestamp other than a batch's largest.
 fn depends_on_encoding(behaviour: &Behaviour<Compaction>) -> bool {
     let Behaviour { configure, setup, start, steps } = behaviour;
     let mut states = steps.iter().filter_map(|step| step.state.as_ref()).chain([start]);
     let mut operations = setup.iter().chain(steps.iter().map(|step| &step.operation));
     configure.segment_bytes.is_some()
+        || configure.retention_bytes.is_some()
         || configure.max_message_bytes.is_some()
         || configure.min_cleanable_dirty_percent.is_some()
         || states.any(|state| state.bytes.is_some() || state.offset_index.is_some() || state.time_index.is_some())

@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::names::{ProducerName, RecordName};
 use fencepost_fixtures::open::compaction::functions::MarkerFate;
 use fencepost_fixtures::open::compaction::{
-    AbortedTransaction, Alter, Answer, Append, Batch, BytesOrigin, Call, Crash, EndTransaction, Given, Isolation,
-    LogRecord, NewRecord, Operation, Outcome, ProducerState, State, SwapStep, TransactionResult, Verification,
+    AbortedTransaction, Alter, Answer, Append, Batch, BytesOrigin, Call, Crash, Damage, EndTransaction, Given,
+    Isolation, LogRecord, NewRecord, Operation, Outcome, ProducerState, State, SwapStep, TransactionResult,
+    Verification,
 };
 
 pub(super) use self::operation as setup;
@@ -44,7 +45,17 @@ fn result(result: TransactionResult) -> &'static str {
 }
 
 fn append(append: &Append) -> String {
-    let Append { producer, epoch, sequence, transactional, horizon_ms, compression, records, verification } = append;
+    let Append {
+        producer,
+        epoch,
+        sequence,
+        transactional,
+        horizon_ms,
+        compression,
+        records,
+        verification,
+        padding_kib,
+    } = append;
     let kind = if *transactional { "transactional append" } else { "append" };
     let producer = option(" of ", producer.as_ref());
     let records = joined(records, ", ", new_record);
@@ -57,7 +68,8 @@ fn append(append: &Append) -> String {
         Some(Verification::Refused) => ", outside the coordinator's transaction",
         Some(Verification::Earlier) => ", verified earlier",
     };
-    format!("{kind}{producer}: {records}{epoch}{sequence}{horizon}{codec}{verification}")
+    let padding = padding_kib.map(|size| format!(", padded with {size} KiB")).unwrap_or_default();
+    format!("{kind}{producer}: {records}{padding}{epoch}{sequence}{horizon}{codec}{verification}")
 }
 
 fn marker(end: &EndTransaction) -> String {
@@ -75,7 +87,19 @@ fn crash(crash: &Crash) -> String {
         Some(SwapStep::Renamed) => "the broker crashes after giving the new segment its final name",
     };
     let snapshots = if crash.loses_snapshots { ", and the producer snapshots are lost" } else { "" };
-    format!("{during}{snapshots}{}; it restarts", option(", and the log is lost from offset ", crash.loses_from))
+    let damage = match crash.damage {
+        None => "",
+        Some(Damage::Unsynced) => ", and all unsynced changes are lost",
+        Some(Damage::Batch(offset)) => &format!(", and the batch at offset {offset} is corrupt"),
+        Some(Damage::Snapshot) => ", and the newest producer snapshot is corrupt",
+        Some(Damage::OffsetIndexes) => ", and the offset indexes are lost",
+        Some(Damage::TransactionIndexes) => ", and the transaction indexes are corrupt",
+        Some(Damage::PartialRename) => ", and only the new log file has its next name",
+    };
+    format!(
+        "{during}{damage}{snapshots}{}; it restarts",
+        option(", and the log is lost from offset ", crash.loses_from)
+    )
 }
 
 fn alter(alter: &Alter) -> String {

@@ -1,26 +1,25 @@
 //! Replay support for consumers: the features that each operation needs, message routing, and the comparison of states.
 
 pub(crate) mod adapter;
-pub mod phrases;
+pub(crate) mod phrases;
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::consumer::{
+use fencepost_fixtures::names::BrokerName;
+use fencepost_fixtures::open::consumer::{
     BrokerState, CONSUMER, Configure, Consumer, ConsumerState, Message, Operation, Setup, State,
 };
-use fencepost_fixtures::names::BrokerName;
 
-use crate::protocols::playable::{differ, first_lacking, worded_by_phrases};
-use crate::protocols::replayable::{Difference, MessageUse, Replayable};
-use crate::targets::Unseen;
-use crate::targets::v0::Feature;
+use crate::protocols::playable::{Difference, MessageUse, Playable, differ, first_lacking, worded_by_phrases};
+use crate::targets::{Feature, Unseen};
 
-impl Replayable for Consumer {
+impl Playable for Consumer {
     fn configure_lacks(configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
         let needs = [
             (configure.old_message_format, Feature::OldMessageFormats),
             (configure.old_brokers, Feature::MixedVersions),
             (configure.read_committed, Feature::Transactions),
+            (configure.timeouts.is_some(), Feature::ConsumerClock),
         ];
         first_lacking(&needs, has)
     }
@@ -34,6 +33,7 @@ impl Replayable for Consumer {
 
     fn operation_lacks(operation: &Operation, _: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
         let needs: &[(bool, Feature)] = match operation {
+            Operation::AdvanceMs(_) => &[(true, Feature::ConsumerClock)],
             Operation::Restart(_) => &[(true, Feature::Restart)],
             Operation::Recreate(_) => &[(true, Feature::TopicsChange)],
             Operation::Metadata(metadata) if metadata.topic_id != 1 => &[(true, Feature::TopicsChange)],
@@ -113,7 +113,11 @@ impl Replayable for Consumer {
             | Operation::Position(_)
             | Operation::FindOffset(_)
             | Operation::SeekToNearest(_) => Some("application".to_owned()),
-            Operation::Deliver(_) | Operation::Fail(_) | Operation::Elapse(_) | Operation::Restart(_) => None,
+            Operation::Deliver(_)
+            | Operation::Fail(_)
+            | Operation::Elapse(_)
+            | Operation::AdvanceMs(_)
+            | Operation::Restart(_) => None,
         }
     }
 

@@ -5,7 +5,7 @@
 use fencepost_fixtures::consumer::functions::{LeaderPosition, Reaction, ResetChoice};
 use fencepost_fixtures::consumer::messages::{Aborted, OffsetReply, Records};
 use fencepost_fixtures::consumer::observed::{Exception, FetchState};
-use fencepost_fixtures::consumer::{
+use fencepost_fixtures::open::consumer::{
     Answer, BrokerState, Call, ConsumerState, Content, Edge, Given, LogRecord, Message, Operation, Outcome, Position,
     Setup, State,
 };
@@ -26,8 +26,7 @@ fn position(Position { offset, epoch }: Position) -> String {
 }
 
 /// Formats an operation, as in `seek to offset 3, last epoch 1`.
-#[must_use]
-pub fn operation(operation: &Operation) -> String {
+pub(crate) fn operation(operation: &Operation) -> String {
     match operation {
         Operation::Lead(lead) => {
             let alone = if lead.alone { ", the only in-sync replica" } else { "" };
@@ -72,6 +71,7 @@ pub fn operation(operation: &Operation) -> String {
         }
         Operation::Fail(name) => format!("{name} fails"),
         Operation::Elapse(_) => "the consumer's timers expire".to_owned(),
+        Operation::AdvanceMs(time_ms) => format!("{time_ms} ms pass"),
         Operation::Commit(_) => "commit".to_owned(),
         Operation::Position(_) => "position".to_owned(),
         Operation::Restart(_) => "the consumer restarts".to_owned(),
@@ -83,8 +83,7 @@ pub fn operation(operation: &Operation) -> String {
 }
 
 /// Formats a setup operation, as in `the consumer reads from A up to 3`.
-#[must_use]
-pub fn setup(setup: &Setup) -> String {
+pub(crate) fn setup(setup: &Setup) -> String {
     match setup {
         Setup::Do { at, operation: done } => format!("at {}: {}", list(at), operation(done)),
         Setup::Read(read) => format!("the consumer reads from {} up to {}", read.from, read.up_to),

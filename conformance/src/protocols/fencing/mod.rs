@@ -28,6 +28,7 @@ impl Playable for Fencing {
         let needs = [
             (!configure.group_type.is_consumer(), Feature::ClassicGroups),
             (configure.assignment_interval_ms.is_some(), Feature::AssignmentInterval),
+            (configure.downgrades, Feature::GroupDowngrade),
             (configure.max_size.is_some(), Feature::MaxSize),
             (configure.replication == Some(Replication::Held), Feature::LaggingHighWatermark),
             (configure.transaction_protocol.is_some(), Feature::LateCommits),
@@ -80,7 +81,11 @@ impl Playable for Fencing {
             ],
             Operation::Replicate(_) => &[(true, Feature::LaggingHighWatermark)],
             Operation::FailOver(fail_over) => &[(fail_over.variant.is_some(), Feature::MixedVersions)],
-            Operation::JoinGroup(join) => &[(true, classic), (join.instance.is_some(), Feature::StaticMembers)],
+            Operation::JoinGroup(join) => &[
+                (true, classic),
+                (join.instance.is_some(), Feature::StaticMembers),
+                (join.options.is_some(), Feature::JoinOptions),
+            ],
             Operation::SyncGroup(asked) | Operation::ClassicHeartbeat(asked) => &[
                 (true, classic),
                 (asked.assignment.is_some(), Feature::ClassicGroups),

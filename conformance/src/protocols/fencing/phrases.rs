@@ -153,6 +153,13 @@ pub(crate) fn operation(operation: &Operation) -> String {
             let mut text = format!("JoinGroup from {}{}", member(&join.member), reported(Some(&join.owned)));
             text += &instance(join.instance.as_ref());
             text += &option(", subscribes to ", join.topics.as_ref().map(|topics| joined(topics, " ", "nothing")));
+            if let Some(options) = &join.options {
+                text += &option(", session timeout ", options.session_timeout_ms);
+                text += &option(", rebalance timeout ", options.rebalance_timeout_ms);
+                text += &option(", assignors ", options.assignors.as_ref().map(|names| joined(names, " ", "none")));
+                text += if options.unchanged { ", unchanged" } else { "" };
+                text += if options.id_only { ", only to get an id" } else { "" };
+            }
             text + &request(join.id.as_ref())
         }
         Operation::SyncGroup(asked) => classic("SyncGroup", asked),

@@ -12,7 +12,8 @@ use fencepost_fixtures::open::replication::{
     Answer, BrokerState, CONTROLLER, Call, Completion, Configure, Content, Message, Operation, Replication, Setup,
     State,
 };
-use fencepost_fixtures::trace::Function;
+use fencepost_fixtures::open::tiering::TieringOperation;
+use fencepost_fixtures::trace::{Behaviour, Function};
 
 use crate::protocols::playable::{Difference, MessageUse, Playable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
@@ -24,6 +25,7 @@ impl Playable for Replication {
             (!configure.old_message_format.is_empty(), Feature::OldMessageFormats),
             (!configure.spare_brokers.is_empty() || configure.log_directories.is_some(), Feature::ControllerRequests),
             (configure.tiered_storage.is_some(), Feature::TieredStorage),
+            (configure.tiered_storage.as_ref().is_some_and(|tier| tier.varied_records), Feature::VariedRecords),
         ];
         first_lacking(&needs, has)
     }
@@ -96,6 +98,14 @@ impl Playable for Replication {
         let (expected, got) = (expected.controller.as_ref(), got.controller.as_ref());
         found.extend(differ("state of the controller", expected, got, phrases::controller));
         found
+    }
+
+    fn configure_for(behaviour: &Behaviour<Self>, has: &BTreeSet<Feature>) -> Configure {
+        let mut configure = behaviour.configure.clone();
+        if let Some(tier) = &mut configure.tiered_storage {
+            tier.varied_records |= has.contains(&Feature::VariedRecords) && !depends_on_sizes(behaviour);
+        }
+        configure
     }
 
     fn visible_answer(answer: &Answer, has: &BTreeSet<Feature>) -> Option<Answer> {
@@ -173,6 +183,16 @@ impl Playable for Replication {
     }
 
     worded_by_phrases!();
+}
+
+fn depends_on_sizes(behaviour: &Behaviour<Replication>) -> bool {
+    let setup = behaviour.setup.iter().filter_map(|setup| match setup {
+        Setup::Do { operation, .. } => Some(operation),
+        Setup::Replicate(_) => None,
+    });
+    setup.chain(behaviour.steps.iter().map(|step| &step.operation)).any(|operation| {
+matches!(operation, Operation::Tiering(TieringOperation::StartExpiration(limits)) if limits.bytes.is_some())
+})
 }
 
 /// Compares one replica. Skips the optional fields that the trace leaves out, and the fields that the target cannot

@@ -3,7 +3,7 @@
 //! A bug's trace and its fix's trace often differ only in a state. A target that hides this state agrees with both, and
 //! must pass neither.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use fencepost_fixtures::open::corpus;
@@ -16,6 +16,15 @@ use crate::protocols::playable::Playable;
 use crate::replay::relay::compare_sends;
 use crate::targets::{Feature, Kind, Unseen};
 
+/// The written traces that are about a state although they have output, each with the part of the state.
+static STATE_SUBJECTS: LazyLock<BTreeMap<&str, Option<Unseen>>> = LazyLock::new(|| {
+    let entry = |line: &'static str| match line.split_once(' ') {
+        Some((id, part)) => (id, Some(yaml::from_str(part).expect("subjects.txt names a part of the state"))),
+        None => (line, None),
+    };
+    include_str!("subjects.txt").lines().filter(|line| !line.starts_with('#')).map(entry).collect()
+});
+
 impl<V: Playable> Run<'_, V> {
     /// Returns the step whose result the trace is about, if the target has agreed with the trace without showing it.
     pub(super) fn hidden_subject(&self, trace: &Trace<V>) -> Option<usize> {
@@ -25,7 +34,7 @@ impl<V: Playable> Run<'_, V> {
         if shows_everything || self.undriven.is_some() {
             return None;
         }
-        self.hidden_effect(trace).or_else(|| {
+        self.hidden_effect(trace).or_else(|| self.hidden_claim(trace)).or_else(|| {
             counterparts::<V>(&trace.header).find_map(|other| match (&trace.body, &other.body) {
                 (Body::Behaviour(ours), Body::Behaviour(theirs)) => {
                     // A written pair with other settings is two examples, and not one experiment.
@@ -53,6 +62,33 @@ impl<V: Playable> Run<'_, V> {
             self.has(Kind::State) && Observation::of_state::<V>(state, None, &self.unseen) != Observation::HiddenState;
         let is_read = later.iter().any(|step| step.answer.is_some() && !V::is_about_state(step));
         (!is_seen && !is_read).then_some(number)
+    }
+
+    /// Returns the decisive step of a written trace if the target hides what the title claims. That is the state for a
+    /// trace in [`STATE_SUBJECTS`], and otherwise the step's output.
+    fn hidden_claim(&self, trace: &Trace<V>) -> Option<usize> {
+        let (Body::Behaviour(behaviour), Origin::Written { .. } | Origin::Regression { .. }) =
+            (&trace.body, &trace.header.origin)
+        else {
+            return None;
+        };
+        let number = trace.header.decisive.unwrap_or(behaviour.steps.len());
+        let step = behaviour.steps.get(number.checked_sub(1)?)?;
+        if step.at.as_ref().is_some_and(|place| !self.drives(place)) {
+            return None;
+        }
+        let is_shown = if let Some(part) = STATE_SUBJECTS.get(trace.header.id.as_str()) {
+            self.has(Kind::State) && part.is_none_or(|part| !self.unseen.contains(&part))
+        } else {
+            let has_response = step.answer.is_some() || step.error.is_some() || !step.refuse.is_empty();
+            let has_output = has_response || !step.sends.is_empty() || !step.completes.is_empty();
+            // The differences from a twin say more precisely what a trace is about.
+            self.has(Kind::Wire)
+                || !has_output
+                || V::is_about_state(step)
+                || counterparts::<V>(&trace.header).next().is_some()
+        };
+        (!is_shown).then_some(number)
     }
 
     /// Follows two traces while their inputs are the same. Returns the first step at which they differ, unless the target

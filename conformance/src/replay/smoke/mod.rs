@@ -202,6 +202,7 @@ impl Conversation {
             replication: None,
             transaction_protocol: None,
             group_type: GroupType::Consumer,
+            downgrades: false,
         };
         let reset = Reset { trace: &trace()?, configure: &configure, settings: Settings::default() };
         match self.target()?.reset(&reset)? {

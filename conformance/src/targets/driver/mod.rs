@@ -309,6 +309,10 @@ impl Implementation for Driver {
         Some(Box::new(Borrowed(self)))
     }
 
+    fn open_consumer(&mut self) -> OpenTarget<'_, open::consumer::Consumer> {
+        Some(Box::new(Borrowed(self)))
+    }
+
     fn open_replication(&mut self) -> OpenTarget<'_, open::replication::Replication> {
         Some(Box::new(Borrowed(self)))
     }

@@ -16,32 +16,36 @@ use crate::targets::driver::lines::{AnswerLine, Command, HelloLine};
 /// Returns the JSON Schema of the commands and responses of all four protocols.
 #[must_use]
 pub fn schema() -> Value {
-    schema_of::<HelloLine, Fencing, Compaction, Replication>("The driver protocol of fencepost, version 0")
+    schema_of::<HelloLine, Fencing, Compaction, Replication, Consumer>("The driver protocol of fencepost, version 0")
 }
 
 /// Like [`schema`], with the additions of trace format version 1.
 #[doc(hidden)]
 #[must_use]
 pub fn open_schema() -> Value {
-    schema_of::<super::HelloLine, open::fencing::Fencing, open::compaction::Compaction, open::replication::Replication>(
-        "The driver protocol of fencepost, version 0, for traces up to version 1",
-    )
+    schema_of::<
+        super::HelloLine,
+        open::fencing::Fencing,
+        open::compaction::Compaction,
+        open::replication::Replication,
+        open::consumer::Consumer,
+    >("The driver protocol of fencepost, version 0, for traces up to version 1")
 }
 
-fn schema_of<H: JsonSchema, F: Terms, C: Terms, R: Terms>(title: &str) -> Value {
+fn schema_of<H: JsonSchema, F: Terms, C: Terms, R: Terms, K: Terms>(title: &str) -> Value {
     let mut generator = SchemaSettings::draft2020_12().into_generator();
     let hello = generator.subschema_for::<H>();
     let commands = [
         generator.subschema_for::<Command<'static, F>>(),
         generator.subschema_for::<Command<'static, C>>(),
         generator.subschema_for::<Command<'static, R>>(),
-        generator.subschema_for::<Command<'static, Consumer>>(),
+        generator.subschema_for::<Command<'static, K>>(),
     ];
     let answers = [
         generator.subschema_for::<AnswerLine<F>>(),
         generator.subschema_for::<AnswerLine<C>>(),
         generator.subschema_for::<AnswerLine<R>>(),
-        generator.subschema_for::<AnswerLine<Consumer>>(),
+        generator.subschema_for::<AnswerLine<K>>(),
     ];
     let definitions: Map<String, Value> = generator.take_definitions(true).into_iter().collect();
     json!({

@@ -210,7 +210,7 @@ impl Group {
     }
 
     /// Each member votes for its first protocol that all members support. Kafka leaves the result of a tie open.
-    fn select_protocol(&self) -> String {
+    pub(super) fn select_protocol(&self) -> String {
         let choices = self.members.values().filter_map(|it| it.protocols.iter().find(|it| self.all_support(&it.name)));
         let votes: Vec<&String> = choices.map(|protocol| &protocol.name).collect();
         let winner = votes.iter().max_by_key(|name| votes.iter().filter(|vote| vote == name).count());

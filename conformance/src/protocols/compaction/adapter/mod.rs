@@ -1,5 +1,6 @@
 //! Runs compaction traces on the reference's log.
 
+mod damage;
 mod functions;
 mod producers;
 mod replica;

@@ -18,6 +18,7 @@ use fencepost_reference::storage::producer_entry::ProducerEntry;
 use fencepost_reference::storage::record::Record;
 
 use super::replica::{Done, Refused, Replica, codec};
+use crate::protocols::compaction::padding;
 use crate::protocols::hex;
 
 /// The id of the first producer whose name is not a number.
@@ -71,7 +72,8 @@ impl Producers {
         let now = partition.now();
         let numbered = (0..).zip(&append.records).map(|(offset, record)| {
             let [key, value] = [&record.key, &record.value].map(|name| Some(name.as_ref()?.as_str().as_bytes()));
-            Record::new(Offset(offset), record.timestamp_ms.map_or(now, Millis), key, value)
+            let headers = Vec::from_iter(padding(append, offset));
+            Record { headers, ..Record::new(Offset(offset), record.timestamp_ms.map_or(now, Millis), key, value) }
         });
         let batch = BatchBuilder::new(header).delete_horizon(append.horizon_ms.map(Millis)).records(numbered).build();
         let batch = batch.map_err(|error| Refused::Fault(format!("cannot build the trace's batch: {error}")))?;
@@ -88,6 +90,13 @@ impl Producers {
 
     /// Handles a produce request (`ReplicaManager#handleProduceAppend`).
     fn produce(&self, replica: &mut Replica, batches: &[u8], verification: Option<Verification>) -> Done {
+        // The leader assigns the offsets (`UnifiedLog#analyzeAndValidateRecords`).
+        if BatchReader::new(batches)
+            .map_while(Result::ok)
+            .any(|batch| matches!(batch, LogBatch::V2(_)) && batch.base_offset() != Offset(0))
+        {
+            return Err(Refused::Error("INVALID_RECORD"));
+        }
         let guard = match (BatchReader::new(batches).next(), verification) {
             (Some(Ok(batch)), Some(Verification::Earlier)) => {
                 replica.guards.get(&batch.producer_id()).copied().unwrap_or(Guard::NONE)

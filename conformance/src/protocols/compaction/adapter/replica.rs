@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use fencepost_fixtures::names::RecordName;
 use fencepost_fixtures::open::compaction::{
-    Alter, Answer, CleanupPolicy, Compression, Configure, Crash, Isolation, LogRecord, Read, TimestampType,
+    Alter, Answer, CleanupPolicy, Compression, Configure, Crash, Damage, Isolation, LogRecord, Read, TimestampType,
 };
 use fencepost_reference::storage::batch as reference;
 use fencepost_reference::storage::batch_reader::BatchReader;
@@ -19,6 +19,7 @@ use fencepost_reference::storage::fs::{FileSystem, remove_if_exists};
 use fencepost_reference::storage::log_error::{AppendError, LogError};
 use fencepost_reference::storage::log_read;
 use fencepost_reference::storage::log_rules::{AddedLogRules, LogConfig};
+use fencepost_reference::storage::memory_fs::Loss;
 use fencepost_reference::storage::names::{Millis, Offset, ProducerId};
 use fencepost_reference::storage::partition::{OpenRound, Partition, PartitionSetup};
 use fencepost_reference::storage::producer_admission::Guard;
@@ -84,6 +85,7 @@ pub(super) struct Replica {
     files: Arc<StoppingFs>,
     setup: PartitionSetup,
     added: AddedLogRules,
+    flush_messages: i64,
     /// `None` only during a restart or crash, or if the log could not be reopened.
     partition: Option<Partition>,
     round: Option<OpenRound>,
@@ -97,8 +99,9 @@ impl Replica {
         let config = LogConfig {
             segment_bytes: configure.segment_bytes.map_or(1 << 30, u64::from),
             index_interval_bytes: u64::from(configure.index_interval_bytes),
-            // Disable time-based rolling, so that the trace controls where segments end.
-            segment_ms: Millis(i64::MAX),
+            // By default, the trace controls where segments end.
+            segment_ms: Millis(configure.segment_ms.map_or(i64::MAX, |limit| limit.get().into())),
+            retention_bytes: configure.retention_bytes.map(u64::from),
             retention_ms: configure.retention_ms.map(Millis),
             delete_retention_ms: Some(Millis(configure.delete_retention_ms)),
             min_compaction_lag_ms: Millis(configure.min_compaction_lag_ms.unwrap_or_default()),
@@ -118,8 +121,16 @@ impl Replica {
         let partition = TopicPartition::new("t", 0);
         let setup = PartitionSetup { config, rules: rules.log, map_entries, partition, chunk_bytes: CHUNK_BYTES };
         let files = StoppingFs::new();
-        let mut replica =
-            Self { files, setup, added: rules.added, partition: None, round: None, guards: BTreeMap::new() };
+        let flush_messages = configure.flush_messages.map_or(i64::MAX, |limit| limit.get().into());
+        let mut replica = Self {
+            files,
+            flush_messages,
+            setup,
+            added: rules.added,
+            partition: None,
+            round: None,
+            guards: BTreeMap::new(),
+        };
         replica.open(Millis(configure.now_ms)).map_err(|error| Fault::broken(error.to_string()))?;
         Ok(replica)
     }
@@ -134,6 +145,16 @@ impl Replica {
     /// Returns the partition, or an error if the log could not be reopened after a restart or crash.
     pub(super) fn partition(&mut self) -> Result<&mut Partition, Refused> {
         self.partition.as_mut().ok_or_else(|| Refused::Fault("the log could not be opened".to_owned()))
+    }
+
+    /// Applies `flush.messages` after an append.
+    pub(super) fn flush_if_due(&mut self) -> Result<(), Refused> {
+        let limit = self.flush_messages;
+        let partition = self.partition()?;
+        if partition.log().end_offset().0 - partition.log().recovery_point().0 >= limit {
+            partition.flush()?;
+        }
+        Ok(())
     }
 
     pub(super) fn clock(&mut self, now: i64) -> Result<(), Refused> {
@@ -264,7 +285,11 @@ impl Replica {
         }
         let lost = crash.loses_from.map(|from| self.places_from(from)).transpose()?.unwrap_or_default();
         (self.round, self.partition) = (None, None);
-        self.files = self.files.reopened();
+        let unsynced = if crash.damage == Some(Damage::Unsynced) { Loss::Everything } else { Loss::Nothing };
+        self.files = self.files.reopened(unsynced);
+        if let Some(damage) = crash.damage {
+            super::damage::apply(damage, &*self.files, Path::new(DIRECTORY))?;
+        }
         for (path, length) in lost {
             match length {
                 None => self.files.remove(Path::new(&path)).map_err(LogError::from)?,

@@ -28,9 +28,9 @@ impl StoppingFs {
         Arc::new(Self { files: MemoryFs::new(), stop: Mutex::new(None) })
     }
 
-    /// Returns the files as the restarted process finds them. No written data is lost.
-    pub(super) fn reopened(&self) -> Arc<Self> {
-        Arc::new(Self { files: self.files.after_power_cut(Loss::Nothing), stop: Mutex::new(None) })
+    /// Returns the files as the restarted process finds them.
+    pub(super) fn reopened(&self, loss: Loss) -> Arc<Self> {
+        Arc::new(Self { files: self.files.after_power_cut(loss), stop: Mutex::new(None) })
     }
 
     /// Makes the next swap stop once `step` is complete.

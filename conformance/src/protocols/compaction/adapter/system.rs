@@ -55,6 +55,10 @@ impl System {
             Operation::Fetch(NoFields {}) => self.fetch(place),
             _ => self.at(place, operation),
         };
+        // Only an append returns a last offset.
+        if done.as_ref().is_ok_and(|answer| answer.as_ref().is_some_and(|answer| answer.last.is_some())) {
+            self.replicas[place].1.flush_if_due().map_err(fault)?;
+        }
         if !matches!(done, Err(Refused::Fault(_))) {
             self.replicas.iter().for_each(|(_, replica)| replica.validate());
         }

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_fixtures::consumer::{
-    Answer, CONSUMER, Configure, Consumer, Content, Message as Told, Operation, Read, Setup, State,
-};
 use fencepost_fixtures::names::{BrokerName, MessageName, ProducerName};
+use fencepost_fixtures::open::consumer::{
+    Answer, CONSUMER, Configure, Consumer, Content, Message as Told, Operation, Read, Setup, State, Timeouts,
+};
 use fencepost_reference::client::leader::{Broker, BrokerSetup, Followed};
 use fencepost_reference::client::message::{Answer as Answers, ReadError, Reply as Replied, Request};
 use fencepost_reference::client::names::{BrokerId, Correlation, LeaderEpoch, Offset, TopicId};
@@ -36,6 +36,7 @@ pub(crate) struct Cluster {
     names: Brokers,
     brokers: BTreeMap<BrokerId, Broker>,
     client: Client,
+    timeouts: Option<Timeouts>,
     /// Every message sent so far, by the label that was reported to the replayer.
     sent: BTreeMap<MessageName, Sent>,
 }
@@ -61,7 +62,14 @@ impl Adapter<Consumer> for Cluster {
             read_committed: configure.read_committed,
             old_brokers: configure.old_brokers,
         });
-        let cluster = Self { rules, brokers: names.ids().map(broker).collect(), names, client, sent: BTreeMap::new() };
+        let cluster = Self {
+            rules,
+            brokers: names.ids().map(broker).collect(),
+            names,
+            client,
+            timeouts: configure.timeouts,
+            sent: BTreeMap::new(),
+        };
         Ok((cluster, Prepared::default()))
     }
 
@@ -201,6 +209,12 @@ impl Cluster {
             Operation::Deliver(_) => Input::Deliver(self.answer(delivery)?),
             Operation::Fail(_) => Input::Fail(self.request(delivery)?),
             Operation::Elapse(_) => Input::Elapse,
+            Operation::AdvanceMs(time_ms) => {
+                let Timeouts { retry_backoff_ms, request_timeout_ms } =
+                    self.timeouts.ok_or_else(|| Fault::broken("`advance_ms` needs `timeouts` in `configure`"))?;
+                self.client.advance(*time_ms, retry_backoff_ms.get().into(), request_timeout_ms.get().into());
+                Input::Poll
+            }
             Operation::Restart(_) => Input::Restart,
             Operation::Commit(_) => {
                 let committed = self.client.committed().map(convert::told_place);

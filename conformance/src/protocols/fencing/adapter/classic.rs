@@ -1,9 +1,11 @@
 //! Runs a trace's classic group on the reference (docs/protocols/classic-groups.md). A member's name is its id.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use fencepost_fixtures::names::{Epoch, MemberName, MessageName};
-use fencepost_fixtures::open::fencing::{Answer, ClassicRequest, Expire, Fencing, JoinGroup, Operation, Timer};
+use fencepost_fixtures::open::fencing::{
+    Answer, ClassicRequest, Expire, Fencing, JoinGroup, JoinOptions, Operation, Timer,
+};
 use fencepost_reference::coordinator::classic_group::{self as group, Completed, Join, Sync};
 use fencepost_reference::coordinator::records::ClassicProtocol;
 use fencepost_reference::coordinator::{self as reference, Coordinator, ErrorCode, MemberId, Ticket};
@@ -14,13 +16,18 @@ use crate::targets::{Answered, Fault, Reply};
 
 #[derive(Debug, Default)]
 pub(super) struct Clients {
-    /// The members that have sent a join, and so know their id.
-    joined: BTreeSet<MemberName>,
+    /// The members that have sent a join, and so know their id. Each has the user data of its last join.
+    joined: BTreeMap<MemberName, u32>,
     joins: u32,
     waiting: BTreeMap<Ticket, Option<MessageName>>,
 }
 
 impl Clients {
+    /// The members of a group that has just become a classic group.
+    pub(super) fn of(members: impl IntoIterator<Item = MemberName>) -> Self {
+        Self { joined: members.into_iter().map(|member| (member, 0)).collect(), ..Self::default() }
+    }
+
     /// Returns `None` for an operation that both group types handle alike.
     pub(super) fn perform(
         &mut self,
@@ -30,7 +37,9 @@ impl Clients {
         let group_id = GROUP.into();
         let plain = |result: Result<(), ErrorCode>| answered(result.map(|()| Answer::default()));
         let (answer, ticket) = match operation {
-            Operation::JoinGroup(join) => (Answered::Nothing, Some((self.join(coordinator, join), &join.id))),
+            Operation::JoinGroup(join) => {
+                (Answered::Nothing, self.join(coordinator, join).map(|ticket| (ticket, &join.id)))
+            }
             Operation::SyncGroup(request) => (Answered::Nothing, Some((sync(coordinator, request), &request.id))),
             Operation::ClassicHeartbeat(request) => {
                 let (instance, generation) = (instance(request.instance.as_ref()), request.generation.0);
@@ -70,21 +79,28 @@ impl Clients {
         Some(self.collect(coordinator, answer, ticket.map(|(ticket, _)| ticket)))
     }
 
-    fn join(&mut self, coordinator: &mut Coordinator, request: &JoinGroup) -> Ticket {
+    /// Returns no ticket if the member only asks for its id.
+    fn join(&mut self, coordinator: &mut Coordinator, request: &JoinGroup) -> Option<Ticket> {
+        let options = request.options.clone().unwrap_or_default();
         self.joins += 1;
-        let protocol = ClassicProtocol { name: "range".to_owned(), metadata: self.joins.to_be_bytes().to_vec() };
-        let instance_id = instance(request.instance.as_ref());
-        let mut join = Join { instance_id, ..Join::first(request.member.as_str(), vec![protocol]) };
-        if self.joined.insert(request.member.clone()) {
+        let user_data = *self.joined.get(&request.member).filter(|_| options.unchanged).unwrap_or(&self.joins);
+        let mut join = Join::first(request.member.as_str(), protocols(&options, &user_data.to_be_bytes()));
+        join.instance_id = instance(request.instance.as_ref());
+        join.session_timeout_ms = options.session_timeout_ms.map_or(join.session_timeout_ms, i32::from);
+        join.rebalance_timeout_ms = options.rebalance_timeout_ms.map_or(join.rebalance_timeout_ms, i32::from);
+        if self.joined.insert(request.member.clone(), user_data).is_none() {
             let ticket = coordinator.classic_join(&GROUP.into(), join.clone());
             if request.instance.is_some() {
-                return ticket;
+                return Some(ticket);
             }
-            // This drops `MEMBER_ID_REQUIRED`. If the group is full instead, the second join fails in the same way.
-            coordinator.take_classic_responses();
+            // After any other error, the second join fails in the same way.
+            let responses = coordinator.take_classic_responses();
+            if options.id_only && responses.contains(&(ticket, Err(ErrorCode::MemberIdRequired))) {
+                return None;
+            }
         }
         join.member_id = id(&request.member);
-        coordinator.classic_join(&GROUP.into(), join)
+        Some(coordinator.classic_join(&GROUP.into(), join))
     }
 
     /// Sorts the coordinator's responses into that of the step's `own` request and those of earlier requests.
@@ -116,6 +132,11 @@ impl Clients {
     }
 }
 
+pub(super) fn protocols(options: &JoinOptions, user_data: &[u8]) -> Vec<ClassicProtocol> {
+    let names = options.assignors.clone().unwrap_or_else(|| vec!["range".to_owned()]);
+    names.into_iter().map(|name| ClassicProtocol { name, metadata: user_data.to_vec() }).collect()
+}
+
 fn sync(coordinator: &mut Coordinator, request: &ClassicRequest) -> Ticket {
     let (group_id, member_id) = (GROUP.into(), id(&request.member));
     // The trace chooses the leader: the sender if it has an assignment, and otherwise any other member.
@@ -130,6 +151,7 @@ fn sync(coordinator: &mut Coordinator, request: &ClassicRequest) -> Ticket {
         instance_id: instance(request.instance.as_ref()),
         generation: reference::Epoch(request.generation.0),
         assignments: request.assignment.iter().flatten().map(|(name, gets)| (id(name), encode(gets))).collect(),
+        protocol_name: Some("range".to_owned()),
         ..Sync::default()
     };
     coordinator.classic_sync(&group_id, sync)

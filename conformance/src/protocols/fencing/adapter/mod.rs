@@ -43,6 +43,7 @@ pub(crate) struct System {
     waiting: BTreeMap<Ticket, Waiting>,
     /// The members, if the group is a classic group.
     classic: Option<classic::Clients>,
+    downgrades: bool,
 }
 
 /// A request whose response is delayed.
@@ -85,6 +86,7 @@ impl Adapter<Fencing> for System {
             configured: configure.topics.keys().cloned().collect(),
             transactions: transactions::Transactions::new(configure.transaction_protocol),
             classic: (!configure.group_type.is_consumer()).then(classic::Clients::default),
+            downgrades: configure.downgrades,
             ..Self::loaded(Coordinator::new(rules, config), BTreeMap::new())
         };
         *system.coordinator.added_rules() = rules::added(settings.variant)?;
@@ -125,6 +127,7 @@ impl System {
             transactions: transactions::Transactions::default(),
             waiting: BTreeMap::new(),
             classic: None,
+            downgrades: false,
         }
     }
 
@@ -135,10 +138,30 @@ impl System {
     }
 
     fn apply(&mut self, operation: &Operation) -> Result<Reply<Fencing>, Fault> {
+        let epoch_before = self.coordinator.consumer_group_epoch(&GROUP.into()).filter(|_| self.downgrades);
         let classic = self.classic.as_mut().and_then(|clients| clients.perform(&mut self.coordinator, operation));
         let reply = classic.unwrap_or_else(|| self.perform(operation));
+        if let Some(generation) = epoch_before
+            && self.downgrade(generation)
+            && matches!(operation, Operation::AdvanceMs(_))
+        {
+            return Err(Fault::broken("a downgrade cannot happen within `advance_ms`; use `expire`"));
+        }
         self.coordinator.validate();
         reply
+    }
+
+    /// Returns true if the group has become a classic group.
+    fn downgrade(&mut self, generation: reference::Epoch) -> bool {
+        let encode = |partitions: &BTreeSet<reference::TopicPartition>| {
+            let names = partitions.iter().map(|it| format!("{}-{}", self.topics[&it.topic_id], it.partition));
+            serde_json::to_vec(&names.collect::<Vec<_>>()).expect("partitions are strings")
+        };
+        let is_classic = self.coordinator.downgrade(&GROUP.into(), generation, &encode);
+        if is_classic {
+            self.classic = Some(classic::Clients::of(self.classic_members()));
+        }
+        is_classic
     }
 
     fn perform(&mut self, operation: &Operation) -> Result<Reply<Fencing>, Fault> {

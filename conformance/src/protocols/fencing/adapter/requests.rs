@@ -101,6 +101,13 @@ impl System {
                     JoinGroupRequest { owned, ..JoinGroupRequest::first(GROUP, member, &topics) }
                 };
                 request.instance_id = instance(join.instance.as_ref());
+                if let Some(options) = &join.options {
+                    request.protocols = super::classic::protocols(options, &[]);
+                    request.session_timeout_ms =
+                        options.session_timeout_ms.map_or(request.session_timeout_ms, i32::from);
+                    request.rebalance_timeout_ms =
+                        options.rebalance_timeout_ms.map_or(request.rebalance_timeout_ms, i32::from);
+                }
                 (Request::JoinGroup(request), join.id.clone())
             }
             Operation::SyncGroup(asked) => (Request::SyncGroup(sync(asked)), asked.id.clone()),

@@ -43,6 +43,7 @@ pub(super) fn behaviour(setting: &Setting, inputs: &[Input]) -> (Behaviour<Fenci
         replication: None,
         transaction_protocol: None,
         group_type: GroupType::Classic,
+        downgrades: false,
     };
     // A marker has no response, so the fetch after it decides.
     let is_marker = matches!(inputs.last(), Some(Input::Event(Event::Marker { .. })));
@@ -111,7 +112,14 @@ impl Writer<'_> {
         match input {
             Input::Request(Request::Join { member, owned, .. }) => {
                 let (owned, instance) = (self.partitions(owned), self.instance(member));
-                Operation::JoinGroup(JoinGroup { id, member: name(member), owned, instance, topics: None })
+                Operation::JoinGroup(JoinGroup {
+                    id,
+                    member: name(member),
+                    owned,
+                    instance,
+                    topics: None,
+                    options: None,
+                })
             }
             Input::Request(Request::Sync { member, generation, assignment }) => {
                 let parts = assignment.map(|all| {

@@ -105,6 +105,7 @@ pub(super) fn write(setting: &Setting, moves: &[Move]) -> Written {
             enabled: bounds.tiering,
             metadata_lags: bounds.late_metadata,
             from_last_tiered_offset: bounds.last_tiered,
+            varied_records: false,
         }),
     };
     let behaviour = Behaviour { configure, setup: Vec::new(), start: State::default(), steps: writer.steps };

@@ -2,6 +2,8 @@ package fencepost.kafka;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +33,20 @@ final class ClassicGroupClients {
     private final ClassicRequests requests;
     private final MemberIds members;
     private final List<Waiting> waiting = new ArrayList<>();
+    /** The user data of each name's last join. */
+    private final Map<String, Integer> userData = new HashMap<>();
+    /** The ids of the members that a downgrade has taken over. */
+    private final Set<String> converted = new HashSet<>();
     private int joins;
+    /** The newest generation whose leader has received its members. */
+    private int ledGeneration;
 
     ClassicGroupClients(Coordinator coordinator, ClassicRequests requests, MemberIds members) {
         this.coordinator = coordinator;
         this.requests = requests;
         this.members = members;
+        group().ifPresent(group -> converted.addAll(group.allMemberIds()));
+        ledGeneration = group().map(ClassicGroup::generationId).orElse(0);
     }
 
     /** Returns null for an operation that both group types handle alike. */
@@ -56,6 +66,10 @@ final class ClassicGroupClients {
         if (reply == null) {
             return null;
         }
+        if (group().filter(group -> group.isInState(ClassicGroupState.COMPLETING_REBALANCE)
+            && group.generationId() != ledGeneration).isPresent()) {
+            throw new KafkaFailure("no member of the new generation has learnt that it is the leader");
+        }
         Map<String, Reply> completed = new LinkedHashMap<>();
         waiting.stream().filter(request -> request.reply().isDone())
             .forEach(request -> completed.put(request.name(), request.reply().join()));
@@ -69,9 +83,15 @@ final class ClassicGroupClients {
     private CompletableFuture<Reply> join(JsonNode body) {
         String name = body.path("member").asText();
         boolean wasEmpty = group().map(group -> group.isInState(ClassicGroupState.EMPTY)).orElse(true);
-        var response = sendJoin(body, members.isGiven(name) ? members.id(name) : "");
+        if (!body.path("options").path("unchanged").asBoolean() || !userData.containsKey(name)) {
+            userData.put(name, ++joins);
+        }
+        var response = sendJoin(body, members.isGiven(name) || converted.contains(name) ? members.id(name) : "");
         if (response.isDone() && response.join().errorCode() == Errors.MEMBER_ID_REQUIRED.code()) {
             members.give(name, response.join().memberId());
+            if (body.path("options").path("id_only").asBoolean()) {
+                return CompletableFuture.completedFuture(null);
+            }
             response = sendJoin(body, members.id(name));
         } else if (!members.isGiven(name) && body.hasNonNull("instance")) {
             group().map(group -> group.staticMemberId(body.get("instance").asText())).ifPresent(id -> members.give(name, id));
@@ -87,6 +107,7 @@ final class ClassicGroupClients {
     private JoinGroupResponseData checked(JoinGroupResponseData response) {
         if (response.errorCode() == Errors.NONE.code()) {
             Set<String> expected = response.memberId().equals(response.leader()) ? group().orElseThrow().allMemberIds() : Set.of();
+            ledGeneration = expected.isEmpty() ? ledGeneration : response.generationId();
             Set<String> listed = response.members().stream().map(member -> member.memberId()).collect(Collectors.toSet());
             if (response.leader() == null || response.protocolName() == null || !listed.equals(expected)) {
                 throw new KafkaFailure("a JoinGroup response needs a leader, a protocol and the members " + expected + ": " + response);
@@ -97,7 +118,7 @@ final class ClassicGroupClients {
 
     private CompletableFuture<JoinGroupResponseData> sendJoin(JsonNode body, String memberId) {
         var context = Requests.context(ApiKeys.JOIN_GROUP, body);
-        var request = requests.join(body, memberId, ++joins);
+        var request = requests.join(body, memberId, userData.get(body.path("member").asText()));
         var response = new CompletableFuture<JoinGroupResponseData>();
         Reply thrown = coordinator.write(null, CoordinatorLog.NO_PRODUCER_ID,
             () -> KafkaRelease.join(coordinator.shard(), context, request, response), nothing -> null);

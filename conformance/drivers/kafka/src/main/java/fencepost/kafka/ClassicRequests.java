@@ -53,17 +53,18 @@ final class ClassicRequests {
             ConsumerProtocol.serializeSubscription(new ConsumerPartitionAssignor.Subscription(topics, userData, owned));
         JoinGroupRequestData.JoinGroupRequestProtocolCollection protocols =
             new JoinGroupRequestData.JoinGroupRequestProtocolCollection();
-        protocols.add(new JoinGroupRequestData.JoinGroupRequestProtocol()
-            .setName(PROTOCOL)
-            .setMetadata(Utils.toArray(subscription)));
+        JsonNode options = operation.path("options");
+        for (String assignor : options.has("assignors") ? Requests.words(options.get("assignors")) : List.of(PROTOCOL)) {
+            protocols.add(new JoinGroupRequestData.JoinGroupRequestProtocol().setName(assignor).setMetadata(Utils.toArray(subscription)));
+        }
         return new JoinGroupRequestData()
             .setGroupId(Requests.GROUP)
             .setMemberId(memberId)
             .setGroupInstanceId(Requests.word(operation, "instance"))
             .setProtocolType(PROTOCOL_TYPE)
             .setProtocols(protocols)
-            .setSessionTimeoutMs(SESSION_TIMEOUT_MS)
-            .setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MS);
+            .setSessionTimeoutMs(options.path("session_timeout_ms").asInt(SESSION_TIMEOUT_MS))
+            .setRebalanceTimeoutMs(options.path("rebalance_timeout_ms").asInt(REBALANCE_TIMEOUT_MS));
     }
 
     SyncGroupRequestData sync(JsonNode operation, String memberId) {
@@ -106,6 +107,9 @@ final class ClassicRequests {
 
     static Reply synced(SyncGroupResponseData response) {
         return replyUnless(response.errorCode(), () -> {
+            if (!PROTOCOL_TYPE.equals(response.protocolType()) || !PROTOCOL.equals(response.protocolName())) {
+                throw new KafkaFailure("a SyncGroup response must repeat the request's protocol: " + response);
+            }
             TreeSet<String> assigned = new TreeSet<>();
             if (response.assignment().length > 0) {
                 ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(response.assignment())).partitions()

@@ -137,6 +137,14 @@ final class Coordinator {
         writeUnasked(shard.cleanupGroupMetadata());
     }
 
+    /** No trace has a failover of a classic group, so this checks what the next coordinator would load. */
+    void checkDowngradeIsStored() {
+        List<String> live = log.liveKeys();
+        if (live.stream().anyMatch(key -> key.startsWith("ConsumerGroup")) || live.stream().noneMatch(key -> key.startsWith("GroupMeta"))) {
+            throw new KafkaFailure("after a downgrade, the log must have only a classic group, but it has " + live);
+        }
+    }
+
     void metadataChanged(ClusterMetadata.Change change) {
         KafkaRelease.onMetadataUpdate(shard, change);
     }

@@ -3,6 +3,8 @@ package fencepost.kafka;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.common.requests.TransactionResult;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.group.GroupCoordinatorRecordSerde;
@@ -59,6 +61,17 @@ final class CoordinatorLog {
         Entry entry = new Bytes(key, value, producerId, producerId == NO_PRODUCER_ID ? NO_PRODUCER_EPOCH : FIRST_PRODUCER_EPOCH);
         entry.replay(shard, endOffset());
         entries.add(entry);
+    }
+
+    /** The keys whose last record is not a tombstone. */
+    List<String> liveKeys() {
+        Map<String, Boolean> isLive = new TreeMap<>();
+        for (Entry entry : entries) {
+            if (entry instanceof Bytes record) {
+                isLive.put(SERDE.deserialize(ByteBuffer.wrap(record.key()), null).key().toString(), record.value() != null);
+            }
+        }
+        return isLive.keySet().stream().filter(isLive::get).toList();
     }
 
     void appendMarker(long producerId, TransactionResult result) {

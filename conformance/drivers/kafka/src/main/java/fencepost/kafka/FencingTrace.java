@@ -36,7 +36,8 @@ final class FencingTrace implements Trace {
     private final MemberIds members = new MemberIds();
     private final ScriptedTarget target = new ScriptedTarget();
     /** Null unless the group is a classic group. */
-    private final ClassicGroupClients classicGroup;
+    private ClassicGroupClients classicGroup;
+    private final boolean downgrades;
 
     FencingTrace(JsonNode configure) {
         Map<String, Integer> topics = topics(configure.path("topics"));
@@ -48,6 +49,7 @@ final class FencingTrace implements Trace {
         observation = new Observation(cluster);
         boolean held = configure.path("replication").asText().equals("held");
         coordinator = new Coordinator(settings(configure), cluster, clock, held);
+        downgrades = configure.path("downgrades").asBoolean();
         boolean isClassic = configure.path("group_type").asText().equals("classic");
         classicGroup = isClassic ? new ClassicGroupClients(coordinator, classicRequests, members) : null;
     }
@@ -86,7 +88,17 @@ final class FencingTrace implements Trace {
             return classic;
         }
         ScriptedAssignor.setScript(id -> target.partitions(members.name(id)));
-        return switch (only.getKey()) {
+        boolean mayDowngrade = downgrades && !Observation.memberIds(coordinator.shard()).isEmpty();
+        Outcome outcome = perform(only.getKey(), body);
+        if (mayDowngrade && !Observation.hasConsumerGroup(coordinator.shard())) {
+            coordinator.checkDowngradeIsStored();
+            classicGroup = new ClassicGroupClients(coordinator, classicRequests, members);
+        }
+        return outcome;
+    }
+
+    private Outcome perform(String operation, JsonNode body) {
+        return switch (operation) {
             case "target" -> target(body);
             case "topics" -> changeTopics(body);
             case "heartbeat" -> now(heartbeat(body));
@@ -106,7 +118,7 @@ final class FencingTrace implements Trace {
             case "expire" -> expire(body);
             case "replicate" -> Outcome.completed(coordinator.replicate(Requests.word(body, "through")));
             case "fail_over" -> failOver(body);
-            default -> throw new Skipped("this driver has no operation `" + only.getKey() + "`");
+            default -> throw new Skipped("this driver has no operation `" + operation + "`");
         };
     }
 
@@ -175,11 +187,11 @@ final class FencingTrace implements Trace {
         var request = requests.fetch(body, body.hasNonNull("member") ? memberId(body) : null);
         if (body.path("require_stable").asBoolean()) {
             return coordinator.write(name(body), CoordinatorLog.NO_PRODUCER_ID,
-                () -> new CoordinatorResult<>(List.of(), coordinator.shard().fetchOffsets(request, Long.MAX_VALUE)),
+                () -> new CoordinatorResult<>(List.of(), OffsetFetches.fetch(coordinator.shard(), request, Long.MAX_VALUE)),
                 answers::fetch);
         }
         try {
-            return answers.fetch(coordinator.shard().fetchOffsets(request, coordinator.highWatermark()));
+            return answers.fetch(OffsetFetches.fetch(coordinator.shard(), request, coordinator.highWatermark()));
         } catch (RuntimeException refusal) {
             return Reply.ofThrown(refusal);
         }

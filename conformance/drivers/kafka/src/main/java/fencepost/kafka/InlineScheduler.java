@@ -2,6 +2,7 @@ package fencepost.kafka;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledFuture;
@@ -14,6 +15,12 @@ import org.apache.kafka.server.util.Scheduler;
  */
 public final class InlineScheduler implements Scheduler {
     private final Queue<Runnable> delayed = new ArrayDeque<>();
+    private final Set<String> starved;
+
+    /** The tasks with these names never run. */
+    public InlineScheduler(String... starved) {
+        this.starved = Set.of(starved);
+    }
 
     /** Does what waits. */
     public void runDelayed() {
@@ -29,7 +36,7 @@ public final class InlineScheduler implements Scheduler {
 
     @Override
     public ScheduledFuture<?> schedule(String name, Runnable task, long delayMs, long periodMs) {
-        if (periodMs < 0) {
+        if (periodMs < 0 && !starved.contains(name)) {
             if (delayMs <= 0) {
                 task.run();
             } else {

@@ -1,5 +1,6 @@
 package fencepost.kafka;
 
+import fencepost.kafka.compaction.SyncHooks;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -28,7 +29,8 @@ public final class Main {
     private Main() {
     }
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, IllegalAccessException {
+        SyncHooks.install();
         System.setOut(System.err);
         // A flush a line, on a buffer that holds a whole observed state: one write call an answer.
         PrintStream answers = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);

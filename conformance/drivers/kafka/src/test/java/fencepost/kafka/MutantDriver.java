@@ -2,6 +2,7 @@ package fencepost.kafka;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import fencepost.kafka.compaction.SyncHooks;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +57,16 @@ public final class MutantDriver {
         return isPlanted;
     }
 
-    public static void main(String[] arguments) throws IOException {
+    static void plant(List<String> mutants) {
+        planted = Set.copyOf(mutants);
+    }
+
+    static void startStep() {
+        USES.set(0);
+    }
+
+    public static void main(String[] arguments) throws IOException, IllegalAccessException {
+        SyncHooks.install();
         PrintStream responses = System.out;
         System.setOut(System.err);
         // Kafka's threads would keep the process alive after an error in this one.
@@ -71,11 +81,11 @@ public final class MutantDriver {
         Iterator<JsonNode> requests = json.readerFor(JsonNode.class).readValues(System.in);
         while (requests.hasNext()) {
             JsonNode request = requests.next();
-            USES.set(0);
+            startStep();
             if (request.path("cmd").asText().equals("plant")) {
                 planted = Set.of();
                 driver.endTrace();
-                planted = Set.copyOf(Requests.words(request.get("mutants")));
+                plant(Requests.words(request.get("mutants")));
                 responses.println("{}");
                 continue;
             }

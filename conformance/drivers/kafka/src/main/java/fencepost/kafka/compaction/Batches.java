@@ -3,6 +3,7 @@ package fencepost.kafka.compaction;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
@@ -49,6 +50,10 @@ final class Batches {
                 : nowMs - (isVaried ? Math.min(Math.max(0, nowMs), 13L * undated++ % 23) : 0);
             Header[] headers = !isVaried ? new Header[0] : new Header[] {
                 new RecordHeader("r", new byte[] {(byte) added.hashCode()}), new RecordHeader("f", null), new RecordHeader("r", new byte[0])};
+            if (body.has("padding_kib") && batch.numRecords() == 0) {
+                headers = Arrays.copyOf(headers, headers.length + 1);
+                headers[headers.length - 1] = new RecordHeader("padding", new byte[body.get("padding_kib").asInt() * 1024]);
+            }
             batch.append(timestamp, bytes(added.path("key")), bytes(added.path("value")), headers);
         }
         return batch.build();

@@ -109,7 +109,7 @@ public final class CompactionTrace implements Trace {
             case "end_transaction":
                 return endTransaction(body, log);
             case "roll":
-                log.roll();
+                replica.rollOverLeftover();
                 return Outcome.NOTHING;
             case "high_watermark":
                 log.updateHighWatermark(body.asLong());
@@ -183,7 +183,11 @@ public final class CompactionTrace implements Trace {
         MemoryRecords batch = Batches.append(body, producer, replica.log().producerStateManager(), clock.milliseconds(), variesRecords);
         MemoryRecords sent = MemoryRecords.readableRecords(ByteBuffer.allocate(batch.sizeInBytes()).put(batch.buffer()).flip());
         return appended(() -> {
+            long end = replica.log().logEndOffset();
             LogAppendInfo appended = produce(batch, body.path("verification").asText(), replica);
+            if (appended.firstOffset() < end) {
+                ProducedRecords.checkRetry(appended, replica.log());
+            }
             produced.add(sent, appended);
             return appended;
         });

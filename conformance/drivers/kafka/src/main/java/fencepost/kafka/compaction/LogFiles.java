@@ -1,7 +1,9 @@
 package fencepost.kafka.compaction;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -103,6 +105,57 @@ public final class LogFiles {
 
     void loseSnapshots() {
         names().stream().filter(name -> name.endsWith(SNAPSHOT)).forEach(this::delete);
+    }
+
+    /** Applies the {@code damage} of a crash, other than a power failure. */
+    void damage(JsonNode damage) throws IOException {
+        switch (damage.isObject() ? "batch" : damage.asText()) {
+            case "batch" -> corruptBatch(damage.get("batch").asLong());
+            case "snapshot" -> {
+                List<String> snapshots = ending(SNAPSHOT);
+                if (!snapshots.isEmpty()) {
+                    Path newest = directory.resolve(snapshots.get(snapshots.size() - 1));
+                    corrupt(newest, (int) Files.size(newest));
+                }
+            }
+            case "offset_indexes" -> ending(".index").forEach(this::delete);
+            case "transaction_indexes" -> {
+                for (String name : ending(".txnindex")) {
+                    if (Long.parseLong(base(name)) > 0) {
+                        Files.write(directory.resolve(name), new byte[(int) Files.size(directory.resolve(name))]);
+                    }
+                }
+            }
+            case "partial_rename" -> {
+                ending(LOG + SWAP).forEach(name -> rename(name, base(name) + LOG));
+                ending(LOG + CLEANED).forEach(name -> rename(name, base(name) + LOG + SWAP));
+            }
+            default -> throw new IllegalArgumentException("a crash has no damage " + damage);
+        }
+    }
+
+    private List<String> ending(String suffix) {
+        return names().stream().filter(name -> name.endsWith(suffix)).toList();
+    }
+
+    private void corruptBatch(long offset) throws IOException {
+        for (String name : ending(LOG)) {
+            int end = 0;
+            for (var batch : MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(directory.resolve(name)))).batches()) {
+                end += batch.sizeInBytes();
+                if (batch.lastOffset() >= offset) {
+                    corrupt(directory.resolve(name), end);
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Changes the byte before the position {@code end}. */
+    private static void corrupt(Path file, int end) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[end - 1] ^= 1;
+        Files.write(file, bytes);
     }
 
     /** Deletes a directory with all that is in it. */

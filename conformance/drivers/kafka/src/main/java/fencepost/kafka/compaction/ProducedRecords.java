@@ -11,6 +11,7 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
 import org.apache.kafka.storage.internals.log.LogAppendInfo;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /** Checks that each record keeps the fields that a trace does not compare: its timestamp and its headers. */
 final class ProducedRecords {
@@ -41,5 +42,18 @@ final class ProducedRecords {
                 throw new KafkaFailure("the record at offset " + record.offset() + " has " + found + ", but was produced with " + expected);
             }
         }
+    }
+
+    /** A retry's response has the log start, and the append time of the first attempt. */
+    static void checkRetry(LogAppendInfo response, UnifiedLog log) {
+        if (response.logStartOffset() != log.logStartOffset()) {
+            throw new KafkaFailure("the response to a retry has the log start offset " + response.logStartOffset());
+        }
+        log.logSegments().forEach(segment -> segment.log().batches().forEach(batch -> {
+            if (batch.lastOffset() == response.lastOffset() && batch.timestampType() == TimestampType.LOG_APPEND_TIME
+                && batch.maxTimestamp() != response.logAppendTime()) {
+                throw new KafkaFailure("the response to a retry has the append time " + response.logAppendTime());
+            }
+        }));
     }
 }

@@ -2,6 +2,7 @@ package fencepost.kafka.compaction;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import fencepost.kafka.InlineScheduler;
+import fencepost.kafka.KafkaFailure;
 import fencepost.kafka.ManualClock;
 import fencepost.kafka.Skipped;
 import java.io.File;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.storage.internals.log.Cleaner;
 import org.apache.kafka.storage.internals.log.CleanerConfig;
 import org.apache.kafka.storage.internals.log.LogCleaner;
@@ -28,6 +30,7 @@ import org.apache.kafka.storage.internals.log.LogCleanerManager;
 import org.apache.kafka.storage.internals.log.LogCleaningAbortedException;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
+import org.apache.kafka.storage.internals.log.LogFileUtils;
 import org.apache.kafka.storage.internals.log.LogSegment;
 import org.apache.kafka.storage.internals.log.PreCleanStats;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
@@ -44,6 +47,7 @@ import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
  */
 final class Replica {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+    private static final Uuid TOPIC_ID = new Uuid(1, 1);
     private static final int BYTES_PER_MAP_ENTRY = 24;
     private static final int TRANSACTION_TIMEOUT_MS = 15 * 60 * 1000;
     private static final int EXPIRY_CHECK_MS = 10 * 60 * 1000;
@@ -56,7 +60,9 @@ final class Replica {
     private final int producerExpirationMs;
     private final Path parent;
     private final Path directory;
-    private final InlineScheduler scheduler = new InlineScheduler();
+    private final SyncedFiles synced;
+    /** A busy scheduler may not write the topic id in time, so the first append must do that. */
+    private final InlineScheduler scheduler = new InlineScheduler("flush-metadata-file");
     private final ConcurrentMap<TopicPartition, UnifiedLog> logs = new ConcurrentHashMap<>();
     private final Cleaner cleaner;
     /** The result of each producer's last {@code start_verification}. */
@@ -79,6 +85,7 @@ final class Replica {
         } catch (IOException problem) {
             throw new UncheckedIOException(problem);
         }
+        synced = new SyncedFiles(directory);
         open(config, 0, 0, true);
         useTraceClockForFiles();
     }
@@ -169,6 +176,14 @@ final class Replica {
         }
     }
 
+    /** A failed deletion can leave a file with the new segment's name. Its records must not return. */
+    void rollOverLeftover() throws IOException {
+        if (log.activeSegment().size() > 0) {
+            Files.copy(log.activeSegment().log().file().toPath(), LogFileUtils.logFile(directory.toFile(), log.logEndOffset()).toPath());
+        }
+        log.roll();
+    }
+
     /** {@code LogManager#truncateTo}. */
     void truncate(long offset) {
         boolean stopsCleaner = offset < log.activeSegment().baseOffset();
@@ -218,7 +233,7 @@ final class Replica {
         manager = new LogCleanerManager(List.of(parent.toFile()), logs, new LogDirFailureChannel(1));
     }
 
-    void crash(JsonNode how) {
+    void crash(JsonNode how) throws IOException {
         LogFiles files = new LogFiles(directory);
         String swap = how.path("during_swap").asText(null);
         Set<String> before = files.names();
@@ -244,6 +259,12 @@ final class Replica {
             files.loseFrom(how.get("loses_from").asLong());
             recoveryPoint = Math.min(recoveryPoint, how.get("loses_from").asLong());
         }
+        if (how.path("damage").asText().equals("unsynced")) {
+            synced.loseTheRest();
+        } else if (how.has("damage")) {
+            files.damage(how.get("damage"));
+            recoveryPoint = how.get("damage").has("batch") ? 0 : recoveryPoint;
+        }
         if (how.path("loses_snapshots").asBoolean()) {
             files.loseSnapshots();
         }
@@ -252,6 +273,9 @@ final class Replica {
 
     /** Does what Kafka does a while after a step: files of old segments are deleted. */
     void settle() {
+        if (log.size() > 0 && !Files.exists(directory.resolve("partition.metadata"))) {
+            throw new KafkaFailure("the log has records but no topic id on disk, so a restarted broker would delete it");
+        }
         scheduler.runDelayed();
         useTraceClockForFiles();
     }
@@ -268,6 +292,7 @@ final class Replica {
 
     /** Gives up the log and its files. */
     void close() {
+        synced.close();
         if (round != null) {
             round.die();
         }
@@ -291,7 +316,7 @@ final class Replica {
         try {
             log = UnifiedLog.create(directory.toFile(), config, logStart, recoveryPoint, scheduler, STATISTICS, clock,
                 TRANSACTION_TIMEOUT_MS, new ProducerStateManagerConfig(producerExpirationMs, true), EXPIRY_CHECK_MS,
-                new LogDirFailureChannel(1), clean, Optional.empty());
+                new LogDirFailureChannel(1), clean, Optional.of(TOPIC_ID));
         } catch (IOException problem) {
             throw new UncheckedIOException(problem);
         }

@@ -18,6 +18,9 @@ final class TopicSettings {
         "min_compaction_lag_ms", "min.compaction.lag.ms",
         "max_compaction_lag_ms", "max.compaction.lag.ms",
         "retention_ms", "retention.ms",
+        "retention_bytes", "retention.bytes",
+        "segment_ms", "segment.ms",
+        "flush_messages", "flush.messages",
         "index_interval_bytes", "index.interval.bytes",
         "max_message_bytes", "max.message.bytes",
         "segment_bytes", "internal.segment.bytes");

@@ -58,7 +58,7 @@ public final class ConsumerTrace implements Trace {
             brokers.put(name, new ScriptedBroker(hasEpochs));
         }
         settings = new ReaderProcess.Settings(groupProtocol, configure.path("reset").asText(),
-            configure.path("read_committed").asBoolean(), configure.path("old_brokers").asBoolean());
+            configure.path("read_committed").asBoolean(), configure.path("old_brokers").asBoolean(), configure.path("timeouts"));
         messages = new ConsumerMessages(names, new ReadRecords());
         start();
     }
@@ -200,6 +200,13 @@ public final class ConsumerTrace implements Trace {
             }
             case "elapse" -> {
                 process.elapse();
+                return polled(process.poll());
+            }
+            case "advance_ms" -> {
+                if (!settings.timeouts().isObject()) {
+                    throw new IllegalArgumentException("`advance_ms` needs `timeouts` in `configure`");
+                }
+                process.advance(body.asLong());
                 return polled(process.poll());
             }
             case "poll" -> {

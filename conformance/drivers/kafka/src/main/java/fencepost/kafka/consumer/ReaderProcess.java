@@ -1,5 +1,7 @@
 package fencepost.kafka.consumer;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import fencepost.kafka.ManualClock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -50,7 +52,19 @@ final class ReaderProcess implements AutoCloseable {
     }
 
     /** How a consumer is set up. */
-    record Settings(String groupProtocol, String reset, boolean readCommitted, boolean oldBrokers) {
+    record Settings(String groupProtocol, String reset, boolean readCommitted, boolean oldBrokers, JsonNode timeouts) {
+        Settings(String groupProtocol, String reset, boolean readCommitted, boolean oldBrokers) {
+            this(groupProtocol, reset, readCommitted, oldBrokers, MissingNode.getInstance());
+        }
+
+        int retryBackoffMs() {
+            return timeouts.path("retry_backoff_ms").asInt(RETRY_BACKOFF_MS);
+        }
+
+        int requestTimeoutMs() {
+            return timeouts.path("request_timeout_ms").asInt(REQUEST_TIMEOUT_MS);
+        }
+
         boolean isNewer() {
             return groupProtocol.equals(NEWER);
         }
@@ -110,10 +124,14 @@ final class ReaderProcess implements AutoCloseable {
         config.put("isolation.level", settings.readCommitted() ? "read_committed" : "read_uncommitted");
         config.put("key.deserializer", StringDeserializer.class.getName());
         config.put("value.deserializer", StringDeserializer.class.getName());
-        config.put("request.timeout.ms", Integer.toString(REQUEST_TIMEOUT_MS));
+        config.put("request.timeout.ms", Integer.toString(settings.requestTimeoutMs()));
         // Longer than a trace takes by the newer consumer's clock, so that they are over in `elapse` alone.
-        config.put("retry.backoff.ms", Integer.toString(RETRY_BACKOFF_MS));
-        config.put("retry.backoff.max.ms", Integer.toString(RETRY_BACKOFF_MS));
+        config.put("retry.backoff.ms", Integer.toString(settings.retryBackoffMs()));
+        config.put("retry.backoff.max.ms", Integer.toString(settings.retryBackoffMs()));
+        if (settings.timeouts().isObject()) {
+            // The preferred replica of a trace does not expire.
+            config.put("metadata.max.age.ms", Long.toString(Long.MAX_VALUE / 2));
+        }
         config.put("enable.metrics.push", "false");
         config.put("metric.reporters", "");
         return new ConsumerConfig(config);
@@ -201,7 +219,10 @@ final class ReaderProcess implements AutoCloseable {
     /** Ends the wait. A reset waits exactly one backoff. A validation that threw waits for the request timeout. */
     void elapse() {
         boolean resets = subscriptions.isAssigned(PARTITION) && subscriptions.isOffsetResetNeeded(PARTITION);
-        int waitMs = resets ? RETRY_BACKOFF_MS : REQUEST_TIMEOUT_MS + 1;
+        advance(resets ? settings.retryBackoffMs() : Math.max(settings.retryBackoffMs(), settings.requestTimeoutMs() + 1));
+    }
+
+    void advance(long waitMs) {
         if (time instanceof ManualClock manual) {
             manual.advance(waitMs);
         } else if (time instanceof ShiftedClock shifted) {

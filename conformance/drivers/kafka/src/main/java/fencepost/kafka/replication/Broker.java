@@ -2,6 +2,7 @@ package fencepost.kafka.replication;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import fencepost.kafka.InlineScheduler;
+import fencepost.kafka.KafkaFailure;
 import fencepost.kafka.KafkaRelease;
 import fencepost.kafka.ManualClock;
 import fencepost.kafka.Skipped;
@@ -62,6 +63,7 @@ final class Broker {
     private ReplicaManager replicas;
     private ReplicaFetchers fetchers;
     private FutureReplica future;
+    private Deletions deletions;
     private ControllerChannel controller;
     private ManualTimer produceTimer;
     private ManualTimer fetchTimer;
@@ -130,6 +132,10 @@ final class Broker {
         return controller;
     }
 
+    Deletions deletions() {
+        return deletions;
+    }
+
     ManualTimer produceTimer() {
         return produceTimer;
     }
@@ -176,7 +182,11 @@ final class Broker {
         }
         ReplicaRelease.setImage(metadataCache, change.image());
         if (change.delta().topicsDelta() != null) {
+            boolean wasTiered = log().filter(UnifiedLog::remoteLogEnabled).isPresent();
             replicas.applyDelta(change.delta().topicsDelta(), change.image());
+            if (wasTiered && log().isEmpty() && tier.hasTasks()) {
+                throw new KafkaFailure("a removed replica still has tasks of tiered storage");
+            }
         }
     }
 
@@ -303,6 +313,7 @@ final class Broker {
             clock, statistics, failures);
         Object remoteLogManager = tier == null ? null : tier.start(config, disks.get(0), clock, this::log, statistics, metrics);
         controller = new ControllerChannel();
+        deletions = new Deletions(this);
         produceTimer = new ManualTimer();
         fetchTimer = new ManualTimer();
         quotas = quotas();

@@ -61,6 +61,10 @@ final class BrokerTier {
             "follower.fetch.last.tiered.offset.enable", remote.settings().path("from_last_tiered_offset").asText("false"));
     }
 
+    boolean variesRecords() {
+        return remote.settings().path("varied_records").asBoolean();
+    }
+
     Properties topicSettings() {
         return topic;
     }
@@ -107,6 +111,10 @@ final class BrokerTier {
 
     Optional<RemoteTask> task(Kind kind) {
         return Optional.ofNullable(tasks.get(kind));
+    }
+
+    boolean hasTasks() {
+        return tasks.values().stream().anyMatch(task -> !task.isCancelled());
     }
 
     RemoteStore store() {

@@ -11,7 +11,6 @@ import fencepost.kafka.Skipped;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -156,7 +155,7 @@ final class GapOperations {
         List<SimpleRecord> records = new ArrayList<>();
         UnifiedLog log = partition.localLogOrException();
         for (JsonNode record : pairs) {
-            records.add(new SimpleRecord(log.logEndOffset() + records.size(), bytes(record.get(0)), bytes(record.get(1))));
+            records.add(TraceRecords.record(log.logEndOffset() + records.size(), record.get(0).asText(), record.get(1).asText()));
         }
         SimpleRecord[] all = records.toArray(SimpleRecord[]::new);
         if (producer == null) {
@@ -179,10 +178,6 @@ final class GapOperations {
     private static void append(Partition partition, MemoryRecords batch, AppendOrigin origin, VerificationGuard guard) {
         Object[] arguments = {batch, origin, 1, RequestLocal.noCaching(), guard, TRANSACTION_PROTOCOL};
         KafkaRelease.call(APPEND, partition, Arrays.copyOf(arguments, APPEND.getParameterCount()));
-    }
-
-    private static byte[] bytes(JsonNode text) {
-        return text.asText().getBytes(StandardCharsets.UTF_8);
     }
 
     void fetch(Broker follower, boolean isLost) {

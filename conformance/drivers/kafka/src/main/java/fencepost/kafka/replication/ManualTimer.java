@@ -1,10 +1,14 @@
 package fencepost.kafka.replication;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.server.purgatory.DelayedOperation;
 import org.apache.kafka.server.util.timer.Timer;
 import org.apache.kafka.server.util.timer.TimerTask;
 
 /** The timer of a purgatory, in which nothing runs out of itself: it keeps what was put in last. */
 final class ManualTimer implements Timer {
+    private final List<TimerTask> tasks = new ArrayList<>();
     private TimerTask newest;
 
     /** What was put in since this was asked last; null where nothing was. */
@@ -16,6 +20,7 @@ final class ManualTimer implements Timer {
 
     @Override
     public void add(TimerTask task) {
+        tasks.add(task);
         newest = task;
     }
 
@@ -26,7 +31,8 @@ final class ManualTimer implements Timer {
 
     @Override
     public int size() {
-        return 0;
+        tasks.removeIf(task -> ((DelayedOperation) task).isCompleted());
+        return tasks.size();
     }
 
     @Override

@@ -163,12 +163,23 @@ final class ServedRequests {
 
     /** A {@code read_committed} consumer's fetch from any replica. One of Kafka's reader threads serves a remote offset. */
     Reply readCommitted(long offset) {
-        FetchParams params = new FetchParams(CLIENT, NOT_SAID, 0, 1, MAX_BYTES, FetchIsolation.TXN_COMMITTED, ANY_REPLICA);
-        CompletableFuture<FetchPartitionData> response = new CompletableFuture<>();
-        fetch(params, offset, Optional.empty(), Optional.empty(), response::complete);
-        FetchPartitionData data = await(response);
+        FetchPartitionData data = fetchCommitted(offset, MAX_BYTES);
+        // A batch that exceeds the limit must not block the consumer (KIP-74).
+        if (data.records.sizeInBytes() > 0) {
+            var limited = fetchCommitted(offset, 1).records.batches().iterator();
+            if (!limited.hasNext() || limited.next().lastOffset() < offset) {
+                throw new KafkaFailure("a fetch with a limit of one byte does not return the batch at offset " + offset);
+            }
+        }
         return data.error != Errors.NONE ? Reply.of(data.error) : Reply.of(JsonNodeFactory.instance.objectNode()
             .set("records", TraceRecords.committed(data.records, offset, data.abortedTransactions.orElse(List.of()))));
+    }
+
+    private FetchPartitionData fetchCommitted(long offset, int maxBytes) {
+        FetchParams params = new FetchParams(CLIENT, NOT_SAID, 0, 1, maxBytes, FetchIsolation.TXN_COMMITTED, ANY_REPLICA);
+        CompletableFuture<FetchPartitionData> response = new CompletableFuture<>();
+        fetch(params, offset, Optional.empty(), Optional.empty(), response::complete);
+        return await(response);
     }
 
     /**
@@ -202,7 +213,7 @@ final class ServedRequests {
         FetchParams params =
             new FetchParams(from, request.replicaEpoch(), FOREVER_MS, 1, 1, FetchIsolation.LOG_END, Optional.empty());
         broker.fetchTimer().takeNewest();
-        fetch(params, asked, data -> fetched.put(ONLY_FETCH, fetched(data)));
+        broker.deletions().checkAfter(() -> fetch(params, asked, data -> fetched.put(ONLY_FETCH, fetched(data))));
         waiting.put(ONLY_FETCH, broker.fetchTimer().takeNewest());
         return fetched.get(ONLY_FETCH);
     }
@@ -255,14 +266,8 @@ final class ServedRequests {
      * @return null where it worked
      */
     Reply deleteRecords(long offset) {
-        Pending<Errors> pending = new Pending<>(late -> { });
-        broker.replicas().deleteRecords(FOREVER_MS, CollectionConverters.asScala(Map.of(Topic.PARTITION, (Object) offset)),
-            results -> {
-                pending.answer(Errors.forCode(results.head()._2().errorCode()));
-                return BoxedUnit.UNIT;
-            }, false);
-        Errors error = pending.takeOrWait();
-        return error == null || error == Errors.NONE ? null : Reply.of(error);
+        Errors error = broker.deletions().send(offset);
+        return error == Errors.NONE ? null : Reply.of(error);
     }
 
     /** @param replica who asks; -1 for a client */

@@ -70,7 +70,8 @@ final class TieringOperations {
                 if (partition == null) {
                     return Reply.of(Errors.NOT_LEADER_OR_FOLLOWER);
                 } else if (operation.equals("append")) {
-                    ArrayNode records = JSON.arrayNode().add(JSON.arrayNode().add("").add(body.get("id")));
+                    String key = broker.tier().variesRecords() ? TraceRecords.keyOf(body.get("id").asText()) : "";
+                    ArrayNode records = JSON.arrayNode().add(JSON.arrayNode().add(key).add(body.get("id")));
                     GapOperations.append(partition, records, body.has("producer") ? body.get("producer").asLong() : null);
                 } else {
                     GapOperations.endTransaction(partition, body.asLong(), operation.equals("commit"));
@@ -156,7 +157,7 @@ final class TieringOperations {
     /** Makes the records below {@code tooOld} expire in both tiers. Returns the settings to restore. */
     private LogConfig setRetention(UnifiedLog log, long tooOld, long bytes) {
         Properties retention = new Properties();
-        retention.put("retention.ms", Long.toString(broker.nowMs() - tooOld));
+        retention.put("retention.ms", Long.toString(tooOld == 0 ? -1 : broker.nowMs() - tooOld));
         retention.put("retention.bytes", Long.toString(bytes));
         return log.updateConfig(LogConfig.fromProps(log.config().originals(), retention));
     }

@@ -3,6 +3,7 @@ package fencepost.kafka.replication;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import fencepost.kafka.KafkaFailure;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -10,12 +11,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
-/** Records as a trace writes them, {@code [offset, epoch, id]}, and as Kafka has them: the id is the value. */
+/**
+ * Records as a trace writes them, {@code [offset, epoch, id]}, and as Kafka has them: the id is the value.
+ *
+ * <p>Each record also has a key, its offset as its timestamp, and headers that repeat its id and key. Every record that is read is
+ * checked for those. Only a record whose size matters has an empty key and no headers.
+ */
 final class TraceRecords {
     private TraceRecords() {
     }
@@ -34,7 +42,7 @@ final class TraceRecords {
      * records before that offset are in one batch with it; each other record has a batch of its own.
      */
     static MemoryRecords batches(JsonNode written, long from) {
-        ByteBuffer buffer = ByteBuffer.allocate(written.size() * 128);
+        ByteBuffer buffer = ByteBuffer.allocate(written.size() * 512);
         List<SimpleRecord> open = new ArrayList<>();
         for (JsonNode record : written) {
             long offset = record.get(0).asLong();
@@ -93,8 +101,12 @@ final class TraceRecords {
     private static void write(RecordBatch batch, long from, ArrayNode written) {
         for (var record : batch) {
             if (record.offset() >= from && !batch.isControlBatch()) {
-                written.addArray().add(record.offset()).add(batch.partitionLeaderEpoch())
-                    .add(StandardCharsets.UTF_8.decode(record.value()).toString());
+                String id = text(record.value());
+                SimpleRecord produced = record(record.offset(), text(record.key()), id);
+                if (!produced.equals(new SimpleRecord(record))) {
+                    throw new KafkaFailure("the key, timestamp or headers of " + id + " at offset " + record.offset() + " have changed");
+                }
+                written.addArray().add(record.offset()).add(batch.partitionLeaderEpoch()).add(id);
             }
         }
     }
@@ -107,6 +119,22 @@ final class TraceRecords {
     }
 
     private static SimpleRecord record(long timestamp, String id) {
-        return new SimpleRecord(timestamp, null, id.getBytes(StandardCharsets.UTF_8));
+        return record(timestamp, keyOf(id), id);
+    }
+
+    static String keyOf(String id) {
+        return "key-" + id;
+    }
+
+    static SimpleRecord record(long timestamp, String key, String id) {
+        byte[] keyBytes = key.getBytes(StandardCharsets.UTF_8);
+        byte[] value = id.getBytes(StandardCharsets.UTF_8);
+        Header[] headers = key.isEmpty() ? new Header[0]
+            : new Header[] {new RecordHeader("r", value), new RecordHeader("f", null), new RecordHeader("r", keyBytes)};
+        return new SimpleRecord(timestamp, keyBytes, value, headers);
+    }
+
+    private static String text(ByteBuffer bytes) {
+        return bytes == null ? "null" : StandardCharsets.UTF_8.decode(bytes).toString();
     }
 }

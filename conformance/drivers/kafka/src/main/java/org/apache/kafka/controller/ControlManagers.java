@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord;
@@ -174,7 +175,37 @@ final class ControlManagers {
         request.listeners().add(new BrokerRegistrationRequestData.Listener().setName("PLAINTEXT").setHost("broker").setPort(9092));
         FEATURES.forEach((name, range) -> request.features().add(new BrokerRegistrationRequestData.Feature()
             .setName(name).setMinSupportedVersion(range.min()).setMaxSupportedVersion(range.max())));
+        if (previous != null) {
+            requireValidation(request, epoch);
+        }
         commit(cluster.registerBroker(request, epoch, features.finalizedFeatures(Long.MAX_VALUE), true));
+    }
+
+    /** A trace's registrations are well-formed, so the driver sends the invalid forms of each one first. */
+    private void requireValidation(BrokerRegistrationRequestData valid, long epoch) {
+        List<BrokerRegistrationRequestData> invalid = new ArrayList<>();
+        invalid.add(valid.duplicate().setClusterId("another"));
+        invalid.add(valid.duplicate().setLogDirs(List.of()));
+        cluster.brokerRegistrations().values().stream().filter(other -> other.id() != valid.brokerId()).findAny()
+            .ifPresent(other -> invalid.add(valid.duplicate().setLogDirs(other.directories())));
+        var finalized = features.finalizedFeatures(Long.MAX_VALUE);
+        finalized.featureMap().forEach((name, level) -> {
+            if (level > 0) {
+                BrokerRegistrationRequestData without = valid.duplicate();
+                without.features().remove(without.features().find(name));
+                BrokerRegistrationRequestData older = valid.duplicate();
+                older.features().find(name).setMaxSupportedVersion((short) (level - 1));
+                invalid.addAll(List.of(without, older));
+            }
+        });
+        for (BrokerRegistrationRequestData request : invalid) {
+            try {
+                cluster.registerBroker(request, epoch, finalized, true);
+            } catch (ApiException expected) {
+                continue;
+            }
+            throw new KafkaFailure("the controller accepts the invalid registration " + request);
+        }
     }
 
     void renewSession(int broker) {

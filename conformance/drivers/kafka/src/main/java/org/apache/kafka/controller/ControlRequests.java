@@ -32,6 +32,7 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.metadata.BrokerHeartbeatReply;
 import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.common.EligibleLeaderReplicasVersion;
 
 /** Sends the requests of the operation {@code control} to Kafka's control managers. Each method returns the error. */
@@ -158,7 +159,15 @@ final class ControlRequests {
 
     /** A leader may stop once all active brokers have seen its leadership move, and not before. */
     private void stop(int broker) {
-        if (!heartbeat(broker, true).shouldShutDown()) {
+        var partition = managers.partition();
+        // Kafka finds a broker's leaderships through the ISRs, so it overlooks a leader outside its ISR.
+        boolean leads = managers.cluster.isActive(broker) && partition != null && partition.leader == broker
+            && Replicas.contains(partition.isr, broker);
+        boolean mayStop = heartbeat(broker, true).shouldShutDown();
+        if (leads && mayStop) {
+            throw new KafkaFailure("broker " + broker + " may stop before its leadership has moved");
+        }
+        if (!mayStop) {
             BrokerHeartbeatManager heartbeats = managers.cluster.heartbeatManager();
             heartbeats.maybeUpdateControlledShutdownOffset(broker, managers.offset());
             if (managers.cluster.brokerRegistrations().keySet().stream().anyMatch(managers.cluster::isActive)) {
@@ -175,10 +184,12 @@ final class ControlRequests {
         managers.expireSession(broker);
     }
 
-    /** Every broker has read the metadata log up to this offset. */
+    /** Every active broker reports that it has read the metadata log up to this offset. Its session is not renewed. */
     private void reportOffset(long offset) {
-        managers.cluster.brokerRegistrations().values()
-            .forEach(broker -> managers.cluster.heartbeatManager().touch(broker.id(), broker.fenced(), offset));
+        for (int broker : managers.cluster.brokerRegistrations().keySet().stream().filter(managers.cluster::isActive).toList()) {
+            var request = new BrokerHeartbeatRequestData().setBrokerId(broker).setBrokerEpoch(epoch(broker));
+            managers.commit(replication.processBrokerHeartbeat(request.setCurrentMetadataOffset(offset), 0));
+        }
     }
 
     void register(int broker, long epoch, JsonNode body) {

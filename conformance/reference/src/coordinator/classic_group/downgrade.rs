@@ -1,0 +1,63 @@
+//! Converts a consumer group that has only classic members (`GroupMetadataManager#convertToClassicGroup`).
+
+use std::collections::BTreeSet;
+
+use super::{Group, Member, Phase};
+use crate::coordinator::draft::{Draft, TimerAction};
+use crate::coordinator::{Coordinator, Epoch, GroupId, TopicPartition};
+
+#[doc(hidden)]
+impl Coordinator {
+    #[must_use]
+    pub fn consumer_group_epoch(&self, group_id: &GroupId) -> Option<Epoch> {
+        Some(self.state.groups.get(group_id)?.group_epoch())
+    }
+
+    /// Returns false, and changes nothing, unless the group has members and all of them use the classic protocol.
+    ///
+    /// `generation` is the group epoch from before the last other member was removed or replaced. `encode` gives the
+    /// bytes of an assignment.
+    pub fn downgrade(
+        &mut self,
+        group_id: &GroupId,
+        generation: Epoch,
+        encode: &dyn Fn(&BTreeSet<TopicPartition>) -> Vec<u8>,
+    ) -> bool {
+        let Some(old) = self.state.groups.get(group_id).filter(|group| !group.members.is_empty()) else { return false };
+        let mut group = Group {
+            phase: Phase::Stable,
+            generation,
+            protocol_type: "consumer".to_owned(),
+            leader: old.members.keys().next().cloned(),
+            now_ms: self.now_ms,
+            ..Group::new(self.classic.initial_delay_ms)
+        };
+        let mut draft = Draft::of(&self.rules, old);
+        for (member_id, member) in &old.members {
+            let metadata = member.metadata_or_default();
+            let Some(classic) = metadata.classic_member_metadata else { return false };
+            let converted = Member {
+                instance_id: member.instance_id(),
+                protocols: classic.supported_protocols,
+                assignment: encode(&old.target_of(member_id)),
+                session_timeout_ms: classic.session_timeout_ms.into(),
+                rebalance_timeout_ms: metadata.rebalance_timeout_ms.max(1).into(),
+                ..Member::default()
+            };
+            group.members.insert(member_id.clone(), converted);
+            group.restart_session(member_id);
+            draft.remove_member(member_id).expect("the group has this member");
+            draft.timers.push(TimerAction::CancelAll { member_id: member_id.clone() });
+        }
+        group.protocol_name = group.select_protocol();
+        // A static member that only replaces another one leaves the assignment valid.
+        if old.group_epoch() != generation {
+            group.rebalance();
+        }
+        draft.remove_group().expect("the group has no member left");
+        let accepted = draft.accept();
+        self.write_unasked(group_id, accepted);
+        self.classic.by_id.insert(group_id.clone(), group);
+        true
+    }
+}
