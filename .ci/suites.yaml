@@ -372,6 +372,13 @@ figures:
     needs: [classes 4.4.0, programs]
     inputs: [*classes, *replayer, conformance/drivers/kafka/strength/*]
     run: $drivers/kafka/strength/measure.py --part {}
+  address-strength:
+    guards: A replay by address catches the bugs planted in a running broker.
+    each: 5
+    rotates: true
+    needs: [classes 4.4.0, programs]
+    inputs: [*classes, *brokers, conformance/drivers/kafka/strength/*]
+    run: $drivers/kafka/strength/by_address.py --part {}
   histories-strength:
     guards: The histories catch the bugs planted in Kafka's group coordinator.
     rotates: true

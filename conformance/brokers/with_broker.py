@@ -17,7 +17,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
@@ -129,8 +129,8 @@ def prepare(name: str, settings: dict[str, str], folder: Path) -> tuple[list[str
 
 
 @contextmanager
-def running(name: str, settings: dict[str, str]) -> Iterator[str]:
-    """Start a broker, and yield its address."""
+def running(name: str, settings: dict[str, str], adapt: Callable[[list[str]], list[str]] = list) -> Iterator[str]:
+    """Start a broker, and yield its address. `adapt` can change its command line."""
     folder = Path(tempfile.mkdtemp(prefix="fencepost-broker-"))
     with ExitStack() as stack:
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
@@ -138,7 +138,7 @@ def running(name: str, settings: dict[str, str]) -> Iterator[str]:
         log = folder / "output"
         output = stack.enter_context(log.open("w"))
         # In its own session, the broker outlives a Ctrl-C until the command has cleaned up.
-        broker = subprocess.Popen(command, stdout=output, stderr=output, cwd=folder, start_new_session=True)
+        broker = subprocess.Popen(adapt(command), stdout=output, stderr=output, cwd=folder, start_new_session=True)
         stack.callback(stop, broker)
         deadline = time.monotonic() + START_SECONDS
         while not (found := re.search(ready, log.read_text(errors="replace"))):
