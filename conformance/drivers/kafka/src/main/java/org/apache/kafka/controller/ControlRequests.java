@@ -184,11 +184,16 @@ final class ControlRequests {
         managers.expireSession(broker);
     }
 
-    /** Every active broker reports that it has read the metadata log up to this offset. Its session is not renewed. */
+    /** Every broker has read the metadata log up to this offset. No session is renewed. */
     private void reportOffset(long offset) {
-        for (int broker : managers.cluster.brokerRegistrations().keySet().stream().filter(managers.cluster::isActive).toList()) {
-            var request = new BrokerHeartbeatRequestData().setBrokerId(broker).setBrokerEpoch(epoch(broker));
-            managers.commit(replication.processBrokerHeartbeat(request.setCurrentMetadataOffset(offset), 0));
+        for (BrokerRegistration broker : List.copyOf(managers.cluster.brokerRegistrations().values())) {
+            if (managers.cluster.isActive(broker.id())) {
+                var request = new BrokerHeartbeatRequestData().setBrokerId(broker.id()).setBrokerEpoch(broker.epoch());
+                managers.commit(replication.processBrokerHeartbeat(request.setCurrentMetadataOffset(offset), 0));
+            } else {
+                // A heartbeat could unfence or stop this broker.
+                managers.cluster.heartbeatManager().touch(broker.id(), broker.fenced(), offset);
+            }
         }
     }
 
