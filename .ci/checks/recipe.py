@@ -116,7 +116,7 @@ def exit_codes(args: argparse.Namespace, change: Change) -> Iterator[int]:
 
 
 def is_redundant(program: str, change: Change) -> bool:
-    """True if another rule of the fixed variant also removes this rule's findings, so that undoing it is no regression."""
+    """True if another rule of the fixed variant also removes this rule's findings, so undoing it is harmless."""
     design, key = change.designs[0], change.name.partition("=")[0]
     own = [one for one in designs.findings(design.model).values() if one.get("rule", [])[:1] == [key]]
 

@@ -29,6 +29,8 @@ class Bug:
     name: str
     # The first release with a historic bug, and the first line with its fix.
     releases: list[str] = field(default_factory=list)
+    # Its Jira ids, if it is listed under a KIP. The KIP's name can select other bugs too.
+    tickets: list[str] = field(default_factory=list)
     # The other fields are empty for a bug in Kafka's history.
     is_finding: bool = False
     aliases: list[str] = field(default_factory=list)
@@ -39,7 +41,8 @@ class Bug:
 
 def known_bugs() -> Iterator[Bug]:
     for entry in yaml.safe_load(Path("fixtures/history.yaml").read_text())["bugs"]:
-        yield Bug(entry["id"], releases=[entry["since"], *entry.get("fixed", [])[-1:]])
+        tickets = entry.get("names", []) if entry["id"].startswith("KIP-") else []
+        yield Bug(entry["id"], releases=[entry["since"], *entry.get("fixed", [])[-1:]], tickets=tickets)
     for path in sorted(Path("model/core/findings").glob("*.json")):
         keys = json.loads(path.read_text())
         aliases = sorted({keys[key] for key in ("alias", "demo", "patch") if key in keys} - {path.stem})
@@ -129,9 +132,15 @@ class Route:
         same = [header for header in self.generated if shows_it(header)]
         ids = {header[key] for header in same for key in ("id", "twin") if key in header}
         self.index[bug.name]["traces"] = sorted({*bug.traces, *ids})
-        if not bug.traces and not any("twin" in header for header in same):
+        has_twin = any("twin" in header for header in same)
+        if not bug.traces and (not has_twin or (mutant and self.pass_on_first_release(bug, ids))):
             self.index[bug.name]["exported"] = own["id"]
             self.exported.append(trace)
+
+    def pass_on_first_release(self, bug: Bug, ids: set[str]) -> bool:
+        """A mutant's traces come from today's design, so they may not reach the faulty code of an old release."""
+        releases = ["--variant", bug.releases[0], "--compatible-with", bug.releases[-1]]
+        return self.run("conformance", "replay", *ids, *releases).returncode == 0
 
     def files(self) -> dict[Path, str]:
         entries = ((name, {key: value for key, value in entry.items() if value}) for name, entry in self.index.items())
@@ -142,9 +151,10 @@ class Route:
         """`replay NAME` must fail on a release with the bug, and pass with its fix, whatever other bugs remain."""
         if len(set(bug.releases)) < 2 or not any(map(self.index[bug.name].get, ["traces", "exported"])):
             return
+        names = bug.tickets or [bug.name]
         # The reference does not cover the oldest releases in every protocol, and then exits with 2.
         for variant, codes in zip([*bug.releases, "latest", "fixed"], [(1, 2), (0,), (0,), (0,)], strict=True):
-            if (code := self.run("conformance", "replay", bug.name, "--variant", variant).returncode) not in codes:
+            if (code := self.run("conformance", "replay", *names, "--variant", variant).returncode) not in codes:
                 yield f"{bug.name}: its traces give the exit code {code} on {variant}"
 
     def problems_of_commands(self, names: list[str], *, searches: bool) -> Iterator[str]:
@@ -168,9 +178,8 @@ def main() -> int:
     bugs = list(known_bugs())
     with tempfile.TemporaryDirectory() as pages:
         route = Route(args.bin_dir, Path(pages))
-        route.run(
-            "model", "gallery", "--out", pages, "KAFKA-*", "KIP-*", "PR-*", *(bug.name for bug in bugs if bug.properties)
-        ).check_returncode()
+        modelled = [bug.name for bug in bugs if bug.properties]
+        route.run("model", "gallery", "--out", pages, "KAFKA-*", "KIP-*", "PR-*", *modelled).check_returncode()
         problems = [f"{bug.name}: {problem}" for bug in bugs for problem in route.problems(bug)]
         if not args.bless:
             problems += route.problems_of_commands([bug.name for bug in bugs], searches=args.search)

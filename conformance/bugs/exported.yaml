@@ -2436,6 +2436,157 @@ steps:
     epoch: 1
 ---
 schema: 0
+id: compaction/segment-mtime-with-emptied-marker-fails/general-84aed751/l5
+title: 'Counterexample to: every cleaning round advances the first dirty offset or reaches its upper bound, and none fails'
+protocol: compaction
+variant: segment-mtime
+mutant: emptied-marker-fails
+holds_for: []
+origin:
+  counterexample:
+    property: L5
+    configuration: compaction/segment-mtime+emptied-marker-fails/general:offsets=3:producers=1:empty_transactions=true:rolls=3:clock=2:retention=0
+    path: 0/0/6/4/8/6/0/2/0/1
+rests_on: []
+decisive: 11
+configure:
+  now_ms: 5000
+  delete_retention_ms: 0
+  map_entries: 3
+  index_interval_bytes: 0
+  transaction_protocol: 2
+  segment_bytes: 80
+setup: []
+start:
+  log: []
+steps:
+- do:
+    append:
+      records:
+      - key: k
+        value: v
+  answer:
+    first: 0
+    last: 0
+- do:
+    roll: {}
+- do:
+    end_transaction:
+      producer: p
+      result: abort
+  answer:
+    first: 1
+    last: 1
+  state:
+    producers:
+      p:
+        epoch: 1
+        last_data: -1
+        last_sequence: -1
+  refuse:
+  - do:
+      append:
+        producer: p
+        epoch: 0
+        sequence: 0
+        transactional: true
+        records:
+        - key: k
+          value: late
+    error: INVALID_PRODUCER_EPOCH
+- do:
+    high_watermark: 2
+- do:
+    clean: {}
+  answer:
+    from: 0
+    bound: 1
+    cleaned_to: 1
+    map_entries: 1
+  state:
+    log:
+    - first: 0
+      last: 0
+      records:
+      - - 0
+        - k
+        - v
+    - first: 1
+      last: 1
+      producer: p
+      transactional: true
+      marker: abort
+      records: []
+    aborted: []
+    first_dirty: 1
+- do:
+    roll: {}
+- do:
+    append:
+      records:
+      - key: k
+        value: v2
+  answer:
+    first: 2
+    last: 2
+- do:
+    high_watermark: 3
+- do:
+    clean: {}
+  answer:
+    from: 1
+    bound: 2
+    cleaned_to: 2
+    map_entries: 0
+  state:
+    log:
+    - first: 0
+      last: 0
+      records:
+      - - 0
+        - k
+        - v
+    - first: 1
+      last: 1
+      producer: p
+      transactional: true
+      emptied_marker: true
+      records: []
+    - first: 2
+      last: 2
+      records:
+      - - 2
+        - k
+        - v2
+    aborted: []
+    first_dirty: 2
+  note: The expired marker keeps its header, as the last batch of its producer or of the round.
+- do:
+    roll: {}
+- do:
+    clean: {}
+  state:
+    log:
+    - first: 1
+      last: 1
+      producer: p
+      transactional: true
+      emptied_marker: true
+      records: []
+    - first: 2
+      last: 2
+      records:
+      - - 2
+        - k
+        - v2
+    segments:
+    - 0
+    - 1
+    - 2
+    - 3
+    aborted: []
+---
+schema: 0
 id: compaction/segment-mtime-with-empty-range-cleaned/deleted-records/l5
 title: 'Counterexample to: every cleaning round advances the first dirty offset or reaches its upper bound, and none fails'
 protocol: compaction

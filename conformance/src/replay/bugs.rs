@@ -108,19 +108,17 @@ pub(crate) fn require_traces(argument: &str) -> Result<(), String> {
 pub(crate) fn release_with_fixes(names: &[String], variant: Option<&str>) -> Option<KafkaRelease> {
     let fixed = |id| history().bugs.iter().find(|bug| bug.id == id && !bug.fixed.is_empty());
     let of_name = |name: &String| bugs_named(name).into_iter().map(fixed).collect::<Option<Vec<&Bug>>>();
-    let named = names.iter().map(|name| of_name(name).filter(|bugs| !bugs.is_empty() && names_bugs(name)));
-    let bugs = named.collect::<Option<Vec<_>>>()?.concat();
-    let first = *bugs.iter().filter_map(|bug| bug.fixed.last()).max()?;
+    let each = names.iter().map(|name| of_name(name).filter(|bugs| !bugs.is_empty() && names_bugs(name)));
+    let bugs = each.collect::<Option<Vec<_>>>().filter(|each| !each.is_empty())?.concat();
+    let has_fixes = |release: &KafkaRelease| bugs.iter().all(|bug| bug.is_fixed_in(*release));
     let own = variant.map(base_name).and_then(|name| {
         let mut same = variants::all().filter(|known| known.name == name);
         KafkaRelease::named(same.find_map(|known| known.kafka.last().copied()).unwrap_or(name))
     });
-    Some(match own {
-        Some(own) if bugs.iter().all(|bug| bug.is_fixed_in(own)) => own,
-        // The reference has one variant for all patch releases of a line.
-        Some(own) if !own.shares_branch(first) => first,
-        _ => KafkaRelease::latest(),
-    })
+    // The reference has one variant for all patch releases of a line, so only a whole line is sure to have a fix.
+    let lines = variants::all().flat_map(|known| known.kafka).filter_map(|line| KafkaRelease::named(line));
+    let closest = own.and_then(|own| Some(own).filter(has_fixes).or_else(|| lines.filter(has_fixes).min()));
+    Some(closest.unwrap_or_else(KafkaRelease::latest))
 }
 
 /// A warning for a name that selects no counterexample, but only the traces that cite it.

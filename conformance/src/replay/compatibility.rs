@@ -14,6 +14,7 @@ use fencepost_fixtures::variants::history::history;
 use fencepost_fixtures::{Protocol, variants};
 
 use super::annotation::Annotated;
+use super::bugs::mutant_in_release;
 use super::document::replay_annotated;
 use super::fingerprint::oracle;
 use super::recording::record;
@@ -119,8 +120,12 @@ impl Release {
         if let Some(report) = self.missing_fix(document, &verdict, hello, settings) {
             return Replay::inconclusive(format!("the trace needs the fix for {report}, which {self} lacks")).into();
         }
-        let meets =
-            |document: &Document, variant| meets(document, hello, Settings { variant: Some(variant), ..settings });
+        // The target's mutant is allowed only if this release has that bug too.
+        let allowed = mutant_in_release(document.header(), &self.0.to_string());
+        let slip = settings.slip.filter(|slip| allowed.as_deref() == Some(slip));
+        let meets = |document: &Document, variant| {
+            meets(document, hello, Settings { variant: Some(variant), slip, ..settings })
+        };
         let others: Vec<_> = [kafka, fixed].into_iter().filter(|variant| !meets(document, variant)).collect();
         let file_is_allowed = others.len() < 2;
         if file_is_allowed && verdict == Verdict::Passed {

@@ -54,7 +54,7 @@ pub fn main(folder: &Path) -> ExitCode {
     for results in &arguments.results {
         match results {
             Results::Presence => {
-                problems.extend(save("results/presence.json", json(&presence::results(&registry))).err())
+                problems.extend(save("results/presence.json", json(&presence::results(&registry))).err());
             }
             Results::Claims => problems.extend(save("results/claims.json", json(&claims::results(&registry))).err()),
             Results::Paths => {

@@ -21,9 +21,7 @@ const EFFORT: Duration = Duration::from_secs(4);
 /// The design of `case` under the condition, or `None` if its model has no key for that setting.
 fn pinned(case: &Case, condition: &str) -> Option<String> {
     let custom = &case.custom;
-    // The hunt chooses the initial state.
-    let pins =
-        bounds(custom.protocol, condition)?.split(':').filter(|pin| !pin.is_empty() && !pin.starts_with("start."));
+    let pins = bounds(custom.protocol, condition)?.split(':').filter(|pin| !pin.is_empty());
     let mut pins: Vec<_> = pins.map(str::to_owned).collect();
     // The claim is about a setting that keeps its value. `settings::exception` names the commands that bypass it.
     let changes = CHANGES.iter().filter(|(setting, _)| condition.starts_with(setting)).map(|(_, bound)| *bound);
