@@ -17,11 +17,11 @@ classic:
     wrong: []
 compaction:
   harmless:
-    changes: 11
+    changes: 12
     effort: 1
     wrong: []
   history:
-    changes: 13
+    changes: 14
     effort: 1
     wrong: []
   mutants:
@@ -36,7 +36,7 @@ consumer:
   harmless:
     changes: 5
     effort: 1
-    wrong: []
+    wrong: [confirmation=end-offset-and-epoch]
   history:
     changes: 3
     effort: 1
@@ -51,15 +51,15 @@ consumer:
     wrong: []
 controller:
   harmless:
-    changes: 19
+    changes: 15
     effort: 1
     wrong: []
   history:
-    changes: 1
+    changes: 2
     effort: 1
     wrong: []
   mutants:
-    changes: 10
+    changes: 11
     effort: 1
     wrong: []
   rules:
@@ -70,7 +70,7 @@ fencing:
   harmless:
     changes: 5
     effort: 1
-    wrong: []
+    wrong: [commit_check=assignment-epoch-owned]
   history:
     changes: 5
     effort: 1
