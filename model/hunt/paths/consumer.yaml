@@ -150,3 +150,7 @@
   configuration: consumer/strict/general:start.ends=2,0,0:unclean=3:appends=1,2,0:metadata=5:elapses=2:commits=1:restarts=1
   property: P5-calm
   path: 0/0/0/1/1/0/2/0/0/0/0/2/1/0/3/3/5/2/0
+- about: limit-a-guessed-divergence-offset-is-committed
+  configuration: consumer/kafka-4.4/general:start.ends=0,0,0:unclean=3:appends=2,1,0:metadata=4:commits=1:restarts=1
+  property: P5-calm
+  path: 0/0/0/1/1/1/0/1/0/0/0/0/1/1/0/2/2/4/2/0

@@ -218,6 +218,10 @@
   configuration: fencing/assignment-epoch-owned/stuck-after-a-lost-answer
   property: L4
   path: 0/0/0/0/0/0/2/0/0/1/1/2/2/3/3/2/0/0/0/0/0/0/0/0
+- about: limit-h4-an-outdated-owned-set-releases
+  configuration: fencing/kafka-4.4/general:partitions=2:targets=2:commits=1:give_ups=1:outside=2:assign_step=true:stuck=true
+  property: L2
+  path: 0/0/2/1/0/0/2/5/2/0/1/1/0/0/3/3/2/1/5/5/5/5/0/2/1/2/1/0/1/5/0/3/1/1/0/1/1/0/0
 - about: limit-a-heartbeat-fails-and-its-retry
   configuration: fencing/kafka-4.4/general:partitions=2:targets=2:commits=1:give_ups=1:outside=1:assign_step=true
   property: S3
