@@ -130,8 +130,8 @@ fn the_overview_fits_one_screen() {
 fn a_kip_is_a_rule_that_can_be_undone_or_applied() {
     let folder = Folder::new();
     for (question, result) in [
-        ("replication/4.4/fast-fail-over --rule KIP-279=present", "answered_epoch=untold:rule.truncation=kip101"),
-        ("compaction/segment-mtime/markers --rule kip534=fixed", "compaction/kafka-3.9/markers"),
+        ("replication/4.4/fast-fail-over --rule KIP-279=undone", "answered_epoch=untold:rule.truncation=kip101"),
+        ("compaction/segment-mtime/markers --rule kip534=applied", "compaction/kafka-3.9/markers"),
         ("fencing/4.4/general --rule KIP-1251=present", "commit_check=strict"),
     ] {
         expect(&folder, &format!("check --list {question}"), 0, &[result]);

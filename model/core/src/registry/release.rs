@@ -33,16 +33,19 @@ pub fn key_of(bug: &Bug) -> String {
     bug.id.to_ascii_lowercase().replace('-', "_")
 }
 
-/// Replaces a rule such as `KIP-279=present` or `KIP-279=fixed` by the rules that Kafka changed for that bug.
+/// Replaces a rule such as `KIP-279=undone` or `KIP-279=applied` by the rules that Kafka changed for that bug.
 pub(super) fn with_rules_of_bugs(protocol: &str, question: &Question) -> Question {
+    // Each state has a word for the bug and one for its fix.
+    const STATES: [[&str; 2]; 2] = [["present", "undone"], [FIXED, "applied"]];
     let mut rules = Vec::new();
     for (name, value) in &question.rules {
-        let place = ["present", FIXED].iter().position(|word| word == value).filter(|_| is_id(name));
+        let place = STATES.iter().position(|words| words.contains(&value.as_str())).filter(|_| is_id(name));
         let ids = place.map_or_else(Vec::new, |_| resolve(name, []));
         let bugs = history().bugs.iter().filter(|bug| bug.protocol == protocol && ids.contains(&bug.id.as_str()));
         let own = bugs.flat_map(|bug| &bug.rules).filter_map(|[key, values @ ..]| Some((key, &values[place?])));
         let own: Vec<_> = own.map(|(key, value)| (key.clone(), value.clone())).collect();
-        rules.extend(if own.is_empty() { vec![(name.clone(), value.clone())] } else { own });
+        let value = place.map_or(value.as_str(), |place| STATES[place][0]);
+        rules.extend(if own.is_empty() { vec![(name.clone(), value.to_owned())] } else { own });
     }
     Question { rules, ..question.clone() }
 }
