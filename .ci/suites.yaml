@@ -96,16 +96,16 @@ models:
     run: cargo test --release --workspace --test fixes {}::within_large_bounds -- --ignored
   check-all:
     guards: All configurations match the matrix, and the searches' caches and hints are right.
-    each: matrices
+    each: models
     needs: [programs]
     inputs: *checker
     run: |
       fencepost-model check --all --format summary '{}/*'
-      fencepost-model audit '{}/*'
+      fencepost-model check --list '{}/*' | awk '{ print $2 }' | xargs fencepost-model audit
   symbolic:
     guards: All configurations match the matrix with the symbolic engine.
     was: [check-all]
-    each: matrices
+    each: models
     needs: [programs]
     inputs: *checker
     run: fencepost-model check --all --format summary '{}/*' --engine symbolic --memory-limit 12000
@@ -136,7 +136,7 @@ models:
     run: python3 .ci/checks/unlimited.py {} --model "$FENCEPOST_MODEL"
   spread:
     guards: Workers and processes give the same results on the default configurations.
-    each: matrices
+    each: models
     needs: [tests]
     inputs: [*checker, model/tests/distributed/*]
     run: |

@@ -115,8 +115,6 @@ def files_in(folder: str) -> Iterator[Value]:
 
 LISTS: dict[str, Callable[[], Iterator[Value]]] = {
     "models": lambda: files_in("model/causes"),
-    # These also have the ports of the TLA+ modules.
-    "matrices": lambda: files_in("model/matrix"),
     "older_releases": older_releases,
     "latest_demos": lambda: demos(latest=True),
     "older_demos": lambda: demos(latest=False),

@@ -289,11 +289,11 @@ fn holds_exactly_where_it_says(document: &Document) -> Result<(), Failed> {
         let expected = header.holds_for.iter().any(|name| name == variant.name);
         match &verdict {
             Verdict::Passed if expected => {}
-            // Kafka 4.0 has no assignment epochs. It agrees with every step of a model's trace about them, which is all that the
-            // model claims, but that earns no pass.
+            // These designs have no assignment epochs in consumer groups. They agree with every step of a model's trace about
+            // them, which is all that the model claims, but that earns no pass.
             Verdict::Inconclusive(reason)
                 if expected
-                    && variant.name == "kafka-4.0"
+                    && matches!(variant.name, "kafka-4.0" | "kafka-4.2" | "client-exclusion" | "client-listener")
                     && header.protocol == Protocol::Fencing
                     && reason.contains("what the trace is about") => {}
             // A function trace is inconclusive under a variant that needs data that the trace lacks, such as a file's

@@ -19,8 +19,6 @@ use libtest_mimic::{Arguments, Failed, Trial};
 
 /// The mutants that no trace can catch, each with the reason.
 const OUT_OF_REACH: &[(&str, &str)] = &[
-    ("rebalance-timer-restarted", "a trace fires timers by name and has no clock, so it can't see when one was armed"),
-    ("session-not-restarted", "a trace fires timers by name and has no clock, so it can't see when one was armed"),
     ("high-watermark-after-leadership", "a trace has one coordinator at a time"),
     ("inner-magic-ignored", "no trace has a compressed old-format batch with another one inside"),
     ("empty-value-is-tombstone", "values in traces are names, and a name cannot be empty"),

@@ -72,6 +72,7 @@ fn every_help_example_runs() {
             let searches_all = matches!(command.get_name(), "check" | "export") && !example.contains('/');
             let (limit, expected): (_, &[_]) = match command.get_name() {
                 _ if searches_all => ("--time-limit 0", &[4]),
+                "hunt" if example.contains("--effort") => ("--time-limit 1", &[4]),
                 "hunt" => ("--time-limit 1", &[0, 1]),
                 _ => ("", &[0]),
             };
