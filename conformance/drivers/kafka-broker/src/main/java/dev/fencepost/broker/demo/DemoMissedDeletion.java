@@ -81,7 +81,8 @@ public final class DemoMissedDeletion {
     }
 
     private MissedDeletionRun.Plan longRound(String topic) {
-        return new MissedDeletionRun.Plan(topic, 40_000, 10, 1_000, "0", 10_000, 11_500, 5_000,
+        // Kafka checks the throttle every 300 ms. With few large records, a fast machine ends the round before that.
+        return new MissedDeletionRun.Plan(topic, 800_000, 10, 32, "0", 10_000, 11_500, 5_000,
                 Deletions.stock(broker.bootstrapServers()));
     }
 
