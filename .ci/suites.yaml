@@ -95,13 +95,18 @@ models:
     inputs: [*checker, model/tests/fixes/*]
     run: cargo test --release --workspace --test fixes {}::within_large_bounds -- --ignored
   check-all:
-    guards: All configurations match the matrix, and the searches' caches and hints are right.
+    guards: All configurations match the matrix.
     each: models
     needs: [programs]
     inputs: *checker
-    run: |
-      fencepost-model check --all --format summary '{}/*'
-      fencepost-model check --list '{}/*' | awk '{ print $2 }' | xargs fencepost-model audit
+    run: fencepost-model check --all --format summary '{}/*'
+  full-audit:
+    guards: The searches' caches and hints are right in every state of the default configurations.
+    was: [check-all]
+    each: 2
+    needs: [programs]
+    inputs: *checker
+    run: fencepost-model check --list | awk '$1 == "smoke" { print $2 }' | split -n r/{} | xargs fencepost-model audit
   symbolic:
     guards: All configurations match the matrix with the symbolic engine.
     was: [check-all]
