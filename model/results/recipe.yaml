@@ -36,7 +36,7 @@ consumer:
   harmless:
     changes: 5
     effort: 1
-    wrong: [confirmation=end-offset-and-epoch]
+    wrong: []
   history:
     changes: 3
     effort: 1
@@ -70,7 +70,7 @@ fencing:
   harmless:
     changes: 5
     effort: 1
-    wrong: [commit_check=assignment-epoch-owned]
+    wrong: []
   history:
     changes: 5
     effort: 1
