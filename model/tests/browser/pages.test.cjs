@@ -82,8 +82,9 @@ for (const [name, errs, lanes, culprit] of CASES) {
       await page.keyboard.press("ArrowRight");
       await page.keyboard.press("ArrowRight");
       await page.keyboard.press("ArrowLeft");
-      assert.equal(new URL(page.url()).hash, "#step-1");
+      assert.equal(await page.evaluate(() => location.hash), "#step-1");
       await page.locator(".run.current .steps li").nth(3).click();
+      await page.waitForURL(/#step-3$/);
       await page.reload();
       await shows(page, "step-3");
       await page.click("#why a");
