@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::claims::{CHANGES, bounds, checker};
 use crate::bugs::{Known, lines};
-use crate::cause::{Case, Limit, Repair, trigger_of};
+use crate::cause::{Case, Repair, trigger_of};
 use crate::engine::keys::{is_on, text};
 use crate::engine::limits::Limits;
 use crate::hunt::{Entry, FailOn, Hunt, Options, keys_that_are_off};
@@ -17,8 +17,9 @@ use crate::registry::{GENERAL, Registry};
 use crate::settings::Effect;
 
 const EFFORT: Duration = Duration::from_secs(4);
-/// The fixes of two bugs that skip records also remove this limit, in which the consumer returns the right records.
-const LATE_READ_OF_COMMITTED_RECORDS: &str = "limit-after-a-clean-election-the-consumer";
+/// A read from a deposed leader. The fixes of the bugs that skip records also remove it, but the claims are about
+/// the skipped records, which other properties show. After a clean election, such a read returns committed records.
+const STALE_READ: &str = "P5-zombie";
 
 /// The design of `case` under the condition, or `None` if its model has no key for that setting.
 fn pinned(case: &Case, condition: &str) -> Option<String> {
@@ -59,8 +60,8 @@ fn hunt(registry: &Registry, name: &str) -> Vec<Entry> {
 }
 
 fn shows(entry: &Entry, bug: Known) -> bool {
-    // An entry has the most harmful violation of its cause, and a limit fits no worse harm than its own.
-    if Limit::fitting(&entry.case).any(|limit| limit.name() == LATE_READ_OF_COMMITTED_RECORDS) {
+    // An entry has the most harmful violation of its cause.
+    if entry.case.property_id() == STALE_READ {
         return false;
     }
     let named = entry.cause.reported_finding().map(|finding| finding.name);
