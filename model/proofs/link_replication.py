@@ -181,7 +181,8 @@ class ReplicationLink(Link):
             return
         if new.version != self.state.view(new.epoch):
             self.take(spec.learn, new.epoch, new.version)
-        elif old.pending & ~old.isr and not new.pending:
+        # The proposal of a leader that is elected again belongs to its former epoch, and was not rejected.
+        elif not is_elected and old.pending & ~old.isr and not new.pending:
             self.take(spec.withdraw, new.epoch)
         if isinstance(hint, Fetch) and new.positions[hint.sender] != self.state.position(new.epoch, hint.sender):
             self.take(spec.handle_fetch, new.epoch, *hint)
