@@ -10,13 +10,17 @@ newest=4.4.0
 # replay RELEASE [OPTION...]
 replay() {
   "$program" replay --bootstrap "$BOOTSTRAP" --compatible-with "$1" --jobs 32 --step-timeout 60 --start-timeout 180 \
-    --clean-timeout 180 --json report.json "${@:2}"
+    --clean-timeout 180 --json report.json "${@:2}" || [[ $? == 4 && -n ${OVER_QUOTA:-} ]]
   python3 - <<'PYTHON'
-import json
+import json, os
 report = json.load(open("report.json"))
 passed = [trace["id"] for trace in report["traces"] if trace["verdict"] == "passed"]
 for prefix, least in [("fencing/classic-group/", 60), ("compaction/", 20), ("consumer/", 20)]:
     assert sum(name.startswith(prefix) for name in passed) >= least, f"fewer than {least} traces of {prefix} passed"
+if over_quota := os.environ.get("OVER_QUOTA"):
+    waited = {trace["id"].split("/")[-1] for trace in report["traces"] if "gave up" in json.dumps(trace)}
+    assert waited == set(over_quota.split()), f"these traces were lost: {waited}"
+    assert {trace["verdict"] for trace in report["traces"]} == {"passed", "inconclusive"}
 assert not any(note.startswith("Left on the cluster") for note in report["notes"])
 PYTHON
 }
@@ -43,7 +47,8 @@ case ${1:?name at least one case} in
 --replay) replay "${@:2}" ;;
 --with-quota)
   java -cp "${KAFKA_JARS:?}/*" -Dorg.slf4j.simpleLogger.defaultLogLevel=error "$(dirname "$script")/FetchQuota.java"
-  replay "$newest"
+  # These two fetch a batch of 600 KiB, which 1 KiB/s does not allow in time. The run must report them as lost.
+  OVER_QUOTA="large-batch batch-above-a-lowered-limit" replay "$newest"
   ;;
 *)
   work=$(mktemp -d)
