@@ -178,6 +178,10 @@ def answer(question: str, protocol: Protocol, args: argparse.Namespace) -> tuple
 
     _, variant, rest = summary["configuration"].split("/", 2)
     if variant == protocol.fixed and ":rule." not in rest:
+        # A starter also reports a loss that the settings permit. Such a path can hide one that needs a cause.
+        if any("permitted" in found for found in violations):
+            walks += ":unconditional=false"
+            _, *violations = check(args.model, walks)
         unexplained = [found["name"] for found in violations if not {"finding", "known_limit"} & found.keys()]
         if unexplained:
             raise WrongAnswerError("NO CAUSE", "\n".join(f"show {walks} --violates {name}" for name in unexplained))
