@@ -19,6 +19,7 @@ public final class NewDiskClearsElr extends Scenario {
         cluster.node(1).replaceDisk("a");
         cluster.start(4);
         say("all brokers have shut down cleanly, and broker 4 is back", bug, control, workaround);
+        boolean hadElr = !bug.state().elr().isEmpty();
 
         cluster.start(1);
         bug.awaitDisk(1, "a");
@@ -28,7 +29,14 @@ public final class NewDiskClearsElr extends Scenario {
         for (Topic topic : new Topic[] {bug, control, workaround}) {
             topic.await("a full ISR", state -> state.isr().size() == 3);
         }
-        reportLosses(bug, control, workaround);
+        if (hadElr) {
+            reportLosses(bug, control, workaround);
+        } else {
+            // Without ELR, Kafka elects the last member of the ISR by design (KIP-966).
+            bug(false, "there was no ELR to clear; electing the last leader has lost " + bug.lost() + " records all the same");
+            int lost = control.lost();
+            control(lost == 0, "topic control has lost " + lost + " records");
+        }
     }
 
     private Topic filled(String name, int leader, int follower) throws Exception {
