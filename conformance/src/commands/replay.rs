@@ -18,7 +18,7 @@ use super::target::{TargetArgs, launcher};
 use crate::bootstrap::Cluster;
 use crate::replay::annotation::Annotations;
 use crate::replay::bugs::{
-    mutant_in_release, names_bugs, only_cited, release_with_fixes, require_traces, variant_named,
+    mutant_in_release, names_bugs, only_cited, release_with_fixes, require_traces, stand_in, variant_named,
 };
 use crate::replay::compatibility::Release;
 use crate::replay::document::replay_annotated;
@@ -101,6 +101,10 @@ impl ReplayArgs {
         // Without `--variant`, the reference runs each trace's own.
         let has_one_design = self.variant.is_some() || !self.target.is_reference();
         release_with_fixes(&self.traces, self.variant.as_deref()).filter(|_| has_one_design).map(Release)
+    }
+
+    fn stand_in(&self) -> Option<String> {
+        stand_in(&self.traces, self.variant.as_deref()?)
     }
 
     /// False if `--variant` or `--compatible-with` names something that this protocol lacks, and so deselects it.
@@ -216,8 +220,9 @@ fn run_target(
 ) -> Result<(Run, Annotations), String> {
     let cancelled = interruption_flag();
     let launcher = cluster.map_or(driver, |cluster| cluster);
+    let stand_in = arguments.stand_in();
     let options = Options {
-        variant: arguments.variant.as_deref(),
+        variant: stand_in.as_deref().or(arguments.variant.as_deref()),
         only: arguments.at.as_ref(),
         jobs: arguments.jobs.map_or(if cluster.is_some() { BOOTSTRAP_JOBS } else { 1 }, usize::from),
         cancelled: &cancelled,
@@ -266,6 +271,9 @@ fn run_target(
 
 fn input_notes(arguments: &ReplayArgs, input: &Input, run: &Run) -> Vec<String> {
     let mut notes: Vec<_> = arguments.traces.iter().filter_map(|name| only_cited(name)).collect();
+    if let Some((own, other)) = arguments.variant.as_ref().zip(arguments.stand_in()) {
+        notes.push(format!("{own} has the fix but no variant of its own, so the target ran as {other}."));
+    }
     if let Some(broker) = &arguments.at
         && !input.left_out.is_empty()
     {

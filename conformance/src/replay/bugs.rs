@@ -102,20 +102,38 @@ pub(crate) fn require_traces(argument: &str) -> Result<(), String> {
     Err(format!("no trace shows {bug}. `fencepost-model show {bug}` describes it{demo}"))
 }
 
+/// The named bugs, if all `names` are bugs that Kafka has fixed.
+fn fixed_bugs(names: &[String]) -> Option<Vec<&'static Bug>> {
+    let fixed = |id| history().bugs.iter().find(|bug| bug.id == id && !bug.fixed.is_empty());
+    let of_name = |name: &String| bugs_named(name).into_iter().map(fixed).collect::<Option<Vec<&Bug>>>();
+    let each = names.iter().map(|name| of_name(name).filter(|bugs| !bugs.is_empty() && names_bugs(name)));
+    Some(each.collect::<Option<Vec<_>>>().filter(|each| !each.is_empty())?.concat())
+}
+
+/// The patch releases of a line share a variant, so the reference tells them apart only by a mutant or a backport.
+fn has_fix_in_reference(bug: &Bug, release: KafkaRelease) -> bool {
+    let line_has_it = KafkaRelease::named(&release.minor()).is_some_and(|first| bug.is_fixed_in(first));
+    bug.is_fixed_in(release) && (line_has_it || bug.mutant.is_some() || bug.backport.is_some())
+}
+
+/// If `variant` is a patch release with the fixes of the named bugs, but its line lacks one, returns what to run instead.
+pub(crate) fn stand_in(names: &[String], variant: &str) -> Option<String> {
+    let (base, rules) = variant.split_at(base_name(variant).len());
+    let own = KafkaRelease::named(base).filter(|_| !is_variant(base))?;
+    let other = release_with_fixes(names, Some(variant)).filter(|other| *other != own)?;
+    fixed_bugs(names)?.iter().all(|bug| bug.is_fixed_in(own)).then(|| format!("{other}{rules}"))
+}
+
 /// If all `names` are bugs that Kafka has fixed, returns a release with their fixes, as close to `variant` as possible.
 ///
 /// A twin has the responses of our fixed variant. A target must not fail it for lacking one of our own rules.
 pub(crate) fn release_with_fixes(names: &[String], variant: Option<&str>) -> Option<KafkaRelease> {
-    let fixed = |id| history().bugs.iter().find(|bug| bug.id == id && !bug.fixed.is_empty());
-    let of_name = |name: &String| bugs_named(name).into_iter().map(fixed).collect::<Option<Vec<&Bug>>>();
-    let each = names.iter().map(|name| of_name(name).filter(|bugs| !bugs.is_empty() && names_bugs(name)));
-    let bugs = each.collect::<Option<Vec<_>>>().filter(|each| !each.is_empty())?.concat();
-    let has_fixes = |release: &KafkaRelease| bugs.iter().all(|bug| bug.is_fixed_in(*release));
+    let bugs = fixed_bugs(names)?;
+    let has_fixes = |release: &KafkaRelease| bugs.iter().all(|bug| has_fix_in_reference(bug, *release));
     let own = variant.map(base_name).and_then(|name| {
         let mut same = variants::all().filter(|known| known.name == name);
         KafkaRelease::named(same.find_map(|known| known.kafka.last().copied()).unwrap_or(name))
     });
-    // The reference has one variant for all patch releases of a line, so only a whole line is sure to have a fix.
     let lines = variants::all().flat_map(|known| known.kafka).filter_map(|line| KafkaRelease::named(line));
     let closest = own.and_then(|own| Some(own).filter(has_fixes).or_else(|| lines.filter(has_fixes).min()));
     Some(closest.unwrap_or_else(KafkaRelease::latest))

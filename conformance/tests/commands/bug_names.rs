@@ -17,6 +17,15 @@ fn a_target_passes_a_bugs_traces_only_without_that_bug() {
 }
 
 #[test]
+fn a_patch_release_passes_because_it_has_the_fix() {
+    for name in ["KAFKA-20601", "KAFKA-20442"] {
+        replay(&format!("{name} --variant 4.3.1"), 1);
+        let output = replay(&format!("{name} --variant 4.3.2"), 0);
+        assert!(output.contains("ran as 4.4.0") && !output.contains("has a known Kafka bug"), "{output}");
+    }
+}
+
+#[test]
 fn a_release_has_the_bugs_that_mutants_model() {
     let trace = "replication/wiped-replica/broker-epoch-unchecked/violates-p1c";
     replay(&format!("{trace} --variant 3.2"), 0);
