@@ -136,5 +136,13 @@ fn a_kip_is_a_rule_that_can_be_undone_or_applied() {
     ] {
         expect(&folder, &format!("check --list {question}"), 0, &[result]);
     }
-    expect(&folder, "check replication/4.4/wiped-replica --rule KIP-903=present", 2, &["+broker-epoch-unchecked"]);
+    for (question, cause) in [
+        ("replication/4.4/wiped-replica --rule KIP-903=present", "+broker-epoch-unchecked"),
+        ("consumer/4.4/general --rule KIP-320=undon", "KIP-320=undon is not allowed"),
+        ("fencing/4.4/general --rule KIP-279=undone", "belongs to the model `replication`"),
+        ("replication/4.4/general --set KIP-279=undone", "use --rule"),
+        ("fencing/4.4/general --rule KAFKA-20601=undone", "such as 4.0.0"),
+    ] {
+        expect(&folder, &format!("check {question}"), 2, &[cause]);
+    }
 }

@@ -360,12 +360,13 @@ pub(super) fn apply<'a>(
             if others.iter().any(|key| key.about.is_named(name)) {
                 return Err(QuestionError::Invalid(format!("`{name}` is {other}")));
             }
+            if let Some(why) = release::why_no_rule(Name::of(&question.base).protocol, name, value) {
+                return Err(QuestionError::Invalid(if is_rule { why } else { format!("`{name}` is {other}") }));
+            }
             let kafka = keys.iter().filter_map(|key| Some(key.about.kafka_name?.0.to_owned()));
             let unknown = UnknownName::new(kind, name, keys.iter().map(|key| key.about.name.clone()).chain(kafka));
             let mut text = format!("{unknown}\n`check {} --print-config` lists the keys", question.base);
-            if let Some(advice) = release::how_to_plant(name) {
-                text = format!("{text}\n{advice}");
-            } else if is_rule && !keys.is_empty() {
+            if is_rule && !keys.is_empty() {
                 let names: Vec<&str> = keys.iter().map(|key| key.about.name.as_str()).collect();
                 text = format!(
                     "{text}\nThe rules are {}.\nTo model another, see CONTRIBUTING.md#add-a-rule",

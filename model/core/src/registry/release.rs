@@ -16,6 +16,9 @@ use crate::protocols::tunable::Variant;
 /// The value of a bug's key that removes the bug.
 pub const FIXED: &str = "fixed";
 
+/// The values of a rule that is named after a bug. Each state has a word for the bug and one for its fix.
+const STATES: [[&str; 2]; 2] = [["present", "undone"], [FIXED, "applied"]];
+
 /// The variant that is closest to the release, among those of `protocol`.
 #[must_use]
 pub fn closest<'a>(protocol: &str, variants: &'a [Variant], release: KafkaRelease) -> Option<&'a Variant> {
@@ -35,8 +38,6 @@ pub fn key_of(bug: &Bug) -> String {
 
 /// Replaces a rule such as `KIP-279=undone` or `KIP-279=applied` by the rules that Kafka changed for that bug.
 pub(super) fn with_rules_of_bugs(protocol: &str, question: &Question) -> Question {
-    // Each state has a word for the bug and one for its fix.
-    const STATES: [[&str; 2]; 2] = [["present", "undone"], [FIXED, "applied"]];
     let mut rules = Vec::new();
     for (name, value) in &question.rules {
         let place = STATES.iter().position(|words| words.contains(&value.as_str())).filter(|_| is_id(name));
@@ -50,15 +51,21 @@ pub(super) fn with_rules_of_bugs(protocol: &str, question: &Question) -> Questio
     Question { rules, ..question.clone() }
 }
 
-/// For the name of a bug that a mutant models, says how to plant it.
-pub(super) fn how_to_plant(name: &str) -> Option<String> {
+/// If `name` is a bug's name, says why `name=value` selects no rule in `protocol`, and what to use instead.
+pub(super) fn why_no_rule(protocol: &str, name: &str, value: &str) -> Option<String> {
     let ids = resolve(name, []);
-    let bug = history().bugs.iter().find(|bug| ids.contains(&bug.id.as_str()))?;
-    let mutant = bug.mutant.as_ref()?;
-    Some(format!(
-        "{} is a rule only in the releases that have it. To plant it, use {}/VARIANT+{mutant}.",
-        bug.id, bug.protocol
-    ))
+    let bugs = history().bugs.iter().filter(|bug| ids.contains(&bug.id.as_str()));
+    let bug = bugs.min_by_key(|bug| bug.protocol != protocol)?;
+    let Bug { id, protocol: own, since, .. } = bug;
+    Some(if !STATES.as_flattened().contains(&value) {
+        format!("{name}={value} is not allowed; a fix is `undone` or `applied`")
+    } else if own != protocol {
+        format!("{name} belongs to the model `{own}`")
+    } else if let Some(mutant) = &bug.mutant {
+        format!("{id} is a rule only in the releases that have it. To plant it, use {own}/VARIANT+{mutant}.")
+    } else {
+        format!("{id} has no rule of its own. Choose a release that has the bug, such as {since}.")
+    })
 }
 
 /// A bug whose fix needs a feature that the question switches off.
