@@ -102,6 +102,9 @@
       run: |
         python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
         xargs python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 2 --count 20 --depth 60 <.ci/checks/mutant-corners.txt
+        grep -v '^#' .ci/checks/rare-paths.txt | while read -ra export; do
+          fencepost-model "${export[@]}" | fencepost-conformance replay -
+        done
     questions:
       guards: 70 seeded random questions get consistent answers.
       needs: [programs]

@@ -9,8 +9,9 @@ use fencepost_reference::replica::metadata::MetadataRecord;
 use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, Node};
 use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::rules::Rules;
+use fencepost_reference::replica::slip::Slip;
 
-use crate::cluster::{A, B, C, Cluster, record};
+use crate::cluster::{A, B, C, Cluster, oracle, record};
 
 /// Passes an input to the controller, and delivers the resulting records to the brokers in `hearers`.
 pub(crate) fn decide(cluster: &mut Cluster, hearers: &[BrokerId], input: ControllerInput) -> Vec<MetadataRecord> {
@@ -73,6 +74,21 @@ pub(crate) fn s11_a_diverging_fetch_does_not_raise_the_high_watermark(rules: Rul
     cluster.metadata(B, vec![record(Some(A), 2, &[A, B])]);
     assert!(cluster.deliver(B, A));
     cluster.high_watermark(A) == 3 && cluster.answer(produced).is_none()
+}
+
+/// In Kafka 2.8.0, `Partition#readRecords` returns the fetch offset with a diverging epoch.
+#[test]
+fn a_counted_diverging_fetch_keeps_its_offset_inside_a_batch() {
+    let mut cluster = Cluster::new(2, 1, oracle().with(Slip::DivergingFetchCounted));
+    cluster.lead(&[A, B], B, 1, &[A, B]);
+    cluster.write(B, &["o0"]);
+    cluster.replicate(B, &[A]);
+    cluster.write(B, &["o1"]);
+    cluster.mail.clear();
+    cluster.lead(&[A, B], A, 2, &[A, B]);
+    cluster.produce(A, &["p1", "p2"], Acks::All);
+    assert!(cluster.deliver(B, A));
+    assert_eq!(cluster.state(A).leading.expect("it leads").remotes[&B].0, 2);
 }
 
 /// A leads, C has every record, and B lags. B then wins a preferred election, C truncates, and A is elected again. With

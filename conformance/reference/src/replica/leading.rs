@@ -79,6 +79,7 @@ impl Process {
         follower: BrokerId,
         request: &FetchRequest,
         leader_end: Offset,
+        has_read: bool,
     ) -> Result<(), ErrorCode> {
         // A restarted follower may have lost the records that its old fetch claims (KIP-903). Kafka skips this check
         // for a fenced broker (`MetadataCache#getAliveBrokerEpoch`), but `is_eligible` compares the epochs again.
@@ -90,9 +91,9 @@ impl Process {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         // Kafka records the base offset of the batch that it read. Like the model of replication, we keep the fetch offset of
-        // a follower whose records have no epochs.
+        // a follower whose records have no epochs. A diverging fetch reads no batch, so Kafka 2.8.0 kept its offset too.
         let has_epochs = request.last_fetched_epoch.is_some() || request.offset == request.log_start;
-        let is_located = has_epochs && request.offset <= leader_end;
+        let is_located = has_read && has_epochs && request.offset <= leader_end;
         let (now, offset) = (self.now, if is_located { self.position_of(request.offset) } else { request.offset });
         let Role::Leader(leading) = &mut self.role else { return Ok(()) };
         let Some(remote) = leading.remotes.get_mut(&follower) else { return Ok(()) };

@@ -50,15 +50,16 @@ impl Process {
         let leader_end = self.log.end_offset();
         let mut answer = self.read_for(message.from, &request)?;
         // The fetch offset shows that the follower has our records only if its log is a prefix of ours.
+        let has_read = matches!(answer, Ok(FetchReply { found: Fetched::Records(_), .. }));
         let counted = match &answer {
-            Ok(FetchReply { found: Fetched::Records(_), .. }) => true,
+            Ok(_) if has_read => true,
             // Mutant: `DivergingFetchCounted` commits records that the follower lacks (KAFKA-13141).
             Ok(_) => self.slips(Slip::DivergingFetchCounted),
             // Mutant: `FailedFetchCounted` records the offset of a rejected fetch (KAFKA-8400).
             Err(_) => self.slips(Slip::FailedFetchCounted),
         };
         if let (true, Node::Broker(follower)) = (counted, message.from)
-            && let Err(error) = self.count_fetch(follower, &request, leader_end)
+            && let Err(error) = self.count_fetch(follower, &request, leader_end, has_read)
         {
             answer = Err(error);
         }

@@ -40,6 +40,8 @@ pub(crate) struct LocalTier {
     pub(crate) local_start: Offset,
     /// Local retention can delete the records up to this offset.
     pub(crate) highest_remote: Offset,
+    /// True from a truncation until the remote tier has applied its fixes for that.
+    pub(crate) is_truncated: bool,
 }
 
 impl Log {

@@ -57,6 +57,7 @@ impl Log {
         fs.sync_dir(&self.directory)?;
         self.next_offset = offset;
         self.recovery_point = self.recovery_point.min(offset);
+        self.tier.iter_mut().for_each(|tier| tier.is_truncated = true);
         self.log_start = self.log_start.min(offset);
         // Epochs that start in the removed suffix no longer describe this log.
         self.epochs.truncate_from_end(offset);
@@ -90,6 +91,7 @@ impl Log {
         self.next_offset = offset;
         self.log_start = log_start;
         self.recovery_point = offset;
+        self.tier.iter_mut().for_each(|tier| tier.is_truncated = true);
         if let Some(tier) = self.enabled_tier() {
             tier.local_start = offset;
         }

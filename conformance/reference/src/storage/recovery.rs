@@ -87,7 +87,12 @@ impl Log {
             next_offset: open.log_start,
             deletions: Vec::new(),
             cleans_epochs_at_end: true,
-            tier: tiering.map(|topic| LocalTier { topic, local_start: open.log_start, highest_remote: Offset(-1) }),
+            tier: tiering.map(|topic| LocalTier {
+                topic,
+                local_start: open.log_start,
+                highest_remote: Offset(-1),
+                is_truncated: false,
+            }),
             fs,
         };
         log.load_segments(open)?;

@@ -31,7 +31,7 @@ impl RemoteTier {
         let end = process.log.end_offset();
         let tier = process.log.tier.as_mut().expect("the broker has a remote log manager");
         // Otherwise local retention deletes the new leader's records without an upload.
-        if self.fixes.truncates_uploaded_offset {
+        if std::mem::take(&mut tier.is_truncated) && self.fixes.truncates_uploaded_offset {
             tier.highest_remote = tier.highest_remote.min(Offset(end.0 - 1));
         }
         if self.fixes.truncates_local_start {
@@ -43,6 +43,7 @@ impl RemoteTier {
         }
         let log = &mut process.log;
         log.restart_at(end, dropped.log_start, Process::clock())?;
+        log.tier.iter_mut().for_each(|tier| tier.is_truncated = false);
         log.install_epochs(dropped.epochs.entries())?;
         let cache = &self.managers[&process.setup.broker].cache;
         let batch_at = |offset| {

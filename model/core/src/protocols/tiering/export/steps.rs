@@ -35,7 +35,8 @@ pub(super) struct Move(pub(super) Step, pub(super) Option<Download>);
 
 pub(super) struct Written {
     pub(super) behaviour: Behaviour<Replication>,
-    /// True if the trace ends before a crash whose result depends on when the broker has flushed its segments.
+    /// True if the trace ends before a crash whose result depends on when the broker has flushed its segments, or
+    /// before a download that overtakes a cancelled task's deletion.
     pub(super) is_cut: bool,
 }
 
@@ -84,7 +85,8 @@ pub(super) fn write(setting: &Setting, moves: &[Move]) -> Written {
     writer.lead();
     writer.expect_state(0);
     let is_cut = moves.iter().any(|next| {
-        let is_open = matches!(next.0, Step::Crash(at, _) if writer.depends_on_recovery_point(at));
+        let is_open = matches!(next.0, Step::Crash(at, _) if writer.depends_on_recovery_point(at))
+            || matches!(next.0, Step::Fetch(at) if writer.overtakes_deletion(at));
         if !is_open && writer.is_possible(next.0) {
             writer.write(*next);
         }
@@ -148,6 +150,16 @@ impl Writer<'_> {
         } else {
             checkpoint.start
         })
+    }
+
+    /// In a trace, a cancelled task deletes the files at once. In the model, they remain until its record arrives.
+    fn overtakes_deletion(&self, broker: Broker) -> bool {
+        if self.delayed.is_empty() || !self.is_possible(Step::Fetch(broker)) {
+            return false;
+        }
+        let (mut after, state) = (self.cluster.clone(), remote::State::DeleteFinished);
+        after.take(self.setting, Step::Fetch(broker));
+        after.replica(broker).fetcher.download().is_some_and(|id| self.delayed.contains(&Update { id, state }))
     }
 
     /// A twin also keeps the steps that change nothing, because their having no effect is the fix.
@@ -253,8 +265,19 @@ impl Writer<'_> {
         {
             self.delayed.extend(before.copy_task.upload.map(|id| Update { id, state: remote::State::CopyFinished }));
         }
-        if ends_tasks && self.cluster.expiration_task.next_update().is_none() {
-            self.delayed.extend(before.expiration_task.next_update());
+        if ends_tasks
+            && self.cluster.expiration_task.next_update().is_none()
+            && let Some(update) = before.expiration_task.next_update()
+        {
+            let remote = &self.cluster.remote;
+            let keeps_files = before.expiration_task.is_deleting && !remote.in_flight.contains(&update);
+            if keeps_files && (0..self.setting.bounds.brokers).any(|broker| remote.lag(broker) > 0) {
+                // A lagging broker can still download the files, so the call that would delete them must fail.
+                let failure = ContinueExpiration { calls: 0, fault: Some(TaskFault::Rejected) };
+                self.tiering(before.leader, TieringOperation::ContinueExpiration(failure));
+            } else {
+                self.delayed.push(update);
+            }
         }
     }
 
