@@ -55,7 +55,9 @@ impl Exported for Tiering {
 
     /// The engine reports this error if [`Self::open_trace`] has no trace.
     fn trace(_: &Goal, _: &World<Self>, _: &Walk<Self>) -> Result<fencepost_fixtures::Document, String> {
-        Err("the result of a crash on this path depends on the recovery point, which a trace does not set".to_owned())
+        Err("this path depends on the recovery point in a crash, or on when a cancelled task deletes a segment's files. \
+             A trace sets neither"
+            .to_owned())
     }
 
     fn open_trace(mut header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
