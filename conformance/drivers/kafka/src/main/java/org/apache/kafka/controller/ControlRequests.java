@@ -184,7 +184,10 @@ final class ControlRequests {
         managers.expireSession(broker);
     }
 
-    /** Every broker has read the metadata log up to this offset. No session is renewed. */
+    /**
+     * The active brokers have read the metadata log up to this offset. The others have read all of it, so that a controller
+     * which waits for the wrong brokers lets a leader stop too early. No session is renewed.
+     */
     private void reportOffset(long offset) {
         for (BrokerRegistration broker : List.copyOf(managers.cluster.brokerRegistrations().values())) {
             if (managers.cluster.isActive(broker.id())) {
@@ -192,7 +195,7 @@ final class ControlRequests {
                 managers.commit(replication.processBrokerHeartbeat(request.setCurrentMetadataOffset(offset), 0));
             } else {
                 // A heartbeat could unfence or stop this broker.
-                managers.cluster.heartbeatManager().touch(broker.id(), broker.fenced(), offset);
+                managers.cluster.heartbeatManager().touch(broker.id(), broker.fenced(), managers.offset());
             }
         }
     }
