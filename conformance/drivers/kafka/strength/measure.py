@@ -5,7 +5,6 @@ Fails if a mutant survives that killers.json records as killed.
 """
 
 import argparse
-import fcntl
 import json
 import random
 import sys
@@ -156,9 +155,6 @@ def select(mutants: list[str], recorded: dict[str, str | None], arguments: argpa
 
 def main() -> None:
     arguments = parse_arguments()
-    # Parts that run at once share the mutated classes and the recordings, so they prepare those in turn.
-    lock = Path(__file__).open()  # noqa: SIM115
-    fcntl.flock(lock, fcntl.LOCK_EX)
     protocols = build(arguments.methods)
     recorded: dict[str, str | None] = json.loads(KILLERS.read_text())
     mutants = select(list(protocols), recorded, arguments) or sys.exit("no mutant is selected")
@@ -169,7 +165,6 @@ def main() -> None:
         | {killer.partition("/")[0] for killer in map(recorded.get, mutants) if killer}
     )
     traces = [trace for name in needed for trace in record(name, arguments.traces)] or sys.exit("no trace was found")
-    lock.close()
     # A trace that reaches rare code is the most likely to kill a mutant that the first tries have left.
     reach = Counter(mutant for trace in traces for mutant in trace.reached)
     traces.sort(key=lambda trace: (-sum(len(traces) // reach[mutant] for mutant in trace.reached), trace.name))

@@ -1,5 +1,6 @@
 """Builds Kafka 4.4.0 with switchable mutants, records the traces on it once, and plays them again with mutants."""
 
+import fcntl
 import hashlib
 import json
 import select
@@ -8,6 +9,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -42,6 +44,15 @@ def digest(files: Iterable[Path]) -> str:
     return hashlib.sha256(b"".join(file.read_bytes() for file in sorted(files))).hexdigest()[:16]
 
 
+@contextmanager
+def exclusively() -> Iterator[None]:
+    """Parts that run at once share the mutated classes and the recordings, so they prepare those in turn."""
+    with Path(__file__).open() as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
+
+
+@exclusively()
 def build(methods: Path) -> dict[str, str]:
     """Returns each mutant with its protocols. The list in WORK also has the names that precede it in the code."""
     listing = WORK / f"mutants-{digest([methods, *(HERE.parent / 'src').rglob('*.java')])}.txt"
@@ -64,11 +75,12 @@ def replay(target: list[str], *arguments: str) -> dict[str, Any]:
     return {it["id"]: [it["verdict"], *map(it.get("why", {}).get, ("at", "message"))] for it in report["traces"]}
 
 
-def record(protocol: str, folder: Path | None) -> Iterator[Recording]:
-    """Yields the built-in traces of a protocol, or those in a folder. A later run reuses the recording."""
+@exclusively()
+def record(protocol: str, folder: Path | None) -> list[Recording]:
+    """Returns the built-in traces of a protocol, or those in a folder. A later run reuses the recording."""
     files = list((folder or HERE.parents[3] / "fixtures").glob(f"**/{protocol}/**/*.yaml"))
     if not files:
-        return
+        return []
     lines = WORK / f"{protocol}-{digest(files)}.jsonl"
     if not lines.with_suffix(".json").exists():
         results = replay([*DRIVER, str(lines)], f"--protocol={protocol}", *([str(folder)] if folder else []))
@@ -82,7 +94,7 @@ def record(protocol: str, folder: Path | None) -> Iterator[Recording]:
             trace.requests.append(request)
             trace.responses.append(response)
             trace.reached.update(map(sys.intern, reached))
-    yield from (trace for trace in traces.values() if trace.reached)
+    return [trace for trace in traces.values() if trace.reached]
 
 
 class MutatedKafka:
