@@ -19,6 +19,7 @@ public final class NewDiskClearsElr extends Scenario {
         cluster.node(1).replaceDisk("a");
         cluster.start(4);
         say("all brokers have shut down cleanly, and broker 4 is back", bug, control, workaround);
+        boolean isEnabled = cluster.metadata().features().finalizedVersions().getOrDefault(Cluster.ELR, (short) 0) > 0;
         boolean hadElr = !bug.state().elr().isEmpty();
 
         cluster.start(1);
@@ -29,7 +30,7 @@ public final class NewDiskClearsElr extends Scenario {
         for (Topic topic : new Topic[] {bug, control, workaround}) {
             topic.await("a full ISR", state -> state.isr().size() == 3);
         }
-        if (hadElr) {
+        if (isEnabled || hadElr) {
             reportLosses(bug, control, workaround);
         } else {
             // Without ELR, Kafka elects the last member of the ISR by design (KIP-966).
