@@ -7,10 +7,10 @@ classic:
     total: 10
 compaction:
   findings:
-    missed: [reopened-transaction, stale-abort-entry, crash-before-the-checkpoint, length-of-the-round]
-    total: 9
+    missed: [reopened-transaction, truncated-marker, stale-abort-entry, crash-before-the-checkpoint, length-of-the-round]
+    total: 10
   mutants:
-    missed: [empty-data-unseen, old-files-deleted-last-first, index-not-copied]
+    missed: [gap-not-skipped, empty-data-unseen, old-files-deleted-last-first, index-not-copied]
     total: 31
 consumer:
   findings:
@@ -21,11 +21,11 @@ consumer:
     total: 10
 controller:
   findings:
-    missed: [elr-outlives-the-feature, minimum-raised, partition-before-settings]
+    missed: [minimum-raised, partition-before-settings, deleted-topic-blocks-registration]
     total: 17
   mutants:
     missed: [registers-unfenced]
-    total: 10
+    total: 11
 fencing:
   findings:
     missed: [static-return, late-subscription]
