@@ -10,12 +10,16 @@ use super::reporting::Outcome;
 use crate::replay::attribution::View;
 use crate::replay::bugs::{bugs_of, protocol_of};
 use crate::replay::reason::Reason;
+use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
 
 /// `selected` has the values of `--protocol`.
 pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], selected: &[Protocol], view: View<'_>) {
     let Outcome { assessment, annotations, subjects, notes, .. } = outcome;
     let mut sentences = BTreeMap::new();
+    let failed: BTreeSet<_> =
+        assessment.planned().filter(|it| matches!(it.verdict, Some(Verdict::Failed(_)))).map(|it| &it.id).collect();
+    let mut has_decided = false;
     for (argument, ids) in &subjects.arguments {
         let (bugs, own) = (bugs_of(argument), ids.iter().collect::<BTreeSet<_>>());
         let own: Vec<_> = traces.iter().filter(|trace| own.contains(&trace.header().id)).collect();
@@ -25,11 +29,18 @@ pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], selected: &[P
                 annotations.get(&result.id).is_some_and(|it| it.decided_bugs.contains(&fix.name))
             };
             let deciding = assessment.planned().filter(decides).count();
+            let other_bug = |trace: &&Document| {
+                let other = annotations.get(*failed.get(&trace.header().id)?)?.decided_bugs.first()?;
+                (bugs.iter().any(|it| it.name == *other) && view.can_rule_out(fix, trace)).then_some(*other)
+            };
             if deciding > 0 {
+                has_decided = true;
                 sentences.insert(fix.name, format!("Traces that decided {}: {deciding}.", fix.name));
             } else if let Some(why) = why_left_out(fix, selected, view) {
                 sentences.insert(fix.name, format!("{} was not tested, because {why}.", fix.name));
                 left_out += 1;
+            } else if let Some(other) = own.iter().find_map(other_bug) {
+                sentences.insert(fix.name, format!("{} was not tested, because {other} fails its traces.", fix.name));
             } else {
                 let advice = view.lacks(fix, &own).map_or_else(
                     || "See the reasons for the inconclusive traces.".to_owned(),
@@ -43,6 +54,9 @@ pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], selected: &[P
         }
     }
     notes.extend(sentences.into_values());
+    if has_decided && failed.is_empty() {
+        notes.push("A name tests only for its own bugs. To find other mistakes, replay without it.".to_owned());
+    }
     let mut unrelated = annotations.iter().filter_map(|(id, annotation)| match &annotation.reason {
         Some(Reason::Unrelated(difference)) => Some((id, difference)),
         _ => None,

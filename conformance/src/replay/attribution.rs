@@ -80,14 +80,18 @@ impl View<'_> {
         }
     }
 
+    /// True if a pass of this trace would rule the bug out.
+    pub(crate) fn can_rule_out(self, fix: &Fix, trace: &Document) -> bool {
+        self.control(Cow::Borrowed(trace)).is_some_and(|control| {
+            control.passed.replay.verdict == Verdict::Passed && control.rules_out(fix, &control.passed)
+        })
+    }
+
     /// The fewest kinds and features with which one of the `traces` would decide the bug, as in "the kind `state`".
     pub(crate) fn lacks(self, fix: &Fix, traces: &[&Document]) -> Option<String> {
         let all = Reference::default().open_hello().expect("the reference has a description");
-        let decides = |trace: &Document, hello: &Hello| {
-            View { hello, is_broker: false, ..self }.control(Cow::Borrowed(trace)).is_some_and(|control| {
-                control.passed.replay.verdict == Verdict::Passed && control.rules_out(fix, &control.passed)
-            })
-        };
+        let decides =
+            |trace: &Document, hello: &Hello| View { hello, is_broker: false, ..self }.can_rule_out(fix, trace);
         let needs =
             traces.iter().filter(|trace| !records_a_bug(trace) && !decides(trace, self.hello)).filter_map(|trace| {
                 let mut hello =

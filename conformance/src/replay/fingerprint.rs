@@ -155,7 +155,7 @@ impl Fingerprint {
             }
             several => {
                 format!(
-                    "Its {protocol} behaves like {}; no trace in this run distinguishes them.",
+                    "Its {protocol} behaves like {} more than like any other variant; no trace in this run distinguishes them.",
                     several.join(" or ")
                 )
             }

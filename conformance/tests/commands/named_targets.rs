@@ -76,10 +76,9 @@ fn a_finding_is_decided() {
 
 #[test]
 fn an_accepted_commit_is_unrelated_to_kip_1251() {
-    assert_contains(
-        &replay("KIP-1251", "kafka-4.4+newer-epoch-accepted", &json!({}), 0),
-        "unrelated to the named bugs",
-    );
+    let report = replay("KIP-1251", "kafka-4.4+newer-epoch-accepted", &json!({}), 0);
+    assert_contains(&report, "unrelated to the named bugs");
+    assert_contains(&report, "A name tests only for its own bugs.");
 }
 
 #[test]

@@ -99,6 +99,13 @@ fn a_correct_log_passes_all_traces() {
 }
 
 #[test]
+fn an_empty_response_equals_none_also_in_an_exact_comparison() {
+    let driver = r#"sed 's/"cleaner"//' "$CRATE/tests/data/own_log.py" >log.py"#;
+    let trace = "compaction/black-box/look-up-stops-at-an-open-transaction";
+    Sandbox::new().run(&format!("{driver} && fencepost-conformance replay {trace} --target 'python3 log.py'"), 0);
+}
+
+#[test]
 fn a_wrong_log_fails_for_its_own_mistake() {
     for (traits, promise) in [
         ("idle", "is gone, because a later record has replaced it"),
@@ -108,6 +115,7 @@ fn a_wrong_log_fails_for_its_own_mistake() {
         ("by-record-time", "stays for delete.retention.ms"),
         ("aborted-replaces", "stays, because no committed record has replaced it"),
         ("open-replaces", "stays, because no committed record has replaced it"),
+        ("loses-times", "an offset that this consumer may read, and not -1"),
         ("shows-aborted keeps-aborted", "only records that this consumer may read"),
     ] {
         assert_contains(&replay(SAMPLE, traits, 1), promise);
@@ -118,6 +126,10 @@ fn a_wrong_log_fails_for_its_own_mistake() {
 #[ignore = "runs in the regression run"]
 fn each_bug_of_kip_534_is_blamed_alone() {
     replay("KIP-534", "eager", 0);
+    assert_contains(
+        &replay("KIP-534", "at-once", 1),
+        "KAFKA-8522 was not tested, because KAFKA-4545 fails its traces.",
+    );
     for (traits, own, other) in
         [("by-record-time", "KAFKA-4545", "KAFKA-8522"), ("immortal", "KAFKA-8522", "KAFKA-4545")]
     {

@@ -76,6 +76,13 @@ class Log:
             found = [it for it in found if it.offset < stable and (not it.is_aborted or "shows-aborted" in TRAITS)]
         return {"records": [[it.offset, it.key, it.value] for it in found]}
 
+    def look_up(self, request: Json) -> Json:
+        limit = self.stable() if request["isolation"] == "read_committed" else self.replicated
+        found = [it for it in self.records if it.offset < limit and it.time >= request["timestamp_ms"]]
+        if self.cleanings and "loses-times" in TRAITS:
+            return {"first": -1, "timestamp_ms": -1}
+        return {"first": found[0].offset, "timestamp_ms": found[0].time} if found else {}
+
     def clean(self, _: Json) -> None:
         self.cleanings += 1
         if "idle" in TRAITS or ("lazy" in TRAITS and self.cleanings % 3):
@@ -93,6 +100,8 @@ class Log:
     def expires(self, record: Record) -> bool:
         if record.value is not None or "immortal" in TRAITS:
             return False
+        if "at-once" in TRAITS:
+            return True
         if record.horizon is None:
             record.horizon = (record.time if "by-record-time" in TRAITS else self.now) + self.retention
         has_expired = self.now >= record.horizon + ("late" in TRAITS) - ("early" in TRAITS)
@@ -109,7 +118,7 @@ def main() -> None:
             if command["cmd"] == "bye":
                 return
             if command["cmd"] == "hello":
-                response["hello"] = HELLO | {"features": ["transactions"], "unseen": ["cleaner"]}
+                response["hello"] = HELLO | {"features": ["transactions", "isolated_look_up"], "unseen": ["cleaner"]}
             elif command["cmd"] == "reset":
                 log, response["ok"] = Log(command["configure"]), {}
             else:

@@ -88,6 +88,10 @@ impl Playable for Compaction {
         first_lacking(&[(shows_recovery, Feature::RecoveryState)], has)
     }
 
+    fn visible_answer(answer: &Self::Answer, _: &BTreeSet<Feature>) -> Option<Self::Answer> {
+        (*answer != Self::Answer::default()).then(|| answer.clone())
+    }
+
     fn differences(expected: &State, got: &State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {
         let State {
             log,

@@ -44,6 +44,10 @@ impl Playable for Consumer {
         first_lacking(needs, has)
     }
 
+    fn visible_answer(answer: &Self::Answer, _: &BTreeSet<Feature>) -> Option<Self::Answer> {
+        (*answer != Self::Answer::default()).then(|| answer.clone())
+    }
+
     fn differences(expected: &State, got: &State, unseen: &BTreeSet<Unseen>) -> Vec<Difference> {
         let mut found = Vec::new();
         if let Some(expected) = &expected.consumer {

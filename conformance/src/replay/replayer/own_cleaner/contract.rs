@@ -317,7 +317,10 @@ impl Contract {
 
     /// A lookup by time must pass no readable record from that time on, and must return a record's own timestamp.
     pub(super) fn check_look_up(&self, time_ms: i64, isolation: Isolation, found: &Answer) -> Result<(), Breach> {
-        let (reach, _) = self.limits(isolation);
+        let (reach, limit) = self.limits(isolation);
+        if let Some(at) = found.first.filter(|at| *at < self.start || self.batch_start(*at) >= limit) {
+            return Err((Promise::TimestampsKept, format!("an offset that this consumer may read, and not {at}")));
+        }
         for entry in self.entries.iter().filter(|entry| entry.offset() >= self.start) {
             let matches = entry.timestamp_ms >= time_ms;
             let is_passed =

@@ -181,7 +181,9 @@ impl Play<'_, '_> {
         let action = if self.at.step == 0 { Action::Setup(operation) } else { Action::Operation(operation) };
         match self.run.ask(self.at, None, action, false)?.answered {
             Answered::Skipped(reason) => Err(skipped(Part::At(self.at), reason)),
-            Answered::Answer(_) if matches!(operation, Operation::Clean(_)) => Ok(Answered::Nothing),
+            Answered::Answer(it) if it == Answer::default() || matches!(operation, Operation::Clean(_)) => {
+                Ok(Answered::Nothing)
+            }
             answered => Ok(answered),
         }
     }
