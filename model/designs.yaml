@@ -59,6 +59,7 @@ kips:
     alternatives:
       replication/kip-279/expected-epoch: [request_epoch=current, request_epoch=expected]
       consumer/no-epoch/lost-suffix: [detection=validation, detection=leader]
+      consumer/kip-320/replaced-record: [detection=leader]
       consumer/kip-320/seek-to-offset: [detection=leader, detection=leader-not-after-seek]
       consumer/find-offsets/look-up-then-seek: [detection=leader memory=until-restart]
       consumer/kip-320/stored-no-policy: [lookup=seek-to-nearest]
@@ -74,7 +75,8 @@ kips:
       compaction/segment-mtime/late-first-round-reader: [consumer-sees-deletion]
       compaction/segment-mtime/rounds-recur-merged: [tombstone-removed, idle-log-drops-tombstones]
     alternatives:
-      compaction/segment-mtime/markers: [KIP-534=applied, tombstones=batch-header]
+      compaction/segment-mtime/markers: [KIP-534=applied, tombstones=batch-header, tombstones=checkpoint-list, tombstones=record-header]
+      compaction/kafka-4.4/idle: [worth=passed-horizon]
       compaction/kafka-3.9/frequent-rounds: [tombstones=checkpoint-pair, tombstones=checkpoint-list, tombstones=record-header]
       compaction/kafka-3.9/altered-retention: [tombstones=checkpoint-list, tombstones=record-header]
     reported:
@@ -88,6 +90,7 @@ kips:
       fencing/kafka-4.2/two-members-two-targets: [owner-commit-accepted, no-zombie-commit]
     alternatives:
       fencing/kafka-4.2/two-members-two-targets: [commit_check=assignment-epoch, commit_check=revocation-epoch]
+      fencing/assignment-epoch-bumped/two-members-two-targets: [commit_check=revocation-epoch]
       fencing/kafka-4.2/one-commit-answer-lost: [commit_check=assignment-epoch, client=exclusion, client=listener]
     reported:
       fencing/two-members-two-targets: [kafka-4.0, kafka-4.2, kafka-4.3, revocation-epoch-bumped, revocation-epoch-kept]
