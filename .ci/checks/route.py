@@ -20,8 +20,8 @@ import yaml
 INDEX = Path("conformance/bugs/index.json")
 EXPORTED = Path("conformance/bugs/exported.yaml")
 UNTRACED = Path("model/untraced.txt")
-# Without --search, only this many bugs are replayed on their releases.
-SAMPLED_RELEASES = 8
+# A name can select hundreds of traces, so without --search only these bugs are replayed by name.
+SAMPLE = slice(1, None, 6)
 # With our other fixes of tiered storage, these bugs change no response in their traces.
 HIDDEN_IN_FIXED = {"KAFKA-15479", "KAFKA-17062"}
 
@@ -168,7 +168,7 @@ class Route:
 
     def problems_of_commands(self, names: list[str], *, searches: bool) -> Iterator[str]:
         traced = [name for name in names if self.index[name]["traces"] or "exported" in self.index[name]]
-        traced = [name for name in traced if name not in self.untraced]
+        traced = [name for name in (traced if searches else traced[SAMPLE]) if name not in self.untraced]
         commands = [["conformance", "replay", *traced]] if traced else []
         modelled = [name for name in names if (self.pages / f"{name.lower()}.html").exists()]
         commands += (
@@ -183,7 +183,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--bin-dir", type=Path, default="target/release")
     parser.add_argument("--bless", action="store_true", help="rewrite conformance/bugs; then build again")
-    parser.add_argument("--search", action="store_true", help="also run `check NAME` for each bug")
+    parser.add_argument("--search", action="store_true", help="also check and replay each bug by name")
     args = parser.parse_args()
     bugs = list(known_bugs())
     with tempfile.TemporaryDirectory() as pages:
@@ -193,7 +193,7 @@ def main() -> int:
         problems = [f"{bug.name}: {problem}" for bug in bugs for problem in route.problems(bug)]
         if not args.bless:
             problems += route.problems_of_commands([bug.name for bug in bugs], searches=args.search)
-            replayed = bugs if args.search else bugs[:SAMPLED_RELEASES]
+            replayed = bugs if args.search else bugs[SAMPLE]
             problems += [problem for bug in replayed for problem in route.problems_of_releases(bug)]
     for path, text in route.files().items():
         if path.read_text() == text:

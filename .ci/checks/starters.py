@@ -19,7 +19,9 @@ TABLE = "model/starters.yaml"
 def is_missed(program: str, bounds: str, bug: Any) -> bool:
     design = designs.undone(bug, KAFKA)
     result = report(program, ["check", f"{design.name}/{bounds}", *design.flags])
-    return all("path" not in verdict for verdict in result.get("verdicts", []))
+    if not result.get("verdicts"):
+        sys.exit(f"{design.name}/{bounds} was not checked with {bug['id']}: {result.get('error')}")
+    return all("path" not in verdict for verdict in result["verdicts"])
 
 
 def label(bug: Any) -> str:

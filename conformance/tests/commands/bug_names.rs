@@ -63,7 +63,7 @@ fn a_bug_without_a_trace_says_what_exists() {
 
 #[test]
 fn the_reference_agrees_with_the_history_or_cannot_tell() {
-    agree_with_history(history().bugs.iter().step_by(9));
+    agree_with_history(history().bugs.iter().skip(5).step_by(9));
 }
 
 #[test]
@@ -86,14 +86,19 @@ fn agree_with_history(bugs: impl Iterator<Item = &'static Bug>) {
 
 #[test]
 fn a_bug_is_judged_by_its_own_fix_alone() {
+    replay("KIP-903 --variant 4.4 --rule KIP-903=undone", 1);
+    replay("lost-ack --variant 4.4 --rule lost-ack=applied", 0);
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn a_bug_of_leader_epochs_is_judged_by_its_own_fix_alone() {
     for (arguments, exit) in [
         ("KAFKA-7415 --variant kip-279", 0),
         ("KAFKA-7415 --variant 2.0.0", 1),
         ("KAFKA-7415 --variant 2.0.1", 0),
         ("KIP-279 --variant kip-101 --rule KIP-279=applied", 0),
         ("KIP-279 --variant kafka-4.4:rule.KIP-279=undone", 1),
-        ("KIP-903 --variant 4.4 --rule KIP-903=undone", 1),
-        ("lost-ack --variant 4.4 --rule lost-ack=applied", 0),
     ] {
         replay(arguments, exit);
     }
@@ -135,11 +140,21 @@ fn a_verdict_does_not_depend_on_the_other_arguments() {
 
 #[test]
 fn a_bugs_traces_work_in_show_and_in_a_list() {
+    work_in_show_and_in_a_list("KIP-207");
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn the_traces_of_a_kip_with_two_protocols_work_in_show_and_in_a_list() {
+    work_in_show_and_in_a_list("KIP-320");
+}
+
+fn work_in_show_and_in_a_list(name: &str) {
     let sandbox = Sandbox::new();
-    for line in sandbox.run("fencepost-conformance list KIP-320", 0).lines().rev().take(8) {
+    for line in sandbox.run(&format!("fencepost-conformance list {name}"), 0).lines().rev().take(8) {
         sandbox.run(&format!("fencepost-conformance show {}", line.split(' ').next().expect("an id")), 0);
     }
     for flag in ["--update-expect", ""] {
-        sandbox.run(&format!("fencepost-conformance replay KIP-320 --variant 4.4 --expect list.yaml {flag}"), 0);
+        sandbox.run(&format!("fencepost-conformance replay {name} --variant 4.4 --expect list.yaml {flag}"), 0);
     }
 }

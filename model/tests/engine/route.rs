@@ -160,7 +160,7 @@ fn assert_fits_one_screen(kip: &str, promise: &str) {
 
 #[test]
 fn a_kip_starts_with_its_answer_and_fits_one_screen() {
-    assert_fits_one_screen("KIP-534", "consumer-sees-deletion fails in 13 holds holds");
+    assert_fits_one_screen("KIP-1251", "owner-commit-accepted fails in 6 holds holds");
 }
 
 #[test]
@@ -169,7 +169,7 @@ fn the_other_kips_fit_one_screen() {
     assert_fits_one_screen("KIP-101", "follower-log-is-prefix fails in 9 holds holds");
     assert_fits_one_screen("KIP-279", "logs-match-by-epoch fails in 12 holds holds");
     assert_fits_one_screen("KIP-320", "no-record-skipped fails in 6 holds holds");
-    assert_fits_one_screen("KIP-1251", "owner-commit-accepted fails in 6 holds holds");
+    assert_fits_one_screen("KIP-534", "consumer-sees-deletion fails in 13 holds holds");
 }
 
 #[test]
