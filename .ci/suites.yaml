@@ -66,7 +66,14 @@ models:
     guards: The tests that the README's command ignores pass.
     needs: [tests]
     run: |
-      cargo test --release --workspace --no-fail-fast -- --ignored --skip children:: --skip refutation:: --skip within_large_bounds
+      cargo test --release --workspace --no-fail-fast -- --ignored \
+        --skip children:: --skip refutation:: --skip within_large_bounds --skip named_targets::
+  named-targets:
+    guards: Every kind of driver gets the right verdict for a KIP's name.
+    was: [slow-tests]
+    needs: [tests]
+    run: |
+      cargo test --release --workspace --test commands named_targets:: -- --ignored
   claims:
     guards: The models confirm the recorded releases of each finding, and the claims about Kafka's settings.
     was: [slow-tests]
