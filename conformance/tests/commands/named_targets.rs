@@ -75,6 +75,14 @@ fn a_finding_is_decided() {
 }
 
 #[test]
+fn a_consumers_empty_response_equals_none() {
+    let target = target("kip-320", &json!({ "features": [] })).replace("exec cat", "exec python3 -u empty.py");
+    let filter = r#"for line in open(0): print(line.replace("\"answer\":null", "\"answer\":{}"), end="")"#;
+    let replay = "fencepost-conformance replay 'consumer/commit/*' --compatible-with kafka-4.4";
+    Sandbox::new().run(&format!("printf %s '{filter}' >empty.py && {replay} {target}"), 0);
+}
+
+#[test]
 fn an_accepted_commit_is_unrelated_to_kip_1251() {
     let report = replay("KIP-1251", "kafka-4.4+newer-epoch-accepted", &json!({}), 0);
     assert_contains(&report, "unrelated to the named bugs");

@@ -116,6 +116,7 @@ fn a_wrong_log_fails_for_its_own_mistake() {
         ("aborted-replaces", "stays, because no committed record has replaced it"),
         ("open-replaces", "stays, because no committed record has replaced it"),
         ("loses-times", "an offset that this consumer may read, and not -1"),
+        ("finds-end", "an offset that this consumer may read"),
         ("shows-aborted keeps-aborted", "only records that this consumer may read"),
     ] {
         assert_contains(&replay(SAMPLE, traits, 1), promise);

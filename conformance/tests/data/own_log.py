@@ -81,6 +81,8 @@ class Log:
         found = [it for it in self.records if it.offset < limit and it.time >= request["timestamp_ms"]]
         if self.cleanings and "loses-times" in TRAITS:
             return {"first": -1, "timestamp_ms": -1}
+        if self.cleanings and "finds-end" in TRAITS:
+            return {"first": limit, "timestamp_ms": request["timestamp_ms"]}
         return {"first": found[0].offset, "timestamp_ms": found[0].time} if found else {}
 
     def clean(self, _: Json) -> None:

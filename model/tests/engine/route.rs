@@ -173,6 +173,20 @@ fn the_other_kips_fit_one_screen() {
 }
 
 #[test]
+#[ignore = "runs in the regression run"]
+fn the_alternatives_show_what_each_costs_or_gains() {
+    let text = words(&expect(&Folder::new(), "check KIP-320 KIP-534 KIP-1251 --alternatives", 0, &[]));
+    for row in [
+        "rule detection validation leader truncation-reported fails in 13 fails in 9",
+        "segment-mtime tombstones=record-header: Kafka bug KAFKA-8522, fixed in 3.1.0 (marker-removed)",
+        "rule worth dirty passed-horizon idle-log-drops-tombstones fails in 7 holds",
+        "rule commit_check assignment-epoch revocation-epoch owner-commit-accepted holds fails in 9",
+    ] {
+        assert!(text.contains(row), "{row}\n{text}");
+    }
+}
+
+#[test]
 fn a_kip_keeps_its_released_rows_and_compares_equal_bounds() {
     let folder = Folder::new();
     let check = "check KIP-101 KIP-279 KIP-320 KIP-534 KIP-1251 --time-limit 0";
