@@ -22,8 +22,8 @@ EXPORTED = Path("conformance/bugs/exported.yaml")
 UNTRACED = Path("model/untraced.txt")
 # A name can select hundreds of traces, so without --search only these bugs are replayed by name.
 SAMPLE = slice(1, None, 6)
-# With our other fixes of tiered storage, these bugs change no response in their traces.
-HIDDEN_IN_FIXED = {"KAFKA-15479", "KAFKA-17062"}
+# That rule checks each deletion by size again, so with it a bug that only miscounts the size changes no response.
+FIXED = {"tiering": "fixed:rule.counts_offsets_once=false"}
 
 
 @dataclass
@@ -33,6 +33,8 @@ class Bug:
     releases: list[str] = field(default_factory=list)
     # Its Jira ids, if it is listed under a KIP. The KIP's name can select other bugs too.
     tickets: list[str] = field(default_factory=list)
+    # A design with our fixes, on which its traces must pass.
+    fixed: str = "fixed"
     # The other fields are empty for a bug in Kafka's history.
     is_finding: bool = False
     aliases: list[str] = field(default_factory=list)
@@ -46,7 +48,8 @@ class Bug:
 def known_bugs() -> Iterator[Bug]:
     for entry in yaml.safe_load(Path("fixtures/history.yaml").read_text())["bugs"]:
         tickets = entry.get("names", []) if entry["id"].startswith("KIP-") else []
-        yield Bug(entry["id"], releases=[entry["since"], *entry.get("fixed", [])[-1:]], tickets=tickets)
+        releases = [entry["since"], *entry.get("fixed", [])[-1:]]
+        yield Bug(entry["id"], releases=releases, tickets=tickets, fixed=FIXED.get(entry["protocol"], "fixed"))
     for path in sorted(Path("model/core/findings").glob("*.json")):
         keys = json.loads(path.read_text())
         aliases = sorted({keys[key] for key in ("alias", "jira", "demo", "patch") if key in keys} - {path.stem})
@@ -161,8 +164,7 @@ class Route:
             return
         names = bug.tickets or [bug.name]
         # The reference does not cover the oldest releases in every protocol, and then exits with 2.
-        on_fixed = 2 if bug.name in HIDDEN_IN_FIXED else 0
-        for variant, codes in zip([*bug.releases, "latest", "fixed"], [(1, 2), (0,), (0,), (on_fixed,)], strict=True):
+        for variant, codes in zip([*bug.releases, "latest", bug.fixed], [(1, 2), (0,), (0,), (0,)], strict=True):
             if (code := self.run("conformance", "replay", *names, "--variant", variant).returncode) not in codes:
                 yield f"{bug.name}: its traces give the exit code {code} on {variant}"
 
