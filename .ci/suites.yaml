@@ -61,7 +61,7 @@ release:
 models:
   overflow:
     guards: The tests pass in the profile `dev`, which checks for overflow.
-    run: cargo test --workspace
+    run: cargo test --workspace --no-fail-fast
   slow-tests:
     guards: The tests that the README's command ignores pass.
     needs: [tests]
