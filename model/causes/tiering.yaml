@@ -86,3 +86,14 @@ limits:
   harm: lost or wrong records
   trigger: ["BootstrapDiverges < FollowsLogStart|LocalRetentionMovesStart|Switch"]
   finding: log-start-hides-divergence
+
+- cause: A follower's divergent log ends at the leader's log start offset, where the leader has no epochs to compare.
+  harm: lost or wrong records
+  trigger: [FollowsLogStart]
+  fix: discards_unchecked_log=true
+  finding: log-start-hides-divergence
+
+- cause: A follower has deleted its divergent records before it fetches, and their transaction stays open.
+  harm: lost or wrong records
+  trigger: ["UncleanElection < DivergenceDeleted"]
+  finding: log-start-hides-divergence

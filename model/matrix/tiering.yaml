@@ -359,6 +359,17 @@ rows:
     T8: 16
   vacuous:
   - T10
+- configuration: tiering/tier-checked/unclean-transaction
+  unique: 57614
+  generated: 137082
+  fails:
+    T7: 8
+  vacuous:
+  - T1
+  - T3
+  - T5
+  - T9
+  - T10
 - configuration: tiering/kafka-4.4+overlaps-stay-indexed/covered
   unique: 24480
   generated: 67887
@@ -615,3 +626,4 @@ labels_beyond_smoke:
 - follower-lacks-remote-records
 - winner-lacks-transaction-end
 - winner-starts-below-uploader
+- divergence-deleted

@@ -65,6 +65,16 @@ fn a_bug_that_a_cluster_has_shown_is_named_as_a_finding() {
 }
 
 #[test]
+fn a_transaction_that_a_hidden_divergence_leaves_open_is_known_in_tiering() {
+    let general = "tiering/fixed/general:writes=2:transactional=1:elections=1";
+    // The second case remains with the fix.
+    for bounds in ["shrinks=1:deletions=1:rule.discards_unchecked_log=false", "outside=1:unclean=true:deletions=2"] {
+        let found = cause(&Folder::new(), &format!("{general}:{bounds}"), "replicas-have-same-producers");
+        assert_eq!(found, "log-start-hides-divergence", "{bounds}");
+    }
+}
+
+#[test]
 fn a_truncation_above_the_high_watermark_excuses_no_reopened_transaction() {
     let name = "reopened-transaction:unconditional=false";
     assert_eq!(cause(&Folder::new(), name, "cleaner-below-lso"), "reopened-transaction");

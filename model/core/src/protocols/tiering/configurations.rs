@@ -144,6 +144,11 @@ fn limits(list: &mut List) {
         sized(0, unclean(0, Budget { transactional: 1, rolls: 2, elections: 2, ..NONE })),
         "a returning leader has the records of a transaction, but not its deleted marker",
     );
+    add(
+        "unclean-transaction",
+        unclean(0, Budget { writes: 2, transactional: 1, deletions: 2, elections: 1, ..NONE }),
+        "two leaders delete different records at one offset, and the first was in a transaction",
+    );
 }
 
 /// The fixes hide some bugs, so those are planted in Kafka's rules.

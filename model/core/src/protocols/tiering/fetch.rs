@@ -123,6 +123,10 @@ impl Cluster {
             context.setting.bounds.last_tiered && replica.log.is_tiered && replica.log.end() == 0 && leader.end() > 0;
         match respond(&leader, replica.fetcher) {
             Response::Records(record) => {
+                let log = &replica.log;
+                let keeps_transaction = log.open.is_some() && log.start == log.end();
+                let diverges = || !leader.records.starts_with(&log.records);
+                context.mark_if(keeps_transaction && diverges(), Label::DivergenceDeleted);
                 self.accept_fetch(follower, context);
                 self.replica_mut(follower).discard_unchecked_log(&leader, context);
                 // A fetch without records waits, and the leader then reads its high watermark again.

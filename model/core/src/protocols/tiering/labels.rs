@@ -76,6 +76,8 @@ pub(crate) enum Label {
     WinnerLacksTransactionEnd,
     /// The winner's log starts below that of a segment's uploader, which knew no epochs or transactions there.
     WinnerStartsBelowUploader,
+    /// The leader accepts the fetch of a follower that has deleted its divergent records, and kept their open transaction.
+    DivergenceDeleted,
 }
 
 /// The labels of one step.
