@@ -11,8 +11,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-import yaml
-from values import LISTS, Value
+from values import LISTS, Value, read
 
 NO_INPUTS = [":!model/results/suites.*", ":!docs/images"]
 
@@ -77,8 +76,11 @@ def digest_of(hashes: dict[str, str], *patterns: str) -> str:
 digest_at_start = functools.cache(functools.partial(digest_of, files()))
 
 
-def flat(nested: list[Any]) -> list[str]:
-    return [text for part in nested for text in (flat(part) if isinstance(part, list) else [part])]
+def expanded(value: Value, texts: str | list[Any]) -> list[str]:
+    """Flattens the lists that YAML's anchors nest, and replaces `{}`."""
+    if isinstance(texts, str):
+        return [texts.replace("{}", value.argument or value.name)]
+    return [text for part in texts for text in expanded(value, part)]
 
 
 def values_of(each: int | str | list[object] | None) -> list[Value]:
@@ -91,20 +93,17 @@ def values_of(each: int | str | list[object] | None) -> list[Value]:
 
 def items_of(name: str, entry: dict[str, Any]) -> Iterator[Check]:
     shared = {key: value for key, value in entry.items() if key not in ("each", "run", "needs", "inputs")}
-    patterns = entry.get("inputs", "*")
     for value in values_of(entry.get("each")):
-        run, needs, inputs = (
-            [text.replace("{}", value.argument or value.name) for text in flat(texts)]
-            for texts in ([entry["run"]], [entry.get("needs", []), value.needs], [patterns, value.inputs])
-        )
+        (run,) = expanded(value, entry["run"])
+        needs = expanded(value, [entry.get("needs", []), value.needs])
+        inputs = expanded(value, [entry.get("inputs", "*"), value.inputs])
         own = f"{name}/{value.name.replace(' ', '-')}".rstrip("/")
-        yield Check(own, run=run[0], needs=needs, inputs=inputs, data=value.data, **shared)
+        yield Check(own, run=run, needs=needs, inputs=inputs, data=value.data, **shared)
 
 
 def read_items() -> list[Check]:
-    suites = yaml.safe_load(Path(".ci/suites.yaml").read_text(encoding="utf-8"))
-    # That section only defines anchors.
-    suites.pop("inputs", None)
+    # The section `inputs` only defines anchors.
+    suites = {suite: entries for suite, entries in read(".ci/suites.yaml").items() if suite != "inputs"}
     entries = {f"{suite}/{name}": entry for suite, entries in suites.items() for name, entry in entries.items()}
     return [item for name, entry in entries.items() for item in items_of(name, entry)]
 
@@ -113,5 +112,5 @@ def read_stages() -> list[dict[str, list[Check]]]:
     """Returns the gates of each lane of each stage."""
     return [
         {lane: [Check(name, **keys) for name, keys in gates.items()] for lane, gates in stage.items()}
-        for stage in yaml.safe_load(Path(".ci/gates.yaml").read_text(encoding="utf-8"))
+        for stage in read(".ci/gates.yaml")
     ]

@@ -40,18 +40,17 @@ class Run:
 
     def check(self, check: Check, nice: int = 0) -> None:
         print(f"-- {check.name} starts at {self.seconds()} s\n", end="", flush=True)
-        digest = check.digest
         seed = seed_of(check) if "$SEED" in check.run else ""
         outcome = self.shell.run(check, seed, nice)
-        result, note = outcome.result, seed and f"seed {seed}"
-        if result == "skipped":
-            note = outcome.output().splitlines()[-1]
+        result = outcome.result
+        note = outcome.output().splitlines()[-1] if result == "skipped" else seed and f"seed {seed}"
         overrides = [f"{name} is set" for name, value in os.environ.items() if value and name.startswith(OVERRIDES)]
         if check.is_item and (overrides or check.was_edited()):
             print(f"-- {check.name} is not recorded, because {', '.join(overrides) or 'its inputs changed meanwhile'}")
-        elif check.is_item:
+        # A machine without a tool must not erase what another has seen.
+        elif check.is_item and result != "skipped":
             now = time.strftime("%Y-%m-%dT%H:%M", time.gmtime())
-            record.write(check.name, record.Line(digest, result, outcome.seconds, now, note), self.items)
+            record.write(check.name, record.Line(check.digest, result, outcome.seconds, now, note), self.items)
         if result == "skipped" and self.is_strict and not check.optional:
             result = "failed"
         title = f"{check.name} ({note})" if note else check.name
@@ -105,17 +104,10 @@ def listing(checks: list[Check]) -> str:
     for check in checks:
         entries.setdefault("/".join(check.name.split("/")[:2]), []).append(check)
     for name, own in entries.items():
-        ran = [line.seconds for item in own if (line := lines.get(item.name)) and line.result != "skipped"]
+        ran = [lines[item.name].seconds for item in own if item.name in lines]
         measured = f"{len(ran)} of {len(own)} ran, {sum(ran)} s" if own[0].is_item else "every commit"
         rows.append(f"{name:27} {measured:23} {own[0].guards}")
     return "\n".join(rows)
-
-
-def check_tag(items: list[Check]) -> int:
-    lines = record.read()
-    blocking = [item for item in items if record.blocks_a_tag(item, lines.get(item.name))]
-    print(f"These items block a tag:\n{record.status(blocking, each=True)}" if blocking else "No item blocks a tag.")
-    return int(bool(blocking))
 
 
 def arguments() -> argparse.ArgumentParser:
@@ -145,7 +137,9 @@ def main() -> int:
         parser.error(f"unknown name {', '.join(unknown)}; see .ci/run --list")
     chosen = list({check.name: check for name in names for check in known if check.is_named(name)}.values()) or known
     if options.tag:
-        return check_tag(chosen)
+        due = record.blocking(chosen)
+        print(f"These items block a tag:\n{record.status(due, each=True)}" if due else "No item blocks a tag.")
+        return int(bool(due))
     if options.list or options.status:
         print(listing(chosen) if options.list else record.status(chosen, each=bool(names)))
         return 0
@@ -158,8 +152,7 @@ def main() -> int:
         run = Run(Shell(folder), items, is_strict=not is_due and bool(names or os.environ.get("CI")))
         try:
             if is_due:
-                due = record.by_urgency(chosen)
-                tasks = [partial(run.check_if_it_fits, item, options.minutes or 45) for item in due]
+                tasks = [partial(run.check_if_it_fits, one, options.minutes or 45) for one in record.by_urgency(chosen)]
                 run.side_by_side(tasks, options.jobs)
             elif names:
                 run.side_by_side([partial(run.check, check) for check in chosen], options.jobs)

@@ -10,13 +10,12 @@ from typing import NamedTuple
 from items import Check
 
 FILE = Path("model/results/suites.txt")
-HEAD = "# .ci/run writes each line: item, digest of its inputs, result, seconds, time (UTC), and a seed or reason.\n"
+HEAD = "# .ci/run writes each line: item, digest of its inputs, result, seconds, time (UTC), and any seed.\n"
 STATES = ("current", "changed", "failed", "never run")
 
 
 class Line(NamedTuple):
     digest: str
-    # `passed`, `failed`, or `skipped` if the machine lacks a tool.
     result: str
     seconds: int
     time: str
@@ -29,7 +28,7 @@ def read() -> dict[str, Line]:
         match text.split():
             case [] | ["#", *_]:
                 pass
-            case [name, digest, "passed" | "failed" | "skipped" as result, seconds, time, *note] if seconds.isdigit():
+            case [name, digest, "passed" | "failed" as result, seconds, time, *note] if seconds.isdigit():
                 lines[name] = Line(digest, result, int(seconds), time, " ".join(note))
             case _:
                 sys.exit(f"{FILE}:{number}: this is not an item's result: {text}")
@@ -41,10 +40,7 @@ def write(name: str, line: Line, items: list[Check]) -> None:
     folder = os.open(FILE.parent, os.O_RDONLY)
     try:
         fcntl.flock(folder, fcntl.LOCK_EX)
-        lines = read()
-        # A machine without a tool must not erase what another has seen.
-        if line.result != "skipped" or lines.get(name, line).result == "skipped":
-            lines[name] = line
+        lines = read() | {name: line}
         rows = [" ".join(map(str, [item.name, *lines[item.name]])).rstrip() for item in items if item.name in lines]
         draft = FILE.with_suffix(".tmp")
         draft.write_text(HEAD + "".join(f"{row}\n" for row in rows), encoding="utf-8")
@@ -56,7 +52,7 @@ def write(name: str, line: Line, items: list[Check]) -> None:
 def state(item: Check, line: Line | None) -> str:
     """A failure stands until the item passes, whatever changes."""
     digest = item.digest
-    if line is None or line.result == "skipped":
+    if line is None:
         return "never run"
     if line.result == "failed":
         return "failed"
@@ -65,17 +61,16 @@ def state(item: Check, line: Line | None) -> str:
 
 def by_urgency(items: list[Check]) -> list[Check]:
     """The items that block a tag, then the others that are due, then the rest. Within each, the oldest come first."""
+    lines, first = read(), blocking(items)
+    oldest = sorted(items, key=lambda item: lines[item.name].time if item.name in lines else "")
+    return sorted(oldest, key=lambda item: (item not in first, state(item, lines.get(item.name)) == "current"))
+
+
+def blocking(items: list[Check]) -> list[Check]:
+    """The items that block a tag: those that failed, and those that are due outside the rotations."""
     lines = read()
-
-    def urgency(item: Check) -> tuple[bool, bool, str]:
-        line = lines.get(item.name)
-        return not blocks_a_tag(item, line), state(item, line) == "current", line.time if line else ""
-
-    return sorted(items, key=urgency)
-
-
-def blocks_a_tag(item: Check, line: Line | None) -> bool:
-    return state(item, line) == "failed" or (state(item, line) != "current" and not item.rotates)
+    states = ((item, state(item, lines.get(item.name))) for item in items)
+    return [item for item, own in states if own == "failed" or (own != "current" and not item.rotates)]
 
 
 def status(items: list[Check], each: bool) -> str:

@@ -12,6 +12,8 @@ import yaml
 
 SCENARIOS = Path("conformance/drivers/kafka-broker/scenarios")
 FIXES = Path("conformance/drivers/kafka/fixes")
+HISTORY = Path("fixtures/history.yaml")
+CORRECTED = Path(".ci/released/corrected.txt")
 # The keys of a finding that its demo checks.
 CLAIMS = ("demo", "features", "since", "fixed_in", "ruled_out_by", "despite", "symptoms", "workaround")
 
@@ -29,18 +31,15 @@ class Value:
     data: object = None
 
 
-def read_json(path: str | Path) -> Any:
-    return json.loads(Path(path).read_text(encoding="utf-8"))
+@functools.cache
+def read(path: str | Path) -> Any:
+    text = Path(path).read_text(encoding="utf-8")
+    return json.loads(text) if Path(path).suffix == ".json" else yaml.safe_load(text)
 
 
 @functools.cache
 def findings() -> dict[str, dict[str, Any]]:
-    return {path.stem: read_json(path) for path in sorted(Path("model/core/findings").glob("*.json"))}
-
-
-@functools.cache
-def history() -> Any:
-    return yaml.safe_load(Path("fixtures/history.yaml").read_text(encoding="utf-8"))
+    return {path.stem: read(path) for path in sorted(Path("model/core/findings").glob("*.json"))}
 
 
 def scenario_of(demo: str) -> Path:
@@ -62,15 +61,14 @@ def sources_of(demo: str) -> list[str]:
 
 def demos(latest: bool) -> Iterator[Value]:
     """One value per demo and release. A test of the checker requires a recorded result for each."""
-    results = read_json("model/results/demos.json")
     runs: dict[tuple[str, str], dict[str, object]] = {}
-    for name, by_release in results.items():
+    for name, by_release in read("model/results/demos.json").items():
         # A bug that Kafka has fixed has no data file, and is recorded under the name of its demo.
         keys = findings().get(name, {"demo": name})
         for release, result in by_release.items():
             runs.setdefault((keys["demo"], release), {})[name] = [result, *map(keys.get, CLAIMS)]
     for (demo, release), data in runs.items():
-        if (release == history()["surveyed"][-1]) == latest:
+        if (release == read(HISTORY)["surveyed"][-1]) == latest:
             argument = f"{' '.join(data)} --release {release}"
             yield Value(f"{demo}/{release}", argument, sources_of(demo), [f"kafka {release}"], data)
 
@@ -112,20 +110,15 @@ def property_tests() -> Iterator[Value]:
             yield Value(main.parent.name, f"--test {main.parent.name}")
 
 
-def older_releases() -> Iterator[Value]:
-    text = Path(".ci/released/corrected.txt").read_text(encoding="utf-8")
-    return map(Value, re.findall(r"^\[(\w+)\]$", text, re.MULTILINE)[:-1])
-
-
 LISTS: dict[str, Callable[[], Iterator[Value]]] = {
     "models": lambda: (Value(file.stem) for file in sorted(Path("model/causes").glob("*.yaml"))),
-    "replayed_releases": lambda: (Value(one) for one in history()["replayed"] if one in history()["surveyed"]),
-    "older_releases": older_releases,
+    "replayed_releases": lambda: (Value(one) for one in read(HISTORY)["replayed"] if one in read(HISTORY)["surveyed"]),
+    "older_releases": lambda: map(Value, re.findall(r"(?m)^\[(\w+)\]$", CORRECTED.read_text(encoding="utf-8"))[:-1]),
     "latest_demos": lambda: demos(latest=True),
     "older_demos": lambda: demos(latest=False),
     "other_scenarios": other_scenarios,
     "findings_on_classes": findings_on_classes,
     "patches": patches,
-    "group_members": lambda: map(Value, read_json("model/results/rebalances.json")),
+    "group_members": lambda: map(Value, read("model/results/rebalances.json")),
     "property_tests": property_tests,
 }
