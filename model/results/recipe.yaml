@@ -131,6 +131,6 @@ tiering:
     effort: 1
     wrong: []
   rules:
-    changes: 17
+    changes: 18
     effort: 1
     wrong: [forgets_deleted_uploads=false, truncates_uploaded_offset=false]
