@@ -14,7 +14,7 @@
   configuration: tiering/kafka-4.4+failed-copy-counted/size-of-failures
   property: T2
   path: 0/0/0/0/0/0/0/1/1
-- about: KAFKA-15479
+- about: PR-13561
   configuration: tiering/kafka-4.4+segment-counted-per-epoch/size-of-epochs
   property: T2
   path: 0/0/1/4/4/0/0/0/0/0/0/2

@@ -17,7 +17,7 @@ pub enum TierBug {
     RestartDropsRemoteRange,
     /// KAFKA-15352.
     DeletesBeforeStartMoves,
-    /// KAFKA-15479.
+    /// The mistake that PR 13561 guards against.
     SegmentCountedPerEpoch,
     /// KAFKA-15695.
     LocalStartLeftBehind,

@@ -92,7 +92,7 @@ pub(crate) enum Mutant {
     LastSegmentSetsStart,
     /// A segment that begins below the leader's epoch cache does not expire (KAFKA-16511).
     OverlapNeverExpires,
-    /// Retention by size counts a segment once for each of its epochs (KAFKA-15479).
+    /// Retention by size counts a segment once for each of its epochs, which PR 13561 guards against.
     SegmentCountedPerEpoch,
     /// Retention by size counts a failed copy (KAFKA-17062).
     FailedCopyCounted,
