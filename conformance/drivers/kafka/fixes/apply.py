@@ -253,7 +253,12 @@ def compile_language(language: str, texts: dict[str, str], changed: list[str]) -
                 Path(folder, name).write_text(text, encoding="utf-8")
             options = ["-encoding", "UTF-8", "-d", str(classes), *(str(Path(folder, name)) for name in texts)]
             run([*compiler(language, changed), *options], f"compile {', '.join(texts)}")
-            classes.rename(output)
+            try:
+                classes.rename(output)
+            except OSError:
+                # Another process may have compiled the same files meanwhile. Its folder appears whole, as ours would.
+                if not output.is_dir():
+                    raise
     return output
 
 
