@@ -64,9 +64,9 @@ const FEATURES: [Feature; 14] = [
     Feature::TransactionVerification,
 ];
 const NEEDS_DRIVER: &str = "the trace needs a driver";
-/// The fencing variant that follows a target assignment even for an unsubscribed topic (KAFKA-19431). The planner
+/// The `release` rule that follows a target assignment even for an unsubscribed topic (KAFKA-19431). The planner
 /// cannot make a broker compute such a target.
-const KEEPS_UNSUBSCRIBED: &str = "kafka-4.0";
+const KEEPS_UNSUBSCRIBED: &str = "4.0";
 /// The node to which a consumer trace's commits are moved, so that the replayer sends them.
 const COORDINATOR: &str = "coordinator";
 
@@ -133,7 +133,9 @@ impl Cluster {
             _ => self.replay(document),
         };
         if let Verdict::Failed(failure) = &judged.replay.verdict
-            && release.and_then(|release| release.variant(Protocol::Fencing)) == Some(KEEPS_UNSUBSCRIBED)
+            && release
+                .and_then(|release| release.design(Protocol::Fencing))
+                .is_some_and(|it| it.rules["release"] == KEEPS_UNSUBSCRIBED)
             && let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = document
             && Plan::new(behaviour).keeps_unsubscribed_at.is_some_and(|at| at <= failure.at)
         {

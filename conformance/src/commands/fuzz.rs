@@ -8,14 +8,14 @@ use clap::Args;
 use clap::builder::PossibleValue;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_new_file};
-use fencepost_fixtures::variants::{self, Rules, TruncationRule};
+use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_reference::{coordinator, replica, storage};
 use indicatif::ProgressBar;
 
 use super::output::{cannot_write, conclude, enter_error, print, print_or_enter};
 use super::target::{TargetArgs, launcher};
 use crate::fuzz::{Campaign, Difference, Fuzzer, Subject};
-use crate::replay::compatibility::Release;
+use crate::replay::design::{Choice, Played, unknown_variant};
 use crate::replay::replayer::Verdict;
 use crate::report::{printable_lines, printable_path, terminal};
 use crate::targets::Feature;
@@ -34,7 +34,7 @@ use crate::targets::Feature;
 pub(super) struct FuzzArgs {
     #[command(flatten)]
     target: TargetArgs,
-    /// The variant or Kafka release that the target must match
+    /// The variant, `fixed` or the Kafka release that the target must match
     #[arg(long, value_name = "VARIANT", default_value = "kafka-4.4")]
     variant: String,
     /// Test only this protocol [default: those that the target and the variant have]
@@ -59,11 +59,16 @@ fn protocol_value(subject: Subject) -> PossibleValue {
     PossibleValue::new(subject.name()).aliases((subject == Subject::Controller).then_some("controller"))
 }
 
-/// The name of the variant that `name` selects, if the subject's operations can run under it.
-fn variant_of(subject: Subject, name: &str) -> Option<&'static str> {
-    let variant = variants::resolve(subject.protocol(), name)?;
-    let is_too_old = matches!(variant.rules, Rules::Replication(rules) if rules.truncation != TruncationRule::OnFetch);
-    (subject != Subject::Tiering || !is_too_old).then_some(variant.name)
+/// The design that `name` selects, or the reason why the subject's operations cannot run under it.
+fn design_of(subject: Subject, name: &str) -> Result<Played, String> {
+    let played = Choice::new(Some(name), &[]).design(subject.protocol())?;
+    let lacks = |feature| played.design.release.is_some_and(|release| !release.has(feature));
+    match subject {
+        Subject::Tiering if played.design.rules["truncation"] != "on-fetch" || lacks("KIP-405") => {
+            Err(format!("`{name}` has no tiered storage"))
+        }
+        _ => Ok(played),
+    }
 }
 
 /// The features that the subject's operations need, and their names.
@@ -96,20 +101,17 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
     protocols.retain(|protocol| {
         arguments.protocol.as_ref().is_none_or(|name| protocol_value(*protocol).matches(name, false))
     });
-    let variant_of = |subject| variant_of(subject, &arguments.variant);
     let unknown = |kind, name: &str, known: BTreeSet<&str>| {
         format!("unknown {kind} `{name}`; choose from {}", Vec::from_iter(known).join(", "))
     };
     let mut notes = Vec::new();
-    let known = protocols.iter().flat_map(|subject| {
-        variants::of(subject.protocol()).filter_map(|variant| self::variant_of(*subject, variant.name))
+    let (name, traced) = (&arguments.variant, protocols.iter().map(|subject| subject.protocol()).collect::<Vec<_>>());
+    protocols.retain(|subject| {
+        design_of(*subject, name).inspect_err(|why| notes.push(format!("{subject}: not tested, because {why}"))).is_ok()
     });
-    let known = known.collect();
-    for protocol in protocols.extract_if(.., |protocol| variant_of(*protocol).is_none()) {
-        notes.push(format!("{protocol}: not tested, because it has no variant `{}`", arguments.variant));
-    }
     if protocols.is_empty() {
-        return Err(unknown("variant", &arguments.variant, known));
+        let is_known = KafkaRelease::named(name).is_some() || name.contains(':');
+        return Err(if is_known { notes.join("\n") } else { unknown_variant(name, &traced) });
     }
     if let Some(mutant) = &arguments.mutant {
         let known = protocols.iter().copied().flat_map(mutants).collect();
@@ -150,23 +152,20 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
         target,
         hello,
         subject: wanted,
-        variant: "",
+        name,
         design: String::new(),
         mutant,
         cancelled: &cancelled,
     };
     for protocol in protocols.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
         fuzzer.subject = protocol;
-        fuzzer.variant = variant_of(protocol).expect("other protocols were removed");
-        let release = arguments.variant.parse::<Release>().ok().filter(|_| arguments.variant != fuzzer.variant);
-        let design = release.and_then(|release| release.with_fixed_findings(protocol.protocol()));
-        fuzzer.design = design.unwrap_or_else(|| fuzzer.variant.to_owned());
+        fuzzer.design = design_of(protocol, name)?.name;
         let bar = ProgressBar::new(arguments.count);
         let seeds = (0..arguments.count).map(|index| arguments.seed.wrapping_add(index));
         let campaign = fuzzer.run(&mut bar.wrap_iter(seeds));
         bar.finish_and_clear();
         let campaign = campaign.map_err(|fault| fault.with_standard_error())?;
-        report(arguments, protocol, &fuzzer.design, campaign, ledger);
+        report(arguments, protocol, name, campaign, ledger);
     }
     let _ = fuzzer.target.bye();
     Ok(())

@@ -6,11 +6,12 @@ use clap::Args;
 use fencepost_fixtures::open::{Fixture, corpus};
 use fencepost_fixtures::program::printable;
 use fencepost_fixtures::trace::Header;
-use fencepost_fixtures::{Protocol, variants, yaml};
+use fencepost_fixtures::{Protocol, yaml};
 use serde::Deserialize;
 
 use super::output::{fail, finish};
 use crate::exit::Exit;
+use crate::replay::design::design_named;
 use crate::replay::pattern;
 use crate::replay::selection::{names_built_in_traces, select_open};
 
@@ -97,7 +98,7 @@ pub(super) fn run(arguments: &ListArgs) -> Exit {
         rows.retain(|row| pattern::matches(&filter, &row.id) || pattern::matches(&filter, &row.title));
     }
     if let Some(name) = &arguments.holds_for {
-        let wanted = Protocol::ALL.map(|protocol| Some((protocol, variants::resolve(protocol, name)?.name)));
+        let wanted = Protocol::ALL.map(|protocol| Some((protocol, design_named(protocol, name)?.variant)));
         rows.retain(|row| row.holds_for.iter().any(|held| wanted.contains(&Some((row.protocol, held)))));
     }
     let width = rows.iter().map(|row| row.id.len()).max().unwrap_or_default();

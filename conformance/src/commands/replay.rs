@@ -10,7 +10,7 @@ use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::program::interruption_flag;
 use fencepost_fixtures::program::ledger::Conclusion;
-use fencepost_fixtures::{Protocol, TraceId, variants};
+use fencepost_fixtures::{Protocol, TraceId};
 
 use super::bootstrap::BootstrapArgs;
 use super::input::Input;
@@ -22,7 +22,7 @@ use crate::replay::annotation::{Annotated, Annotations};
 use crate::replay::attribution::View;
 use crate::replay::bugs::{bugs_of, only_cited, require_traces};
 use crate::replay::compatibility::Release;
-use crate::replay::design::{Choice, design_named};
+use crate::replay::design::Choice;
 use crate::replay::document::replay_annotated;
 use crate::replay::replayer::{Replay, Verdict};
 use crate::replay::runner::{self, Options, Run};
@@ -134,6 +134,8 @@ impl ReplayArgs {
                 input
                     .errors
                     .extend(fixes.why_untested(&own, &choice).map(|why| format!("{argument} was not tested: {why}")));
+            }
+            if matches!(standard, Standard::Fixed(_) | Standard::Patched(_)) {
                 notes.push(choice.comparison(argument));
             }
             // Without a choice, the reference runs each trace's own design.
@@ -264,22 +266,10 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
 
 fn check_arguments(arguments: &ReplayArgs) -> Result<(), String> {
     let choice = arguments.choice();
-    if let Some(variant) = choice.variant
-        && Protocol::ALL.into_iter().all(|protocol| design_named(protocol, variant).is_none())
-    {
-        let known: BTreeSet<&str> = variants::all().map(|variant| variant.name).collect();
-        let known = Vec::from_iter(known).join(", ");
-        return Err(format!("unknown variant `{variant}`; choose from fixed, a release such as 3.9.1, {known}"));
-    }
     if !choice.rules.is_empty() && !arguments.is_reference() {
         return Err("only the reference can change single rules; remove them, or the target".to_owned());
     }
-    let named = Protocol::ALL
-        .into_iter()
-        .filter(|protocol| choice.variant.is_none_or(|name| design_named(*protocol, name).is_some()));
-    if let Some(reasons) = named.map(|protocol| choice.notes(protocol, true).err()).collect::<Option<BTreeSet<_>>>() {
-        return Err(Vec::from_iter(reasons).join("; "));
-    }
+    choice.check()?;
     arguments.traces.iter().try_for_each(|argument| require_traces(argument))
 }
 
@@ -355,7 +345,7 @@ fn judge_driver(
     if let Standard::Fixed(fixes) = standard {
         return fixes.judge(document, &choice, settings).unwrap_or_else(|why| Replay::inconclusive(why).into());
     }
-    let chosen = match (!choice.is_empty()).then(|| choice.played(document.header())).transpose() {
+    let chosen = match (!choice.is_empty()).then(|| choice.played(document)).transpose() {
         Ok(chosen) => chosen,
         Err(why) => return Replay::inconclusive(why).into(),
     };
@@ -364,6 +354,9 @@ fn judge_driver(
         |document: &Document, settings: Settings<'_>| replay_annotated(document, hello, implementation, settings);
     if let Some(release) = standard.release() {
         return release.judge(document, hello, settings, &mut play);
+    }
+    if let (Standard::Patched(fixes), Some(chosen)) = (standard, &chosen) {
+        return fixes.applied_to(document.header().protocol, chosen).judge(document, hello, settings, &mut play);
     }
     let mut played = play(document, settings);
     played.annotation.kafka_fails_too =

@@ -17,6 +17,7 @@ use indicatif::ProgressBar;
 use super::reporting::{Outcome, ReportArgs, run_and_report};
 use super::target::seconds;
 use crate::replay::compatibility::Release;
+use crate::replay::design::Choice;
 use crate::replay::selection::select_open;
 use crate::report::{Assessment, Subjects};
 use crate::scenarios;
@@ -125,8 +126,8 @@ fn play_scenarios(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
 
 fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     let release = arguments.compatible_with;
-    let variant = if arguments.strict { Some(FIXED_VARIANT) } else { release.variant(Protocol::Consumer) };
-    let variant = variant.ok_or_else(|| vec![format!("fencepost has no consumer variant for {release}")])?;
+    let name = if arguments.strict { FIXED_VARIANT.to_owned() } else { release.to_string() };
+    Choice::new(Some(&name), &[]).design(Protocol::Consumer).map_err(|why| vec![why])?;
     let names = match (arguments.traces.as_slice(), arguments.command.as_slice()) {
         ([], []) => vec![PLAIN_TRUNCATION.to_owned()],
         ([], _) => DEFAULT_TRACES.map(str::to_owned).into(),
@@ -143,7 +144,7 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     let documents = fixtures.iter().map(|fixture| &fixture.document);
     let traces: Vec<&Document> = documents.filter(|trace| seen.insert(&trace.header().id)).collect();
     let cancelled = interruption_flag();
-    let options = arguments.options(variant, &cancelled);
+    let options = arguments.options(&name, &cancelled);
     let bar = if options.command.is_empty() { ProgressBar::hidden() } else { ProgressBar::new(traces.len() as u64) };
     bar.tick();
     let served = serve::run(&traces, &options, &|| bar.inc(1));

@@ -25,7 +25,8 @@ use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 use self::dice::{Limits, Roll};
 use self::workload::{Recording, record};
-use crate::protocols::adapter::REFERENCE_NAME;
+use crate::protocols::adapter::base_name;
+use crate::replay::design::FUZZED_WITH;
 use crate::replay::document::replay_annotated;
 use crate::replay::replayer::{Replay, Verdict};
 use crate::targets::implementation::{Implementation, Launcher};
@@ -75,8 +76,9 @@ pub(crate) struct Fuzzer<'a> {
     pub(crate) target: Box<dyn Implementation>,
     pub(crate) hello: Hello,
     pub(crate) subject: Subject,
-    pub(crate) variant: &'a str,
-    /// The variant with the findings that the chosen release fixes. The reference plays this one.
+    /// The value of `--variant`.
+    pub(crate) name: &'a str,
+    /// That design's closest variant, with its changed rules and its bugs.
     pub(crate) design: String,
     /// The mutant to plant in the target.
     pub(crate) mutant: Option<&'a str>,
@@ -131,14 +133,15 @@ impl Fuzzer<'_> {
     fn header(&self, seed: u64) -> Header {
         let (subject, protocol) = (self.subject, self.subject.protocol());
         let folder = if subject == Subject::Tiering { "replication/tiering" } else { protocol.name() };
+        let variant = base_name(&self.design);
         Header {
             id: format!("{folder}/fuzz/seed-{seed}").parse().expect("a valid id"),
             title: "Random operations, with the responses of the reference".to_owned(),
             protocol,
-            variant: self.variant.to_owned(),
+            variant: variant.to_owned(),
             mutant: None,
-            holds_for: vec![self.variant.to_owned()],
-            origin: Origin::Written { source: format!("fencepost-conformance fuzz --seed {seed} --count 1") },
+            holds_for: Vec::from_iter((variant == self.design).then(|| variant.to_owned())),
+            origin: Origin::Written { source: format!("{FUZZED_WITH}{} --seed {seed} --count 1", self.name) },
             twin: None,
             rests_on: vec![if subject == Subject::Tiering {
                 "KIP-405".to_owned()
@@ -172,8 +175,7 @@ impl Fuzzer<'_> {
             Subject::Compaction => record::<compaction::Log>(&recording, &mut limits).map(Document::Compaction),
         };
         let trace = trace.map_err(|fault| Fault::broken(format!("the reference cannot run {}: {fault}", header.id)))?;
-        let variant = if self.hello.name == REFERENCE_NAME { &self.design } else { self.variant };
-        let settings = Settings { variant: Some(variant), slip: self.mutant, only: None };
+        let settings = Settings { variant: Some(&self.design), slip: self.mutant, only: None };
         let mut hello = self.hello.clone();
         // The controller's steps need no brokers, and a target would start them to show their state.
         hello.kinds.retain(|kind| self.subject != Subject::Controller || *kind != Kind::State);

@@ -1,20 +1,20 @@
 //! The part of the adapter to the reference that all protocols share.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt::Display;
+use std::sync::{LazyLock, Mutex, PoisonError};
 
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::Terms;
+use fencepost_fixtures::variants::design::PRESENT;
+use fencepost_fixtures::variants::history::{Bug, history};
 use fencepost_fixtures::{Protocol, variants};
-use serde::Serialize;
+use fencepost_reference::bugs::{Bugs, Mutant};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use strum::VariantArray as _;
 
 use crate::targets::{Decision, Fault, Feature, Hello, Input, Kind, Prepared, Question, Reply, Settings};
-
-/// The reference's name in `hello`.
-pub(crate) const REFERENCE_NAME: &str = "fencepost reference";
 
 /// Mutants of the models that the reference has no switch for. Their traces run on the plain variant.
 pub(crate) const MODEL_ONLY_MUTANTS: [&str; 6] = [
@@ -74,25 +74,52 @@ pub(crate) fn base_name(variant: &str) -> &str {
     variant.split(RULE_PREFIX).next().unwrap_or(variant)
 }
 
-/// Returns the rules of a variant with its changed rules. `rules_of` returns those of an unchanged variant.
-pub(super) fn changed_rules<R: Serialize + DeserializeOwned>(
-    protocol: Protocol,
-    variant: &str,
-    rules_of: impl FnOnce(&'static variants::Variant) -> Option<R>,
-) -> Result<R, Unavailable> {
-    let base = base_name(variant);
-    let rules =
-        variants::find(protocol, base).and_then(rules_of).ok_or_else(|| Unavailable::variant(protocol, base))?;
-    if base == variant {
-        return Ok(rules);
+/// The bug of Kafka's history that a change such as `kip_903=present` plants.
+fn planted(change: &str) -> Option<&'static Bug> {
+    static BY_CHANGE: LazyLock<HashMap<String, &Bug>> =
+        LazyLock::new(|| history().bugs.iter().map(|bug| (format!("{}={PRESENT}", bug.key()), bug)).collect());
+    BY_CHANGE.get(change).copied()
+}
+
+/// The rules of a protocol's designs by their names. Every reset needs them, and converting them is slow.
+pub(super) struct Designs<R>(Protocol, Mutex<BTreeMap<String, R>>);
+
+impl<R: Copy + DeserializeOwned> Designs<R> {
+    pub(super) const fn new(protocol: Protocol) -> Self {
+        Self(protocol, Mutex::new(BTreeMap::new()))
     }
-    let mut rules = json!(rules);
-    for change in variant.split(RULE_PREFIX).skip(1) {
-        let (key, value) = change.split_once('=').unwrap_or((change, ""));
-        let rule = rules.get_mut(key).ok_or_else(|| Unavailable::Variant(format!("{protocol} has no rule `{key}`")))?;
-        *rule = value.parse::<bool>().map_or_else(|_| json!(value), Value::Bool);
+
+    /// Returns the rules of a variant with its changed rules.
+    pub(super) fn rules(&self, design: &str) -> Result<R, Unavailable> {
+        let (protocol, base) = (self.0, base_name(design));
+        let mut known = self.1.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(rules) = known.get(design) {
+            return Ok(*rules);
+        }
+        let variant = variants::reference::variants(protocol).iter().find(|variant| variant.name == base);
+        let mut rules = variant.ok_or_else(|| Unavailable::variant(protocol, base))?.rules.clone();
+        for change in design.split(RULE_PREFIX).skip(1).filter(|change| planted(change).is_none()) {
+            let (key, value) = change.split_once('=').unwrap_or((change, ""));
+            let rule =
+                rules.get_mut(key).ok_or_else(|| Unavailable::Variant(format!("{protocol} has no rule `{key}`")))?;
+            *rule = value.parse::<bool>().map_or_else(|_| json!(value), Value::Bool);
+        }
+        let rules =
+            serde_json::from_value(rules).map_err(|error| Unavailable::Variant(format!("{design}: {error}")))?;
+        Ok(*known.entry(design.to_owned()).or_insert(rules))
     }
-    serde_json::from_value(rules).map_err(|error| Unavailable::Variant(format!("{variant}: {error}")))
+}
+
+/// The mutants of one enum among the design's bugs and `slip`.
+pub(crate) fn bugs<M: Mutant + strum::VariantArray + Into<&'static str>>(
+    design: Option<&str>,
+    slip: Option<&str>,
+) -> Bugs<M> {
+    let historic =
+        design.unwrap_or("").split(RULE_PREFIX).skip(1).filter_map(|change| planted(change)?.traced_mutant());
+    Bugs::of(
+        historic.chain(slip).filter_map(|name| M::VARIANTS.iter().copied().find(|mutant| (*mutant).into() == name)),
+    )
 }
 
 /// Looks up a mutant by name. An unknown name is an error, because the trace would otherwise test the wrong rules.
@@ -116,6 +143,6 @@ pub(super) fn hello(protocols: &[Protocol], first_epoch: i32) -> Hello {
         kinds: BTreeSet::from([Kind::Wire, Kind::State, Kind::Function]),
         features: Feature::VARIANTS.iter().copied().collect(),
         first_epoch,
-        ..Hello::named(REFERENCE_NAME)
+        ..Hello::named("fencepost reference")
     }
 }

@@ -89,6 +89,10 @@ macro_rules! reference_target {
             fn call(&mut self, question: &Question<'_, $protocol>) -> Result<Decision<$protocol>, Fault> {
                 Narrowed(&mut self.hosted).call(question)
             }
+
+            fn plays_designs(&self) -> bool {
+                true
+            }
         }
     };
 }

@@ -25,7 +25,7 @@ pub(crate) struct Annotation {
     /// The difference between the target's epochs and those in the file.
     pub(crate) epoch_shift: i32,
     /// The variant whose responses were expected, if they are not those in the file.
-    pub(crate) expected_from: Option<&'static str>,
+    pub(crate) expected_from: Option<Expected>,
     /// The verdict against the responses in the trace file, if the reported verdict is a different one.
     pub(crate) verdict_as_written: Option<Verdict>,
     /// The target matched the Kafka release, and the fixed variant responds differently.
@@ -64,6 +64,15 @@ impl From<Replay> for Annotated {
     fn from(replay: Replay) -> Self {
         Self { replay, annotation: Annotation::default() }
     }
+}
+
+/// A design whose responses a target must give.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Expected {
+    /// Its name for the reference, with all its rules and bugs.
+    pub(crate) design: String,
+    /// Its name in reports.
+    pub(crate) label: String,
 }
 
 impl Annotated {
@@ -137,8 +146,10 @@ impl Annotation {
         let shift = self.epoch_shift;
         let shifted =
             (shift != 0).then(|| format!("epochs are shifted by {shift:+} from the file's, to match the target's"));
-        let recorded =
-            self.expected_from.map(|name| format!("the expected responses are those of {name}, not the file's"));
+        let recorded = self
+            .expected_from
+            .as_ref()
+            .map(|Expected { label, .. }| format!("the expected responses are those of {label}, not the file's"));
         let is_mild = self.severity() == Severity::OtherError;
         let mild = is_mild.then(|| "the commit is rejected, as it must be; only the error code differs".to_owned());
         mild.into_iter().chain(shifted).chain(recorded).chain(self.explanation.clone())

@@ -45,7 +45,7 @@ impl View<'_> {
         if bugs.is_empty() || (!is_pass && result.failure().is_none()) {
             return;
         }
-        let recorded = result.annotation.expected_from.and_then(|variant| record(trace, variant));
+        let recorded = result.annotation.expected_from.as_ref().and_then(|it| record(trace, &it.design));
         let control = self.control(recorded.map_or(Cow::Borrowed(trace), Cow::Owned));
         let reproduces = result.annotation.verdict_as_written == Some(Verdict::Passed) && records_a_bug(trace);
         let decides = |fix: &&&Fix| match &control {
@@ -119,9 +119,11 @@ impl View<'_> {
     /// Finds a variant of the reference that gives the expected responses.
     fn control<'a>(&'a self, expected: Cow<'a, Document>) -> Option<Control<'a>> {
         let (header, protocol) = (expected.header(), expected.header().protocol);
-        let variants = [oracle(protocol), self.release.and_then(|it| it.variant(protocol)), Some(&header.variant)];
-        let (base, passed) = variants.into_iter().flatten().find_map(|name| {
-            let design = Played::new(protocol, family(protocol).design(name)?, None);
+        let named = |name| family(protocol).design(name);
+        let designs =
+            [oracle(protocol).and_then(named), self.release.and_then(|it| it.design(protocol)), named(&header.variant)];
+        let (base, passed) = designs.into_iter().flatten().find_map(|design| {
+            let design = Played::new(protocol, design, None);
             let passed = play(&expected, &design, self.hello, self.settings);
             // The target can fail before the step at which a missing feature ends the trace.
             matches!(passed.replay.verdict, Verdict::Passed | Verdict::Inconclusive(_))

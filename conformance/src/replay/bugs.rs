@@ -78,7 +78,7 @@ pub(crate) fn protocol_of(fix: &Fix) -> Protocol {
     Protocol::ALL
         .into_iter()
         .find(|protocol| family(*protocol).models.contains(&fix.model))
-        .unwrap_or(Protocol::Fencing)
+        .expect("every model with a bug exports the traces of a protocol")
 }
 
 /// True for the bug's counterexamples and their twins.

@@ -1,15 +1,14 @@
 //! The design that the reference plays for a trace: that of `--variant` or the trace's own, with the changes of `--rule`.
 //!
-//! The reference holds one mutant. Of a release's mutants, it therefore plays only the one that the trace is about.
-
-use std::sync::LazyLock;
+//! Every expected response comes from such a design. Any other target than the reference runs its closest variant.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::trace::{Header, Origin};
-use fencepost_fixtures::variants::added::{AllRules, ReferenceRules};
-use fencepost_fixtures::variants::design::{Changed, Design, Family, Fix, Variant};
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::trace::{Body, Header, Origin, Trace};
+use fencepost_fixtures::variants::design::{Changed, Design, Family, Fix, PRESENT};
+use fencepost_fixtures::variants::history::Bug;
+use fencepost_fixtures::variants::reference::{self, PRIVATE_VARIANTS};
 use fencepost_fixtures::variants::{self, KafkaRelease};
-use serde_json::json;
 
 use super::bugs::{fixes, mutant_of};
 use super::fingerprint::oracle;
@@ -27,34 +26,64 @@ const MODEL_ONLY_RULES: [&str; 7] = [
     "joining_needs_log_start",
 ];
 
-/// The reference's designs. Its replication also has the rules and the bugs of the private models.
+/// Starts the origin of a trace that `fuzz` has saved. The name of the design follows.
+pub(crate) const FUZZED_WITH: &str = "fencepost-conformance fuzz --variant ";
+
+/// The reference's designs. They also have the rules and the bugs of the private models.
 pub(crate) fn family(protocol: Protocol) -> Family<'static> {
-    static TABLES: LazyLock<[(Protocol, Vec<Variant>); 4]> = LazyLock::new(|| {
-        Protocol::ALL.map(|protocol| {
-            let mut table = Variant::of(protocol);
-            for variant in table.iter_mut().filter(|_| protocol == Protocol::Replication) {
-                let own = ReferenceRules::of(protocol, variant.name);
-                let private =
-                    AllRules { released: own.gaps, added: AllRules { released: own.controller, added: own.tiering } };
-                variant.rules = json!(AllRules { released: &variant.rules, added: private });
-            }
-            (protocol, table)
-        })
-    });
-    let models: &[&str] = match protocol {
-        Protocol::Replication => &["replication", "controller", "gaps", "tiering"],
-        Protocol::Fencing => &["fencing"],
-        Protocol::Compaction => &["compaction"],
-        Protocol::Consumer => &["consumer"],
-    };
-    let (_, variants) = TABLES.iter().find(|(own, _)| *own == protocol).expect("every protocol has a table");
-    Family { models, variants, fixed: oracle(protocol).expect("every protocol has a fixed variant"), fixes: fixes() }
+    Family {
+        models: reference::models(protocol),
+        variants: reference::variants(protocol),
+        fixed: oracle(protocol).expect("every protocol has a fixed variant"),
+        fixes: fixes(),
+    }
 }
 
-/// A variant's name never means a release, even in a protocol that lacks that variant.
+/// The variant of any model, `fixed` or a release. A variant's name never means a release, even in a protocol that lacks
+/// that variant.
 pub(crate) fn design_named(protocol: Protocol, name: &str) -> Option<Design> {
-    let is_variant = variants::all().any(|known| known.name == name);
-    family(protocol).design(&name.to_ascii_lowercase()).filter(|design| !is_variant || design.release.is_none())
+    let name = name.to_ascii_lowercase();
+    let private = PRIVATE_VARIANTS.iter().find(|(own, of, _)| (*own, *of) == (&name, protocol));
+    let name = private.map_or(name.as_str(), |(.., variant)| variant);
+    family(protocol).design(name).filter(|design| design.release.is_none() || !is_variant(name))
+}
+
+fn is_variant(name: &str) -> bool {
+    variants::all().any(|known| known.name == name)
+}
+
+/// Like [`design_named`]. A release before 4.0 has only classic groups, and those start from the oldest coordinator.
+fn design_with_classic_groups(protocol: Protocol, name: &str) -> Option<Design> {
+    design_named(protocol, name).or_else(|| {
+        let release = KafkaRelease::named(name).filter(|_| protocol == Protocol::Fencing && !is_variant(name))?;
+        let family = family(protocol);
+        Some(family.starting_from(family.variants.iter().find(|variant| !variant.kafka.is_empty())?, Some(release)))
+    })
+}
+
+/// The design of this name, if it can run the trace.
+pub(super) fn design_for(trace: &Document, name: &str) -> Option<Design> {
+    match trace {
+        Document::Fencing(Trace { body: Body::Behaviour(it), .. }) if !it.configure.group_type.is_consumer() => {
+            design_with_classic_groups(Protocol::Fencing, name)
+        }
+        _ => design_named(trace.header().protocol, name),
+    }
+}
+
+/// The error for a name that none of the protocols has.
+pub(crate) fn unknown_variant(name: &str, protocols: &[Protocol]) -> String {
+    let private = PRIVATE_VARIANTS.iter().filter(|(_, of, _)| protocols.contains(of)).map(|(own, ..)| *own);
+    let mut known: Vec<_> = protocols.iter().copied().flat_map(variants::of).map(|it| it.name).chain(private).collect();
+    known.sort_unstable();
+    known.dedup();
+    format!("unknown variant `{name}`; choose from fixed, a release such as 4.3.1, {}", known.join(", "))
+}
+
+/// Removes a release's [overstated](Bug::overstated) bugs, except for that of `mutant`. A real release responds so.
+pub(crate) fn as_observed(mut design: Design, mutant: Option<&str>) -> Design {
+    design.planted.retain(|bug| !bug.overstated || bug.traced_mutant() == mutant);
+    design
 }
 
 /// The changes in a name such as `kafka-4.4:rule.commit_check=strict`.
@@ -74,62 +103,81 @@ fn changed(protocol: Protocol, start: &Design, rules: &[(String, String)]) -> Re
     }
 }
 
-/// The design with which the model made the trace, if that is more than the variant and the mutant in its header.
-pub(super) fn recorded_design(header: &Header) -> Result<Option<Design>, String> {
-    let configuration = match &header.origin {
-        Origin::Counterexample { configuration, .. }
-        | Origin::Coverage { configuration, .. }
-        | Origin::Simulation { configuration, .. } => configuration,
-        // A twin has exactly the rules of the fixed variant.
-        Origin::Twin { .. } | Origin::Regression { .. } | Origin::Written { .. } => return Ok(None),
-    };
-    let (mut parts, rules) = (configuration.split('/'), rules_in(configuration));
-    let (model, release) = (
-        parts.next().unwrap_or(""),
-        parts.next().filter(|name| name.starts_with(|first: char| first.is_ascii_digit())),
-    );
-    // The model of classic groups has only rules of the client, and a trace's requests already follow them.
-    if model == "classic" || release.is_none() && rules.is_empty() {
-        return Ok(None);
+/// The parts of the configuration from which a model has exported a trace.
+struct Recorded<'a> {
+    model: &'a str,
+    release: Option<KafkaRelease>,
+    /// A mutant in the name replaces the release's own.
+    names_mutant: bool,
+    rules: Vec<(String, String)>,
+}
+
+impl<'a> Recorded<'a> {
+    fn of(header: &'a Header) -> Option<Self> {
+        let configuration = match &header.origin {
+            Origin::Counterexample { configuration, .. }
+            | Origin::Coverage { configuration, .. }
+            | Origin::Simulation { configuration, .. } => configuration,
+            // A twin has exactly the rules of the fixed variant.
+            Origin::Twin { .. } | Origin::Regression { .. } | Origin::Written { .. } => return None,
+        };
+        let mut parts = configuration.split('/');
+        let (model, design) = (parts.next()?, parts.next()?);
+        let name = design.split('+').next().filter(|name| name.starts_with(|first: char| first.is_ascii_digit()));
+        let (release, names_mutant) = (name.and_then(KafkaRelease::named), design.contains('+'));
+        Some(Self { model, release, names_mutant, rules: rules_in(configuration) })
     }
-    let name = release.filter(|_| model == header.protocol.name()).unwrap_or(&header.variant);
-    let Some(mut start) = design_named(header.protocol, name) else { return Ok(None) };
-    let bugs = release.and_then(KafkaRelease::named).into_iter().flat_map(KafkaRelease::bugs);
-    start.planted = bugs.filter(|bug| bug.protocol == model && bug.mutant.is_some()).collect();
-    Ok(Some(changed(header.protocol, &start, &rules)?.design))
+
+    /// True for a bug of the release that its model runs without.
+    fn leaves_out(&self, bug: &Bug) -> bool {
+        self.release.is_some_and(|release| !bug.is_modelled_in(release))
+    }
+}
+
+/// The design that made the trace, if that is more than the variant and the mutant in its header. A header has room for
+/// only the first mutant, so the others follow from the origin.
+pub(super) fn recorded_design(trace: &Document) -> Result<Option<Design>, String> {
+    let header = trace.header();
+    if let Origin::Written { source } = &header.origin
+        && let Some(name) = source.strip_prefix(FUZZED_WITH).and_then(|rest| rest.split(" --").next())
+    {
+        return Choice::new(Some(name), &[]).design(header.protocol).map(|played| Some(played.design));
+    }
+    let Some(recorded) = Recorded::of(header).filter(|it| it.release.is_some() || !it.rules.is_empty()) else {
+        return Ok(None);
+    };
+    let name = recorded.release.map_or_else(|| header.variant.clone(), |release| release.to_string());
+    let Some(mut start) = design_for(trace, &name) else { return Ok(None) };
+    start.planted.retain(|bug| bug.protocol == recorded.model && !recorded.names_mutant);
+    let mut design = changed(header.protocol, &start, &recorded.rules)?.design;
+    // Without a mutant in its header, the trace has the responses of the rules alone.
+    design.planted.retain(|bug| header.mutant.is_some() && !recorded.leaves_out(bug));
+    Ok(Some(design))
 }
 
 /// A design in the terms of a target's [`Settings`].
 pub(crate) struct Played {
-    pub(super) design: Design,
-    /// The variant, followed by its changed rules.
-    pub(super) name: String,
+    pub(crate) design: Design,
+    /// The variant, followed by its changed rules and its bugs.
+    pub(crate) name: String,
+    /// The one mutant that a driver gets. The reference plays it besides the design's bugs.
     pub(super) mutant: Option<String>,
 }
 
 impl Played {
-    pub(super) fn new(protocol: Protocol, design: Design, mutant: Option<String>) -> Self {
+    pub(crate) fn new(protocol: Protocol, design: Design, mutant: Option<String>) -> Self {
         let plain = family(protocol).design(design.variant).expect("the design has a variant");
-        let changes = design.rules.iter().filter(|(key, value)| plain.rules.get(*key) != Some(value));
-        let name =
-            changes.fold(design.variant.to_owned(), |name, (key, value)| format!("{name}{RULE_PREFIX}{key}={value}"));
-        Self { design, name, mutant }
+        let rules = design.rules.iter().filter(|(key, value)| plain.rules.get(*key) != Some(value));
+        let mut parts = vec![design.variant.to_owned()];
+        parts.extend(rules.map(|(key, value)| format!("{key}={value}")));
+        parts.extend(design.planted.iter().map(|bug| format!("{}={PRESENT}", bug.key())));
+        Self { design, name: parts.join(RULE_PREFIX), mutant }
     }
 
     /// Only the reference can change single rules. Any other target gets the closest variant.
     pub(crate) fn settings<'a>(&'a self, is_reference: bool, settings: Settings<'a>) -> Settings<'a> {
         let variant = if is_reference { &self.name } else { self.design.variant };
         Settings { variant: Some(variant), slip: self.mutant.as_deref(), ..settings }
-    }
-}
-
-/// Returns the mutant that the reference must play, or says why it cannot play all of `mutants`.
-pub(super) fn only_mutant(mut mutants: Vec<&str>) -> Result<Option<String>, String> {
-    mutants.dedup();
-    match mutants[..] {
-        [] => Ok(None),
-        [only] => Ok(Some(only.to_owned())),
-        _ => Err(format!("the reference plays one mutant at a time, and this design has {}", mutants.join(", "))),
     }
 }
 
@@ -149,6 +197,21 @@ impl<'a> Choice<'a> {
         self.variant.is_none() && self.rules.is_empty()
     }
 
+    /// Rejects a choice that fits no protocol.
+    pub(crate) fn check(&self) -> Result<(), String> {
+        let (name, mut reasons) = (self.variant.unwrap_or("latest"), Vec::new());
+        for protocol in Protocol::ALL {
+            let Some(start) = design_with_classic_groups(protocol, name) else { continue };
+            match changed(protocol, &start, &self.rules) {
+                Ok(_) => return Ok(()),
+                Err(reason) => reasons.push(reason),
+            }
+        }
+        reasons.sort();
+        reasons.dedup();
+        Err(if reasons.is_empty() { unknown_variant(name, &Protocol::ALL) } else { reasons.join("; ") })
+    }
+
     /// Says what the reference runs for the name of a bug.
     pub(crate) fn comparison(&self, name: &str) -> String {
         if self.is_empty() {
@@ -159,52 +222,79 @@ impl<'a> Choice<'a> {
         format!("Compared {design} with itself plus the fix of {name}.")
     }
 
-    fn start(&self, protocol: Protocol, default: &str) -> Result<Design, String> {
-        let name = self.variant.unwrap_or(default);
-        design_named(protocol, name).ok_or_else(|| format!("there is no variant `{name}` of {protocol}"))
+    fn start(&self, protocol: Protocol) -> Result<Design, String> {
+        let name = self.variant.unwrap_or("latest");
+        design_named(protocol, name).ok_or_else(|| no_design(protocol, name))
     }
 
     /// Checks the choice for a protocol, and returns what a report must say about it.
     pub(crate) fn notes(&self, protocol: Protocol, is_reference: bool) -> Result<Vec<String>, String> {
-        let start = self.start(protocol, "latest")?;
+        let start = self.start(protocol)?;
         let Changed { design, mut notes, warnings, .. } = changed(protocol, &start, &self.rules)?;
         let Some(typed) = self.variant else { return Ok(warnings) };
         notes.extend(warnings.iter().map(|warning| format!("warning: {warning}")));
         let played = Played::new(protocol, design, None);
-        let Settings { variant, .. } = played.settings(is_reference, Settings::default());
         if played.name != played.design.variant {
-            notes.insert(
-                0,
-                format!("For {protocol}, {typed} ran as {}.", variant.unwrap_or(typed).replace(RULE_PREFIX, " ")),
-            );
+            let name = if is_reference { &played.name } else { played.design.variant };
+            notes.insert(0, format!("For {protocol}, {typed} ran as {}.", name.replace(RULE_PREFIX, " ")));
         }
-        let kept: Vec<_> =
-            played.design.planted.iter().filter(|bug| start.planted.contains(bug)).map(|bug| bug.id.as_str()).collect();
-        if !kept.is_empty() {
-            notes.push(format!("These bugs of {typed} are played only in their own traces: {}.", kept.join(", ")));
+        let Some(release) = start.release.filter(|_| is_reference) else { return Ok(notes) };
+        let ids = |test: &dyn Fn(&Bug) -> bool| {
+            let kept = played.design.planted.iter().filter(|bug| start.planted.contains(bug) && test(bug));
+            kept.map(|bug| bug.id.clone()).reduce(|all, id| format!("{all}, {id}"))
+        };
+        if let Some(ids) = ids(&|bug| !bug.is_modelled_in(release)) {
+            notes.push(format!("The model of {typed} leaves out {ids}, and so do the traces that it exports."));
+        }
+        if let Some(ids) = ids(&|bug| bug.overstated) {
+            notes.push(format!("{ids} needs a race, so it acts only in the traces that record it."));
         }
         Ok(notes)
     }
 
+    /// The design for inputs that no model has made, or the reason why the reference cannot play it.
+    pub(crate) fn design(&self, protocol: Protocol) -> Result<Played, String> {
+        Ok(Played::new(protocol, self.applied_to(protocol, &as_observed(self.start(protocol)?, None))?, None))
+    }
+
     /// The design for this trace, or the reason why the reference cannot play it.
-    pub(crate) fn played(&self, header: &Header) -> Result<Played, String> {
-        let (protocol, is_own) = (header.protocol, self.variant.is_none());
-        let recorded = if is_own { recorded_design(header)? } else { None };
-        let mut start = recorded.map_or_else(|| self.start(protocol, &header.variant), Ok)?;
+    pub(crate) fn played(&self, trace: &Document) -> Result<Played, String> {
+        let header = trace.header();
+        let (protocol, name) = (header.protocol, self.variant.unwrap_or(&header.variant));
+        let recorded = if self.variant.is_none() { recorded_design(trace)? } else { None };
+        let mut start = recorded.or_else(|| design_for(trace, name)).ok_or_else(|| no_design(protocol, name))?;
+        let is_own = self.variant.is_none();
         let mutant = if is_own || start.planted.is_empty() { header.mutant.clone() } else { mutant_of(header) };
         let bug =
             family(protocol).own_fixes().filter_map(Fix::planted).find(|bug| bug.traced_mutant() == mutant.as_deref());
-        if let Some(bug) = bug.filter(|_| is_own) {
-            start.plant(bug, true);
+        if is_own {
+            bug.inspect(|bug| start.plant(bug, true));
+        } else {
+            start = as_observed(start, mutant.as_deref());
+            let recorded = Recorded::of(header);
+            start.planted.retain(|other| Some(*other) == bug || recorded.iter().all(|it| !it.leaves_out(other)));
         }
-        let design = changed(protocol, &start, &self.rules)?.design;
-        let added = design.planted.iter().filter(|bug| !start.planted.contains(bug));
-        let mut mutants: Vec<_> = added.filter_map(|bug| bug.traced_mutant()).collect();
-        let rule = MODEL_ONLY_RULES.iter().find(|key| design.rules.get(**key) != start.rules.get(**key));
-        if let Some(name) = rule.or_else(|| MODEL_ONLY_MUTANTS.iter().find(|name| mutants.contains(name))) {
-            return Err(format!("only the model has `{name}`, because no trace can show it"));
-        }
-        mutants.extend(mutant.as_deref().filter(|_| bug.map_or(is_own, |bug| design.planted.contains(&bug))));
-        Ok(Played::new(protocol, design, only_mutant(mutants)?))
+        let design = self.applied_to(protocol, &start)?;
+        let mutant = mutant.filter(|_| bug.map_or(is_own, |bug| design.planted.contains(&bug)));
+        Ok(Played::new(protocol, design, mutant))
     }
+
+    fn applied_to(&self, protocol: Protocol, start: &Design) -> Result<Design, String> {
+        let design = changed(protocol, start, &self.rules)?.design;
+        let is_added = |name: &&&str| {
+            design.planted.iter().any(|bug| !start.planted.contains(bug) && bug.traced_mutant() == Some(name))
+        };
+        let rule = MODEL_ONLY_RULES.iter().find(|key| design.rules.get(**key) != start.rules.get(**key));
+        match rule.or_else(|| MODEL_ONLY_MUTANTS.iter().find(is_added)) {
+            Some(name) => Err(format!("only the model has `{name}`, because no trace can show it")),
+            None => Ok(design),
+        }
+    }
+}
+
+fn no_design(protocol: Protocol, name: &str) -> String {
+    let first = KafkaRelease::lines().find(|line| line.variant(protocol).is_some());
+    let why = first.filter(|_| KafkaRelease::named(name).is_some() && !is_variant(name));
+    let why = why.map(|first| format!(", which starts with Kafka {}", first.minor())).unwrap_or_default();
+    format!("there is no variant `{name}` of {protocol}{why}")
 }

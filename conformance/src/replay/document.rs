@@ -2,13 +2,13 @@
 
 use fencepost_fixtures::open::{Document, Released as _};
 use fencepost_fixtures::trace::{Body, Trace};
-use fencepost_fixtures::variants::design::Design;
 
 use super::annotation::Annotated;
-use super::design::{Played, only_mutant, recorded_design};
-use super::replayer::{Replay, Verdict, replay_with_own_cleaner, replay_without};
+use super::design::{Played, recorded_design};
+use super::replayer::{Replay, replay_with_own_cleaner, replay_without};
 use super::standard::records_a_bug;
-use crate::protocols::adapter::{REFERENCE_NAME, base_name};
+use crate::protocols::adapter::base_name;
+use crate::protocols::reference::Reference;
 use crate::protocols::with_trace;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Hello, Settings, v0};
@@ -45,10 +45,14 @@ pub(crate) fn replay_annotated(
 ) -> Annotated {
     let header = document.header();
     // Only the reference can change single rules. Other targets get the variant that the rules were changed from.
-    let is_reference = hello.name == REFERENCE_NAME;
+    let is_reference = implementation.plays_designs(header.protocol);
     if is_reference && settings.variant.is_none() && !hello.variants.is_empty() {
-        match recorded_design(header) {
-            Ok(Some(design)) => return replay_recorded(document, design, hello, implementation, settings),
+        match recorded_design(document) {
+            Ok(Some(design)) => {
+                let own =
+                    Played::new(header.protocol, design, settings.slip.or(header.mutant.as_deref()).map(str::to_owned));
+                return replay_annotated(document, hello, implementation, own.settings(true, settings));
+            }
             Ok(None) => {}
             Err(reason) => return Replay::inconclusive(reason).into(),
         }
@@ -59,8 +63,9 @@ pub(crate) fn replay_annotated(
     }
     let settable = !hello.variants.is_empty();
     let variant = settable.then_some(settings.variant.unwrap_or(&header.variant));
+    let variant = variant.map(|name| if is_reference { name } else { base_name(name) });
     if let Some(variant) = variant
-        && !hello.variants.iter().any(|known| known == if is_reference { base_name(variant) } else { variant })
+        && !hello.variants.iter().any(|known| known == base_name(variant))
     {
         return Replay::inconclusive(format!("the target can't be set to {variant}")).into();
     }
@@ -86,26 +91,8 @@ pub(crate) fn is_judged_by_contract(document: &Document, hello: &Hello) -> bool 
         && matches!(document, Document::Compaction(Trace { body: Body::Behaviour(_), .. }))
 }
 
-/// Replays a trace on the reference, with the rules and the mutants of the design that the model made it with.
-fn replay_recorded(
-    document: &Document,
-    design: Design,
-    hello: &Hello,
-    reference: &mut dyn Implementation,
-    settings: Settings<'_>,
-) -> Annotated {
-    let header = document.header();
-    let mutants: Vec<_> = design.planted.iter().filter_map(|bug| bug.traced_mutant()).collect();
-    let Played { name, .. } = Played::new(header.protocol, design, None);
-    let mut play =
-        |slip| replay_annotated(document, hello, reference, Settings { variant: Some(&name), slip, ..settings });
-    let first = play(settings.slip.or(header.mutant.as_deref()));
-    match only_mutant(mutants.clone()) {
-        // The header names only one of the mutants, and the steps may need another.
-        Err(reason) if settings.slip.is_none() && matches!(first.replay.verdict, Verdict::Failed(_)) => {
-            let mut others = mutants.into_iter().map(|mutant| play(Some(mutant)));
-            others.find(Annotated::agrees).unwrap_or_else(|| Replay::inconclusive(reason).into())
-        }
-        _ => first,
-    }
+/// Replays a trace on the reference with the design in `settings`. It shows only what a target with this `hello` does.
+pub(super) fn replay_on_reference(document: &Document, hello: &Hello, settings: Settings<'_>) -> Annotated {
+    let variants = Vec::from_iter(settings.variant.map(|name| base_name(name).to_owned()));
+    replay_annotated(document, &Hello { variants, ..hello.clone() }, &mut Reference::default(), settings)
 }

@@ -13,9 +13,8 @@ use super::bugs::fixes;
 use super::cause::Amount;
 use super::compatibility::Release;
 use super::design::{Played, family};
-use super::document::replay_annotated;
+use super::document::replay_on_reference;
 use super::fingerprint::oracle;
-use crate::protocols::adapter::REFERENCE_NAME;
 use crate::protocols::reference::Reference;
 use crate::targets::implementation::Implementation as _;
 use crate::targets::{Hello, Settings};
@@ -65,8 +64,7 @@ pub(super) fn with_fix(protocol: Protocol, base: &Design, fix: &Fix, is_applied:
                 family.set_fix(&mut design, later, false);
             }
         }
-        let mutant = design.planted.iter().find_map(|bug| bug.traced_mutant()).map(str::to_owned);
-        Played::new(protocol, design, mutant)
+        Played::new(protocol, design, None)
     })
 }
 
@@ -78,9 +76,7 @@ pub(super) fn mutants(protocol: Protocol, base: &Design, fix: &Fix) -> Vec<Playe
 
 /// Replays a trace on the reference with this design. The reference shows only what a target with this `hello` does.
 pub(super) fn play(trace: &Document, design: &Played, hello: &Hello, settings: Settings<'_>) -> Annotated {
-    let hello =
-        Hello { name: REFERENCE_NAME.to_owned(), variants: vec![design.design.variant.to_owned()], ..hello.clone() };
-    replay_annotated(trace, &hello, &mut Reference::default(), design.settings(true, settings))
+    replay_on_reference(trace, hello, design.settings(true, settings))
 }
 
 /// `passing` has the designs that pass the trace.

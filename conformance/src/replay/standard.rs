@@ -3,12 +3,11 @@
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::variants::design::Fix;
-use fencepost_fixtures::variants::{self, KafkaRelease};
 
-use super::annotation::Annotated;
+use super::annotation::{Annotated, Expected};
 use super::bugs::{fixes, names_bugs};
 use super::compatibility::Release;
-use super::design::{Choice, Played, family, only_mutant};
+use super::design::{Choice, Played, family};
 use super::document::replay_annotated;
 use super::fingerprint::oracle;
 use super::recording::record_with;
@@ -27,6 +26,8 @@ pub(crate) enum Standard {
     Release(Release),
     /// Those of the reference's own design with these fixes.
     Fixed(Fixes),
+    /// Those of the variant that a driver runs with these fixes, or of the fixed variant. It must not need a later fix.
+    Patched(Fixes),
 }
 
 impl Standard {
@@ -43,7 +44,7 @@ impl Standard {
         if is_reference && named.iter().any(|fix| !fix.rules.is_empty() || fix.planted().is_some()) {
             Self::Fixed(Fixes(named))
         } else if !named.is_empty() && named.iter().all(|fix| !fix.fixed.is_empty()) {
-            Self::Release(release_with(&named, choice.variant))
+            if choice.variant.is_some() { Self::Patched(Fixes(named)) } else { Self::Release(Release::baseline()) }
         } else if traces.iter().all(|trace| records_a_bug(trace)) {
             Self::Written
         } else {
@@ -66,25 +67,6 @@ pub(crate) fn records_a_bug(trace: &Document) -> bool {
     header.holds_for.iter().all(|variant| Some(variant.as_str()) != oracle(header.protocol))
 }
 
-/// The first release line from `variant` on that has the fixes. A driver must not fail for lacking a later one.
-fn release_with(fixes: &[&Fix], variant: Option<&str>) -> Release {
-    let own = variant.and_then(|name| {
-        let mut same = variants::all().filter(|known| known.name == name);
-        KafkaRelease::named(same.find_map(|known| known.kafka.last().copied()).unwrap_or(name))
-    });
-    let Some(own) = own else { return Release::baseline() };
-    // A driver has one variant for all patch releases of a line, so only a mutant or a backport tells those apart.
-    let is_told_apart =
-        fixes.iter().all(|fix| fix.bug.is_some_and(|bug| bug.mutant.is_some() || bug.backport.is_some()));
-    let later = KafkaRelease::lines()
-        .filter(|line| *line > own || !is_told_apart && line.shares_branch(own))
-        .chain(is_told_apart.then_some(own));
-    later
-        .filter(|release| fixes.iter().all(|fix| release.has_fix(&fix.fixed)))
-        .min()
-        .map_or_else(Release::baseline, Release)
-}
-
 /// The fixes that one name selects.
 #[derive(Clone)]
 pub(crate) struct Fixes(Vec<&'static Fix>);
@@ -92,6 +74,18 @@ pub(crate) struct Fixes(Vec<&'static Fix>);
 impl Fixes {
     fn of(&self, protocol: Protocol) -> Vec<&'static Fix> {
         self.0.iter().copied().filter(|fix| family(protocol).can_change(fix)).collect()
+    }
+
+    /// The variant and the bug that a driver runs for `chosen`, with the fixes.
+    pub(crate) fn applied_to(&self, protocol: Protocol, chosen: &Played) -> Expected {
+        let mut design = family(protocol).design(chosen.design.variant).expect("the design has a variant");
+        design
+            .planted
+            .extend(chosen.design.planted.iter().filter(|bug| bug.traced_mutant() == chosen.mutant.as_deref()));
+        for fix in self.of(protocol) {
+            family(protocol).set_fix(&mut design, fix, true);
+        }
+        Expected { label: format!("{} with the fix", design.variant), design: Played::new(protocol, design, None).name }
     }
 
     /// Says why `traces` do not test the fixes. Each protocol that has one of them needs a trace that shows it.
@@ -115,7 +109,7 @@ impl Fixes {
         settings: Settings<'_>,
     ) -> Result<Annotated, String> {
         let protocol = trace.header().protocol;
-        let (fixes, chosen) = (self.of(protocol), choice.played(trace.header())?);
+        let (fixes, chosen) = (self.of(protocol), choice.played(trace)?);
         if let Some(release) = chosen.design.release.filter(|_| choice.rules.is_empty())
             && let Some(since) = fixes.iter().map(|fix| fix.since).min().flatten().filter(|since| release < *since)
         {
@@ -128,11 +122,9 @@ impl Fixes {
             for (fix, is_applied) in fixes.iter().filter_map(|fix| Some((fix, is_applied?))) {
                 family(protocol).set_fix(&mut design, fix, is_applied);
             }
-            let own = bugs().filter(|bug| design.planted.contains(bug)).filter_map(|bug| bug.traced_mutant());
-            let mutant = only_mutant(own.chain(other_mutant).collect())?;
-            Ok::<_, String>(Played::new(protocol, design, mutant))
+            Played::new(protocol, design, other_mutant.map(str::to_owned))
         };
-        let (unchanged, applied, undone) = (with(None)?, with(Some(true))?, with(Some(false))?);
+        let (unchanged, applied, undone) = (with(None), with(Some(true)), with(Some(false)));
         let expected = record_with(trace, &applied.name, applied.mutant.as_deref());
         let expected = expected.ok_or_else(|| format!("the trace's inputs do not apply to {}", applied.name))?;
         let mut reference = Reference::default();
@@ -144,7 +136,8 @@ impl Fixes {
         let with = with.ok_or("in these steps, the design responds alike with the fix and without it")?;
         let known = [(&applied, with), (&undone, without)].into_iter().find(|(it, _)| it.design == unchanged.design);
         let mut result = known.map_or_else(|| play(&unchanged), |(_, result)| result);
-        result.annotation.expected_from = Some("this design with the fix");
+        result.annotation.expected_from =
+            Some(Expected { design: applied.name, label: "this design with the fix".to_owned() });
         Ok(result)
     }
 }

@@ -10,8 +10,8 @@ mod reading;
 use std::collections::BTreeSet;
 use std::fmt;
 
-use fencepost_fixtures::variants::{self, KafkaRelease};
-use fencepost_fixtures::{Protocol, TraceId};
+use fencepost_fixtures::TraceId;
+use fencepost_fixtures::variants::KafkaRelease;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use strum::Display;
@@ -72,14 +72,14 @@ pub(crate) enum GroupProtocol {
 #[derive(Clone, Copy, Debug, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 #[schemars(extend("type" = ["string", "number"]))]
-pub(crate) struct CoordinatorRelease(pub(crate) variants::Release);
+pub(crate) struct CoordinatorRelease(#[schemars(with = "String")] pub(crate) KafkaRelease);
 
 impl TryFrom<String> for CoordinatorRelease {
     type Error = String;
 
     fn try_from(name: String) -> Result<Self, String> {
-        match KafkaRelease::named(&name).and_then(|release| Some(release.variant(Protocol::Fencing)?.rules)) {
-            Some(variants::Rules::Fencing(rules)) => Ok(Self(rules.release)),
+        match KafkaRelease::named(&name) {
+            Some(release) if release.has("KIP-848") => Ok(Self(release)),
             _ => Err(format!("`{name}` is not a Kafka release from 4.0 to {}", KafkaRelease::latest().minor())),
         }
     }

@@ -184,16 +184,14 @@ fn check_selector(Selector { request, partition }: Selector, holds_response: boo
 
 #[cfg(test)]
 mod tests {
-    use fencepost_fixtures::variants::Release;
-
     #[test]
     fn the_coordinator_takes_any_name_of_a_release() {
         let release = |name| {
             let scenario = super::parse(&format!("{{id: group/a, title: A, coordinator: {name}, steps: [remove]}}"));
-            scenario.map(|scenario| scenario.coordinator.0)
+            scenario.map(|scenario| scenario.coordinator.0.to_string())
         };
-        for (name, expected) in [("4.1", Release::V4_0), ("kafka-4.3.1", Release::V4_3), ("latest", Release::V4_4)] {
-            assert_eq!(release(name), Ok(expected));
+        for (name, expected) in [("4.1", "4.1.0"), ("kafka-4.3.2", "4.3.2"), ("latest", "4.4.0")] {
+            assert_eq!(release(name).as_deref(), Ok(expected));
         }
         assert!(release("3.9").unwrap_err().contains("not a Kafka release from 4.0"));
     }

@@ -80,7 +80,7 @@ pub(crate) const DEFAULT_TRACES: [&str; 21] = [
 pub(crate) struct Options<'a> {
     /// The program and its arguments. If it is empty, the user starts the client.
     pub(crate) command: &'a [String],
-    /// The consumer variant whose bugs the program may share.
+    /// The release or the consumer variant whose bugs the program may share.
     pub(crate) variant: &'a str,
     pub(crate) port: u16,
     pub(crate) start_timeout: Duration,

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::trace::Body;
+use fencepost_reference::bugs::Bugs;
 use fencepost_reference::client::message::{Fetch, Question};
 use fencepost_reference::client::names::{LeaderEpoch, Offset};
 use fencepost_reference::client::rules::Rules;
@@ -32,7 +33,7 @@ fn at_least_80_traces_play_and_give_the_errors_that_they_record() {
         let records_an_error = answers.any(|answer| answer.exception.is_some());
         for (variant, rules) in [("strict", Rules::STRICT), ("kip-320", Rules::KIP_320), ("no-epoch", Rules::NO_EPOCH)]
         {
-            let play = simulate(&script, rules);
+            let play = simulate(&script, rules, Bugs::NONE);
             assert!(
                 !matches!(play.outcome, Outcome::Stalled(_) | Outcome::WrongRecords(_)),
                 "{id}, {variant}: {play:?}"
@@ -68,7 +69,7 @@ fn outcomes_name_the_offsets() {
         ),
     ] {
         let script = script(id).unwrap();
-        let judgement = verdict::judge(&script, &simulate(&script, rules), "kip-320", None);
+        let judgement = verdict::judge(&script, &simulate(&script, rules, Bugs::NONE), "kip-320", None);
         assert_eq!(
             (judgement.verdict == Verdict::Passed, judgement.outcome.unwrap().as_str()),
             (passes, outcome),
@@ -80,7 +81,7 @@ fn outcomes_name_the_offsets() {
 #[test]
 fn s15_is_a_known_bug_of_kafka_and_fails_against_the_fixed_variant() {
     let script = script("s15/replaced-record-accepted-earliest").unwrap();
-    let play = simulate(&script, Rules::KIP_320);
+    let play = simulate(&script, Rules::KIP_320, Bugs::NONE);
     let known = verdict::judge(&script, &play, "kip-320", None);
     assert_eq!(known.verdict, Verdict::Passed);
     assert!(known.outcome.unwrap().starts_with("records skipped silently (offset 2); known bug S15"));
@@ -115,7 +116,7 @@ fn a_harmless_play_that_ends_before_the_decisive_step_does_not_pass() {
     let mut script = script("s20/truncation-is-seen").unwrap();
     // The client reports the truncation, which ends the play before its last phase.
     script.decisive.phase = script.phases.len() - 1;
-    let play = simulate(&script, Rules::KIP_320);
+    let play = simulate(&script, Rules::KIP_320, Bugs::NONE);
     assert!(play.outcome.is_safe());
     assert!(matches!(verdict::judge(&script, &play, "kip-320", None).verdict, Verdict::Inconclusive(_)));
 }

@@ -1,6 +1,8 @@
 //! Decides whether an outcome passes, and explains one that does not.
 
+use fencepost_fixtures::Protocol;
 use fencepost_fixtures::consumer::ResetPolicy;
+use fencepost_reference::bugs::Bugs;
 use fencepost_reference::client::message::Question;
 use fencepost_reference::client::rules::{Confirmation, Rules};
 
@@ -11,10 +13,12 @@ use super::player::Play;
 use super::script::Script;
 use super::server::Traffic;
 use super::simulation::simulate;
+use crate::protocols::adapter::bugs;
 use crate::protocols::consumer::adapter::rules;
 use crate::protocols::playable::Difference;
 use crate::replay::annotation::Annotation;
 use crate::replay::cause::{Cause, Mismatch};
+use crate::replay::design::Choice;
 use crate::replay::reason::Reason;
 use crate::replay::replayer::{Failure, Verdict};
 use crate::targets::Place;
@@ -74,7 +78,7 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
     if outcome.is_safe() {
         return passed("");
     }
-    let fixed = simulate(script, Rules::STRICT);
+    let fixed = simulate(script, Rules::STRICT, Bugs::NONE);
     // A stall or false error is excused only if the program's last request came at the same step and broker as the
     // reference client's. Otherwise a program that does nothing could pass.
     let last_contact = |play: &Play| play.exchanges.last().map(|exchange| (exchange.step, exchange.broker.clone()));
@@ -86,11 +90,12 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
     if shares(&fixed) {
         return passed("; the fixed variant cannot avoid this either");
     }
-    let Ok(released) = rules::of(Some(variant), None) else { panic!("{variant} is not a consumer variant") };
-    if shares(&simulate(script, released)) {
-        let without_s15 = simulate(script, Rules { confirmation: Confirmation::EndOffsetAndEpoch, ..released });
+    let design = Choice::new(Some(variant), &[]).design(Protocol::Consumer).expect("the command has checked it").name;
+    let (released, bugs) = (rules::of(Some(&design), None).expect("a valid design"), bugs(Some(&design), None));
+    if shares(&simulate(script, released, bugs)) {
+        let without_s15 = simulate(script, Rules { confirmation: Confirmation::EndOffsetAndEpoch, ..released }, bugs);
         let mut judgement = if without_s15.outcome == *outcome {
-            passed(&format!("; known bug of the variant {variant}"))
+            passed(&format!("; known bug of {variant}"))
         } else {
             passed("; known bug S15")
         };

@@ -3,8 +3,8 @@
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
-use fencepost_fixtures::open;
 use fencepost_fixtures::replication::Replication;
+use fencepost_fixtures::{Protocol, open};
 
 use super::v0::Hello;
 use super::versions::Widened;
@@ -48,6 +48,17 @@ pub trait Implementation: Send {
     #[doc(hidden)]
     fn open_hello(&mut self) -> Result<super::Hello, Fault> {
         Ok(super::Hello::of_released(&self.hello()?, self.compaction().is_some_and(|log| log.has_own_cleaner())))
+    }
+
+    /// See [`Target::plays_designs`].
+    #[doc(hidden)]
+    fn plays_designs(&mut self, protocol: Protocol) -> bool {
+        match protocol {
+            Protocol::Fencing => self.fencing().is_some_and(|target| target.plays_designs()),
+            Protocol::Compaction => self.compaction().is_some_and(|target| target.plays_designs()),
+            Protocol::Replication => self.replication().is_some_and(|target| target.plays_designs()),
+            Protocol::Consumer => self.consumer().is_some_and(|target| target.plays_designs()),
+        }
     }
 
     #[doc(hidden)]

@@ -48,6 +48,12 @@ pub trait Target<V: Terms> {
         false
     }
 
+    /// True for the reference, whose [`Settings::variant`] can also change single rules and plant several bugs.
+    #[doc(hidden)]
+    fn plays_designs(&self) -> bool {
+        false
+    }
+
     /// Shuts down after the last trace. An error here does not fail any trace.
     fn bye(&mut self) -> Result<(), Fault> {
         Ok(())

@@ -3,8 +3,8 @@
 use std::fmt::Debug;
 
 use fencepost_fixtures::trace::Protocol;
-use fencepost_fixtures::variants::added::ReferenceRules;
-use fencepost_fixtures::variants::{self, KafkaRelease};
+use fencepost_fixtures::variants::design::{Family, Variant};
+use fencepost_fixtures::variants::{KafkaRelease, reference};
 use fencepost_reference::{coordinator, storage};
 
 /// Asserts that the history explains each field that changes from one release to the next. Returns their number.
@@ -52,14 +52,21 @@ fn the_cleaners_releases_differ_only_by_rows_of_the_history() {
 }
 
 #[test]
-fn the_added_rules_of_releases_differ_only_by_rows_of_the_history() {
-    let changes = Protocol::ALL.map(|protocol| {
-        let of_variant = |variant: &'static variants::Variant| {
-            variant.kafka.iter().map(move |name| (*name, ReferenceRules::of(protocol, variant.name)))
-        };
-        let mut releases: Vec<_> = variants::of(protocol).flat_map(of_variant).collect();
-        releases.sort_by_key(|(name, _)| KafkaRelease::named(name));
-        compare(&releases)
-    });
-    assert!(changes.iter().sum::<usize>() >= 2);
+fn the_references_own_rules_differ_between_releases_only_by_rows_of_the_history() {
+    let mut changed = 0;
+    for protocol in Protocol::ALL {
+        let (variants, of_model) = (reference::variants(protocol), &Variant::of(protocol)[0].rules);
+        let family = Family { models: reference::models(protocol), variants, fixed: "", fixes: &[] };
+        let designs: Vec<_> =
+            KafkaRelease::lines().filter_map(|line| Some((line, family.design(&line.to_string())?))).collect();
+        for ((old, before), (new, after)) in designs.iter().zip(&designs[1..]) {
+            let keys: Vec<_> = old.differences(*new).into_iter().flat_map(|row| row.keys).collect();
+            let own = after.rules.keys().filter(|key| of_model.get(key).is_none());
+            for key in own.filter(|key| before.rules[*key] != after.rules[*key]) {
+                assert!(keys.contains(&key.as_str()), "no row explains `{key}` between {old} and {new}");
+                changed += 1;
+            }
+        }
+    }
+    assert!(changed >= 4);
 }

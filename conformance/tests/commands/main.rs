@@ -21,6 +21,7 @@ mod pinned_lists;
 mod plain_log;
 mod red_runs;
 mod reference_driver;
+mod releases;
 mod reports;
 mod sandbox;
 mod schema;

@@ -66,7 +66,7 @@ pub(crate) fn trigger_of(finding: &'static Finding) -> Trigger<'static, &'static
 /// Of the bugs that one change fixes, the one that has the case's events and violates its property.
 fn bug_on_path(bugs: impl IntoIterator<Item = &'static Bug>, case: &Case) -> Option<&'static Bug> {
     let fits = |bug: &&Bug| {
-        (!bug.shares_rule || Trigger(&bug.trigger).is_on(&case.events()))
+        (bug.trigger.is_empty() || Trigger(&bug.trigger).is_on(&case.events()))
             && (bug.violates.is_empty() || bug.violates.iter().any(|id| id == case.property_id()))
     };
     bugs.into_iter().filter(fits).min_by_key(|bug| bug.violates.is_empty())

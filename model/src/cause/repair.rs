@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use fencepost_fixtures::variants::design::is_part_of;
 use indexmap::IndexMap;
 use serde::Deserialize;
 
@@ -59,9 +60,6 @@ impl Repair {
             |key: &str, value: &str| custom.rules.iter().any(|rule| rule.name == key && text(&rule.value) == value);
         if has(&bug.key(), "present") {
             return Some(Self::rule(&bug.key(), FIXED));
-        }
-        if let Some([key, fixed]) = &bug.fixed_by {
-            return (!has(key, fixed)).then(|| Self::rule(key, fixed));
         }
         // A rule may still have the value of an earlier bug. A later value must stay.
         let is_buggy = |key: &str| {
@@ -141,7 +139,8 @@ impl Repair {
         };
         let is_unreleased =
             (shipped.variants)().iter().any(|one| one.name == Name::of(&question.base).variant && one.kafka.is_empty());
-        if is_unreleased || question.rules.iter().any(|(key, _)| self.changes(key)) { Vec::new() } else { bugs }
+        let sets = |key: &str| self.changes(key) || matches!(self, Self::Rule { key: own, .. } if is_part_of(own, key));
+        if is_unreleased || question.rules.iter().any(|(key, _)| sets(key)) { Vec::new() } else { bugs }
     }
 
     /// True if this change makes the other one too. A part of one of Kafka's fixes is no repair by itself.

@@ -5,7 +5,7 @@
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_fixtures::variants::design::{Fix, is_part_of};
 
 use crate::bugs::Known;
 use crate::cause::{Case, Cause, Lab, Repair, repaired};
@@ -130,5 +130,13 @@ impl Causes {
 /// True if `names` has the cause, or the finding that it stands for.
 pub(crate) fn is_among(names: &[String], cause: &Cause, case: &Case) -> bool {
     let (own, finding) = (name(cause, case), cause.reported_finding().map(|finding| finding.name));
-    names.iter().any(|expected| *expected == own || finding == Some(expected) || cause.brings_back(expected, case))
+    // A released rule still names the causes that its parts now have.
+    let is_whole = |expected: &str| {
+        own.strip_prefix("rule-")
+            .zip(expected.strip_prefix("rule-"))
+            .is_some_and(|(part, whole)| is_part_of(part, whole))
+    };
+    names.iter().any(|expected| {
+        *expected == own || is_whole(expected) || finding == Some(expected) || cause.brings_back(expected, case)
+    })
 }

@@ -6,7 +6,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::variants::bug_names::is_id;
-use fencepost_fixtures::variants::design::{Fix, STATES};
+use fencepost_fixtures::variants::design::{Fix, STATES, is_part_of};
 use fencepost_fixtures::variants::history::history;
 use fencepost_fixtures::yaml;
 use serde::de::{Error, MapAccess, Visitor};
@@ -247,7 +247,16 @@ pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
             let kafka = kafka_name.map(|(name, _)| format!(" Kafka's name: {name}.")).unwrap_or_default();
             // A rule's help is its doc comment, which can have several lines.
             let help = help.replace('\n', " ");
-            let _ = writeln!(out, "  # {help}. Allowed: {allowed}.{kafka}\n  {name}: {}", flow(value));
+            let _ = writeln!(out, "  # {help}. Allowed: {allowed}.{kafka}");
+            // A printed value would stay when the user edits the rule that implies it.
+            let is_own = subject.name().contains(&format!(":rule.{name}="));
+            let whole = keys.iter().find(|whole| !is_own && is_part_of(name, &whole.name));
+            let _ = match whole {
+                Some(whole) => {
+                    writeln!(out, "  # It follows `{}`, unless you set it.\n  # {name}: {}", whole.name, flow(value))
+                }
+                None => writeln!(out, "  {name}: {}", flow(value)),
+            };
         }
     }
     out.push_str("\n# Random walks instead of an exhaustive search, unless their number is 0.\n");

@@ -21,7 +21,7 @@ pub(super) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
     let (lab, limits) =
         (Lab::quick(registry), Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() });
     let matrix = Matrix::embedded(check.custom.protocol);
-    let row = matrix.row(subject.name()).filter(|_| check.file.is_none());
+    let row = matrix.row(check.custom.row_name()).filter(|_| check.file.is_none());
     for (index, property) in subject.properties().iter().enumerate() {
         let is_asked = expected.verdicts.get(&index).is_some_and(|verdict| verdict.is_failure());
         let is_recorded = row.is_some_and(|row| row.fails.contains_key(property.id));

@@ -18,6 +18,7 @@ use crate::engine::survey::Facts;
 use crate::explorer::pages::{Mode, Pages};
 use crate::findings::{FINDINGS, Finding};
 use crate::matrix::{Matrix, Row};
+use crate::registry::custom::Question;
 use crate::registry::{Registry, RenderError, Subject};
 use crate::render::bug::description;
 use crate::render::check::scope;
@@ -181,7 +182,10 @@ impl Arguments {
             (Output::Html, Some(path), property) => {
                 Pages::new(Mode::Static, registry).scenario(subject, path, property).ok_or(NO_PICTURES)?
             }
-            (Output::Yaml, Some(path), Some(property)) => show::yaml(subject, path, property)?,
+            (Output::Yaml, Some(path), Some(property)) => match &example {
+                Some(example) => show::example_yaml(example, subject, path, registry)?,
+                None => show::yaml(subject, path, property)?,
+            },
             (_, _, None) => return Err(CliError::Usage("name the violated property with --violates PROPERTY")),
         };
         // The search is over. Stop enforcing its limits, so that a slow reader of the output cannot trigger the time
@@ -250,8 +254,10 @@ fn mistake(
 /// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.
 fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Result<String, CliError> {
     let name = subject.name();
-    let entry = registry.protocols.iter().find(|entry| entry.subject(name).is_some());
-    let row = entry.and_then(|entry| Matrix::embedded(entry.name).row(name).cloned());
+    let custom = Question::parse(name).and_then(|question| registry.customize(&question)).ok();
+    let row_name = custom.as_ref().and_then(|custom| custom.equivalent.as_deref()).unwrap_or(name);
+    let entry = registry.protocols.iter().find(|entry| entry.subject(row_name).is_some());
+    let row = entry.and_then(|entry| Matrix::embedded(entry.name).row(row_name).cloned());
     let source = match (subject.walks(), &row) {
         (Some(_), _) => "on random walks, which prove nothing about other paths",
         (None, Some(_)) => "according to the stored results",
@@ -265,8 +271,9 @@ fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Re
     let Some(first) = failing.first() else { return Ok(format!("{name} violates no property {source}.\n{notes}")) };
     let mut text = format!("{name} violates these properties {source}:\n");
     for property in &failing {
-        let finding =
-            FINDINGS.iter().find(|finding| finding.configuration == name && finding.properties.contains(&property.id));
+        let finding = FINDINGS
+            .iter()
+            .find(|finding| finding.configuration == row_name && finding.properties.contains(&property.id));
         let finding = finding.map(|finding| format!(", finding {}", finding.name)).unwrap_or_default();
         let _ = writeln!(text, "  {}: {} steps{finding}", subject.property_title(property.id), fails[property.id]);
         let _ = writeln!(text, "      {}", property.statement);

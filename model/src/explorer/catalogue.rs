@@ -234,7 +234,10 @@ impl Counterexample {
     }
 
     /// The trace that `show NAME --format yaml` prints.
-    pub(crate) fn yaml(&self, path: &Indices) -> Result<String, RenderError> {
+    pub(crate) fn yaml(&self, path: &Indices, registry: &Registry) -> Result<String, RenderError> {
+        if let Some(example) = history().bugs.iter().find(|bug| bug.id == self.name).and_then(Example::of) {
+            return show::example_yaml(&example, self.subject.as_ref(), path, registry);
+        }
         match self.stored() {
             Some(document) => document.to_yaml().map_err(|error| RenderError::Trace(error.message)),
             None => show::yaml(self.subject.as_ref(), path, self.property_id),

@@ -131,10 +131,11 @@ impl<'a> Pages<'a> {
         let finding = entry.finding.map(|finding| {
             context! { name => finding.name, reproductions => reproductions(finding), notes => finding.notes, page => manual::link(finding) }
         });
-        let (yaml, no_trace) = match entry.yaml(&if entry.story().is_some() { entry.path()? } else { path.clone() }) {
-            Ok(yaml) => (Some(yaml), None),
-            Err(error) => (None, Some(error.to_string())),
-        };
+        let (yaml, no_trace) =
+            match entry.yaml(&if entry.story().is_some() { entry.path()? } else { path.clone() }, self.1) {
+                Ok(yaml) => (Some(yaml), None),
+                Err(error) => (None, Some(error.to_string())),
+            };
         let context = context! {
             entry, finding, runs, fixed, yaml, no_trace,
             configuration => subject.name(),

@@ -121,7 +121,7 @@ fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
         .into_iter()
         .flat_map(|repair| repair.kafka_bugs(custom).into_iter().map(move |bug| (bug, repair_name(&repair))));
     for (bug, of_repair) in bugs {
-        if of_repair == name && !bug.shares_rule {
+        if of_repair == name && bug.trigger.is_empty() {
             return Ok(bug.id.clone());
         }
     }

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::Document;
+use fencepost_fixtures::Trace;
 use fencepost_fixtures::error::ReadError;
 use fencepost_fixtures::open::{self, OPEN_SCHEMA_VERSION};
 use fencepost_fixtures::reader::Reader;
@@ -11,7 +12,8 @@ use fencepost_fixtures::trace::{Header, Origin};
 use super::steps::{self, Detail};
 use crate::engine::path::{Indices, PathError};
 use crate::engine::protocol::{Aim, Goal};
-use crate::registry::{RenderError, Subject, UnknownName};
+use crate::registry::{Registry, RenderError, Subject, UnknownName};
+use crate::route::Example;
 
 /// The output format of `show`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
@@ -162,7 +164,40 @@ pub fn text(subject: &dyn Subject, path: &Indices, property: Option<&str>) -> Re
 /// Returns any counterexample as a YAML trace, even one that `export` does not write. The trace id is derived from the
 /// configuration and the property.
 pub fn yaml(subject: &dyn Subject, path: &Indices, property: &str) -> Result<String, RenderError> {
-    let name = crate::registry::names::trace_id_prefix(subject.name());
+    counterexample(subject.name(), subject, path, property)?
+        .to_yaml()
+        .map_err(|error| RenderError::Trace(error.message))
+}
+
+/// The trace of a bug's example, which is `path` in `subject`, under the rules of a release that has the bug.
+pub(crate) fn example_yaml(
+    example: &Example,
+    subject: &dyn Subject,
+    path: &Indices,
+    registry: &Registry,
+) -> Result<String, RenderError> {
+    let Example { bug, property, .. } = example;
+    let Some(release) = example.release() else { return yaml(subject, path, property) };
+    let lost = || RenderError::Trace(format!("the steps of {} do not show it in Kafka {release}", bug.id));
+    let case = example.moved_to(release, path, registry).ok_or_else(lost)?;
+    let mut trace = counterexample(subject.name(), case.custom.subject.as_ref(), &case.path, property)?;
+    let (open::Document::Fencing(Trace { header, .. })
+    | open::Document::Compaction(Trace { header, .. })
+    | open::Document::Replication(Trace { header, .. })
+    | open::Document::Consumer(Trace { header, .. })) = &mut trace;
+    header.rests_on = vec![format!("{} in Kafka {release}", bug.id)];
+    header.mutant = bug.traced_mutant().map(str::to_owned).or(header.mutant.take());
+    trace.to_yaml().map_err(|error| RenderError::Trace(error.message))
+}
+
+/// The trace's id derives from the configuration `named`.
+fn counterexample(
+    named: &str,
+    subject: &dyn Subject,
+    path: &Indices,
+    property: &str,
+) -> Result<open::Document, RenderError> {
+    let name = crate::registry::names::trace_id_prefix(named);
     let id =
         format!("{name}/{}", property.to_lowercase().replace('\'', "-prime")).parse().map_err(RenderError::Trace)?;
     let claim = subject.properties().into_iter().find(|claim| claim.id == property);
@@ -175,5 +210,5 @@ pub fn yaml(subject: &dyn Subject, path: &Indices, property: &str) -> Result<Str
         rests_on: Vec::new(),
         twin: None,
     };
-    subject.any_trace(&goal, path)?.to_yaml().map_err(|error| RenderError::Trace(error.message))
+    subject.any_trace(&goal, path)
 }

@@ -1,15 +1,18 @@
 //! The counterexample that the name of a bug in Kafka's history selects.
 //!
-//! Its design is a variant with this one bug, and not a whole release, so that its trace replays and its fix can be
-//! applied alone.
+//! Its design is a variant with this one bug, so that no other bug takes part. Its trace has the same steps in a whole
+//! release, so that this release passes it.
 
-use fencepost_fixtures::variants::history::Bug;
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::{Bug, history};
 
-use crate::bugs::counterexample;
-use crate::cause::{Cause, Repair, repaired};
+use super::in_release;
+use crate::bugs::{counterexample, is_modelled, lines};
+use crate::cause::{Case, Cause, Lab, Repair, repaired};
 use crate::engine::path::Indices;
 use crate::registry::custom::{Question, QuestionError};
 use crate::registry::names::Name;
+use crate::registry::release::Release;
 use crate::registry::{Registry, variant_of_release};
 
 #[derive(Debug)]
@@ -39,6 +42,28 @@ impl Example {
 
     pub(crate) fn cause(&self) -> Cause {
         Cause::FixedInKafka(self.bug, self.fix.clone())
+    }
+
+    /// The last release at which the design changes while it has the bug. `None` if it was fixed before its first release.
+    pub(crate) fn release(&self) -> Option<KafkaRelease> {
+        let changes = history().bugs.iter().filter(|other| other.protocol == self.bug.protocol);
+        let changes = changes.flat_map(|other| other.fixed.iter().copied().chain([other.since]));
+        changes.chain(lines()).filter(|release| self.bug.affects(*release)).max()
+    }
+
+    /// The steps of `path` under the rules and all the bugs of the release, if they show the violation there.
+    pub(crate) fn moved_to(&self, release: KafkaRelease, path: &Indices, registry: &Registry) -> Option<Case> {
+        let (protocol, own) = (&self.bug.protocol, registry.resolve(&self.configuration).ok()?);
+        // If the release's model lacks the bug, a later release without its newer fixes stands for it.
+        let later = lines().into_iter().filter(|line| *line > release);
+        let start =
+            [release].into_iter().chain(later).find(|it| is_modelled(protocol, *it) && self.bug.is_modelled_in(*it))?;
+        let mut question = in_release(&self.configuration, start, registry).ok()?;
+        question.bounds.extend(Release::of(protocol, &start.to_string())?.missing_bounds());
+        let newer = release.bugs().filter(|bug| bug.protocol == *protocol && !bug.affects(start));
+        let newer = newer.filter(|bug| Repair::of_bug(bug).is_some());
+        question.rules.extend(newer.map(|bug| (bug.id.clone(), "undone".to_owned())));
+        Lab::quick(registry).case(question, own.find_property(self.property).ok()?, &own.internal()?.script(path))
     }
 
     /// The full names of the configuration with the bug and with its fix.

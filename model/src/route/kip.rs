@@ -3,11 +3,9 @@
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::normalized;
 
-use super::designs;
-use crate::engine::keys::text;
+use super::{designs, in_release};
 use crate::registry::Registry;
-use crate::registry::custom::{Question, QuestionError};
-use crate::registry::names::Name;
+use crate::registry::custom::QuestionError;
 
 /// Every configuration has its full name.
 #[derive(Clone, Debug)]
@@ -58,13 +56,7 @@ impl Comparison {
     }
 }
 
-/// The latest release within the bounds of `before`, even if their name means other bounds for that release.
+/// The latest release within the bounds of `before`, under the name of its row in the matrix.
 fn today(before: &str, registry: &Registry) -> Result<String, QuestionError> {
-    let mut question = Question::parse(before)?;
-    let wanted = registry.customize(&question)?.bounds;
-    question.base = Name { variant: &KafkaRelease::latest().to_string(), ..Name::of(&question.base) }.to_string();
-    let named = registry.customize(&question)?;
-    let differing = wanted.iter().filter(|key| named.bound(&key.name).as_ref() != Some(&key.value));
-    question.bounds.extend(differing.map(|key| (key.name.clone(), text(&key.value))));
-    Ok(registry.customize(&question)?.subject.name().to_owned())
+    Ok(registry.customize(&in_release(before, KafkaRelease::latest(), registry)?)?.row_name().to_owned())
 }

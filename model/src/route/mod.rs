@@ -10,15 +10,18 @@ mod designs;
 mod example;
 mod kip;
 
+use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
 
 pub(crate) use self::designs::{Design, designs, releases_and_fix};
 pub(crate) use self::example::Example;
 pub(crate) use self::kip::{Comparison, Promise};
 use crate::bugs::Known;
+use crate::engine::keys::text;
 use crate::findings::FINDINGS;
 use crate::registry::Registry;
 use crate::registry::custom::{Question, QuestionError};
+use crate::registry::names::Name;
 use crate::registry::release::fixes;
 
 /// The bugs that a name selects. A program without Kafka's protocols knows none.
@@ -55,6 +58,18 @@ pub(crate) fn question_named(name: &str, registry: &Registry) -> Result<Question
         None if bugs.is_empty() => Question::parse(name),
         None => Err(QuestionError::Invalid(format!("no model has a configuration that shows {base}"))),
     }
+}
+
+/// The release within the bounds of `configuration`, even if their name means other bounds for that release.
+fn in_release(configuration: &str, release: KafkaRelease, registry: &Registry) -> Result<Question, QuestionError> {
+    let own = Question::parse(configuration)?;
+    let wanted = registry.customize(&own)?.bounds;
+    let base = Name { variant: &release.to_string(), mutant: None, ..Name::of(&own.base) }.to_string();
+    let mut question = Question { base, rules: Vec::new(), ..own };
+    let named = registry.customize(&question)?;
+    let differing = wanted.iter().filter(|key| named.bound(&key.name).as_ref() != Some(&key.value));
+    question.bounds.extend(differing.map(|key| (key.name.clone(), text(&key.value))));
+    Ok(question)
 }
 
 /// Why no trace passes with the bug and fails with its fix, if a model has it.

@@ -127,7 +127,7 @@ fn flags_a_name_a_short_file_and_a_printed_file_ask_the_same() {
     let (folder, mut random) = (Folder::new(), Random::new(0, 0));
     for_each_model(|family, names, fixes| {
         let mut fixes = fixes.to_vec();
-        fixes.retain(|fix| fix.bug.is_none_or(|bug| !bug.alone && bug.in_reference.is_none()));
+        fixes.retain(|fix| fix.bug.is_none_or(|bug| bug.in_reference.is_none()));
         for state in ["applied", "undone"] {
             let (name, fix) =
                 (format!("{}/{}/general", family.models[0], random.pick(names)), random.pick(&fixes).name);

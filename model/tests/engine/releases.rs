@@ -20,13 +20,13 @@ fn a_release_has_its_bugs_and_a_variant_keeps_its_rules() {
 }
 
 #[test]
-fn a_name_says_what_the_release_lacks() {
+fn a_name_keeps_its_release() {
     let folder = Folder::new();
     for (name, listed) in [
-        ("replication/latest/skipped-epoch", "replication/kafka-4.4/skipped-epoch "),
-        ("compaction/3.9.2/general", "compaction/kafka-4.1/general:protocol=1 "),
-        ("compaction/3.9.1/general --set protocol=2", "compaction/kafka-3.9/general "),
-        ("classic/2.2/cooperative", "classic/before-kip-447/cooperative:cooperative=false "),
+        ("replication/latest/skipped-epoch", "replication/4.4.0/skipped-epoch "),
+        ("compaction/3.9.2/general", "compaction/3.9.2/general "),
+        ("compaction/3.9.1/general --set protocol=2", "compaction/3.9.1/general:protocol=2 "),
+        ("classic/2.2/cooperative", "classic/2.2.0/cooperative "),
         ("fencing/4.4/general --set fail_overs=1 --set other=kafka-4.1.2", ":other=4.0"),
         ("'replication/3.2/*'", "replication/3.2.0/wiped-replica "),
         ("replication/3.2.0/general:rule.kip_903=fixed", "replication/3.2.0/general:rule.kip_903=fixed "),
@@ -60,12 +60,7 @@ fn each_listed_bug_has_a_counterexample_with_the_other_bugs_of_its_release() {
         ];
         let releases = candidates.map(|name| KafkaRelease::named(name).expect("a release"));
         let release = releases.into_iter().rfind(|release| bug.affects(*release)).expect("an affected release");
-        let mutant = match &bug.mutant {
-            Some(mutant) if bug.alone => format!("+{mutant}"),
-            _ => String::new(),
-        };
-        let show =
-            format!("show {}/{release}{mutant}/{bounds} --violates {property} --state-limit 2000000", bug.protocol);
+        let show = format!("show {}/{release}/{bounds} --violates {property} --state-limit 2000000", bug.protocol);
         expect(&folder, &show, 0, &["fails in"]);
     }
 }
@@ -114,7 +109,7 @@ fn a_row_that_a_release_leaves_unchanged_keeps_its_expectations() {
 }
 
 #[test]
-fn bugs_that_one_rule_fixes_are_told_apart_by_their_events() {
+fn the_fixes_of_one_patch_release_are_told_apart() {
     let (folder, bounds) = (Folder::new(), "general:leaves=1:restarts=1:statics=a:max_size=2");
     for release in ["4.0", "4.3.1"] {
         expect(&folder, &format!("check fencing/{release}/{bounds}"), 1, &["Kafka bug KAFKA-20601, fixed in 4.3.2"]);
@@ -133,4 +128,21 @@ fn kip_279_needs_a_common_record_until_kafka_7415() {
             assert_eq!(text.contains("fails in"), diverges, "{name}: {text}");
         }
     }
+}
+
+#[test]
+fn an_edited_printed_file_has_the_bugs_that_its_first_bounds_did_not_reach() {
+    let folder = Folder::new();
+    expect(&folder, "check fencing/4.3/starter-2 --print-config > q.yaml", 0, &[]);
+    let edited =
+        read(&folder, "q.yaml").replace("fail_overs: 0", "fail_overs: 1").replace("sessions: 1", "sessions: 0");
+    std::fs::write(folder.0.path().join("q.yaml"), edited).expect("a file");
+    expect(&folder, "check --config q.yaml --format summary", 1, &["fencing/4.3.0/starter-2", "KAFKA-20634"]);
+}
+
+#[test]
+fn a_comparison_heads_each_column_with_its_release() {
+    let check = "check replication/4.1/fast-fail-over replication/4.2.1/fast-fail-over --format summary";
+    let output = expect(&Folder::new(), check, 0, &[]);
+    assert!(output.lines().any(|line| line.split_whitespace().eq(["4.1.0", "4.2.1"])), "{output}");
 }

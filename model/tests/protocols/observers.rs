@@ -96,6 +96,18 @@ fn no_observer_or_property_reads_a_mutant() {
     assert!(found.is_empty(), "{found:#?}");
 }
 
+/// A released setting has only the first of a release's bugs.
+#[test]
+fn a_handler_of_a_model_with_several_bugs_asks_their_set() {
+    let all = ["replication", "compaction", "controller", "tiering"].into_iter().flat_map(lines);
+    let asks_one = |file: &str, line: &str| {
+        ["mutant ==", "mutant !=", "mutant {"].iter().any(|text| line.contains(text))
+            || file.starts_with("replication") && line.contains("setting.has(")
+    };
+    let found: Vec<_> = all.filter(|(file, line)| !is_among(file, NEITHER) && asks_one(file, line)).collect();
+    assert!(found.is_empty(), "{found:#?}");
+}
+
 #[test]
 fn every_shipped_property_is_declared_for_the_caches() {
     for subject in Registry::shipped().protocols.iter().flat_map(|entry| &entry.subjects) {

@@ -8,7 +8,7 @@ use super::reset::{ResetStrategy, by_policy};
 use super::rules::Detection;
 use super::slip::Slip;
 use super::state::{FetchState, LeaderAndEpoch, Position};
-use super::validation::{OnLeader, on_leader};
+use super::validation::{OnLeader, on_leader_with};
 
 impl Client {
     /// Returns false for clients before KIP-320, whose requests and positions have no epochs.
@@ -160,7 +160,7 @@ impl Client {
         let keeps_preferred = self.slips(Slip::PreferredReplicaKept);
         let Some(partition) = &mut self.partition else { return };
         let Some(position) = &mut partition.position else { return };
-        let next = match on_leader(rules, partition.state, Some(position), can_ask, leader) {
+        let next = match on_leader_with(rules, self.bugs, partition.state, Some(position), can_ask, leader) {
             OnLeader::Ignore => return,
             OnLeader::Fetch => FetchState::Fetching,
             OnLeader::Validate => FetchState::AwaitValidation,

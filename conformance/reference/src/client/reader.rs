@@ -18,6 +18,7 @@ use super::reset::ResetStrategy;
 use super::rules::{EpochMemory, ResetPolicy, Rules};
 use super::slip::Slip;
 use super::state::{FetchState, LeaderAndEpoch, Position};
+use crate::bugs::Bugs;
 use crate::storage::epoch_cache::{EpochEnd, EpochEntry};
 
 /// A client's settings.
@@ -166,6 +167,7 @@ pub(super) struct Partition {
 #[derive(Debug)]
 pub struct Client {
     pub(super) setup: ClientSetup,
+    pub(super) bugs: Bugs<Slip>,
     pub(super) metadata: Metadata,
     pub(super) partition: Option<Partition>,
     pub(super) outstanding: BTreeMap<Correlation, (BrokerId, Asked)>,
@@ -179,7 +181,15 @@ impl Client {
     /// Creates a client without an assigned partition.
     #[must_use]
     pub fn new(setup: ClientSetup) -> Self {
+        Self::with_bugs(setup, Bugs::NONE)
+    }
+
+    /// Like [`Self::new`], with the bugs of a release.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_bugs(setup: ClientSetup, bugs: Bugs<Slip>) -> Self {
         Self {
+            bugs: bugs.with(setup.rules.slip),
             setup,
             metadata: Metadata::default(),
             partition: None,
@@ -234,7 +244,7 @@ impl Client {
     }
 
     pub(super) fn slips(&self, slip: Slip) -> bool {
-        self.setup.rules.slips(slip)
+        self.bugs.has(slip)
     }
 
     fn assign(&mut self, committed: Option<Place>, history: Vec<EpochEntry>) {

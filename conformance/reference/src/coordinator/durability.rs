@@ -58,8 +58,8 @@ impl Coordinator {
         let appended = self.append(entries, group);
         let waits = self.log.high_watermark() < self.log.end_offset();
         // Mutant: acknowledges a commit that a failover can still lose.
-        let early =
-            self.rules.slips(Mutation::AnsweredAboveTheHighWatermark) && matches!(response, Response::Commit(_));
+        let early = self.added.bugs.with(self.rules.mutation).has(Mutation::AnsweredAboveTheHighWatermark)
+            && matches!(response, Response::Commit(_));
         let reply = if waits && !early {
             let ticket = Ticket(self.next_ticket);
             self.next_ticket += 1;

@@ -152,7 +152,7 @@ fn admit<'a>(context: &CommitContext<'a>, commit: &Commit<'_>) -> Result<CommitV
         api_version: commit.api_version,
     };
     if let Some(group) = context.classic_group {
-        return group.check_commit(rules, &call).map(|()| CommitValidator::AcceptAll);
+        return group.check_commit(context.added.bugs.with(rules.mutation), &call).map(|()| CommitValidator::AcceptAll);
     }
     let Some(group) = context.state.groups.get(group_id) else {
         let simple = context.state.offsets.has_any(group_id);

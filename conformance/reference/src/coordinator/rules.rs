@@ -3,6 +3,7 @@
 //! Each rule is an enum, and each variant has a constructor on [`Rules`]. A [`Mutation`] plants a bug on top of a
 //! variant, for tests.
 
+use crate::bugs::Bugs;
 use crate::coordinator::mutation::Mutation;
 use crate::coordinator::names::Epoch;
 use crate::coordinator::records::RecordFormat;
@@ -306,7 +307,7 @@ impl Default for Rules {
     }
 }
 
-/// The proposed fixes that [`Rules`] cannot hold, because it was released without them. Kafka has none of them.
+/// The proposed fixes and the bugs that [`Rules`] cannot hold, because it was released without them.
 #[doc(hidden)]
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[expect(clippy::exhaustive_structs, reason = "hidden, and the adapter must set every rule")]
@@ -325,4 +326,6 @@ pub struct AddedRules {
     pub leave_keeps_epochs: bool,
     /// The coordinator neither waits for the assignment interval nor starts one. A later one may, after a fail-over.
     pub ignores_interval: bool,
+    /// The bugs of a release, besides the mutant in [`Rules`].
+    pub bugs: Bugs<Mutation>,
 }

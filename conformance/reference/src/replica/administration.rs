@@ -280,7 +280,7 @@ impl Controller {
             isr.push(*first.ok_or(ErrorCode::InvalidReplicaAssignment)?);
         }
         // Mutant: `CancelKeepsAdded` only ends the reassignment.
-        let keeps = self.setup.slip == Some(Slip::CancelKeepsAdded);
+        let keeps = self.bugs.has(Slip::CancelKeepsAdded);
         let (replicas, isr) = if keeps { (replicas, None) } else { (original, Some(isr)) };
         Ok(Change { isr, assignment: Some(Assignment { replicas, ..Assignment::default() }), ..Change::default() })
     }
@@ -289,7 +289,7 @@ impl Controller {
     fn clear_elr(&mut self) {
         let (fixes, elr) = (self.books.fixes, self.state.elr.clone());
         // Mutant: `MinimumKeepsElr` writes no `ClearElrRecord` (KAFKA-16540).
-        let is_written = (self.setup.elr || fixes.elr_drains) && self.setup.slip != Some(Slip::MinimumKeepsElr);
+        let is_written = (self.setup.elr || fixes.elr_drains) && !self.bugs.has(Slip::MinimumKeepsElr);
         if is_written && (!elr.is_empty() || self.last_known().is_some()) {
             let kept = if fixes.clearing_keeps_last_leader && self.state.isr.is_empty() {
                 self.state.last_known.or(elr.first().copied())
@@ -329,7 +329,7 @@ impl Controller {
         books.is_deleted = true;
         books.outdated_elr_entries = without(&books.outdated_elr_entries, &self.state.elr);
         // Mutant: `DeletionKeepsElrIndex` forgets the ELR's own entries too.
-        if self.setup.slip == Some(Slip::DeletionKeepsElrIndex) {
+        if self.bugs.has(Slip::DeletionKeepsElrIndex) {
             books.outdated_elr_entries.extend(&self.state.elr);
         }
         // Kafka updates the directories' index inside its loop over the ISR.

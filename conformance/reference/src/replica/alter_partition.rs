@@ -8,6 +8,7 @@ use super::message::AlterPartitionRequest;
 use super::metadata::Registrations;
 use super::names::{BrokerEpoch, BrokerId};
 use super::slip::Slip;
+use crate::bugs::Bugs;
 
 /// Returns the error of the first check that fails. There is only one partition, so it is never unknown.
 pub fn validate_alter_partition(
@@ -17,23 +18,34 @@ pub fn validate_alter_partition(
     request: &AlterPartitionRequest,
     slip: Option<Slip>,
 ) -> Result<(), ErrorCode> {
-    let slips = |which| slip == Some(which);
+    validate_alter_partition_with(state, brokers, requester, request, Bugs::of(slip))
+}
+
+/// Like [`validate_alter_partition`], with a set of bugs.
+#[doc(hidden)]
+pub fn validate_alter_partition_with(
+    state: &PartitionState,
+    brokers: &Registrations,
+    requester: BrokerId,
+    request: &AlterPartitionRequest,
+    bugs: Bugs<Slip>,
+) -> Result<(), ErrorCode> {
     let registered = brokers.get(requester).map(|broker| broker.broker_epoch);
     let members = || request.isr.keys();
     match () {
         // The sender has restarted since it sent the request, so its view of the followers is obsolete.
         // Mutant: `BrokerEpochIgnored` skips this check.
-        () if registered != Some(request.broker_epoch) && !slips(Slip::BrokerEpochIgnored) => {
+        () if registered != Some(request.broker_epoch) && !bugs.has(Slip::BrokerEpochIgnored) => {
             Err(ErrorCode::StaleBrokerEpoch)
         }
         // Mutant: fences a leader that is ahead of this controller (KAFKA-14154).
-        () if request.leader_epoch > state.leader_epoch && slips(Slip::StaleControllerFences) => {
+        () if request.leader_epoch > state.leader_epoch && bugs.has(Slip::StaleControllerFences) => {
             Err(ErrorCode::FencedLeaderEpoch)
         }
         // Only a newer controller can have issued a higher epoch, so the leader must retry there.
         () if request.leader_epoch > state.leader_epoch => Err(ErrorCode::NotController),
         // Mutant: treats a higher partition epoch as a failed compare-and-set (KAFKA-14154).
-        () if request.partition_epoch > state.partition_epoch && slips(Slip::StaleControllerFences) => {
+        () if request.partition_epoch > state.partition_epoch && bugs.has(Slip::StaleControllerFences) => {
             Err(ErrorCode::InvalidUpdateVersion)
         }
         // A higher partition epoch also comes from a newer controller.
@@ -44,7 +56,7 @@ pub fn validate_alter_partition(
         () if state.leader != Some(requester) => Err(ErrorCode::InvalidRequest),
         // The proposal is based on an outdated ISR, and could undo a later change.
         // Mutant: `PartitionEpochIgnored` accepts it.
-        () if request.partition_epoch < state.partition_epoch && !slips(Slip::PartitionEpochIgnored) => {
+        () if request.partition_epoch < state.partition_epoch && !bugs.has(Slip::PartitionEpochIgnored) => {
             Err(ErrorCode::InvalidUpdateVersion)
         }
         // The ISR must consist of replicas, and must include the leader.
@@ -55,7 +67,7 @@ pub fn validate_alter_partition(
         // Only an unclean election can start a recovery.
         () if !request.recovered && !state.recovering => Err(ErrorCode::InvalidRequest),
         // A member that is down or has restarted could be elected without the committed records.
-        () if request.isr.iter().any(|(member, epoch)| !may_be_member(brokers, *member, *epoch, slip)) => {
+        () if request.isr.iter().any(|(member, epoch)| !may_be_member(brokers, *member, *epoch, bugs)) => {
             Err(ErrorCode::IneligibleReplica)
         }
         () => Ok(()),
@@ -63,10 +75,9 @@ pub fn validate_alter_partition(
 }
 
 /// Returns true if the broker is active and has not restarted since the leader saw it with broker epoch `epoch`.
-fn may_be_member(brokers: &Registrations, member: BrokerId, epoch: BrokerEpoch, slip: Option<Slip>) -> bool {
+fn may_be_member(brokers: &Registrations, member: BrokerId, epoch: BrokerEpoch, bugs: Bugs<Slip>) -> bool {
     // Mutant: `BrokerEpochIgnored` admits a restarted broker, and `FencedReplicaJoins` a fenced one.
-    let same =
-        |registered| epoch == BrokerEpoch::UNKNOWN || epoch == registered || slip == Some(Slip::BrokerEpochIgnored);
-    (brokers.is_active(member) || slip == Some(Slip::FencedReplicaJoins))
+    let same = |registered| epoch == BrokerEpoch::UNKNOWN || epoch == registered || bugs.has(Slip::BrokerEpochIgnored);
+    (brokers.is_active(member) || bugs.has(Slip::FencedReplicaJoins))
         && brokers.get(member).is_some_and(|broker| same(broker.broker_epoch))
 }

@@ -24,6 +24,7 @@ use super::observe::BrokerState;
 use super::process::{Process, Role};
 use super::rules::{EpochMark, MoveRules, Rules, Truncation};
 use super::slip::Slip;
+use crate::bugs::Bugs;
 use crate::storage::checkpoint::{CheckpointFile, CheckpointKind, TopicPartition};
 use crate::storage::fs::{self, SharedFs};
 use crate::storage::leader_epoch_checkpoint::EpochAssignment;
@@ -148,7 +149,13 @@ impl BrokerSetup {
     }
 
     /// Opens and recovers the log at startup. The high watermark comes from the checkpoint.
-    fn open_log(&self, current: LogDirectory, tiering: Option<TopicTiering>, fs: &SharedFs) -> Result<Log, LogError> {
+    fn open_log(
+        &self,
+        current: LogDirectory,
+        tiering: Option<TopicTiering>,
+        bugs: Bugs<Slip>,
+        fs: &SharedFs,
+    ) -> Result<Log, LogError> {
         fs.create_dir(&self.log_dir)?;
         let marker = self.log_dir.join(CLEAN_SHUTDOWN);
         let clean_shutdown = fs.exists(&marker)?;
@@ -170,7 +177,7 @@ impl BrokerSetup {
             clean_shutdown,
             now: Process::clock(),
         };
-        let mut log = self.open_in(&self.directory(current), &open, tiering, fs)?;
+        let mut log = self.open_in(&self.directory(current), &open, tiering, bugs, fs)?;
         log.set_high_watermark(of(CheckpointKind::HighWatermark)?);
         Ok(log)
     }
@@ -180,17 +187,23 @@ impl BrokerSetup {
         directory: &Path,
         open: &OpenLog,
         tiering: Option<TopicTiering>,
+        bugs: Bugs<Slip>,
         fs: &SharedFs,
     ) -> Result<Log, LogError> {
         let mut log = Log::open_with(fs.clone(), directory, open, AddedLogRules::implied_by(&open.rules), tiering)?;
         log.set_epoch_assignment(self.epoch_assignment())?;
         // Mutant: `EmptyEpochKept` does not truncate the epoch cache unless records are removed (KAFKA-10706).
-        log.set_cleans_epochs_at_end(!self.rules.slips(Slip::EmptyEpochKept));
+        log.set_cleans_epochs_at_end(!bugs.has(Slip::EmptyEpochKept));
         Ok(log)
     }
 
     /// Opens or creates the future replica's log. It has no checkpoints, so it is always fully recovered.
-    pub(super) fn open_future_log(&self, which: LogDirectory, fs: &SharedFs) -> Result<Log, LogError> {
+    pub(super) fn open_future_log(
+        &self,
+        which: LogDirectory,
+        bugs: Bugs<Slip>,
+        fs: &SharedFs,
+    ) -> Result<Log, LogError> {
         let open = OpenLog {
             partition: self.partition.clone(),
             config: self.config.clone(),
@@ -200,7 +213,7 @@ impl BrokerSetup {
             clean_shutdown: false,
             now: Process::clock(),
         };
-        self.open_in(&self.directory(which), &open, None, fs)
+        self.open_in(&self.directory(which), &open, None, bugs, fs)
     }
 }
 
@@ -244,6 +257,7 @@ pub struct Broker {
     moves: MoveRules,
     rechecks_watermark: bool,
     gap_fixes: GapFixes,
+    bugs: Bugs<Slip>,
     tiering: Option<TopicTiering>,
     fs: SharedFs,
     next_correlation: Correlation,
@@ -258,6 +272,7 @@ impl Broker {
             moves: MoveRules::implied_by(&setup.rules),
             rechecks_watermark: false,
             gap_fixes: GapFixes::NONE,
+            bugs: Bugs::NONE,
             tiering: None,
             setup,
             fs,
@@ -309,6 +324,12 @@ impl Broker {
         self.gap_fixes = fixes;
     }
 
+    /// Plants the bugs of a release, besides the rules' mutant. They take effect at the next start.
+    #[doc(hidden)]
+    pub fn set_bugs(&mut self, bugs: Bugs<Slip>) {
+        self.bugs = bugs;
+    }
+
     /// Gives the broker a remote log manager and these topic settings, from the next start on.
     #[doc(hidden)]
     pub fn set_tiering(&mut self, enabled: bool, copy_disabled: bool) {
@@ -339,8 +360,9 @@ impl Broker {
         if let Some(fault) = start.epoch_file {
             disk::damage_epoch_file(&*self.fs, &directory, fault)?;
         }
-        let log = self.setup.open_log(current, self.tiering, &self.fs)?;
-        let future = Future::open(&self.setup, self.moves, current, &self.fs)?;
+        let bugs = self.bugs.with(self.setup.rules.slip);
+        let log = self.setup.open_log(current, self.tiering, bugs, &self.fs)?;
+        let future = Future::open(&self.setup, self.moves, bugs, current, &self.fs)?;
         self.process = Some(Process {
             broker_epoch: start.broker_epoch,
             checkpointed_start: log.log_start(),
@@ -361,6 +383,7 @@ impl Broker {
             has_risen: false,
             rechecks_watermark: self.rechecks_watermark,
             gap_fixes: self.gap_fixes,
+            bugs,
             is_checked: false,
             next_replicas: None,
             removed_at: None,
@@ -411,7 +434,7 @@ impl Broker {
     /// If an invariant is broken.
     #[doc(hidden)]
     pub fn validate(&self) {
-        if let Some(process) = self.process.as_ref().filter(|process| process.setup.rules.slip.is_none()) {
+        if let Some(process) = self.process.as_ref().filter(|process| process.bugs.is_empty()) {
             process.validate();
         }
     }

@@ -3,7 +3,7 @@
 //! `BrokerHeartbeatManager`).
 
 use super::administration::Books;
-use super::alter_partition::validate_alter_partition;
+use super::alter_partition::validate_alter_partition_with;
 use super::election::{ElectionKind, PartitionState};
 use super::error::ErrorCode;
 use super::message::{AlterPartitionRequest, AlteredPartition, Content, Message};
@@ -11,6 +11,7 @@ use super::metadata::{BrokerRecord, MetadataRecord, Registrations};
 use super::names::{BrokerEpoch, BrokerId, LeaderEpoch, Node, PartitionEpoch};
 use super::partition_change::{Change, ChangeRecord};
 use super::slip::Slip;
+use crate::bugs::Bugs;
 
 /// The controller's settings.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -72,6 +73,7 @@ pub struct Controller {
     pub(super) state: PartitionState,
     pub(super) brokers: Registrations,
     pub(super) books: Books,
+    pub(super) bugs: Bugs<Slip>,
 }
 
 impl Controller {
@@ -79,6 +81,13 @@ impl Controller {
     /// election.
     #[must_use]
     pub fn new(setup: ControllerSetup) -> Self {
+        Self::with_bugs(setup, Bugs::NONE)
+    }
+
+    /// Like [`Self::new`], with the bugs of a release.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_bugs(setup: ControllerSetup, bugs: Bugs<Slip>) -> Self {
         let state = PartitionState {
             replicas: setup.replicas.clone(),
             isr: setup.replicas.clone(),
@@ -90,7 +99,7 @@ impl Controller {
             recovering: false,
         };
         let brokers = Registrations::first(&setup.replicas);
-        Self { setup, state, brokers, books: Books::default() }
+        Self { bugs: bugs.with(setup.slip), setup, state, brokers, books: Books::default() }
     }
 
     /// Returns the partition's current state.
@@ -195,7 +204,7 @@ impl Controller {
     ) -> Result<Vec<MetadataRecord>, ErrorCode> {
         // The old process may run as long as its session lasts. Afterwards the controller need not have fenced it.
         // Mutant: `RegistersUnfenced` accepts the registration anyway, and leaves the ISR alone.
-        let is_checked = self.setup.slip != Some(Slip::RegistersUnfenced);
+        let is_checked = !self.bugs.has(Slip::RegistersUnfenced);
         let is_unfenced = self.brokers.get(broker).is_some_and(|known| !known.fenced);
         if is_checked && is_unfenced && !self.books.lapsed.contains(&broker) {
             return Err(ErrorCode::DuplicateBrokerRegistration);
@@ -241,7 +250,7 @@ impl Controller {
         request: &AlterPartitionRequest,
         records: &mut Vec<MetadataRecord>,
     ) -> Result<AlteredPartition, ErrorCode> {
-        let validity = validate_alter_partition(&self.state, &self.brokers, requester, request, self.setup.slip);
+        let validity = validate_alter_partition_with(&self.state, &self.brokers, requester, request, self.bugs);
         // The leader treats this error as final. An empty record makes it so for every copy of a resent request.
         if validity == Err(ErrorCode::IneligibleReplica) && self.books.fixes.rejection_raises_epoch {
             records.push(self.replay(ChangeRecord::default()));

@@ -18,6 +18,7 @@ use super::process::Process;
 use super::rules::{FutureReplica, MoveRules, Truncation};
 use super::slip::Slip;
 use super::truncation::{OwnLog, truncation_target_with};
+use crate::bugs::Bugs;
 use crate::storage::fs::{self, SharedFs};
 use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
@@ -68,6 +69,7 @@ impl Future {
     pub(super) fn open(
         setup: &BrokerSetup,
         rules: MoveRules,
+        bugs: Bugs<Slip>,
         current: LogDirectory,
         fs: &SharedFs,
     ) -> Result<Self, LogError> {
@@ -75,7 +77,7 @@ impl Future {
         fs.create_dir(&directory)?;
         let mut future = Self { current, replica: None, offline: false, rules };
         if !fs.list(&directory)?.is_empty() {
-            let log = setup.open_future_log(current.other(), fs)?;
+            let log = setup.open_future_log(current.other(), bugs, fs)?;
             let entry = Entry::new(&log, LeaderEpoch::NONE, setup.rules.future);
             future.replica = Some(Replica { log, entry });
         }
@@ -139,7 +141,7 @@ impl Process {
         if self.future.replica.is_some() {
             return Ok(());
         }
-        let log = self.setup.open_future_log(self.future.current.other(), &self.log.fs().clone())?;
+        let log = self.setup.open_future_log(self.future.current.other(), self.bugs, &self.log.fs().clone())?;
         let entry = Entry::new(&log, self.leader_epoch, self.setup.rules.future);
         self.future.replica = Some(Replica { log, entry });
         Ok(())

@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use super::error::ErrorCode;
 use super::high_watermark::{Awaited, LeaderEnd, risen_high_watermark};
 use super::isr::{
-    AlterReaction, Candidate, IsrState, PendingIsr, SentProposal, is_eligible, may_expand, on_alter_partition_reply,
+    AlterReaction, Candidate, IsrState, PendingIsr, SentProposal, is_eligible_with, may_expand,
+    on_alter_partition_reply,
 };
 use super::message::{AlterPartitionRequest, Content, FetchRequest, Message};
 use super::names::{BrokerEpoch, BrokerId, Node, Offset};
@@ -23,23 +24,22 @@ impl Process {
             self.locate_high_watermark();
         }
         let Role::Leader(leading) = &self.role else { return };
-        let slip = self.setup.rules.slip;
         let (now, log_end) = (self.now, self.log.end_offset());
-        let maximal = leading.isr.awaited(slip);
+        let maximal = leading.isr.awaited(self.bugs);
         // Mutant: `CaughtUpNotAwaited` ignores caught-up followers outside the ISR.
         let awaited = leading.remotes.iter().map(|(broker, remote)| Awaited {
             end: remote.end,
             in_maximal_isr: maximal.contains(broker),
-            about_to_join: slip != Some(Slip::CaughtUpNotAwaited)
+            about_to_join: !self.slips(Slip::CaughtUpNotAwaited)
                 && remote.is_caught_up(log_end, now)
-                && is_eligible(self.brokers.get(*broker), remote.broker_epoch, slip),
+                && is_eligible_with(self.brokers.get(*broker), remote.broker_epoch, self.bugs),
         });
         // Mutant: `RisesUnderMinIsr` ignores the minimum ISR (KAFKA-15583).
         let leader = LeaderEnd {
             high_watermark: self.log.high_watermark(),
             log_end,
             committed_isr: leading.isr.committed().len(),
-            min_isr: if slip == Some(Slip::RisesUnderMinIsr) { 0 } else { self.min_isr() },
+            min_isr: if self.slips(Slip::RisesUnderMinIsr) { 0 } else { self.min_isr() },
         };
         let risen = risen_high_watermark(leader, awaited);
         if let Some(risen) = risen {
@@ -114,15 +114,14 @@ impl Process {
     }
 
     fn expand_isr(&mut self, follower: BrokerId) {
-        let slip = self.setup.rules.slip;
         let Role::Leader(leading) = &self.role else { return };
         let Some(remote) = leading.remotes.get(&follower) else { return };
         // Mutant: `JoinsBelowEpochStart` requires only the high watermark (KAFKA-7128).
-        let epoch_start = if slip == Some(Slip::JoinsBelowEpochStart) { Offset(0) } else { leading.epoch_start };
+        let epoch_start = if self.slips(Slip::JoinsBelowEpochStart) { Offset(0) } else { leading.epoch_start };
         let joins = may_expand(Candidate {
             proposal_pending: leading.isr.pending().is_some(),
             in_isr: leading.isr.committed().contains(&follower),
-            eligible: is_eligible(self.brokers.get(follower), remote.broker_epoch, slip),
+            eligible: is_eligible_with(self.brokers.get(follower), remote.broker_epoch, self.bugs),
             end: remote.end.unwrap_or(Offset(-1)),
             high_watermark: self.log.high_watermark(),
             epoch_start,

@@ -5,6 +5,7 @@ use super::error::ErrorCode;
 use super::message::{ListedOffset, OffsetSpec};
 use super::names::{LeaderEpoch, Offset};
 use super::slip::Slip;
+use crate::bugs::Bugs;
 use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
 use crate::storage::log_read::Isolation;
@@ -29,21 +30,30 @@ pub fn list_offset(
     question: OffsetQuestion,
     slip: Option<Slip>,
 ) -> Result<Result<ListedOffset, ErrorCode>, LogError> {
+    list_offset_with(log, spec, question, Bugs::of(slip))
+}
+
+pub(super) fn list_offset_with(
+    log: &Log,
+    spec: OffsetSpec,
+    question: OffsetQuestion,
+    bugs: Bugs<Slip>,
+) -> Result<Result<ListedOffset, ErrorCode>, LogError> {
     let OffsetQuestion { isolation, leader_epoch, epoch_start } = question;
     let epochs = log.epochs().cache();
     let last_fetchable = log.upper_bound(isolation);
     // Until our high watermark reaches the epoch start, the previous leader may have reported a higher offset.
     // Mutant: `LatestBeforeEpochStart` responds anyway, so a client's latest offset can fall.
-    let may_go_back = isolation != Isolation::LogEnd
-        && log.high_watermark() < epoch_start
-        && slip != Some(Slip::LatestBeforeEpochStart);
+    let may_go_back =
+        isolation != Isolation::LogEnd && log.high_watermark() < epoch_start && !bugs.has(Slip::LatestBeforeEpochStart);
     Ok(match spec {
         OffsetSpec::Earliest => {
             let offset = log.log_start();
-            let epoch = match slip {
-                // Mutant: reports the current leader epoch instead of the first record's.
-                Some(Slip::EarliestHasCurrentEpoch) => Some(leader_epoch),
-                _ => epochs.epoch_for_offset(offset),
+            // Mutant: reports the current leader epoch instead of the first record's.
+            let epoch = if bugs.has(Slip::EarliestHasCurrentEpoch) {
+                Some(leader_epoch)
+            } else {
+                epochs.epoch_for_offset(offset)
             };
             Ok(ListedOffset { offset, epoch })
         }

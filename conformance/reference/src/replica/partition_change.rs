@@ -88,7 +88,7 @@ impl Controller {
     pub(super) fn build(&self, change: &Change) -> Result<Option<ChangeRecord>, ErrorCode> {
         let (before, fixes) = (&self.state, &self.books.fixes);
         // Mutant: `DirectoryClearsElr` builds the change of a directory as if the feature were off.
-        let forgets_elr = change.directory.is_some() && self.setup.slip == Some(Slip::DirectoryClearsElr);
+        let forgets_elr = change.directory.is_some() && self.bugs.has(Slip::DirectoryClearsElr);
         let has_elr =
             self.setup.elr && !forgets_elr || fixes.elr_drains && (before.isr.is_empty() || !before.elr.is_empty());
         let mut assignment = change.assignment.clone().unwrap_or_else(|| self.assignment());
@@ -144,7 +144,7 @@ impl Controller {
         let (target, remaining) = (without(replicas, removing), without(isr, removing));
         let added = if self.books.fixes.reassigns_from_original { &without(adding, removing) } else { adding };
         // Mutant: `CompletionNeedsAll` also waits for a replica that the reassignment does not touch (KAFKA-19975).
-        let needs_all = removing.len() > adding.len() || self.setup.slip == Some(Slip::CompletionNeedsAll);
+        let needs_all = removing.len() > adding.len() || self.bugs.has(Slip::CompletionNeedsAll);
         let is_in_sync = |brokers: &[BrokerId]| without(brokers, &remaining).is_empty();
         let is_complete = adding.len() + removing.len() > 0
             && !remaining.is_empty()

@@ -27,6 +27,7 @@ use super::observe::{self, BrokerState};
 use super::remote_replica::RemoteReplica;
 use super::slip::Slip;
 use super::tiering::DroppedHistory;
+use crate::bugs::Bugs;
 use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
 use crate::storage::names::Millis;
@@ -86,6 +87,8 @@ pub(super) struct Process {
     /// See [`Broker::set_watermark_recheck`](super::broker::Broker::set_watermark_recheck).
     pub(super) rechecks_watermark: bool,
     pub(super) gap_fixes: GapFixes,
+    /// It includes the mutant in `setup`.
+    pub(super) bugs: Bugs<Slip>,
     /// True once the leader has accepted a fetch since the fetcher got the partition.
     pub(super) is_checked: bool,
     /// The replica list of the metadata that is about to be applied, if that has one.
@@ -184,7 +187,7 @@ impl Process {
     }
 
     pub(super) fn slips(&self, slip: Slip) -> bool {
-        self.setup.rules.slips(slip)
+        self.bugs.has(slip)
     }
 
     pub(super) fn send(&mut self, to: Node, content: Content) -> Correlation {

@@ -274,10 +274,6 @@ impl Rules {
     pub(super) fn fetch_has_last_epoch(self) -> bool {
         self.truncation == Truncation::OnFetch || self.fencing == Fencing::ExpectedEpoch
     }
-
-    pub(super) fn slips(self, slip: Slip) -> bool {
-        self.slip == Some(slip)
-    }
 }
 
 /// Returns the `OffsetsForLeaderEpoch` version for the inter-broker protocol `MAJOR.MINOR-IVSTEP`

@@ -5,7 +5,7 @@ use super::divergence::{FetchPosition, check_divergence};
 use super::effects::Answer;
 use super::epoch_check::{LocalReplica, check_leader_epoch};
 use super::error::ErrorCode;
-use super::list_offsets::{OffsetQuestion, list_offset};
+use super::list_offsets::{OffsetQuestion, list_offset_with};
 use super::message::{
     Content, EpochRequest, EpochRequestVersion, FetchReply, FetchRequest, Fetched, ListOffsetsRequest, ListedOffset,
     Message, OffsetSpec,
@@ -210,7 +210,7 @@ impl Process {
         let Some(leading) = self.leading() else { return Ok(Err(ErrorCode::NotLeaderOrFollower)) };
         let (leader_epoch, epoch_start) = (self.leader_epoch, leading.epoch_start);
         let question = OffsetQuestion { isolation, leader_epoch, epoch_start };
-        list_offset(&self.log, spec, question, self.setup.rules.slip)
+        list_offset_with(&self.log, spec, question, self.bugs)
     }
 
     pub(super) fn consume(

@@ -29,6 +29,7 @@ use super::rules::Removal;
 use super::segment::Segment;
 use super::segment_files::{FileKind, FileStage};
 use super::transaction_tracker::AbortedTxn;
+use crate::bugs::Bugs;
 
 /// The error that ends a cleaning round on a [`Log`].
 pub type CleaningError = RoundError<LogError>;
@@ -164,7 +165,7 @@ pub fn done(
 ) -> Result<(), LogError> {
     let end = match outcome {
         // Mutant: marks the whole range as clean, even if the offset map filled up before the end of it.
-        Ok(_) if log.rules().cleaner.slips(Mutation::DirtyFromTheBound) => to_clean.upper_bound,
+        Ok(_) if log.bugs().has(Mutation::DirtyFromTheBound) => to_clean.upper_bound,
         Ok(outcome) => outcome.cleaned_to,
         Err(_) => to_clean.first_dirty,
     };
@@ -181,13 +182,13 @@ pub fn done(
         times.write(&**log.fs(), log.directory())?;
     }
     // Mutant: after a failed round, keeps the checkpoint that it advanced before any cleaned segment was swapped in.
-    if outcome.is_err() && log.rules().cleaner.slips(Mutation::CheckpointFirst) {
+    if outcome.is_err() && log.bugs().has(Mutation::CheckpointFirst) {
         manager.forget(&to_clean.partition);
         return Ok(());
     }
     manager.done_cleaning(&**log.fs(), &[log], &to_clean.partition, end)?;
     let failed = !matches!(outcome, Ok(_) | Err(RoundError::Storage(LogError::CleaningAborted)));
-    if failed && !log.rules().cleaner.slips(Mutation::UncleanableNotMarked) {
+    if failed && !log.bugs().has(Mutation::UncleanableNotMarked) {
         manager.mark_uncleanable(&to_clean.partition);
     }
     Ok(())
@@ -264,6 +265,10 @@ impl RoundStorage for LogStorage<'_> {
 
     fn marker_removal(&self) -> Option<Removal> {
         Some(self.log.added.markers)
+    }
+
+    fn bugs(&self) -> Bugs<Mutation> {
+        self.log.bugs()
     }
 
     fn producers(&mut self) -> ActiveProducers {

@@ -93,7 +93,7 @@ impl LogToClean {
 /// Computes a log's cleanable range and its dirty ratio.
 pub fn log_to_clean(log: &Log, checkpoint: Option<Offset>, now: Millis) -> Result<LogToClean, LogError> {
     let fs = &**log.fs();
-    let slips = |mutation| log.rules().cleaner.slips(mutation);
+    let slips = |mutation| log.bugs().has(mutation);
     // Mutant: both mutants below use the cleaner's checkpoint even if it is outside the log.
     let first = if slips(Mutation::CheckpointNotReset) || slips(Mutation::CheckpointBelowStartFails) {
         FirstDirty { offset: checkpoint.unwrap_or(log.log_start()), correct_checkpoint: false }
@@ -144,7 +144,7 @@ fn horizon_passed(log: &Log, first_dirty: Offset, now: Millis) -> Result<bool, L
     if first_dirty > log.active_base() {
         return Ok(false);
     }
-    let inclusive = !log.rules().cleaner.slips(Mutation::StaysAtTheHorizon);
+    let inclusive = !log.bugs().has(Mutation::StaysAtTheHorizon);
     let has_passed = |horizon: Millis| horizon < now || inclusive && horizon == now;
     for segment in log.segments().filter(|segment| segment.base() < first_dirty) {
         let path = segment.path(FileKind::Log);
@@ -162,7 +162,7 @@ fn horizon_passed(log: &Log, first_dirty: Offset, now: Millis) -> Result<bool, L
 /// True if a dirty inactive segment is older than `max.compaction.lag.ms` (KIP-354). A segment's age counts from the
 /// max timestamp of its first batch. Segments without a timestamp are ignored.
 fn max_lag_exceeded(log: &Log, first_dirty: Offset, now: Millis) -> Result<bool, LogError> {
-    if log.rules().cleaner.slips(Mutation::MaxCompactionLagIgnored) {
+    if log.bugs().has(Mutation::MaxCompactionLagIgnored) {
         return Ok(false);
     }
     let limit = now.0.wrapping_sub(log.config().max_compaction_lag_ms.0.max(0));
@@ -248,7 +248,7 @@ impl CleanerManager {
                 continue;
             }
             let candidate = log_to_clean(log, checkpoints.get(partition).copied(), now)?;
-            let slips = log.rules().cleaner.slips(Mutation::CorrectedCheckpointNotWritten);
+            let slips = log.bugs().has(Mutation::CorrectedCheckpointNotWritten);
             if candidate.correct_checkpoint && !slips {
                 self.update_checkpoint(fs, logs, partition, candidate.first_dirty)?;
             }

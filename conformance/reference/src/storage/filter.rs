@@ -3,13 +3,15 @@
 
 use super::batch_reader::LogBatch;
 use super::error::BatchError;
+use super::mutation::Mutation;
 use super::names::Offset;
 use super::offset_map::OffsetMap;
 use super::rebuild;
 use super::retention::{
-    BatchVerdict, Output, Pass, judge_batch, judge_output, judge_record, note_clean, note_clean_tombstones,
+    BatchVerdict, Output, Pass, judge_batch, judge_output_with, judge_record, note_clean, note_clean_tombstones,
 };
 use super::rules::Removal;
+use crate::bugs::Bugs;
 
 /// The result of cleaning one batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,12 +36,20 @@ pub fn filter_batch(
     limit: usize,
     out: &mut Vec<u8>,
 ) -> Result<Kept, BatchError> {
-    filter_with(pass.rules.removal.of_markers(), batch, can_discard, map, pass, limit, out)
+    filter_with(
+        (pass.rules.removal.of_markers(), Bugs::of(pass.rules.mutation)),
+        batch,
+        can_discard,
+        map,
+        pass,
+        limit,
+        out,
+    )
 }
 
 /// Like [`filter_batch`]. Markers expire by the rule `markers`.
 pub(super) fn filter_with(
-    markers: Removal,
+    (markers, bugs): (Removal, Bugs<Mutation>),
     batch: &LogBatch<'_>,
     can_discard: bool,
     map: &dyn OffsetMap,
@@ -67,7 +77,7 @@ pub(super) fn filter_with(
     } else {
         note_clean_tombstones(batch, &mut retained, pass)
     };
-    let output = judge_output(batch, verdict, &retained, retained.len() == count && !changed, pass);
+    let output = judge_output_with(batch, verdict, &retained, retained.len() == count && !changed, pass, bugs);
     let largest_offset = match output {
         Output::Nothing => None,
         Output::Header | Output::Verbatim => Some(batch.last_offset()),

@@ -26,11 +26,13 @@ use super::log_bounds::ReadBounds;
 use super::log_error::LogError;
 use super::log_rules::{AddedLogRules, LogConfig, LogRules};
 use super::log_tier::LocalTier;
+use super::mutation::Mutation;
 use super::names::{LeaderEpoch, Millis, Offset};
 use super::producer_state::ProducerState;
 use super::segment::Segment;
 use super::segment_files::{FileKind, FileName, FileStage};
 use super::transaction_tracker::AbortedTxn;
+use crate::bugs::Bugs;
 
 /// One replica's log of a partition, stored in Kafka's file formats.
 #[derive(Debug)]
@@ -102,6 +104,13 @@ impl Log {
     #[must_use]
     pub const fn rules(&self) -> &LogRules {
         &self.rules
+    }
+
+    /// The planted bugs, including the mutant in its rules.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn bugs(&self) -> Bugs<Mutation> {
+        self.added.bugs.with(self.rules.cleaner.mutation)
     }
 
     /// The log start offset, which is the lowest readable offset.

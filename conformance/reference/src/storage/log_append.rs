@@ -181,8 +181,14 @@ impl Log {
             let first_offset = self.next_offset;
             return Ok(Appended { first_offset, last_offset: Offset(first_offset.0 - 1), duplicate: false });
         };
+        // One append goes into one segment. Kafka 4.4 also refuses a follower, which then cannot copy a batch from before
+        // `segment.bytes` was lowered (KAFKA-17375).
+        let (size, limit) = (bytes.len() as u64, self.config.segment_bytes);
+        if size > limit && !(origin == AppendOrigin::Replication && self.added.fixes.follower_exceeds_segment) {
+            return Err(AppendError::RecordListTooLarge { size, limit }.into());
+        }
         let undo = self.producers.undo_point(batches.iter().map(LogBatch::producer_id));
-        let must_roll = self.must_roll(bytes.len() as u64, &appended, max_timestamp, now)?;
+        let must_roll = self.must_roll(size, &appended, max_timestamp, now)?;
         let mut folded = self.fold_producers(&batches, origin, guard);
         if must_roll || folded.is_err() {
             self.producers.undo(undo);
@@ -252,7 +258,7 @@ impl Log {
                 self.admit(batch, guard)?;
             }
             // Mutant: a marker does not update its producer's timestamp, so the producer expires too early.
-            let ignores_time = batch.is_control() && self.rules.cleaner.slips(Mutation::ExpiresByData);
+            let ignores_time = batch.is_control() && self.bugs().has(Mutation::ExpiresByData);
             let completed = if ignores_time {
                 self.producers.append_keeping_timestamp(origin, batch)?
             } else {

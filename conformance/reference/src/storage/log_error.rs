@@ -140,6 +140,14 @@ pub enum AppendError {
         /// The coordinator epoch in the producer state.
         current: i32,
     },
+    /// The batches of one append are larger than `segment.bytes`.
+    #[error("RECORD_LIST_TOO_LARGE: {size} bytes, where a segment takes {limit}")]
+    RecordListTooLarge {
+        /// The size of the batches.
+        size: u64,
+        /// The value of `segment.bytes`.
+        limit: u64,
+    },
 }
 
 impl From<BatchError> for AppendError {

@@ -8,10 +8,11 @@ use super::batch_reader::LogBatch;
 use super::cleaner_manager::CleaningState;
 use super::log::Log;
 use super::log_error::LogError;
-use super::log_rules::AddedLogRules;
+use super::log_rules::{AddedLogRules, LogRules};
 use super::names::{Offset, ProducerId};
 use super::partition::Partition;
 use super::producer_entry::BATCHES_TO_RETAIN;
+use super::rules::CheckpointClamp;
 use super::segment::Segment;
 use super::segment_files::FileKind;
 
@@ -27,7 +28,7 @@ impl Partition {
         log.validate();
         let expected = has_round.then_some(CleaningState::InProgress);
         assert_eq!(self.manager().state(log.partition()), expected, "the cleaner's state must match its round");
-        if log.rules.is_fixed() {
+        if log.rules.cleaner.checkpoint_clamp == CheckpointClamp::Always {
             let first_dirty = self.first_dirty().expect("the cleaner's checkpoint is readable");
             assert!(first_dirty <= Some(log.next_offset), "the cleaner's checkpoint is above the log end offset");
         }
@@ -62,7 +63,7 @@ impl Log {
         ] {
             assert!(offset <= end, "the {name} {offset} is above the log end offset {end}");
         }
-        if self.rules.is_fixed() {
+        if self.added.fixes.exact_read_bounds {
             let last_stable = self.last_stable_offset();
             assert!(start <= last_stable, "the last stable offset {last_stable} is below the log start offset {start}");
         }
@@ -120,7 +121,7 @@ impl Log {
             open.extend(entry.transaction_start.map(|first| (first, *producer)));
         }
         assert!(open.iter().copied().eq(self.producers.open_transactions()), "the open transactions must be {open:?}");
-        if self.rules.is_fixed() && self.added == AddedLogRules::implied_by(&self.rules) {
+        if self.rules == LogRules::repaired() && self.added == AddedLogRules::implied_by(&self.rules) {
             for (first, producer) in open {
                 let marker = markers.range((producer, first)..(producer, end)).next();
                 assert!(marker.is_none(), "the transaction at {first} is open although the log has its marker");

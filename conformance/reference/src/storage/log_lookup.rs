@@ -52,7 +52,7 @@ impl Log {
                     return Ok(Some(FoundByTime { offset: record.offset, timestamp: record.timestamp }));
                 }
             }
-            if !self.rules.is_fixed() {
+            if !self.added.fixes.lookup_continues {
                 break;
             }
         }

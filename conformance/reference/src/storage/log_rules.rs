@@ -2,8 +2,10 @@
 
 use super::batch::TimestampType;
 use super::compression::Compression;
+use super::mutation::Mutation;
 use super::names::Millis;
 use super::rules::{Removal, Rules};
+use crate::bugs::Bugs;
 
 /// The topic configuration that affects a log. The defaults are Kafka's, except that `cleanup.policy` is `compact`.
 #[derive(Debug, Clone, PartialEq)]
@@ -126,12 +128,47 @@ impl LogRules {
     pub const fn repaired() -> Self {
         Self { cleaner: Rules::repaired(), empty_marker: EmptyMarker::RestoresEpoch }
     }
+}
 
-    /// True for the fixed variant, with or without a mutant. It also fixes the Kafka bugs that have no switch of their own:
-    /// in the look-up by time, the high watermark, the last stable offset, the loading of the producer state and the
-    /// verification of a batch.
-    pub(super) fn is_fixed(&self) -> bool {
-        Self { cleaner: Rules { mutation: None, ..self.cleaner }, ..*self } == Self::repaired()
+/// The fixes for the bugs of Kafka 4.4's log that no model has. The traces in `fixtures/written/compaction/fuzz` show most of them.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "hidden, and the adapter must set every rule")]
+#[expect(clippy::struct_excessive_bools, reason = "each is a rule of its own")]
+pub struct LogFixes {
+    /// A lookup by time goes on to the next segment if the first candidate has no such record.
+    pub lookup_continues: bool,
+    /// A truncation loads the segment's largest timestamp before it shortens the time index.
+    pub truncation_loads_timestamp: bool,
+    /// A truncation above the high watermark does not move the last stable offset back.
+    pub truncation_keeps_stable_offset: bool,
+    /// A swap of segments discards the first unstable offset's byte position.
+    pub swap_forgets_unstable_position: bool,
+    /// The high watermark and the first unstable offset do not move to a batch's base offset.
+    pub exact_read_bounds: bool,
+    /// A cleanly closed log without producer snapshots is replayed too.
+    pub replays_without_snapshot: bool,
+    /// A replay forgets the batches of a producer at each change of its epoch, even within one segment.
+    pub replay_sees_every_epoch: bool,
+    /// A known producer's retry that waits for verification does not block its next batch.
+    pub retry_blocks_no_batch: bool,
+    /// A follower appends a response that is larger than `segment.bytes` (KAFKA-17375).
+    pub follower_exceeds_segment: bool,
+}
+
+impl LogFixes {
+    const fn all(fixed: bool) -> Self {
+        Self {
+            lookup_continues: fixed,
+            truncation_loads_timestamp: fixed,
+            truncation_keeps_stable_offset: fixed,
+            swap_forgets_unstable_position: fixed,
+            exact_read_bounds: fixed,
+            replays_without_snapshot: fixed,
+            replay_sees_every_epoch: fixed,
+            retry_blocks_no_batch: fixed,
+            follower_exceeds_segment: fixed,
+        }
     }
 }
 
@@ -151,13 +188,17 @@ pub struct AddedLogRules {
     pub always_aborts_round: bool,
     /// The rule by which markers expire. `Rules::removal` then applies only to tombstones.
     pub markers: Removal,
+    /// The fixes that no model has.
+    pub fixes: LogFixes,
+    /// The bugs of a release, besides the cleaner's mutant.
+    pub bugs: Bugs<Mutation>,
 }
 
 impl AddedLogRules {
-    /// The values for callers that pass only [`LogRules`].
+    /// The values for callers that pass only [`LogRules`]. For them, [`LogRules::repaired`] stands for the whole fixed variant.
     #[must_use]
     pub fn implied_by(rules: &LogRules) -> Self {
-        let fixed = rules.is_fixed();
+        let fixed = LogRules { cleaner: Rules { mutation: None, ..rules.cleaner }, ..*rules } == LogRules::repaired();
         let markers = rules.cleaner.removal.of_markers();
         Self {
             new_log_starts_at_zero: fixed,
@@ -165,6 +206,8 @@ impl AddedLogRules {
             deletes_outdated_snapshots: fixed,
             always_aborts_round: false,
             markers,
+            fixes: LogFixes::all(fixed),
+            bugs: Bugs::NONE,
         }
     }
 

@@ -374,7 +374,7 @@ impl Partition {
         let built = cleaner::build_map(&mut self.log, chosen, *now, self.setup.chunk_bytes, map, &mut NoHook)?;
         let outcome = *built.outcome();
         // Mutant: advances the cleaner's checkpoint before any cleaned segment is swapped in.
-        if self.log.rules().cleaner.slips(Mutation::CheckpointFirst) {
+        if self.log.bugs().has(Mutation::CheckpointFirst) {
             let fs = self.log.fs().clone();
             self.manager.update_checkpoint(&*fs, &[&self.log], &chosen.partition, outcome.cleaned_to)?;
         }

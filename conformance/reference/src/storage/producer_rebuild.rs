@@ -21,7 +21,10 @@ impl Log {
         // snapshot of an earlier clean shutdown.
         self.remove_stray_snapshots()?;
         // Kafka assumes that a cleanly closed log without snapshots was written before producer state existed.
-        if clean_shutdown && self.producers.snapshots(&*self.fs)?.is_empty() && !self.rules.is_fixed() {
+        if clean_shutdown
+            && self.producers.snapshots(&*self.fs)?.is_empty()
+            && !self.added.fixes.replays_without_snapshot
+        {
             let mut offsets = self.last_two_bases().into_iter().chain([self.next_offset]);
             return offsets.try_for_each(|offset| self.snapshot_producers_at(offset));
         }
@@ -66,7 +69,7 @@ impl Log {
                 self.producers.complete(&completed);
             }
         }
-        if !self.rules.is_fixed() {
+        if !self.added.fixes.replay_sees_every_epoch {
             self.producers.keep_batches_of_unchanged_epochs(before, from);
         }
         Ok(())

@@ -29,6 +29,7 @@ use super::names::{Millis, Offset, ProducerEpoch, ProducerId};
 use super::offset_map::OffsetMap;
 use super::record_view::{HeaderView, RecordView};
 use super::rules::{LastOfRound, LegacyBatches, Removal, Rules, Stamping};
+use crate::bugs::Bugs;
 
 /// The state of an unexpired producer that the cleaner needs (Kafka's `LastRecord`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -95,21 +96,25 @@ impl Pass<'_> {
 /// and 3.4).
 #[must_use]
 pub fn keep_header(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
+    keep_header_with(batch, pass, Bugs::of(pass.rules.mutation))
+}
+
+fn keep_header_with(batch: &LogBatch<'_>, pass: &Pass<'_>, bugs: Bugs<Mutation>) -> bool {
     // Mutant: removes a marker's header even if the producer state depends on it.
-    if batch.is_control() && pass.slips(Mutation::MarkersDroppedAtOnce) {
+    if batch.is_control() && bugs.has(Mutation::MarkersDroppedAtOnce) {
         return false;
     }
-    last_of_producer(batch, pass) || last_of_round(batch, pass)
+    last_of_producer(batch, pass, bugs) || last_of_round(batch, pass, bugs)
 }
 
 /// True if a replica that replays the log needs this batch to restore its producer's state.
-fn last_of_producer(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
+fn last_of_producer(batch: &LogBatch<'_>, pass: &Pass<'_>, bugs: Bugs<Mutation>) -> bool {
     // Mutant: `ProducerNotKept` keeps no header for any producer.
-    if batch.producer_id() <= ProducerId::NONE || pass.slips(Mutation::ProducerNotKept) {
+    if batch.producer_id() <= ProducerId::NONE || bugs.has(Mutation::ProducerNotKept) {
         return false;
     }
     // Mutant: keeps the header of every data batch of an active producer, not only the last.
-    if pass.slips(Mutation::ProducerByFirstSequence) && !batch.is_control() {
+    if bugs.has(Mutation::ProducerByFirstSequence) && !batch.is_control() {
         return pass.producers.contains_key(&batch.producer_id());
     }
     match pass.producers.get(&batch.producer_id()) {
@@ -118,23 +123,23 @@ fn last_of_producer(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
         // The last data batch has the producer's epoch and last sequence number (KAFKA-5490).
         Some(LastRecord { last_data_offset: Some(offset), .. }) => {
             // Mutant: `LastDataOfProducerDropped` loses that sequence number.
-            batch.last_offset() == *offset && !pass.slips(Mutation::LastDataOfProducerDropped)
+            batch.last_offset() == *offset && !bugs.has(Mutation::LastDataOfProducerDropped)
         }
         // The current epoch has no data, so only a marker shows that older epochs are fenced (KAFKA-8335).
         Some(LastRecord { last_data_offset: None, producer_epoch }) => {
             // Mutant: `LastMarkerOfProducerDropped` loses that epoch.
             batch.is_control()
                 && batch.producer_epoch() == *producer_epoch
-                && !pass.slips(Mutation::LastMarkerOfProducerDropped)
+                && !bugs.has(Mutation::LastMarkerOfProducerDropped)
         }
     }
 }
 
 /// True if a replica needs this batch to reach the end of the log. Without it, the replica's log could end below the
 /// high watermark (KAFKA-17076).
-fn last_of_round(batch: &LogBatch<'_>, pass: &Pass<'_>) -> bool {
+fn last_of_round(batch: &LogBatch<'_>, pass: &Pass<'_>, bugs: Bugs<Mutation>) -> bool {
     // Mutant: does not keep the log's last batch once it is empty, so the log can end below the high watermark.
-    if pass.slips(Mutation::LastBatchNotKept) {
+    if bugs.has(Mutation::LastBatchNotKept) {
         return false;
     }
     match pass.rules.last_of_round {
@@ -351,8 +356,22 @@ pub fn judge_output(
     all_retained: bool,
     pass: &Pass<'_>,
 ) -> Output {
+    judge_output_with(batch, verdict, retained, all_retained, pass, Bugs::of(pass.rules.mutation))
+}
+
+/// Like [`judge_output`]. `bugs` must include the mutant of `pass`.
+#[doc(hidden)]
+#[must_use]
+pub fn judge_output_with(
+    batch: &LogBatch<'_>,
+    verdict: BatchVerdict,
+    retained: &[RecordView<'_>],
+    all_retained: bool,
+    pass: &Pass<'_>,
+    bugs: Bugs<Mutation>,
+) -> Output {
     if retained.is_empty() {
-        return if keep_header(batch, pass) { Output::Header } else { Output::Nothing };
+        return if keep_header_with(batch, pass, bugs) { Output::Header } else { Output::Nothing };
     }
     // Mutant: `HorizonLostInRebuild` drops the existing horizon, which restarts the retention period.
     let old = if pass.slips(Mutation::HorizonLostInRebuild) { None } else { pass.horizon(batch) };

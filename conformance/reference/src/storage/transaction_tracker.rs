@@ -15,6 +15,7 @@ use super::error::{BatchError, Fault};
 use super::mutation::Mutation;
 use super::names::{Offset, ProducerId};
 use super::rules::Rules;
+use crate::bugs::Bugs;
 
 /// An aborted transaction. It is stored in the transaction index of the segment that has its marker.
 ///
@@ -84,6 +85,10 @@ impl TransactionTracker {
     /// Processes the next batch. Returns true for aborted data, for a marker whose transaction had no data in this
     /// scan, and for an empty control batch.
     pub fn read(&mut self, batch: &LogBatch<'_>, rules: Rules) -> Result<bool, BatchError> {
+        self.read_with(batch, Bugs::of(rules.mutation))
+    }
+
+    pub(super) fn read_with(&mut self, batch: &LogBatch<'_>, bugs: Bugs<Mutation>) -> Result<bool, BatchError> {
         while let Some(Reverse(entry)) = self.ahead.peek() {
             if entry.first_offset > batch.last_offset() {
                 break;
@@ -93,15 +98,15 @@ impl TransactionTracker {
                 self.aborted.entry(entry.producer_id).or_insert((entry, false));
             }
         }
-        if batch.is_control() { self.read_control(batch, rules) } else { Ok(self.read_data(batch, rules)) }
+        if batch.is_control() { self.read_control(batch, bugs) } else { Ok(self.read_data(batch, bugs)) }
     }
 
-    fn read_data(&mut self, batch: &LogBatch<'_>, rules: Rules) -> bool {
+    fn read_data(&mut self, batch: &LogBatch<'_>, bugs: Bugs<Mutation>) -> bool {
         if !batch.is_transactional() {
             return false;
         }
         // Mutant: `EmptyBatchesAreNoData` lets a marker expire while an empty batch of its transaction remains.
-        let counts = !(rules.slips(Mutation::EmptyBatchesAreNoData) && batch.is_empty());
+        let counts = !(bugs.has(Mutation::EmptyBatchesAreNoData) && batch.is_empty());
         if let Some((_, saw_data)) = self.aborted.get_mut(&batch.producer_id()) {
             *saw_data |= counts;
             return true;
@@ -112,11 +117,11 @@ impl TransactionTracker {
         false
     }
 
-    fn read_control(&mut self, batch: &LogBatch<'_>, rules: Rules) -> Result<bool, BatchError> {
+    fn read_control(&mut self, batch: &LogBatch<'_>, bugs: Bugs<Mutation>) -> Result<bool, BatchError> {
         let records = batch.records_within(self.limit)?;
         let Some(record) = records.first() else {
             // Mutant: assumes that every control batch has a record.
-            if rules.slips(Mutation::EmptyControlBatchRead) {
+            if bugs.has(Mutation::EmptyControlBatchRead) {
                 return Err(BatchError::new(0, Fault::Control("batch has no record")));
             }
             // An earlier round has already removed the marker's record (KAFKA-7467).
@@ -128,12 +133,12 @@ impl TransactionTracker {
                 Some((entry, true)) => {
                     // Mutant: `ChunkFilteredTwice` reads the same batches again, which can pair this ABORT marker with
                     // the producer's later transaction.
-                    let later = rules.slips(Mutation::ChunkFilteredTwice) && entry.last_offset > batch.last_offset();
-                    if !later && !rules.slips(Mutation::AbortedEntryDropped) {
+                    let later = bugs.has(Mutation::ChunkFilteredTwice) && entry.last_offset > batch.last_offset();
+                    if !later && !bugs.has(Mutation::AbortedEntryDropped) {
                         self.retained.push(entry);
                     }
                     // Mutant: `MarkerIgnoresData` lets the marker expire although its transaction still has data.
-                    rules.slips(Mutation::MarkerIgnoresData)
+                    bugs.has(Mutation::MarkerIgnoresData)
                 }
                 // An earlier round removed all data, or there was none. The index entry is dropped, and the marker can
                 // start to expire.
@@ -146,7 +151,7 @@ impl TransactionTracker {
             }
             // Control records that are not transaction markers are kept forever, except by the `OtherControlDiscarded`
             // mutant.
-            ControlType::Other(_) => rules.slips(Mutation::OtherControlDiscarded),
+            ControlType::Other(_) => bugs.has(Mutation::OtherControlDiscarded),
         })
     }
 

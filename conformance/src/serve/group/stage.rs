@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::variants::Release;
+use fencepost_fixtures::Protocol;
 use fencepost_reference::coordinator::request::{CommitResponse, OffsetCommitRequest};
-use fencepost_reference::coordinator::{ErrorCode, MemberId, Rules};
+use fencepost_reference::coordinator::{ErrorCode, MemberId};
 
 use super::Plan;
 use super::application::Application;
@@ -15,6 +15,8 @@ use super::rules::{End, Harm, Violation};
 use super::steps::Progress;
 use super::traps::{Traits, Traps};
 use super::waste::{Tenure, Waste};
+use crate::protocols::fencing::adapter;
+use crate::replay::design::Choice;
 use crate::scenarios::{GroupProtocol, PARTITIONS, Partition, Partitions, RequestKind, Scenario};
 use crate::serve::Options;
 use crate::serve::coordinator::{Call, Group, Reply};
@@ -65,12 +67,9 @@ pub(super) struct Stage {
 
 impl Stage {
     pub(super) fn new(scenario: &Scenario, options: &Options<'_>, plan: Plan, program_seeks: bool) -> Self {
-        let rules = match scenario.coordinator.0 {
-            Release::V4_0 => Rules::kafka_4_0(),
-            Release::V4_2 => Rules::kafka_4_2(),
-            Release::V4_3 => Rules::kafka_4_3(),
-            Release::V4_4 => Rules::kafka_4_4(),
-        };
+        let release = scenario.coordinator.0.to_string();
+        let design = Choice::new(Some(&release), &[]).design(Protocol::Fencing).expect("the release has a coordinator");
+        let rules = adapter::rules::of(Some(&design.name), None).expect("a valid design");
         let mut group = Group::new(rules, PARTITIONS, Partition::initial());
         let mut ledgers: BTreeMap<_, _> =
             Partition::all().map(|partition| (partition, Ledger::new(partition, scenario.batches))).collect();

@@ -50,7 +50,7 @@ pub trait Tunable: Exported {
     }
     /// Returns a copy of this configuration with the given variant, rules, mutant and bounds.
     fn rebuilt(&self, variant: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: Self::Bounds) -> Self;
-    /// Plants all bugs of a release, given a configuration whose mutant is the first of them.
+    /// Plants all bugs of a design, given a configuration whose mutant is the first of them. A trace's header names that one.
     ///
     /// # Panics
     /// By default, if there are several.
@@ -60,21 +60,72 @@ pub trait Tunable: Exported {
     }
 }
 
-/// A set of mutants of a released enum, by their numbers. A `Setting` holds only one, but an old release has many bugs.
+/// The planted bugs of a run. A released `Setting` holds only one mutant, but an old release has many.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Bugs(u64);
 
+/// A mutant that can be in [`Bugs`].
+pub(crate) trait Planted: Copy {
+    /// A model's released mutants count up from the lowest bit, and its added ones down from the highest. `None` has no bit.
+    fn bit(self) -> u64;
+}
+
+/// Implements [`Planted`] for a model's enum of mutants, and for its enum of added mutants.
+macro_rules! planted {
+    ($released:ty $(, $added:ty)?) => {
+        const _: () = assert!(
+            <$released as strum::VariantArray>::VARIANTS.len() $(+ <$added as strum::VariantArray>::VARIANTS.len())? <= 64
+        );
+
+        impl $crate::protocols::tunable::Planted for $released {
+            #[inline]
+            fn bit(self) -> u64 {
+                u64::from(self != Self::None) << self as u8
+            }
+        }
+
+        $(impl $crate::protocols::tunable::Planted for $added {
+            #[inline]
+            fn bit(self) -> u64 {
+                1 << (63 - self as u8)
+            }
+        })?
+    };
+}
+pub(crate) use planted;
+
+impl<R: Planted, A: Planted> Planted for AnyMutant<R, A> {
+    fn bit(self) -> u64 {
+        match self {
+            Self::Released(released) => released.bit(),
+            Self::Added(added) => added.bit(),
+        }
+    }
+}
+
 impl Bugs {
-    pub(crate) fn of(mutants: impl IntoIterator<Item = u8>) -> Self {
-        Self(mutants.into_iter().fold(0, |bits, mutant| bits | 1 << mutant))
+    #[inline]
+    pub(crate) fn of(mutants: impl IntoIterator<Item: Planted>) -> Self {
+        mutants.into_iter().fold(Self::default(), Self::with)
     }
 
-    pub(crate) fn contains(self, mutant: u8) -> bool {
-        self.0 >> mutant & 1 == 1
+    #[inline]
+    pub(crate) fn with(self, mutant: impl Planted) -> Self {
+        Self(self.0 | mutant.bit())
     }
 
-    pub(crate) fn is_empty(self) -> bool {
-        self.0 == 0
+    pub(crate) fn without(self, mutant: impl Planted) -> Self {
+        Self(self.0 & !mutant.bit())
+    }
+
+    #[inline]
+    pub(crate) fn has(self, mutant: impl Planted) -> bool {
+        self.0 & mutant.bit() != 0
+    }
+
+    /// The mutants of one enum that it has.
+    pub(crate) fn each<M: Planted + strum::VariantArray>(self) -> impl Iterator<Item = M> {
+        M::VARIANTS.iter().copied().filter(move |mutant| self.has(*mutant))
     }
 }
 

@@ -7,7 +7,7 @@ use std::fmt::Write;
 use std::sync::Arc;
 
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::design::{Changed, Design, Family, Fix, IMPLIED};
+use fencepost_fixtures::variants::design::{Changed, Design, Family, Fix};
 use serde_json::{Value, json};
 
 use super::names::Name;
@@ -52,6 +52,8 @@ pub struct Custom<S = Arc<dyn Subject>> {
     pub changed_rules: Vec<(String, String)>,
     /// A sentence for each of the question's rules that has no effect.
     pub warnings: Vec<String>,
+    /// If the name has a release that is the same as a variant within these bounds, the name with that variant.
+    pub equivalent: Option<String>,
 }
 
 impl<S> Custom<S> {
@@ -64,16 +66,23 @@ impl<S> Custom<S> {
             assumptions: None,
             changed_rules: Vec::new(),
             warnings: Vec::new(),
+            equivalent: None,
         }
     }
 
     fn map(self, convert: impl FnOnce(S) -> Arc<dyn Subject>) -> Custom {
-        let Self { subject, protocol, bounds, rules, assumptions, changed_rules, warnings } = self;
-        Custom { subject: convert(subject), protocol, bounds, rules, assumptions, changed_rules, warnings }
+        let Self { subject, protocol, bounds, rules, assumptions, changed_rules, warnings, equivalent } = self;
+        Custom { subject: convert(subject), protocol, bounds, rules, assumptions, changed_rules, warnings, equivalent }
     }
 }
 
 impl Custom {
+    /// The name under which the matrix would have its results.
+    #[must_use]
+    pub fn row_name(&self) -> &str {
+        self.equivalent.as_deref().unwrap_or_else(|| self.subject.name())
+    }
+
     /// The value of the bound with this name.
     #[must_use]
     pub fn bound(&self, name: &str) -> Option<Value> {
@@ -154,6 +163,7 @@ impl Registry {
             let name = format!("{}{suffix}", custom.subject.name());
             let refused = || QuestionError::Invalid(format!("{} does not support --unconditional", question.base));
             custom.subject = custom.subject.without_conditions(name).ok_or_else(refused)?;
+            custom.equivalent = custom.equivalent.map(|name| name + suffix);
         }
         if let Some(walks @ Walks { seed, number, steps }) = question.walks
             && let wanted = (number > 0).then_some(walks)
@@ -162,6 +172,7 @@ impl Registry {
             let name = format!("{}:walks={number},{seed},{steps}", custom.subject.name());
             let refused = || QuestionError::Invalid(format!("{} does not support --walks", question.base));
             custom.subject = custom.subject.with_walks(name, wanted).ok_or_else(refused)?;
+            custom.equivalent = None;
         }
         Ok(custom)
     }
@@ -252,7 +263,8 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
         if design.planted == std::mem::take(&mut start.planted) {
             design.planted.clear();
         } else {
-            (name.mutant, mutant) = (None, mutants[0].0);
+            // The mutant has replaced the release's bugs, which the release's name alone would bring back.
+            (name.mutant, mutant, start.release) = (None, mutants[0].0, None);
         }
     }
     release::check_planted(&design.planted, name.mutant).map_err(QuestionError::Invalid)?;
@@ -271,39 +283,39 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     }
     let in_model = about(P::keys(&mut bounds));
     let bugs = design.planted.iter().filter(|bug| release::has_effect(bug, &in_model));
-    let bugs = bugs.filter(|bug| release.as_ref().is_none_or(|release| !release.leaves_out(bug)));
+    let bugs = bugs.filter(|bug| release.as_ref().is_none_or(|release| bug.is_modelled_in(release.version)));
     let bugs = bugs.filter_map(|bug| bug.mutant.as_deref()).map(find_mutant).collect::<Result<Vec<_>, _>>()?;
     let (kept, added): (Vec<_>, Vec<_>) = design.planted.iter().copied().partition(|bug| start.planted.contains(bug));
     let idle = added.iter().filter(|bug| !release::has_effect(bug, &in_model));
     warnings
         .extend(idle.map(|bug| format!("undoing {} has an effect only in bounds with `{}`", bug.id, bug.only_with)));
 
-    // A release keeps its name if no variant has its bugs. A hunt starts from the general bounds and then raises them,
-    // so there it also keeps the bugs that have no effect yet.
-    let has_own_bugs =
-        planted.is_some() || kept.iter().any(|bug| name.bounds == GENERAL || release::has_effect(bug, &in_model));
-    let (mut full_name, variant, template, unchanged) = if let Some(release) = release.filter(|_| has_own_bugs) {
-        let mut full_name = Name { variant: &release.version.to_string(), ..name }.to_string();
-        append_changes(&mut full_name, "", &bounds_of_release, &described.0);
-        (full_name, variant, first_template, rules_of(&start, variant, schema)?)
-    } else {
-        // If the changed rules equal those of a known variant, use that variant's name. A driver needs it to replay the traces.
-        let variant = std::iter::once(variant).chain(variants).find(|known| known.rules == rules).unwrap_or(variant);
-        name.variant = variant.name;
-        start.planted.clear();
-        let (template, mut full_name) = (&configurations[template(&registered, name)?], name.to_string());
-        append_changes(&mut full_name, "", &about(P::keys(&mut template.protocol.bounds())), &described.0);
-        (full_name, variant, template, variant.rules.clone())
+    let full_name = |name: Name<'_>, bounds: &[About], start: &Design| {
+        let mut full_name = name.to_string();
+        append_changes(&mut full_name, "", bounds, &described.0);
+        for (key, value) in design.changes_from(start) {
+            let _ = write!(full_name, ":rule.{key}={value}");
+        }
+        full_name + if question.has_starter_bounds() && !question.unconditional { ":unconditional=false" } else { "" }
     };
-    let mut unchanged = about(rule_keys(schema, &mut with_implied(&unchanged, &rules)));
-    for bug in start.planted.iter().chain(&added) {
-        unchanged.push(release::key_of(bug, start.planted.contains(bug)));
-        described.1.push(release::key_of(bug, design.planted.contains(bug)));
-    }
-    append_changes(&mut full_name, "rule.", &unchanged, &described.1);
-    if question.has_starter_bounds() && !question.unconditional {
-        full_name.push_str(":unconditional=false");
-    }
+    // If the changed rules equal those of a known variant, use that variant's name. A driver needs it to replay the traces.
+    let same = std::iter::once(variant).chain(variants).find(|known| known.rules == rules).unwrap_or(variant);
+    let of_same = Name { variant: same.name, ..name };
+    let template = &configurations[template(&registered, of_same)?];
+    let unchanged = Design { planted: kept.clone(), ..family.starting_from(same, None) };
+    let as_variant = full_name(of_same, &about(P::keys(&mut template.protocol.bounds())), &unchanged);
+    // A release always keeps its name, because its bugs can take effect when a user or a hunt changes the bounds later.
+    let (full_name, equivalent, variant, template) = match start.release {
+        Some(release) => {
+            let has_own_bugs = planted.is_some() || kept.iter().any(|bug| release::has_effect(bug, &in_model));
+            let own = full_name(Name { variant: &release.to_string(), ..name }, &bounds_of_release, &start);
+            (own, (!has_own_bugs).then_some(as_variant), variant, first_template)
+        }
+        None => (as_variant, None, same, template),
+    };
+    described
+        .1
+        .extend(start.planted.iter().chain(&added).map(|bug| release::key_of(bug, design.planted.contains(bug))));
     let rules = serde_json::from_value(rules).expect("the values come from the rules' schema");
     let protocol = template.protocol.rebuilt(variant.name, rules, bugs.first().copied().unwrap_or(mutant), bounds);
     let Configuration { reason, walks, .. } = *template;
@@ -317,6 +329,7 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
         assumptions,
         changed_rules,
         warnings,
+        equivalent,
     })
 }
 
@@ -337,17 +350,6 @@ fn returned<P: Tunable>(question: &Question, template: &Configuration<P>) -> Opt
     let own = Question { bounds: question.bounds.clone(), ..Question::default() };
     let may_return = !own.bounds.is_empty() && apply(&own, &mut P::keys(&mut bounds), &mut []).is_ok();
     may_return.then(|| Returned::in_question(question, &about(P::keys(&mut bounds)))).flatten()
-}
-
-/// Returns `before` with the values that the change to `after` implies.
-fn with_implied(before: &Value, after: &Value) -> Value {
-    let mut rules = before.clone();
-    for [(key, value), (implied_key, implied)] in IMPLIED {
-        if after[key] == value && before[key] != value {
-            rules[implied_key] = json!(implied);
-        }
-    }
-    rules
 }
 
 fn unknown_variant(protocol: &str, variants: &[Variant], name: &str) -> QuestionError {

@@ -22,10 +22,10 @@ pub fn fixes() -> &'static [Fix] {
     &FIXES
 }
 
-/// The design of a variant or a release, with the mutants that the model can combine. `mutant` replaces those.
+/// The design of a variant or a release, with the mutants that the model has. `mutant` replaces those.
 pub(super) fn start(family: &Family<'_>, name: &str, mutant: Option<&str>) -> Option<Design> {
     let mut design = family.design(name)?;
-    design.planted.retain(|bug| bug.mutant.is_some() && !bug.alone);
+    design.planted.retain(|bug| bug.mutant.is_some());
     if mutant.is_some() {
         design.planted =
             family.own_fixes().filter_map(Fix::planted).filter(|bug| bug.mutant.as_deref() == mutant).collect();
@@ -33,13 +33,13 @@ pub(super) fn start(family: &Family<'_>, name: &str, mutant: Option<&str>) -> Op
     Some(design)
 }
 
-/// Rejects the bugs that the model cannot plant, or cannot plant together with each other or with `mutant`.
+/// Rejects the bugs that the model cannot plant, or cannot plant together with `mutant`.
 pub(super) fn check_planted(bugs: &[&Bug], mutant: Option<&str>) -> Result<(), String> {
-    for Bug { id, mutant: own, alone, .. } in bugs {
+    for Bug { id, mutant: own, .. } in bugs {
         if own.is_none() {
             return Err(format!("no model has {id}; only `fencepost-conformance replay` can undo its fix"));
         }
-        if mutant.is_some() || *alone && bugs.len() > 1 {
+        if mutant.is_some() {
             return Err(format!("the model cannot combine {id} with the design's other mutants"));
         }
     }
@@ -115,11 +115,6 @@ impl Release {
         Self::new(shipped.name, &start(&family, name, None)?)
     }
 
-    /// True if the release has the bug, but its model cannot show that faithfully.
-    pub(super) fn leaves_out(&self, bug: &Bug) -> bool {
-        bug.affects(self.version) && Some(self.version) < bug.modelled_since
-    }
-
     /// The bounds that switch off the features that the release lacks.
     #[must_use]
     pub fn missing_bounds(&self) -> Vec<(String, String)> {
@@ -140,9 +135,7 @@ impl Release {
     pub(super) fn assumptions(&self, bounds: &[About]) -> Option<String> {
         let (version, protocol) = (self.version, self.protocol);
         let bugs = || version.bugs().filter(|bug| bug.protocol == protocol && !bug.fixed.is_empty());
-        let is_modelled = |bug: &Bug| {
-            !bug.rules.is_empty() || bug.fixed_by.is_some() || self.bugs.contains(&bug) && !self.leaves_out(bug)
-        };
+        let is_modelled = |bug: &Bug| !bug.rules.is_empty() || self.bugs.contains(&bug) && bug.is_modelled_in(version);
         let ids = |modelled: bool| {
             let ids = bugs().filter(|bug| is_modelled(bug) == modelled).map(|bug| bug.id.as_str());
             Some(ids.collect::<Vec<_>>().join(", ")).filter(|ids| !ids.is_empty())

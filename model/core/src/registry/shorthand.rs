@@ -83,7 +83,7 @@ impl Registry {
             let is_selected = |name: &&str| bounds.is_empty() || matches(bounds, name);
             let registered = entry.subjects.iter().map(|subject| (Name::of(subject.name()), subject.tier()));
             let registered = registered.filter(|(name, _)| name.variant == release.variant && name.mutant.is_none());
-            let bugs = release.version.bugs().filter(|bug| bug.protocol == entry.name && !bug.alone);
+            let bugs = release.version.bugs().filter(|bug| bug.protocol == entry.name);
             let of_bugs = bugs.filter_map(|bug| Some((bug.shown_by.as_ref()?[0].as_str(), Tier::Smoke)));
             let (mut names, mut differs) = (Vec::new(), false);
             for (bounds, tier) in
@@ -94,7 +94,7 @@ impl Registry {
                     continue;
                 };
                 let of_variant = format!("{}/{}/{bounds}", entry.name, release.variant);
-                let is_row = custom.subject.name() == of_variant && entry.subject(&of_variant).is_some();
+                let is_row = custom.equivalent.as_ref() == Some(&of_variant) && entry.subject(&of_variant).is_some();
                 differs |= !is_row;
                 expanded.assumptions.extend(custom.assumptions);
                 // A row that the release leaves unchanged keeps its name, and so its expected verdicts.

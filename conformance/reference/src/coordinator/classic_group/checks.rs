@@ -1,11 +1,11 @@
 //! The checks that fence a classic group's former members (docs/protocols/fencing.md 6.2).
 
 use super::group::{Group, Phase};
+use crate::bugs::Bugs;
 use crate::coordinator::commit_check::CommitCall;
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::mutation::Mutation;
 use crate::coordinator::names::{Epoch, InstanceId, MemberId};
-use crate::coordinator::rules::Rules;
 
 impl Group {
     /// Kafka's `ClassicGroup#validateMember`.
@@ -33,35 +33,35 @@ impl Group {
     }
 
     /// Kafka's `ClassicGroup#validateOffsetCommit`. The coordinator cannot read assignments, so it checks no partition.
-    pub(crate) fn check_commit(&self, rules: &Rules, call: &CommitCall<'_>) -> Result<(), ErrorCode> {
+    pub(crate) fn check_commit(&self, bugs: Bugs<Mutation>, call: &CommitCall<'_>) -> Result<(), ErrorCode> {
         let has_generation = call.epoch >= Epoch::JOIN;
         // An empty group has no owner to protect, so an administrator or a consumer with manual assignment may commit.
         if !has_generation && self.phase == Phase::Empty {
             return Ok(());
         }
-        if call.transactional && rules.slips(Mutation::ClassicTransactionNotChecked) {
+        if call.transactional && bugs.has(Mutation::ClassicTransactionNotChecked) {
             return Ok(());
         }
-        if rules.slips(Mutation::ClassicPartialChecks) {
+        if bugs.has(Mutation::ClassicPartialChecks) {
             self.check_given_ids(call)?;
         } else if has_generation || !call.member_id.is_empty() || call.instance_id.is_some() {
             match self.check_member(call.member_id, call.instance_id) {
-                Err(ErrorCode::UnknownMemberId) if rules.slips(Mutation::ClassicMemberNotChecked) => {}
-                Err(ErrorCode::FencedInstanceId) if rules.slips(Mutation::ClassicInstanceNotChecked) => {}
+                Err(ErrorCode::UnknownMemberId) if bugs.has(Mutation::ClassicMemberNotChecked) => {}
+                Err(ErrorCode::FencedInstanceId) if bugs.has(Mutation::ClassicInstanceNotChecked) => {}
                 checked => checked?,
             }
-            if !rules.slips(Mutation::ClassicGenerationNotChecked) {
+            if !bugs.has(Mutation::ClassicGenerationNotChecked) {
                 self.check_generation(call.epoch)?;
             }
-        } else if !call.transactional && !rules.slips(Mutation::ClassicAnonymousCommit) {
+        } else if !call.transactional && !bugs.has(Mutation::ClassicAnonymousCommit) {
             // Only a producer from before KIP-447 has a reason to commit for a live group without naming a member.
             return Err(ErrorCode::UnknownMemberId);
         }
         let is_rebalancing = match self.phase {
             // The member has the new generation but not its assignment, so it may commit a partition that has moved.
-            Phase::CompletingRebalance => !rules.slips(Mutation::ClassicCommitWhileCompleting),
+            Phase::CompletingRebalance => !bugs.has(Mutation::ClassicCommitWhileCompleting),
             // The members still own their partitions, and commit them before they rejoin.
-            Phase::PreparingRebalance => rules.slips(Mutation::ClassicCommitRefusedWhilePreparing),
+            Phase::PreparingRebalance => bugs.has(Mutation::ClassicCommitRefusedWhilePreparing),
             Phase::Empty | Phase::Stable => false,
         };
         // Kafka does not apply this check to a transactional commit.

@@ -1,4 +1,4 @@
-//! The bugs of tiered storage that Kafka has fixed. A trace's mutant brings one back; `fixtures/history.yaml` describes them.
+//! The bugs of tiered storage that Kafka has fixed. `fixtures/history.yaml` describes them.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +6,7 @@ use super::metadata::{Record, Segment, SegmentId};
 use super::{Context, Log, LogError, Offset, SegmentState, TierFixes};
 
 /// A bug, under the name of its mutant.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::EnumString)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum TierBug {
     /// KAFKA-15168.
@@ -37,15 +37,18 @@ pub enum TierBug {
 
 impl TierFixes {
     pub(super) fn has(self, bug: TierBug) -> bool {
-        self.bug == Some(bug)
+        self.bugs.has(bug)
     }
 
     /// Gives a log that was just loaded the start offset that it has with the bug.
     pub(super) fn after_loading(self, log: &mut Log) {
-        match self.bug.filter(|_| log.is_tiered()) {
-            Some(TierBug::RestartDropsRemoteRange) => log.log_start = log.local_start(),
-            Some(TierBug::StartNotCheckpointed) if log.log_start() <= log.first_base() => log.log_start = Offset(0),
-            _ => {}
+        if !log.is_tiered() {
+            return;
+        }
+        if self.has(TierBug::RestartDropsRemoteRange) {
+            log.log_start = log.local_start();
+        } else if self.has(TierBug::StartNotCheckpointed) && log.log_start() <= log.first_base() {
+            log.log_start = Offset(0);
         }
     }
 
@@ -60,22 +63,21 @@ impl TierFixes {
 impl Context<'_> {
     /// The bytes that retention counts too many. `listed` has each segment once for each of its epochs.
     pub(super) fn miscounted(&self, listed: &[SegmentId]) -> u64 {
-        let size = |id: &SegmentId| self.remote.segments[*id].size;
-        let is_finished = |id: &&SegmentId| self.cache.states[*id] == SegmentState::Copied;
-        let mut seen = BTreeSet::new();
-        match self.fixes.bug {
-            Some(TierBug::SegmentCountedPerEpoch) => {
-                listed.iter().filter(|id| is_finished(id) && !seen.insert(**id)).map(size).sum()
+        let (mut seen, mut bytes) = (BTreeSet::new(), 0);
+        for id in listed {
+            let (is_repeated, has_failed) = (!seen.insert(*id), self.cache.states[id] != SegmentState::Copied);
+            let is_skipped = is_repeated && !self.fixes.has(TierBug::SegmentCountedPerEpoch)
+                || has_failed && !self.fixes.has(TierBug::FailedCopyCounted);
+            if (is_repeated || has_failed) && !is_skipped {
+                bytes += self.remote.segments[*id].size;
             }
-            Some(TierBug::FailedCopyCounted) => {
-                listed.iter().filter(|id| !is_finished(id) && seen.insert(**id)).map(size).sum()
-            }
-            Some(TierBug::LastUploadCountedTwice) => {
-                let last = self.log.segments().find(|segment| segment.base() == self.log.highest_remote());
-                last.map_or(0, crate::storage::segment::Segment::size)
-            }
-            _ => 0,
         }
+        if self.fixes.has(TierBug::LastUploadCountedTwice)
+            && let Some(last) = self.log.segments().find(|segment| segment.base() == self.log.highest_remote())
+        {
+            bytes += last.size();
+        }
+        bytes
     }
 
     /// True if retention passes over the segment, because it starts below the epoch cache.

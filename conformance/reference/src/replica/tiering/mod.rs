@@ -37,6 +37,7 @@ use super::effects::Answer;
 use super::error::ErrorCode;
 use super::names::{BrokerId, Offset};
 use super::process::{Process, Role};
+use crate::bugs::Bugs;
 use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
 use crate::storage::log_tier::TopicTiering;
@@ -45,8 +46,8 @@ use crate::storage::log_tier::TopicTiering;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a rule of its own")]
 pub struct TierFixes {
-    /// A bug that Kafka has fixed, and that this tier has again.
-    pub bug: Option<TierBug>,
+    /// The bugs that Kafka has fixed, and that this tier has again.
+    pub bugs: Bugs<TierBug>,
     /// A bootstrap changes the log only after both downloads.
     pub downloads_first: bool,
     /// A bootstrap keeps the downloaded producer snapshot.

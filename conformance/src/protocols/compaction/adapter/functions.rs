@@ -5,18 +5,20 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::names::RecordName;
 use fencepost_fixtures::open::compaction::functions::{Gone, MarkerFate};
 use fencepost_fixtures::open::compaction::{Call, Compaction, Given, Outcome, TransactionResult};
+use fencepost_reference::bugs::Bugs;
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader, RecordBatch};
 use fencepost_reference::storage::batch_reader::{BatchReader, LogBatch};
 use fencepost_reference::storage::clean_times::NOTHING_KNOWN;
 use fencepost_reference::storage::cleaner_manager::first_dirty;
 use fencepost_reference::storage::control::Marker;
 use fencepost_reference::storage::error::BatchError;
+use fencepost_reference::storage::mutation::Mutation;
 use fencepost_reference::storage::names::{Millis, Offset, ProducerEpoch, ProducerId};
 use fencepost_reference::storage::offset_map::{ExactOffsetMap, OffsetMap};
 use fencepost_reference::storage::rebuild;
 use fencepost_reference::storage::record::Record;
 use fencepost_reference::storage::retention::{
-    ActiveProducers, BatchVerdict, LastRecord, Output, Pass, judge_batch, judge_output, judge_record,
+    ActiveProducers, BatchVerdict, LastRecord, Output, Pass, judge_batch, judge_output_with, judge_record,
 };
 use fencepost_reference::storage::rules::{Removal, Rules};
 
@@ -31,18 +33,23 @@ const PRODUCER: ProducerId = ProducerId(42);
 const BY_FILE: &str = "this variant needs a segment's age or a checkpoint file, which a function trace does not have";
 
 /// Evaluates `call` with the reference's cleaner.
-pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Compaction>, Fault> {
+pub(super) fn decide(
+    rules: Rules,
+    bugs: Bugs<Mutation>,
+    given: &Given,
+    call: &Call,
+) -> Result<Decision<Compaction>, Fault> {
     let broken = |error: BatchError| Fault::broken(format!("the call has an invalid batch: {error}"));
     match call {
         Call::RetainRecord { offset, key, tombstone, horizon_ms } => {
             retain_record(rules, given, *offset, key.as_ref(), *tombstone, *horizon_ms).map_err(broken)
         }
         Call::RetainMarker { marker, discardable, keep_header, horizon_ms } => {
-            retain_marker(rules, given, *marker, (*discardable, *keep_header), *horizon_ms).map_err(broken)
+            retain_marker(rules, bugs, given, *marker, (*discardable, *keep_header), *horizon_ms).map_err(broken)
         }
         Call::Rebuild { batch, retained, keep_header, discardable_marker } => {
             let bytes = hex::decode(batch).map_err(Fault::broken)?;
-            rebuilt(rules, given, &bytes, retained, (*keep_header, *discardable_marker)).map_err(broken)
+            rebuilt(rules, bugs, given, &bytes, retained, (*keep_header, *discardable_marker)).map_err(broken)
         }
         Call::FirstDirtyOffset { checkpoint } => {
             let (start, end) = (given.log_start.unwrap_or_default(), given.log_end.unwrap_or_default());
@@ -115,6 +122,7 @@ fn retain_record(
 
 fn retain_marker(
     rules: Rules,
+    bugs: Bugs<Mutation>,
     given: &Given,
     marker: Option<TransactionResult>,
     (discardable, keep_header): (bool, bool),
@@ -147,7 +155,7 @@ fn retain_marker(
         let verdict = judge_batch(&batch, discardable, pass);
         let stays = verdict != BatchVerdict::DropRecords;
         let retained: Vec<_> = if stays { records.iter().map(Record::view).collect() } else { Vec::new() };
-        match judge_output(&batch, verdict, &retained, stays || records.is_empty(), pass) {
+        match judge_output_with(&batch, verdict, &retained, stays || records.is_empty(), pass, bugs) {
             Output::Nothing => MarkerFate::Removed,
             Output::Header => MarkerFate::Emptied,
             Output::Verbatim => MarkerFate::Kept,
@@ -163,6 +171,7 @@ fn retain_marker(
 
 fn rebuilt(
     rules: Rules,
+    bugs: Bugs<Mutation>,
     given: &Given,
     bytes: &[u8],
     retained: &[i64],
@@ -194,7 +203,7 @@ fn rebuilt(
         (false, false) => BatchVerdict::JudgeRecords,
     };
     let all = kept.len() == count;
-    let mut output = judge_output(&batch, verdict, &kept, all, &pass);
+    let mut output = judge_output_with(&batch, verdict, &kept, all, &pass, bugs);
     if keep_header && output == Output::Nothing {
         // Neither reason applied: the batch has no producer, and this variant does not keep the log's last batch.
         output = Output::Header;

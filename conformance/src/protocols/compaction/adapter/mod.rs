@@ -34,7 +34,7 @@ impl Adapter<Compaction> for System {
     }
 
     fn decide(question: &Question<'_, Compaction>) -> Result<Decision<Compaction>, Unavailable> {
-        let rules = rules::of(question.settings.variant, question.settings.slip)?.log;
-        Ok(functions::decide(rules.cleaner, question.given, question.call)?)
+        let rules = rules::of(question.settings.variant, question.settings.slip)?;
+        Ok(functions::decide(rules.log.cleaner, rules.added.bugs, question.given, question.call)?)
     }
 }

@@ -56,6 +56,7 @@ impl From<LogError> for Refused {
                 AppendError::CorruptMessage { .. } => "CORRUPT_MESSAGE",
                 AppendError::InvalidRecord(_) => "INVALID_RECORD",
                 AppendError::MessageTooLarge { .. } => "MESSAGE_TOO_LARGE",
+                AppendError::RecordListTooLarge { .. } => "RECORD_LIST_TOO_LARGE",
                 AppendError::InvalidProducerEpoch { .. } => "INVALID_PRODUCER_EPOCH",
                 AppendError::OutOfOrderSequence { .. } => "OUT_OF_ORDER_SEQUENCE_NUMBER",
                 AppendError::InvalidTxnState { .. } | AppendError::Unverified { .. } => "INVALID_TXN_STATE",
@@ -243,7 +244,7 @@ impl Replica {
 
     /// Panics if the log breaks an invariant. A mutant may do so.
     pub(super) fn validate(&self) {
-        if self.setup.rules.cleaner.mutation.is_none()
+        if self.added.bugs.is_empty()
             && let Some(partition) = self.partition.as_ref()
         {
             partition.validate(self.round.is_some());

@@ -2,17 +2,18 @@
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::added::{
-    self, AllRules, FirstSequence, OutdatedSnapshot, ReferenceRules, RoundAbort, SnapshotReplay,
+    self, AllRules, FirstSequence, OutdatedSnapshot, RoundAbort, SnapshotReplay,
 };
+use fencepost_fixtures::variants::reference::LogRules as OwnRules;
 use fencepost_fixtures::variants::{
-    self, AbortedRule, ClampRule, ClientHorizon, CompactionRules, EmptiedMarker, HorizonRule, LastOfRound, RemovalRule,
+    AbortedRule, ClampRule, ClientHorizon, CompactionRules, EmptiedMarker, HorizonRule, LastOfRound, RemovalRule,
     StampRule, Worth,
 };
-use fencepost_reference::storage::log_rules::{AddedLogRules, EmptyMarker, LogRules};
+use fencepost_reference::storage::log_rules::{AddedLogRules, EmptyMarker, LogFixes, LogRules};
 use fencepost_reference::storage::mutation::Mutation;
 use fencepost_reference::storage::rules as reference;
 
-use crate::protocols::adapter::{Unavailable, base_name, changed_rules, mutant};
+use crate::protocols::adapter::{Designs, Unavailable, bugs, mutant};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "delete-horizon-repaired";
@@ -28,14 +29,10 @@ pub(super) struct ReplicaRules {
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<ReplicaRules, Unavailable> {
-    let AllRules { released: rules, added } =
-        changed_rules(Protocol::Compaction, variant.unwrap_or(DEFAULT), |variant| match variant.rules {
-            variants::Rules::Compaction(released) => {
-                Some(AllRules { released, added: added::CompactionRules::of(variant.name) })
-            }
-            _ => None,
-        })?;
-    let own = ReferenceRules::of(Protocol::Compaction, base_name(variant.unwrap_or(DEFAULT)));
+    static DESIGNS: Designs<AllRules<CompactionRules, AllRules<added::CompactionRules, OwnRules>>> =
+        Designs::new(Protocol::Compaction);
+    let AllRules { released: rules, added: AllRules { released: added, added: own } } =
+        DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
     let cleaner = reference::Rules { mutation: mutant(Mutation::ALL, slip)?, ..cleaner(&rules, own) };
     let empty_marker = match rules.emptied_marker {
         EmptiedMarker::ForgetsEpoch => EmptyMarker::Ignored,
@@ -50,6 +47,18 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<ReplicaRul
         deletes_outdated_snapshots: outdated_snapshot == OutdatedSnapshot::Deleted,
         always_aborts_round: round_abort == RoundAbort::Always,
         markers: removal(rules.markers),
+        fixes: LogFixes {
+            lookup_continues: own.lookup_continues,
+            truncation_loads_timestamp: own.truncation_loads_timestamp,
+            truncation_keeps_stable_offset: own.truncation_keeps_stable_offset,
+            swap_forgets_unstable_position: own.swap_forgets_unstable_position,
+            exact_read_bounds: own.exact_read_bounds,
+            replays_without_snapshot: own.replays_without_snapshot,
+            replay_sees_every_epoch: own.replay_sees_every_epoch,
+            retry_blocks_no_batch: own.retry_blocks_no_batch,
+            follower_exceeds_segment: own.follower_exceeds_segment,
+        },
+        bugs: bugs(variant, slip),
     };
     let waits_for_replicas = rules.removal == RemovalRule::Replicated;
     Ok(ReplicaRules { log: LogRules { cleaner, empty_marker }, added, waits_for_replicas })
@@ -65,7 +74,7 @@ fn removal(rule: HorizonRule) -> reference::Removal {
     }
 }
 
-fn cleaner(rules: &CompactionRules, own: ReferenceRules) -> reference::Rules {
+fn cleaner(rules: &CompactionRules, own: OwnRules) -> reference::Rules {
     let removal = match rules.tombstones {
         HorizonRule::BatchHeader if rules.markers != HorizonRule::BatchHeader => {
             reference::Removal::DeleteHorizonOfTombstones
@@ -112,6 +121,8 @@ fn cleaner(rules: &CompactionRules, own: ReferenceRules) -> reference::Rules {
 
 #[cfg(test)]
 mod tests {
+    use fencepost_fixtures::variants;
+
     use super::*;
 
     #[test]

@@ -3,23 +3,21 @@
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::consumer::ResetPolicy;
 use fencepost_fixtures::variants::{
-    self, Confirmation, ConsumerRules, Detection, EpochMemory, LateFetch, Lookup, ResetEpoch, TopicIdentity,
-    UndefinedAnswer, UnknownDivergence,
+    Confirmation, ConsumerRules, Detection, EpochMemory, LateFetch, Lookup, ResetEpoch, TopicIdentity, UndefinedAnswer,
+    UnknownDivergence,
 };
 use fencepost_reference::client::rules as reference;
 use fencepost_reference::client::slip::Slip;
 
-use crate::protocols::adapter::{Unavailable, changed_rules, mutant};
+use crate::protocols::adapter::{Designs, Unavailable, mutant};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "strict";
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
-    let rules = changed_rules(Protocol::Consumer, variant.unwrap_or(DEFAULT), |variant| match variant.rules {
-        variants::Rules::Consumer(rules) => Some(rules),
-        _ => None,
-    })?;
+    static DESIGNS: Designs<ConsumerRules> = Designs::new(Protocol::Consumer);
+    let rules = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
     Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_client(&rules) })
 }
 

@@ -4,7 +4,7 @@ mod answers;
 mod classic;
 mod functions;
 mod requests;
-mod rules;
+pub(crate) mod rules;
 mod transactions;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,6 +31,8 @@ const UNNAMED: &str = "unnamed";
 pub(crate) struct System {
     /// The mutant, which also applies after a fail-over.
     slip: Option<String>,
+    /// The name of the design that the trace started with.
+    design: Option<String>,
     coordinator: Coordinator,
     /// The default subscription of a joining member: all topics in the trace's `configure`.
     configured: BTreeSet<TopicName>,
@@ -82,6 +84,7 @@ impl Adapter<Fencing> for System {
         }
         let first_epoch = Some(rules.first_group_epoch.next().0);
         let mut system = Self {
+            design: settings.variant.map(ToOwned::to_owned),
             slip: settings.slip.map(ToOwned::to_owned),
             configured: configure.topics.keys().cloned().collect(),
             transactions: transactions::Transactions::new(configure.transaction_protocol),
@@ -120,6 +123,7 @@ impl System {
     fn loaded(coordinator: Coordinator, topics: BTreeMap<Uuid, String>) -> Self {
         Self {
             slip: None,
+            design: None,
             coordinator,
             topics,
             configured: BTreeSet::new(),
@@ -194,7 +198,10 @@ impl System {
                 self.completed(released)
             }
             Operation::FailOver(to) => {
-                let rules = to.variant.as_deref().map(|variant| rules::of(Some(variant), self.slip.as_deref()));
+                let rules = to
+                    .variant
+                    .as_deref()
+                    .map(|variant| rules::after_fail_over(self.design.as_deref(), variant, self.slip.as_deref()));
                 let fail_over_to = match rules.transpose() {
                     Ok(rules) => rules,
                     Err(reason) => return reason.skip(Answered::Skipped).map(Reply::new),

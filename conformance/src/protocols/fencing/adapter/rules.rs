@@ -1,36 +1,55 @@
 //! Converts a variant's name to the rules of the reference's coordinator.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::{
-    self, AllRules, CurrentEpoch, ReferenceRules, RevocationSent, StaticLeave, StaticRejoin,
+use fencepost_fixtures::variants::added::{self, AllRules, CurrentEpoch, RevocationSent, StaticLeave, StaticRejoin};
+use fencepost_fixtures::variants::reference::CoordinatorRules;
+use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit};
+use fencepost_reference::coordinator::{
+    self as reference, AddedRules, EmptyGroup, EpochZero, FullGroup, InstanceMapping, Mutation, PreferredAssignor,
+    Rules,
 };
-use fencepost_fixtures::variants::{self, CommitCheck, FencingRules, Release, UnrevokedExit};
-use fencepost_reference::coordinator::{self as reference, AddedRules, Mutation, Rules};
 
-use crate::protocols::adapter::{Unavailable, base_name, changed_rules, mutant};
+use crate::protocols::adapter::{Designs, Unavailable, bugs, mutant};
 
 const DEFAULT: &str = "kafka-4.4";
 
-fn find(variant: Option<&str>) -> Result<AllRules<FencingRules, added::FencingRules>, Unavailable> {
-    changed_rules(Protocol::Fencing, variant.unwrap_or(DEFAULT), |variant| match variant.rules {
-        variants::Rules::Fencing(released) => Some(AllRules { released, added: added::FencingRules::of(variant.name) }),
-        _ => None,
-    })
+type Table = AllRules<FencingRules, AllRules<added::FencingRules, CoordinatorRules>>;
+
+fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
+    static DESIGNS: Designs<Table> = Designs::new(Protocol::Fencing);
+    DESIGNS.rules(variant.unwrap_or(DEFAULT))
 }
 
 /// The rules of `variant`, with the mutant `slip`.
-pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<Rules, Unavailable> {
-    let mutation = mutant(Mutation::ALL, slip)?;
-    let own = ReferenceRules::of(Protocol::Fencing, base_name(variant.unwrap_or(DEFAULT)));
-    Ok(Rules { mutation, ..rules_of(find(variant)?.released, own) })
+pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<Rules, Unavailable> {
+    Ok(Rules { mutation: mutant(Mutation::ALL, slip)?, ..rules_of(find(variant)?) })
+}
+
+/// The rules after a fail-over to the variant `next`. That names only a line of releases, so within the line of the
+/// design `own`, the fixes of its patch release stay.
+pub(super) fn after_fail_over(own: Option<&str>, next: &str, slip: Option<&str>) -> Result<Rules, Unavailable> {
+    let rules = of(Some(next), slip)?;
+    if find(own)?.released.release != find(Some(next))?.released.release {
+        return Ok(rules);
+    }
+    let Rules { epoch_zero, full_group, empty_group, instance_mapping, preferred_assignor, .. } = of(own, None)?;
+    Ok(Rules { full_group, epoch_zero, empty_group, instance_mapping, preferred_assignor, ..rules })
 }
 
 /// The rules of `variant` that [`Rules`] cannot hold.
 pub(super) fn added(variant: Option<&str>) -> Result<AddedRules, Unavailable> {
-    let AllRules { released, added } = find(variant)?;
-    // `heartbeat_fields` is a rule of the client, whose requests are in the trace.
-    let added::FencingRules { revocation_sent, current_epoch, static_rejoin, static_leave, heartbeat_fields: _ } =
-        added;
+    let AllRules { released, added: AllRules { released: added, .. } } = find(variant)?;
+    // `heartbeat_fields` is a rule of the client, whose requests are in the trace. `rules_of` reads the last three.
+    let added::FencingRules {
+        revocation_sent,
+        current_epoch,
+        static_rejoin,
+        static_leave,
+        heartbeat_fields: _,
+        epoch_zero_rejoins: _,
+        full_group_takes_successor: _,
+        empty_group_catches_up: _,
+    } = added;
     Ok(AddedRules {
         ownership_while_behind: current_epoch == CurrentEpoch::CheckedWhileBehind,
         ownership_while_revoking: current_epoch == CurrentEpoch::CheckedWhileRevoking,
@@ -38,10 +57,12 @@ pub(super) fn added(variant: Option<&str>) -> Result<AddedRules, Unavailable> {
         repeated_static_join: Some(static_rejoin == StaticRejoin::Accepted),
         leave_keeps_epochs: static_leave == StaticLeave::KeepsEpochs,
         ignores_interval: !released.assignment_delay || released.release < Release::V4_3,
+        bugs: bugs(variant, None),
     })
 }
 
-fn rules_of(fencing: FencingRules, own: ReferenceRules) -> Rules {
+fn rules_of(table: Table) -> Rules {
+    let AllRules { released: fencing, added: AllRules { released: added, added: own } } = table;
     let release = match fencing.release {
         Release::V4_0 => Rules::kafka_4_0(),
         Release::V4_2 => Rules::kafka_4_2(),
@@ -64,7 +85,26 @@ fn rules_of(fencing: FencingRules, own: ReferenceRules) -> Rules {
     // An older release needs the records of KIP-1251 to run its check.
     let reads_epochs = matches!(fencing.commit_check, CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned);
     let record_format = if reads_epochs { Rules::kafka_4_3().record_format } else { release.record_format };
-    Rules { commit_check, unrevoked_exit, replay_checks, record_format, ..release }
+    Rules {
+        commit_check,
+        unrevoked_exit,
+        replay_checks,
+        record_format,
+        epoch_zero: if added.epoch_zero_rejoins { EpochZero::Rejoins } else { EpochZero::Ordinary },
+        full_group: if added.full_group_takes_successor {
+            FullGroup::TakesSuccessors
+        } else {
+            FullGroup::RefusesSuccessors
+        },
+        empty_group: if added.empty_group_catches_up { EmptyGroup::CatchesUp } else { EmptyGroup::LagsBehind },
+        instance_mapping: if own.forgets_instance_id { InstanceMapping::OldRemoved } else { InstanceMapping::OldKept },
+        preferred_assignor: if own.assignor_raises_epoch {
+            PreferredAssignor::BumpsGroupEpoch
+        } else {
+            PreferredAssignor::WaitsForBump
+        },
+        ..release
+    }
 }
 
 #[cfg(test)]

@@ -30,7 +30,7 @@ use fencepost_reference::storage::memory_fs::MemoryFs;
 use super::convert::{self, Brokers};
 use super::waiting::Waiting;
 use super::{functions, gaps, rules, tiering};
-use crate::protocols::adapter::{Adapter, Unavailable};
+use crate::protocols::adapter::{Adapter, Unavailable, bugs};
 use crate::targets::{self, Answered, Decision, Delivery, Fault, Prepared, Question, Reply, Settings};
 
 /// Messages that come from the trace get correlation ids above this value, which no running broker reaches.
@@ -67,7 +67,7 @@ impl Adapter<Replication> for Cluster {
         let mut replicas: Vec<_> = names.ids().collect();
         let spare = replicas.split_off(configure.brokers.len());
         let mut brokers = BTreeMap::new();
-        let mut controller_slip = None;
+        let (planted, mut controller_slip) = (bugs(settings.variant, None), None);
         for name in &configure.brokers {
             let own = configure.rules.get(name).map(String::as_str).or(settings.variant);
             let rules = rules::of(own, settings.slip)?;
@@ -77,19 +77,21 @@ impl Adapter<Replication> for Cluster {
             setup.old_message_format = configure.old_message_format.contains(name);
             let mut broker = Broker::new(setup, Arc::new(MemoryFs::new()));
             rules::set_added(&mut broker, own)?;
+            broker.set_bugs(planted);
             if let Some(tiered) = configure.tiered_storage {
                 broker.set_tiering(tiered.enabled, false);
             }
             broker.start(&Process::default()).map_err(|error| broken(&error))?;
             brokers.insert(id, broker);
         }
-        let mut controller = Controller::new(ControllerSetup {
+        let setup = ControllerSetup {
             replicas,
             min_isr: usize::from(configure.min_isr),
             elr: configure.elr,
             unclean_election: configure.unclean_election,
             slip: controller_slip,
-        });
+        };
+        let mut controller = Controller::with_bugs(setup, planted);
         let directories = configure.log_directories.map_or(1, u8::from);
         controller.extend(&spare, directories, rules::of_controller(settings.variant)?);
         let fixes = rules::of_tier(settings.variant, settings.slip)?;
@@ -162,7 +164,12 @@ impl Adapter<Replication> for Cluster {
 
     fn decide(question: &Question<'_, Replication>) -> Result<Decision<Replication>, Unavailable> {
         let rules = rules::of(question.settings.variant, question.settings.slip)?;
-        Ok(functions::decide(rules, question.given, question.call)?)
+        Ok(functions::decide(
+            rules,
+            bugs(question.settings.variant, question.settings.slip),
+            question.given,
+            question.call,
+        )?)
     }
 }
 

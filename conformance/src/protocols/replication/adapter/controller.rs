@@ -4,7 +4,8 @@ use fencepost_fixtures::open::replication::messages::PartitionState as ToldParti
 use fencepost_fixtures::open::replication::{
     self as trace, Call, ControllerEvent, ControllerOutcome, Given, Outcome, Replication,
 };
-use fencepost_reference::replica::alter_partition::validate_alter_partition;
+use fencepost_reference::bugs::Bugs;
+use fencepost_reference::replica::alter_partition::validate_alter_partition_with;
 use fencepost_reference::replica::controller::{Controller, ControllerInput, ControllerSetup};
 use fencepost_reference::replica::election::{ElectionKind, PartitionState};
 use fencepost_reference::replica::message::{AlterPartitionRequest, Content, Message};
@@ -17,7 +18,12 @@ use super::convert::Brokers;
 use super::functions::refused;
 use crate::targets::{Decision, Fault};
 
-pub(super) fn decide(slip: Option<Slip>, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
+pub(super) fn decide(
+    slip: Option<Slip>,
+    bugs: Bugs<Slip>,
+    given: &Given,
+    call: &Call,
+) -> Result<Decision<Replication>, Fault> {
     let replicas = given.replicas.clone().unwrap_or_default();
     // An AlterPartition request may name a broker that is not a replica, and that broker needs an id too.
     let mut known = replicas.clone();
@@ -28,13 +34,14 @@ pub(super) fn decide(slip: Option<Slip>, given: &Given, call: &Call) -> Result<D
     let replicas = replicas.iter().map(|name| names.id(name)).collect::<Result<Vec<_>, Fault>>()?;
     let partition = given.partition.as_ref().ok_or_else(|| Fault::broken("given: there is no partition"))?;
     let registered = given.brokers.clone().unwrap_or_default();
-    let mut controller = Controller::new(ControllerSetup {
+    let setup = ControllerSetup {
         replicas: replicas.clone(),
         min_isr: given.min_isr.map_or(1, usize::from),
         elr: matches!(call, Call::ControllerEvent(_)) || !partition.elr.is_empty(),
         unclean_election: false,
         slip,
-    });
+    };
+    let mut controller = Controller::with_bugs(setup, bugs);
     let last_known = given.last_known_leader.as_ref().map(|name| names.id(name)).transpose()?;
     controller.set_state(PartitionState { last_known, ..names.partition(replicas, partition)? });
     for (name, known) in &registered {
@@ -59,7 +66,8 @@ pub(super) fn decide(slip: Option<Slip>, given: &Given, call: &Call) -> Result<D
                 recovered: !*recovering,
             };
             let from = names.id(from)?;
-            if let Err(error) = validate_alter_partition(controller.state(), controller.brokers(), from, &request, slip)
+            if let Err(error) =
+                validate_alter_partition_with(controller.state(), controller.brokers(), from, &request, bugs)
             {
                 return Ok(refused(error));
             }
@@ -99,7 +107,7 @@ fn apply(mut controller: Controller, names: &Brokers, event: &ControllerEvent) -
                 recovered: true,
             };
             if let Err(error) =
-                validate_alter_partition(controller.state(), controller.brokers(), leader, &request, None)
+                validate_alter_partition_with(controller.state(), controller.brokers(), leader, &request, Bugs::NONE)
             {
                 return Ok(refused(error));
             }

@@ -3,6 +3,7 @@
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::replication::functions::{Reaction, Truncation};
 use fencepost_fixtures::open::replication::{Call, Given, Outcome, Replication, Role};
+use fencepost_reference::bugs::Bugs;
 use fencepost_reference::replica::divergence::{FetchPosition, check_divergence};
 use fencepost_reference::replica::epoch_check::{LocalReplica, check_leader_epoch};
 use fencepost_reference::replica::error::ErrorCode;
@@ -21,13 +22,18 @@ use super::{controller, convert};
 use crate::targets::{Decision, Fault};
 
 /// Evaluates `call`. The trace reader has already checked that `given` has every field that the call needs.
-pub(super) fn decide(rules: Rules, given: &Given, call: &Call) -> Result<Decision<Replication>, Fault> {
+pub(super) fn decide(
+    rules: Rules,
+    bugs: Bugs<Slip>,
+    given: &Given,
+    call: &Call,
+) -> Result<Decision<Replication>, Fault> {
     if let Some(reason) = unsupported(rules, call) {
         return Ok(Decision::Skipped(reason.to_owned()));
     }
     match call {
         Call::AlterPartition { .. } | Call::Elect { .. } | Call::ControllerEvent(_) => {
-            controller::decide(rules.slip, given, call)
+            controller::decide(rules.slip, bugs, given, call)
         }
         _ if reads_epochs(call) => log_decision(rules, given, call),
         _ => broker_decision(rules, given, call),

@@ -1,13 +1,12 @@
 //! Converts a variant's name to the rules of the reference's brokers.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::{
-    self, AllRules, FutureMark, GapRules, MovedEpoch, ReferenceRules, WatermarkCheck,
-};
+use fencepost_fixtures::variants::added::{self, FutureMark, GapRules, MovedEpoch, WatermarkCheck};
 use fencepost_fixtures::variants::controller::ControllerRules;
+use fencepost_fixtures::variants::reference::FollowerRules;
 use fencepost_fixtures::variants::tiering::TieringRules;
 use fencepost_fixtures::variants::{
-    self, AnsweredEpoch, BatchCut, EpochMark, FutureReplica, KnownRecord, LateAnswer, RemoteState, ReplicationRules,
+    AnsweredEpoch, BatchCut, EpochMark, FutureReplica, KnownRecord, LateAnswer, RemoteState, ReplicationRules,
     RequestEpoch, TruncationRule,
 };
 use fencepost_reference::replica::administration::ControllerFixes;
@@ -17,40 +16,44 @@ use fencepost_reference::replica::message::EpochRequestVersion;
 use fencepost_reference::replica::rules as reference;
 use fencepost_reference::replica::slip::Slip;
 use fencepost_reference::replica::tiering::{TierBug, TierFixes};
+use serde::Deserialize;
 
-use crate::protocols::adapter::{Unavailable, base_name, changed_rules, mutant};
+use crate::protocols::adapter::{Designs, Unavailable, bugs, mutant};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "proposal-kept";
 
-type Added = AllRules<added::ReplicationRules, AllRules<GapRules, AllRules<ControllerRules, TieringRules>>>;
+#[derive(Clone, Copy, Deserialize)]
+struct Table {
+    #[serde(flatten)]
+    released: ReplicationRules,
+    #[serde(flatten)]
+    added: added::ReplicationRules,
+    #[serde(flatten)]
+    follower: FollowerRules,
+    #[serde(flatten)]
+    gaps: GapRules,
+    #[serde(flatten)]
+    controller: ControllerRules,
+    #[serde(flatten)]
+    tiering: TieringRules,
+}
 
-fn find(variant: Option<&str>) -> Result<AllRules<ReplicationRules, Added>, Unavailable> {
-    changed_rules(Protocol::Replication, variant.unwrap_or(DEFAULT), |variant| {
-        let variants::Rules::Replication(released) = variant.rules else { return None };
-        let own = ReferenceRules::of(Protocol::Replication, variant.name);
-        let private = AllRules { released: own.gaps, added: AllRules { released: own.controller, added: own.tiering } };
-        let added = AllRules { released: added::ReplicationRules::of(variant.name), added: private };
-        Some(AllRules { released, added })
-    })
+fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
+    static DESIGNS: Designs<Table> = Designs::new(Protocol::Replication);
+    DESIGNS.rules(variant.unwrap_or(DEFAULT))
 }
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
-    let (name, rules) = (variant.unwrap_or(DEFAULT), find(variant)?.released);
-    let mut own = ReferenceRules::of(Protocol::Replication, base_name(name));
-    if name != base_name(name) {
-        // KAFKA-18723 has no rule of its own. It goes with the other fix for late responses under truncation on fetch.
-        own.stops_at_later_epoch =
-            rules.truncation == TruncationRule::OnFetch && rules.late_answer == LateAnswer::ByOffsetAndEpoch;
-    }
+    let Table { released: rules, follower: own, .. } = find(variant)?;
     let slip = slip.filter(|name| name.parse::<TierBug>().is_err());
     Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_broker(&rules, own) })
 }
 
 /// Gives the broker the rules of `variant` that [`reference::Rules`] cannot hold.
 pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<(), Unavailable> {
-    let AllRules { released: rules, added: AllRules { released: gaps, .. } } = find(variant)?.added;
+    let Table { added: rules, gaps, .. } = find(variant)?;
     broker.set_gap_fixes(GapFixes {
         keeps_epoch_starts: gaps.keeps_epoch_starts,
         discards_unchecked_log: gaps.discards_unchecked_log,
@@ -76,9 +79,9 @@ pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<()
 
 /// The fixes for tiered storage in `variant`. `repeats_bootstrap` needs a crash within a step, which no trace has.
 pub(super) fn of_tier(variant: Option<&str>, slip: Option<&str>) -> Result<TierFixes, Unavailable> {
-    let rules = find(variant)?.added.added.added.added;
+    let rules = find(variant)?.tiering;
     Ok(TierFixes {
-        bug: slip.and_then(|name| name.parse().ok()),
+        bugs: bugs(variant, slip),
         downloads_first: rules.downloads_first,
         restores_producers: rules.restores_producers,
         finds_covering_segment: rules.finds_covering_segment,
@@ -99,8 +102,7 @@ pub(super) fn of_tier(variant: Option<&str>, slip: Option<&str>) -> Result<TierF
 
 /// The controller's rules in `variant`. The others are those of brokers that the controller model has abstracted.
 pub(super) fn of_controller(variant: Option<&str>) -> Result<ControllerFixes, Unavailable> {
-    let AllRules { released: shared, added: AllRules { added: AllRules { released: rules, .. }, .. } } =
-        find(variant)?.added;
+    let Table { added: shared, controller: rules, .. } = find(variant)?;
     Ok(ControllerFixes {
         removed_leaves_elr: rules.removed_leaves_elr,
         lost_disk_leaves_elr: rules.lost_disk_leaves_elr,
@@ -121,7 +123,7 @@ pub(super) fn of_controller(variant: Option<&str>) -> Result<ControllerFixes, Un
     })
 }
 
-fn of_broker(rules: &ReplicationRules, own: ReferenceRules) -> reference::Rules {
+fn of_broker(rules: &ReplicationRules, own: FollowerRules) -> reference::Rules {
     use EpochRequestVersion::{V0, V1, V2, V3, V4};
     let told = rules.answered_epoch == AnsweredEpoch::Told;
     let fenced = rules.request_epoch == RequestEpoch::Current;
@@ -160,7 +162,11 @@ fn of_broker(rules: &ReplicationRules, own: ReferenceRules) -> reference::Rules 
             LateAnswer::ByOffset => reference::ReplyMatch::Offset,
             LateAnswer::ByOffsetAndEpoch => reference::ReplyMatch::OffsetAndEpoch,
         },
-        appended: if own.stops_at_later_epoch { reference::Appended::UpToOwnEpoch } else { reference::Appended::All },
+        appended: if own.stops_at_later_epoch && rules.truncation == TruncationRule::OnFetch {
+            reference::Appended::UpToOwnEpoch
+        } else {
+            reference::Appended::All
+        },
         remote_state: match rules.remote_state {
             RemoteState::NewLeader => reference::RemoteState::Kept,
             RemoteState::SkippedEpoch => reference::RemoteState::KeptIfNext,
@@ -192,7 +198,7 @@ mod tests {
         for variant in reference::ReplicationRules::ALL {
             let (name, rules) = (variant.name(), variant.rules());
             assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
-            let (added, implied) = (find(Some(name)).unwrap().added.released, reference::MoveRules::implied_by(&rules));
+            let (added, implied) = (find(Some(name)).unwrap().added, reference::MoveRules::implied_by(&rules));
             assert_eq!(added.moved_epoch == MovedEpoch::Kept, implied.keeps_empty_epoch, "{name}");
             assert_eq!(added.future_mark == FutureMark::EveryTruncation, implied.marks_every_truncation, "{name}");
         }

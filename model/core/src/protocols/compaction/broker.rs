@@ -17,6 +17,7 @@ use super::message::{Msg, Timer};
 use super::recovery::Moment;
 use super::round::{self, Round};
 use crate::engine::copying::clone_by_field;
+use crate::protocols::tunable::Bugs;
 
 /// A replica's role for the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -128,19 +129,20 @@ impl Broker {
 
     /// Handles a local event, apart from the segments that it swaps.
     pub(super) fn handle_timer(&mut self, setting: &Setting, added: &Added, timer: Timer, effect: &mut Effect) {
+        let bugs = added.bugs(setting);
         let trail = &mut effect.trail;
         let bounds = &setting.bounds;
         match timer {
             Timer::Write { producer, key, tombstone } => {
-                self.write(setting, producer, &[Record { key, tombstone }], trail);
+                self.write(setting, bugs, producer, &[Record { key, tombstone }], trail);
             }
             Timer::WritePair { first, second } => {
                 let records = [Record { key: 0, tombstone: first }, Record { key: 1, tombstone: second }];
-                self.write(setting, 0, &records, trail);
+                self.write(setting, bugs, 0, &records, trail);
             }
-            Timer::WriteUnkeyed => self.write(setting, 0, &[Record { key: UNKEYED, tombstone: false }], trail),
-            Timer::WriteStamped { key } => self.write_stamped(setting, key, trail),
-            Timer::End { producer, commit } => self.end_transaction(setting, producer, commit, trail),
+            Timer::WriteUnkeyed => self.write(setting, bugs, 0, &[Record { key: UNKEYED, tombstone: false }], trail),
+            Timer::WriteStamped { key } => self.write_stamped(setting, bugs, key, trail),
+            Timer::End { producer, commit } => self.end_transaction(setting, bugs, producer, commit, trail),
             Timer::Roll => {
                 self.log.roll(self.clock);
                 self.world.rolls += 1;
@@ -152,14 +154,14 @@ impl Broker {
             Timer::Tick => self.clock += 1,
             Timer::Clean { .. } | Timer::CleanGroup => unreachable!("the entry point runs these in parts"),
             Timer::StartRound => {
-                self.round = round::start(setting, &mut self.log, self.clock, trail);
+                self.round = round::start_with(setting, bugs, &mut self.log, self.clock, trail);
                 effect.round = self.round;
             }
             Timer::BuildMap { entries } => {
-                self.build_map(setting, added, entries, trail);
+                self.build_map(setting, bugs, entries, trail);
                 effect.round = self.round;
             }
-            Timer::FinishRound => self.finish_round(setting, trail),
+            Timer::FinishRound => self.finish_round(setting, bugs, trail),
             Timer::AbortRound => {
                 if let Some(round) = self.round.take() {
                     trail.mark(match (round.next == round.first, round.has_group()) {
@@ -206,7 +208,7 @@ impl Broker {
                 self.world.other_writes += u8::from(bounds.other_writes.is_some());
             }
             Timer::CleanOther => {
-                if round::choose(setting, &self.log, self.clock, &mut Trail::default()).is_some() {
+                if round::choose_with(setting, bugs, &self.log, self.clock, &mut Trail::default()).is_some() {
                     trail.mark(Label::DirtierFirst);
                 }
                 self.world.other = 0;
@@ -229,7 +231,7 @@ impl Broker {
 
     /// Handles a message from the other replica, and returns the response.
     #[deny(clippy::wildcard_enum_match_arm)]
-    pub(super) fn handle_message(&mut self, setting: &Setting, msg: Msg, trail: &mut Trail) -> Option<Msg> {
+    pub(super) fn handle_message(&mut self, setting: &Setting, bugs: Bugs, msg: Msg, trail: &mut Trail) -> Option<Msg> {
         match msg {
             Msg::Replicate { from } if self.role == Role::Leader => {
                 self.replicated = from;
@@ -237,7 +239,7 @@ impl Broker {
                 Some(Msg::Replicated { batch, high: self.log.high, truth: Truth::default() })
             }
             Msg::Replicated { batch, high, .. } if self.role == Role::Follower => {
-                self.follow(setting, batch, high, trail);
+                self.follow(setting, bugs, batch, high, trail);
                 Some(Msg::Replicate { from: self.log.end })
             }
             Msg::Elect { epochs } => {
@@ -253,9 +255,9 @@ impl Broker {
         }
     }
 
-    fn append(&mut self, setting: &Setting, batch: Batch, trail: &mut Trail) {
+    fn append(&mut self, setting: &Setting, bugs: Bugs, batch: Batch, trail: &mut Trail) {
         assert!(batch.base >= self.log.end, "the batches of a log do not overlap");
-        self.log.append(&setting.rules, setting.mutant, batch, self.clock, trail);
+        self.log.append_with(&setting.rules, bugs, batch, self.clock, trail);
         if setting.bounds.records_times() {
             self.log.times.resize(self.log.end.into(), self.clock);
         }
@@ -265,14 +267,14 @@ impl Broker {
         }
     }
 
-    fn write(&mut self, setting: &Setting, producer: u8, records: &[Record], trail: &mut Trail) {
+    fn write(&mut self, setting: &Setting, bugs: Bugs, producer: u8, records: &[Record], trail: &mut Trail) {
         let transactional = producer != 0 && !setting.bounds.idempotent;
         let kind = if transactional { Kind::Transactional } else { Kind::Plain };
         let epoch = if producer == 0 { 0 } else { self.world.epochs[usize::from(producer - 1)] };
-        self.append(setting, Batch::data(self.log.end, kind, producer, epoch, records), trail);
+        self.append(setting, bugs, Batch::data(self.log.end, kind, producer, epoch, records), trail);
     }
 
-    fn write_stamped(&mut self, setting: &Setting, key: u8, trail: &mut Trail) {
+    fn write_stamped(&mut self, setting: &Setting, bugs: Bugs, key: u8, trail: &mut Trail) {
         let mut batch = Batch::data(self.log.end, Kind::Plain, 0, 0, &[Record { key, tombstone: true }]);
         match setting.rules.client_horizon {
             // In the `record-header` variant, the cleaner ignores a client's delete horizon flag, and clears it when it
@@ -284,10 +286,10 @@ impl Broker {
             }
             ClientHorizon::Cleared => trail.mark(Label::HorizonCleared),
         }
-        self.append(setting, batch, trail);
+        self.append(setting, bugs, batch, trail);
     }
 
-    fn end_transaction(&mut self, setting: &Setting, producer: u8, commit: bool, trail: &mut Trail) {
+    fn end_transaction(&mut self, setting: &Setting, bugs: Bugs, producer: u8, commit: bool, trail: &mut Trail) {
         let first = self.log.producer(producer).open;
         let bump = u8::from(setting.bounds.protocol == 2);
         let epoch = if first != NONE
@@ -303,7 +305,7 @@ impl Broker {
         for batch in self.log.batches.iter_mut().filter(|batch| batch.producer() == producer) {
             *batch = batch.with_lost_marker(None);
         }
-        self.append(setting, Batch::marker(self.log.end, commit, producer, epoch), trail);
+        self.append(setting, bugs, Batch::marker(self.log.end, commit, producer, epoch), trail);
     }
 
     fn crash(&mut self, setting: &Setting, added: &Added, moment: Moment, replays: bool, trail: &mut Trail) {
@@ -435,7 +437,7 @@ impl Broker {
     }
 
     /// Appends a fetched batch unchanged, including its delete horizon (`docs/protocols/compaction.md` 6.1).
-    fn follow(&mut self, setting: &Setting, batch: Option<Batch>, high: u8, trail: &mut Trail) {
+    fn follow(&mut self, setting: &Setting, bugs: Bugs, batch: Option<Batch>, high: u8, trail: &mut Trail) {
         if let Some(batch) = batch.filter(|batch| batch.base >= self.log.end) {
             if batch.base > self.log.end {
                 trail.mark(Label::FetchedGap);
@@ -443,7 +445,7 @@ impl Broker {
             if batch.horizon != 0 {
                 trail.mark(Label::FetchedStamped);
             }
-            self.append(setting, batch, trail);
+            self.append(setting, bugs, batch, trail);
         }
         self.log.raise_high(high.min(self.log.end));
     }

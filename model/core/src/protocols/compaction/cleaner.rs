@@ -13,6 +13,7 @@ use super::mutant::Mutant;
 use super::recopy::{Output, Pass, Rewrite, swap};
 use super::recovery::Moment;
 use super::round::{self, Round};
+use crate::protocols::tunable::Bugs;
 
 /// This bit of `World::forgets` marks the partition uncleanable, because the released struct cannot gain a field.
 const UNCLEANABLE: u8 = 1 << 7;
@@ -39,25 +40,22 @@ impl Broker {
         self.world.forgets = self.lost_checkpoints();
     }
 
-    pub(super) fn build_map(&mut self, setting: &Setting, added: &Added, entries: u8, trail: &mut Trail) {
+    pub(super) fn build_map(&mut self, setting: &Setting, bugs: Bugs, entries: u8, trail: &mut Trail) {
         let Some(round) = &mut self.round else { return };
-        // Of the bugs of a release, only this one concerns the offset map.
-        let mutant =
-            if added.bugs.contains(Mutant::GapNotSkipped as u8) { Mutant::GapNotSkipped } else { setting.mutant };
-        if !round::build_map(&Setting { mutant, ..*setting }, &self.log, round, entries, trail) {
+        if !round::build_map_with(setting, bugs, &self.log, round, entries, trail) {
             return self.fail_round();
         }
         // The offset map also supersedes records that earlier rounds have cleaned, so the copy starts at the log start.
         // Mutant: `CleanSegmentsSkipped` starts at the first dirty offset.
-        let first = if added.has(AddedMutant::CleanSegmentsSkipped) { self.log.segment_of(round.from) } else { 0 };
+        let first = if bugs.has(AddedMutant::CleanSegmentsSkipped) { self.log.segment_of(round.from) } else { 0 };
         round.next = self.log.segments[first].base;
         round.first = round.next;
-        if setting.mutant == Mutant::EmptyRangeCleaned && round.from >= round.bound {
+        if bugs.has(Mutant::EmptyRangeCleaned) && round.from >= round.bound {
             // Mutant: the round started with an empty range, so it copies no segment and makes no progress
             // (KAFKA-9826).
             round.next = round.cleaned_to;
         }
-        if setting.mutant == Mutant::CheckpointFirst {
+        if bugs.has(Mutant::CheckpointFirst) {
             // Mutant: the range counts as clean before it is rewritten, so an abort or a crash skips it forever.
             self.log.checkpoint = round.cleaned_to;
         }
@@ -81,8 +79,9 @@ impl Broker {
         let mut round = self.round.filter(Round::has_group)?;
         let pass = self.pass(setting, &round);
         let mut tracker = round.tracker;
-        let mut output = Rewrite { pass, bugs: added.bugs }.clean(&mut tracker, trail);
-        if added.has(AddedMutant::RecordsRenumbered) {
+        let bugs = added.bugs(setting);
+        let mut output = Rewrite { pass, bugs }.clean(&mut tracker, trail);
+        if bugs.has(AddedMutant::RecordsRenumbered) {
             // Mutant: a record moves to the offset of the removed record before it.
             output.batches.iter_mut().for_each(Batch::renumber);
         }
@@ -110,14 +109,14 @@ impl Broker {
         self.round = Some(round);
     }
 
-    pub(super) fn finish_round(&mut self, setting: &Setting, trail: &mut Trail) {
+    pub(super) fn finish_round(&mut self, setting: &Setting, bugs: Bugs, trail: &mut Trail) {
         let Some(round) = self.round.take() else { return };
         assert!(round.cleaned_to >= round.from, "the offset map starts at the first dirty offset");
         let partial = round.cleaned_to < round.bound;
         trail.mark(if partial { Label::CheckpointedPartial } else { Label::Checkpointed });
         // The next round must start where the offset map ended, because later records have not been compared yet.
         // Mutant: `DirtyFromBound` marks the whole range as clean, even after a partial round.
-        self.log.checkpoint = if setting.mutant == Mutant::DirtyFromBound { round.bound } else { round.cleaned_to };
+        self.log.checkpoint = if bugs.has(Mutant::DirtyFromBound) { round.bound } else { round.cleaned_to };
         let open = |producer: u8| {
             let data = |batch: &&Batch| batch.producer() == producer && batch.base < round.bound;
             let last = self.log.batches.iter().rfind(data);

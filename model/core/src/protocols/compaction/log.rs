@@ -11,6 +11,7 @@ use super::bounds::MAX_PRODUCERS;
 use super::labels::{Label, Trail};
 use super::mutant::Mutant;
 use crate::engine::copying::clone_by_field;
+use crate::protocols::tunable::Bugs;
 
 /// A log segment. Its batches are stored in [`Log::batches`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -192,13 +193,24 @@ impl Log {
 
     /// Appends a batch, and updates the producer state and the transaction index. Leaders and followers both use it.
     pub fn append(&mut self, rules: &CompactionRules, mutant: Mutant, batch: Batch, clock: u8, trail: &mut Trail) {
+        self.append_with(rules, Bugs::of([mutant]), batch, clock, trail);
+    }
+
+    pub(super) fn append_with(
+        &mut self,
+        rules: &CompactionRules,
+        bugs: Bugs,
+        batch: Batch,
+        clock: u8,
+        trail: &mut Trail,
+    ) {
         if batch.producer() != 0 {
             let mut producer = *self.producer(batch.producer());
             let (first, epoch) = (producer.open, producer.exists.then_some(producer.epoch));
             learn(&mut producer, rules, &batch, trail);
             // Mutant: `ExpiresByData` does not count a marker as a write, so the producer expires too early
             // (KAFKA-9144).
-            let data_only = mutant == Mutant::ExpiresByData && batch.is_control() && producer.seen != 0;
+            let data_only = bugs.has(Mutant::ExpiresByData) && batch.is_control() && producer.seen != 0;
             // An emptied marker counts as activity only if it raises the epoch.
             let ignored =
                 batch.is_control() && batch.is_empty() && [epoch, Some(UNKNOWN)].contains(&Some(producer.epoch));

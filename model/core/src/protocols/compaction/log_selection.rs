@@ -102,7 +102,7 @@ pub fn turn(setting: &Setting, broker: &Broker) -> Turn {
 
 pub(super) fn turn_with(setting: &Setting, added: &Added, broker: &Broker) -> Turn {
     let this = (broker.world.compacts && !broker.is_uncleanable())
-        .then(|| round::choose(setting, &broker.log, broker.clock, &mut Trail::default()))
+        .then(|| round::choose_with(setting, added.bugs(setting), &broker.log, broker.clock, &mut Trail::default()))
         .flatten();
     if setting.bounds.other == 0 {
         return Turn { this: this.is_some(), other: false };

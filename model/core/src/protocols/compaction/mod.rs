@@ -113,6 +113,7 @@ pub(in crate::protocols) use self::setting::added;
 pub use self::setting::{bounds, mutant};
 use crate::engine::events::Events;
 use crate::engine::world::{Action, ActionOf, WorldState};
+use crate::protocols::tunable::Bugs;
 
 /// The compaction model for one configuration.
 #[derive(Clone, Debug)]
@@ -139,6 +140,10 @@ impl Compaction {
         }
         let actors = parts.into_iter().map(|part| Actor { part, setting }).collect();
         Self { setting, added, actors, unconditional: false, events: Events::new() }
+    }
+
+    fn bugs(&self) -> Bugs {
+        self.added.bugs(&self.setting)
     }
 
     /// Returns the replica or consumer that has the actor index `id`.

@@ -79,25 +79,20 @@ struct Source<'a> {
     producers: &'a [Producer; MAX_PRODUCERS],
 }
 
-/// A [`Pass`] with the bugs of a release, which that released struct cannot hold.
+/// A [`Pass`] with all planted bugs, which that released struct cannot hold.
 pub(super) struct Rewrite<'a> {
     pub(super) pass: Pass<'a>,
     pub(super) bugs: Bugs,
 }
 
 impl Rewrite<'_> {
-    fn has(&self, bug: Mutant) -> bool {
-        self.pass.setting.mutant == bug || self.bugs.contains(bug as u8)
-    }
-
     /// See [`Pass::clean`].
     pub(super) fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
         let Pass { setting, log, round, .. } = self.pass;
-        let mutant = setting.mutant;
         let first = log.segment_of(round.next);
         let producers = log.producers;
         let mut output = Output { base: log.segments[first].base, ..Output::default() };
-        if self.has(Mutant::TrackerPerGroup) {
+        if self.bugs.has(Mutant::TrackerPerGroup) {
             // Mutant: the tracker forgets earlier groups' data, so a marker can expire before its data (KAFKA-8351).
             *tracker = Tracker::default();
         }
@@ -116,7 +111,7 @@ impl Rewrite<'_> {
             let kept = output.batches.len();
             let mut queue = self.aborted_in(segment.base, output.end);
             self.filter(at, &source, tracker, &mut queue, &mut output, trail);
-            if mutant == Mutant::FilteredTwice {
+            if self.bugs.has(Mutant::FilteredTwice) {
                 // Mutant: the segment is filtered again without rewinding the tracker (KAFKA-20036).
                 output.batches.truncate(kept);
                 self.filter(at, &source, tracker, &mut queue, &mut output, trail);
@@ -129,7 +124,7 @@ impl Rewrite<'_> {
             let written = &output.batches[kept..];
             let headers_alone = !written.is_empty() && written.iter().all(Batch::is_empty);
             // Mutant: the cleaner cannot write a segment's output if it has only empty batches (KAFKA-7385).
-            output.failed |= self.has(Mutant::EmptyOutputFails) && headers_alone;
+            output.failed |= self.bugs.has(Mutant::EmptyOutputFails) && headers_alone;
         }
         trail.mark(if output.sources.len() > 1 { Label::GroupMerges } else { Label::GroupOne });
         output.entries.sort_unstable();
@@ -139,12 +134,11 @@ impl Rewrite<'_> {
 
     /// The aborted transactions that overlap a segment.
     fn aborted_in(&self, base: u8, end: u8) -> Waiting {
-        let mutant = self.pass.setting.mutant;
         // The whole segment is rewritten, so the cleaner also needs the aborted transactions beyond the range of the
         // offset map.
         // Mutant: `IndexOfMapped` omits those (KAFKA-13727), and `AbortedUnknown` omits all aborted transactions.
-        let upper = if self.has(Mutant::IndexOfMapped) { end.min(self.pass.round.cleaned_to) } else { end };
-        let index = if mutant == Mutant::AbortedUnknown { &[] } else { self.pass.log.aborted.as_slice() };
+        let upper = if self.bugs.has(Mutant::IndexOfMapped) { end.min(self.pass.round.cleaned_to) } else { end };
+        let index = if self.bugs.has(Mutant::AbortedUnknown) { &[] } else { self.pass.log.aborted.as_slice() };
         waiting(
             index.iter().copied().filter(|entry| entry.last >= base.max(self.pass.log.start) && entry.first < upper),
         )
@@ -160,17 +154,16 @@ impl Rewrite<'_> {
         output: &mut Output,
         trail: &mut Trail,
     ) {
-        let Pass { setting, log, round, .. } = self.pass;
-        let mutant = setting.mutant;
+        let Pass { log, round, .. } = self.pass;
         let mut entries = SmallVec::new();
         for batch in log.batches_of(at) {
             // Mutant: the cleaner reads the record of an empty control batch, and fails (KAFKA-7467).
-            output.failed |= self.has(Mutant::EmptiedMarkerFails) && batch.is_control() && batch.is_empty();
-            let discard = tracker.see(mutant, queue, batch, &mut entries, trail);
+            output.failed |= self.bugs.has(Mutant::EmptiedMarkerFails) && batch.is_control() && batch.is_empty();
+            let discard = tracker.see_with(self.bugs, queue, batch, &mut entries, trail);
             let aborted = batch.is_transactional_data() && discard;
             let left = if batch.is_control() {
                 self.marker(*batch, discard, source, output, trail)
-            } else if aborted && mutant == Mutant::AbortedStamped {
+            } else if aborted && self.bugs.has(Mutant::AbortedStamped) {
                 // Mutant: aborted data gets a delete horizon instead of being removed.
                 let mut stamped = *batch;
                 if stamped.horizon == 0 {
@@ -187,7 +180,7 @@ impl Rewrite<'_> {
             }
         }
         // Mutant: `IndexNotCopied` leaves the cleaned segment without a transaction index.
-        if mutant != Mutant::IndexNotCopied && !entries.is_empty() {
+        if !self.bugs.has(Mutant::IndexNotCopied) && !entries.is_empty() {
             output.entries.extend_from_slice(&entries);
         }
     }
@@ -257,7 +250,7 @@ impl Rewrite<'_> {
             trail.mark(Label::B4);
             return true;
         }
-        if setting.mutant == Mutant::TombstonesAtOnce {
+        if self.bugs.has(Mutant::TombstonesAtOnce) {
             // Mutant: the tombstone gets no retention, so a consumer that read the old value can miss the deletion.
             return false;
         }
@@ -291,7 +284,7 @@ impl Rewrite<'_> {
         let all = left.has_same_records(batch);
         // A batch gets its delete horizon only once. Otherwise frequent cleaning rounds would postpone it forever.
         // Mutant: `HorizonRenewed` sets a new horizon in every round.
-        let renewed = setting.mutant == Mutant::HorizonRenewed;
+        let renewed = self.bugs.has(Mutant::HorizonRenewed);
         if left.has_tombstone() && (batch.horizon == 0 || batch.horizon == CLIENT_BIT || renewed) {
             let stamps = match (rules.tombstones, rules.stamp) {
                 // Kafka gives every retained tombstone a delete horizon. If the tombstone is not in the offset map yet,
@@ -345,16 +338,16 @@ impl Rewrite<'_> {
         let Pass { setting, round, .. } = self.pass;
         let commit = batch.kind() == Kind::Commit;
         let slot = MAX_KEYS + usize::from(!commit);
-        let by_key = match setting.mutant {
+        let by_key = match () {
             // Mutant: markers are looked up in the offset map, and key 0 has the bytes of a COMMIT's key (KAFKA-14055).
-            _ if commit && self.has(Mutant::MarkersByKey) => round.map[0],
+            () if commit && self.bugs.has(Mutant::MarkersByKey) => round.map[0],
             // Mutant: markers enter the offset map with their type as the key, so a later marker supersedes an earlier
             // one.
-            Mutant::MarkersMapped => round.map[slot],
-            _ => NONE,
+            () if self.bugs.has(Mutant::MarkersMapped) => round.map[slot],
+            () => NONE,
         };
         if by_key != NONE && by_key > batch.base && !batch.is_empty() {
-            let kept = setting.mutant == Mutant::MarkersMapped && self.keeps_header(&batch, source, trail);
+            let kept = self.bugs.has(Mutant::MarkersMapped) && self.keeps_header(&batch, source, trail);
             return kept.then(|| batch.emptied());
         }
         if batch.is_empty() {
@@ -363,10 +356,10 @@ impl Rewrite<'_> {
             trail.mark(if kept { Label::A7Header } else { Label::A7Gone });
             return kept.then_some(batch);
         }
-        let at_once = setting.mutant == Mutant::MarkersAtOnce;
+        let at_once = self.bugs.has(Mutant::MarkersAtOnce);
         // While any of its data remains, the marker is the only record of the transaction's outcome, so it must stay.
         // Mutant: `MarkersAtOnce` ignores the data. `MarkersMapped` keeps a marker until a newer one supersedes it.
-        if (!discard && !at_once) || setting.mutant == Mutant::MarkersMapped {
+        if (!discard && !at_once) || self.bugs.has(Mutant::MarkersMapped) {
             trail.mark(Label::A3);
             return Some(batch);
         }
@@ -424,7 +417,7 @@ impl Rewrite<'_> {
         let before = |end: u8| {
             // Kafka removes a record in a round that starts exactly at its horizon.
             // Mutant: `StaysAtHorizon` keeps it in that round.
-            if setting.mutant == Mutant::StaysAtHorizon { round.now <= end } else { round.now < end }
+            if self.bugs.has(Mutant::StaysAtHorizon) { round.now <= end } else { round.now < end }
         };
         let age = match rule {
             HorizonRule::BatchHeader | HorizonRule::RecordHeader if horizon == 0 => Age::Unstamped,
@@ -464,9 +457,9 @@ impl Rewrite<'_> {
         // or, if its epoch has no data, a marker for the epoch.
         let last_of_producer = producer.is_some_and(|producer| match producer.last_data {
             // Mutant: the producer's last batch is removed like any other (KAFKA-5490).
-            _ if self.has(Mutant::ProducerNotKept) => false,
+            _ if self.bugs.has(Mutant::ProducerNotKept) => false,
             // Mutant: every data batch counts as the producer's last, so its header stays (KAFKA-8335).
-            _ if self.has(Mutant::ProducerBySequence) => !batch.is_control(),
+            _ if self.bugs.has(Mutant::ProducerBySequence) => !batch.is_control(),
             NONE => batch.is_control() && batch.epoch == producer.epoch,
             last_data => batch.last() == last_data,
         });
@@ -476,7 +469,7 @@ impl Rewrite<'_> {
         }
         // A replica takes its log end offset from the last batch that it fetches, so the batch at the end must stay.
         // Mutant: `LastNotKept` removes it (KAFKA-17076).
-        let last_of_round = setting.mutant != Mutant::LastNotKept
+        let last_of_round = !self.bugs.has(Mutant::LastNotKept)
             && match setting.rules.last_of_round {
                 LastOfRound::Off => false,
                 LastOfRound::UpperBound => batch.next() == round.bound,

@@ -12,6 +12,7 @@ use super::log::Log;
 use super::mutant::Mutant;
 use super::recopy::{Output, swap};
 pub use super::step::recover;
+use crate::protocols::tunable::Bugs;
 
 /// The progress of a segment swap at the time of a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -37,7 +38,7 @@ impl Moment {
 }
 
 /// Changes `log` to the result of recovering from a crash at `moment`, while `output` was being swapped in.
-pub(super) fn recover_swap(log: &mut Log, output: &Output, moment: Moment, mutant: Mutant, trail: &mut Trail) {
+pub(super) fn recover_swap(log: &mut Log, output: &Output, moment: Moment, bugs: Bugs, trail: &mut Trail) {
     match moment {
         Moment::Between => return,
         Moment::Cleaned => {
@@ -57,7 +58,7 @@ pub(super) fn recover_swap(log: &mut Log, output: &Output, moment: Moment, mutan
         _ => 0,
     };
     let above = |base: &&u8| **base >= content_end && **base != output.base;
-    let back: SmallVec<[u8; 6]> = if mutant == Mutant::GroupsDescend {
+    let back: SmallVec<[u8; 6]> = if bugs.has(Mutant::GroupsDescend) {
         // Mutant: old segments are renamed newest first, so a value can survive while its later tombstone does not.
         let there = output.sources.len() - deleted;
         output.sources.iter().take(there).filter(above).copied().collect()

@@ -14,6 +14,7 @@ use super::log::Log;
 use super::log_selection;
 use super::mutant::Mutant;
 use super::transactions::{Tracker, waiting};
+use crate::protocols::tunable::Bugs;
 
 /// The size of [`Round::map`]: one slot per key, and one per marker type for the mutant that maps markers.
 pub const MAP_SLOTS: usize = MAX_KEYS + 2;
@@ -67,10 +68,14 @@ impl Round {
 /// Returns the first dirty offset and the upper bound of the next round (`docs/protocols/compaction.md` 2.2).
 #[must_use]
 pub fn bounds_of(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> (u8, u8) {
+    bounds_of_with(setting, Bugs::of([setting.mutant]), log, clock, trail)
+}
+
+pub(super) fn bounds_of_with(setting: &Setting, bugs: Bugs, log: &Log, clock: u8, trail: &mut Trail) -> (u8, u8) {
     let from = match log.checkpoint {
         NONE => log.start,
         // Mutant: a checkpoint outside the log is used instead of being reset to the log start (KAFKA-8724).
-        checkpoint if setting.mutant == Mutant::CheckpointNotReset => checkpoint,
+        checkpoint if bugs.has(Mutant::CheckpointNotReset) => checkpoint,
         checkpoint if checkpoint < log.start => {
             trail.mark(Label::CheckpointBelowStart);
             log.start
@@ -83,8 +88,7 @@ pub fn bounds_of(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> 
     };
     // Records above the last stable offset can still be aborted or truncated, so they must not supersede others.
     // Mutant: `HighWatermarkIgnored` stops only at the first unstable transaction (KAFKA-13194).
-    let stable =
-        if setting.mutant == Mutant::HighWatermarkIgnored { log.first_unstable().min(log.end) } else { log.stable() };
+    let stable = if bugs.has(Mutant::HighWatermarkIgnored) { log.first_unstable().min(log.end) } else { log.stable() };
     let active = log.active();
     let mut bound = stable.min(active);
     trail.mark(if stable < active { Label::BoundStable } else { Label::BoundActive });
@@ -104,16 +108,20 @@ pub fn bounds_of(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> 
 }
 
 /// Returns the range whose segments count as dirty, given a round's first dirty offset and upper bound.
-pub(super) fn dirty_range(setting: &Setting, log: &Log, (from, bound): (u8, u8)) -> (u8, u8) {
+pub(super) fn dirty_range(bugs: Bugs, log: &Log, (from, bound): (u8, u8)) -> (u8, u8) {
     // Mutant: `EmptyRangeCleaned` counts the active segment if the first dirty offset is inside it.
-    (from, if setting.mutant == Mutant::EmptyRangeCleaned && from > log.active() { from } else { bound })
+    (from, if bugs.has(Mutant::EmptyRangeCleaned) && from > log.active() { from } else { bound })
 }
 
 /// Returns the first dirty offset and the upper bound if the log is eligible for cleaning
 /// (`docs/protocols/compaction.md` 2.1).
 #[must_use]
 pub fn choose(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> Option<(u8, u8)> {
-    let (from, bound) = bounds_of(setting, log, clock, trail);
+    choose_with(setting, Bugs::of([setting.mutant]), log, clock, trail)
+}
+
+pub(super) fn choose_with(setting: &Setting, bugs: Bugs, log: &Log, clock: u8, trail: &mut Trail) -> Option<(u8, u8)> {
+    let (from, bound) = bounds_of_with(setting, bugs, log, clock, trail);
     if from < bound
         && let Some(row) = log_selection::worth(setting, log, (from, bound), clock)
     {
@@ -123,15 +131,13 @@ pub fn choose(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> Opt
     // Mutant: a first dirty offset inside the active segment leaves nothing to clean, but two mutants pick the log
     // anyway.
     let inside = from > log.active() && from <= log.end && log.can_roll();
-    let is_dirty = || log_selection::worth(setting, log, dirty_range(setting, log, (from, bound)), clock).is_some();
-    if inside
-        && (setting.mutant == Mutant::StartInsideActive || setting.mutant == Mutant::EmptyRangeCleaned && is_dirty())
-    {
+    let is_dirty = || log_selection::worth(setting, log, dirty_range(bugs, log, (from, bound)), clock).is_some();
+    if inside && (bugs.has(Mutant::StartInsideActive) || bugs.has(Mutant::EmptyRangeCleaned) && is_dirty()) {
         return Some((from, log.active()));
     }
     let passed = |batch: &Batch| match batch.horizon {
         0 => false,
-        horizon if setting.mutant == Mutant::StaysAtHorizon => horizon < clock,
+        horizon if bugs.has(Mutant::StaysAtHorizon) => horizon < clock,
         horizon => horizon <= clock,
     };
     // The round copies every segment that starts below the first dirty offset, and must not copy the active one.
@@ -148,7 +154,11 @@ pub fn choose(setting: &Setting, log: &Log, clock: u8, trail: &mut Trail) -> Opt
 /// Starts a round, or returns `None` if the log is not eligible. An invalid checkpoint is corrected at once.
 #[must_use]
 pub fn start(setting: &Setting, log: &mut Log, clock: u8, trail: &mut Trail) -> Option<Round> {
-    let (from, bound) = choose(setting, log, clock, trail)?;
+    start_with(setting, Bugs::of([setting.mutant]), log, clock, trail)
+}
+
+pub(super) fn start_with(setting: &Setting, bugs: Bugs, log: &mut Log, clock: u8, trail: &mut Trail) -> Option<Round> {
+    let (from, bound) = choose_with(setting, bugs, log, clock, trail)?;
     if log.checkpoint != NONE {
         log.checkpoint = from;
     }
@@ -172,14 +182,21 @@ pub fn start(setting: &Setting, log: &mut Log, clock: u8, trail: &mut Trail) -> 
 /// makes it fail.
 #[must_use]
 pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, trail: &mut Trail) -> bool {
-    let mutant = setting.mutant;
+    build_map_with(setting, Bugs::of([setting.mutant]), log, round, entries, trail)
+}
+
+pub(super) fn build_map_with(
+    setting: &Setting,
+    bugs: Bugs,
+    log: &Log,
+    round: &mut Round,
+    entries: u8,
+    trail: &mut Trail,
+) -> bool {
     // Mutant: the invalid range that these two mutants allow makes the cleaner fail.
-    let fails = match mutant {
-        Mutant::CheckpointNotReset => round.from < log.start,
-        Mutant::StartInsideActive => round.from >= round.bound,
-        _ => false,
-    };
-    if fails {
+    if bugs.has(Mutant::CheckpointNotReset) && round.from < log.start
+        || bugs.has(Mutant::StartInsideActive) && round.from >= round.bound
+    {
         return false;
     }
     let first = log.segment_of(round.from);
@@ -196,7 +213,7 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
         AbortedRule::FromFirstDirty => round.from.max(segment),
     };
     // Mutant: `AbortedUnknown` ignores the transaction index, so aborted records are mapped.
-    let index = if mutant == Mutant::AbortedUnknown { &[] } else { log.aborted.as_slice() };
+    let index = if bugs.has(Mutant::AbortedUnknown) { &[] } else { log.aborted.as_slice() };
     let mut queue = waiting(index.iter().copied().filter(|entry| entry.last >= least && entry.first < round.bound));
     if queue.iter().any(|entry| entry.last < reads_from) {
         // The cleaner starts reading after this transaction's ABORT marker, so the transaction never appears to end.
@@ -214,12 +231,12 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
             break;
         }
         for batch in log.batches_of(at).filter(|batch| batch.last() >= reads_from) {
-            tracker.see(mutant, &mut queue, batch, &mut unused, trail);
+            tracker.see_with(bugs, &mut queue, batch, &mut unused, trail);
             let aborted = batch.is_transactional_data() && tracker.is_aborted(batch.producer());
             if aborted && !batch.is_empty() {
                 trail.mark(Label::MapAborted);
             }
-            if mutant == Mutant::MarkersMapped && batch.is_control() && !batch.is_empty() && batch.base >= round.from {
+            if bugs.has(Mutant::MarkersMapped) && batch.is_control() && !batch.is_empty() && batch.base >= round.from {
                 // Mutant: a marker enters the map, with its type as the key.
                 if mapped == entries {
                     return true;
@@ -230,9 +247,9 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
             }
             // An aborted record must not supersede a committed one.
             // Mutant: `AbortedMapped` maps it anyway.
-            if !batch.is_control() && (!aborted || mutant == Mutant::AbortedMapped) {
+            if !batch.is_control() && (!aborted || bugs.has(Mutant::AbortedMapped)) {
                 for (offset, record) in batch.keyed().filter(|(offset, _)| *offset >= round.from) {
-                    if record.tombstone && mutant == Mutant::TombstoneNotMapped {
+                    if record.tombstone && bugs.has(Mutant::TombstoneNotMapped) {
                         // Mutant: the tombstone does not supersede its key's older records.
                         continue;
                     }
@@ -242,7 +259,7 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
                         // continues here.
                         // Mutant: `SegmentMustFit` fails instead (KAFKA-3587).
                         trail.mark(if *slot == NONE { Label::MapFull } else { Label::MapFullKnownKey });
-                        return mutant != Mutant::SegmentMustFit;
+                        return !bugs.has(Mutant::SegmentMustFit);
                     }
                     mapped += u8::from(*slot == NONE);
                     *slot = offset;
@@ -255,7 +272,7 @@ pub fn build_map(setting: &Setting, log: &Log, round: &mut Round, entries: u8, t
         }
         let end = log.segment_end(at).min(round.bound);
         if end > round.cleaned_to {
-            if mutant == Mutant::GapNotSkipped {
+            if bugs.has(Mutant::GapNotSkipped) {
                 // Mutant: the offset map's range stops before a gap at the segment's end, so the checkpoint stalls
                 // (KAFKA-8764).
                 continue;

@@ -53,7 +53,7 @@ impl Broker {
             return effect;
         }
         let before = self.clone();
-        effect.sends = self.handle_message(setting, msg, &mut effect.trail);
+        effect.sends = self.handle_message(setting, Bugs::of([setting.mutant]), msg, &mut effect.trail);
         #[cfg(test)]
         corruption::apply(&before, &msg, &mut effect.sends, self);
         self.observe_message(setting, &before, msg, &mut effect.sends);
@@ -123,7 +123,7 @@ impl Step<'_> {
         let (broker, log, unseen) = (&mut *self.broker, &self.before.log, &mut Trail::default());
         let Some((mut output, round)) = broker.rewritten(self.setting, self.added, unseen) else { return };
         broker.pass(self.setting, &round).observe_copy(monitor::Scanned::since(self.before), &mut output, unseen);
-        recover_swap(&mut broker.log, &output, moment, self.setting.mutant, &mut self.effect.trail);
+        recover_swap(&mut broker.log, &output, moment, self.added.bugs(self.setting), &mut self.effect.trail);
         broker.swap_snapshots(self.added, log, &output, moment);
         broker.observe_recovery(self.setting, log, &output, &round);
     }
@@ -134,7 +134,7 @@ impl Pass<'_> {
     #[must_use]
     pub fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
         let scanned = monitor::Scanned { log: self.log, from: self.round.next, earlier: *tracker };
-        let mut output = Rewrite { pass: *self, bugs: Bugs::default() }.clean(tracker, trail);
+        let mut output = Rewrite { pass: *self, bugs: Bugs::of([self.setting.mutant]) }.clean(tracker, trail);
         self.observe_copy(scanned, &mut output, trail);
         output
     }
@@ -147,6 +147,6 @@ impl Pass<'_> {
 #[must_use]
 pub fn recover(log: &mut Log, output: &Output, moment: Moment, mutant: Mutant, trail: &mut Trail) -> bool {
     let before = log.clone();
-    recover_swap(log, output, moment, mutant, trail);
+    recover_swap(log, output, moment, Bugs::of([mutant]), trail);
     *log == before || monitor::is_recovered(&before, log, output)
 }

@@ -10,6 +10,7 @@ use super::bounds::MAX_PRODUCERS;
 use super::labels::{Label, Trail};
 use super::log::Entry;
 use super::mutant::Mutant;
+use crate::protocols::tunable::Bugs;
 
 /// An aborted transaction whose first offset the scan has reached, but not yet its marker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -106,6 +107,18 @@ impl Tracker {
         kept: &mut SmallVec<[Entry; 3]>,
         trail: &mut Trail,
     ) -> bool {
+        self.see_with(Bugs::of([mutant]), waiting, batch, kept, trail)
+    }
+
+    #[inline]
+    pub(super) fn see_with(
+        &mut self,
+        bugs: Bugs,
+        waiting: &mut Waiting,
+        batch: &Batch,
+        kept: &mut SmallVec<[Entry; 3]>,
+        trail: &mut Trail,
+    ) -> bool {
         self.meet(waiting, batch.last(), trail);
         let producer = batch.producer();
         if producer == 0 {
@@ -114,7 +127,7 @@ impl Tracker {
         let slot = usize::from(producer - 1);
         // An empty data batch counts as data: replaying it opens a transaction, which only the marker can close.
         // Mutant: `EmptyDataUnseen` ignores it.
-        let unseen = mutant == Mutant::EmptyDataUnseen && batch.is_empty();
+        let unseen = bugs.has(Mutant::EmptyDataUnseen) && batch.is_empty();
         match batch.kind() {
             Kind::Plain => false,
             Kind::Transactional if self.is_aborted(producer) => {

@@ -268,7 +268,7 @@ impl Tunable for Controller {
     }
 
     fn with_bugs(self, bugs: &[Mutant]) -> Self {
-        Self::new(Setting { bugs: Bugs::of(bugs.iter().map(|bug| *bug as u8)), ..self.setting })
+        Self::new(Setting { bugs: Bugs::of(bugs.iter().copied()), ..self.setting })
     }
 
     fn blind_spot(bounds: &Bounds) -> Option<&'static str> {

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::metadata::Set;
 use crate::engine::keys::ANY;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::tunable::{Bugs, planted};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Setting {
@@ -22,7 +22,7 @@ impl Setting {
     }
 
     pub(super) fn has(&self, mutant: Mutant) -> bool {
-        self.mutant == mutant || self.bugs.contains(mutant as u8)
+        self.bugs.with(self.mutant).has(mutant)
     }
 }
 
@@ -56,6 +56,8 @@ pub(crate) enum Mutant {
     /// The controller handles the report of a replica's directory as if ELR were off, which clears the ELR (PR-20716).
     DirectoryClearsElr,
 }
+
+planted!(Mutant);
 
 /// The cluster, its first state and the budgets. `keys` in `configurations.rs` describes the fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -159,7 +159,7 @@ impl Broker {
         #[cfg_attr(not(test), expect(unused_mut, reason = "only a test corrupts the output"))]
         let mut effect = match input {
             Input::Message(src, msg) => self.on_message(setting, added, src, msg),
-            Input::Timer(timer) => self.on_timer(setting, timer),
+            Input::Timer(timer) => self.on_timer(setting, added, timer),
         };
         #[cfg(test)]
         crate::protocols::corruption::apply(&original, &input, &mut effect, self);
@@ -265,17 +265,17 @@ impl Broker {
     }
 
     #[deny(clippy::wildcard_enum_match_arm)]
-    fn on_timer(&mut self, setting: &Setting, timer: Timer) -> Effect {
+    fn on_timer(&mut self, setting: &Setting, added: added::FencingRules, timer: Timer) -> Effect {
         let mut effect = Effect::default();
         let trail = &mut effect.trail;
-        let rules = rules_of(setting, &self.now);
+        let added = added_rules_of(setting, &self.now, added);
         match timer {
             Timer::Session(slot) => {
-                self.now.expire_session(setting, &rules, slot, trail);
+                self.now.expire_session_with(setting, added, slot, trail);
                 self.now.sessions += 1;
             }
             Timer::Rebalance(slot) => {
-                self.now.expire_rebalance(setting, &rules, slot, trail);
+                self.now.expire_rebalance_with(setting, added, slot, trail);
                 self.now.rebalances += 1;
             }
             Timer::Interval => {

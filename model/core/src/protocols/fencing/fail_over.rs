@@ -68,8 +68,11 @@ pub(super) fn added_rules_of(
     coordinator: &Coordinator,
     own: added::FencingRules,
 ) -> added::FencingRules {
-    let is_other = setting.bounds.other.is_some() && coordinator.other;
-    if is_other { added::FencingRules { static_rejoin: added::StaticRejoin::Rejected, ..own } } else { own }
+    let Some(other) = setting.bounds.other.filter(|_| coordinator.other) else { return own };
+    added::FencingRules {
+        static_rejoin: added::StaticRejoin::Rejected,
+        ..own.after_fail_over(setting.rules.release, other)
+    }
 }
 
 /// Returns the rules of the current coordinator. They change after a fail-over to another release.

@@ -18,6 +18,7 @@ use super::monitor::rounds;
 use super::mutant::Mutant;
 use super::replica_state::{Entry, Parked, Phase, Remote, Role};
 use super::step::Input;
+use crate::protocols::tunable::Bugs;
 
 /// One broker's replica of the partition. Sets of brokers and sets of offsets are bit masks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -143,6 +144,7 @@ pub struct Turn<'a> {
 pub(super) struct Handler<'a> {
     pub(super) setting: &'a Setting,
     pub(super) added: &'a Added,
+    pub(super) bugs: Bugs,
     pub(super) me: u8,
     pub(super) broker: &'a mut Broker,
     pub(super) effect: Effect,
@@ -169,7 +171,7 @@ impl Broker {
             }
         }
         // Mutant: `EpochNotMarked` leaves epoch 0 out of the first leader's cache until it has a record.
-        let marks = setting.rules(me).marks && leads && !setting.has(Mutant::EpochNotMarked);
+        let marks = setting.rules(me).marks && leads && !Bugs::of([setting.mutant]).has(Mutant::EpochNotMarked);
         let keeps = !setting.is_old_format(me);
         let dated = in_sync && start.records > 0 && !setting.is_old_format(start.leader);
         if keeps && (dated || marks) {
@@ -323,11 +325,6 @@ impl Handler<'_> {
         }
     }
 
-    /// See [`Added::has_bug`].
-    pub(super) fn has_bug(&self, bug: Mutant) -> bool {
-        self.added.has_bug(self.setting, bug)
-    }
-
     /// Records a coverage label for this step.
     pub(super) fn mark(&mut self, label: Label) {
         self.effect.trail.mark(label);
@@ -374,12 +371,12 @@ impl Handler<'_> {
         let place = usize::from(broker);
         // A fenced or stopping broker could not take over as leader, and would hold the high watermark back.
         // Mutant: `FencedMayJoin` skips this check.
-        let active = self.broker.inactive & bit(broker) == 0 || self.has_bug(Mutant::FencedMayJoin);
+        let active = self.broker.inactive & bit(broker) == 0 || self.bugs.has(Mutant::FencedMayJoin);
         // A fetch from before the follower's last restart proves nothing, because the restart may have lost records.
         // Mutant: `BrokerEpochUnchecked` accepts a fetch with any broker epoch.
         let fetched = self.broker.remotes[place].broker_epoch;
         let same =
-            fetched == self.broker.broker_epochs[place] || fetched != 0 && self.has_bug(Mutant::BrokerEpochUnchecked);
+            fetched == self.broker.broker_epochs[place] || fetched != 0 && self.bugs.has(Mutant::BrokerEpochUnchecked);
         active && same
     }
 }

@@ -12,6 +12,7 @@ use super::labels::{Label, Trail};
 use super::log::{BROKERS, Epoch, MAX_BROKERS};
 use super::message::{Altered, Election, Msg, Refusal, Timer};
 use super::mutant::Mutant;
+use crate::protocols::tunable::Bugs;
 
 /// The broker id that stands for "no broker", for example when the partition has no leader.
 pub const NOBODY: u8 = 0xf;
@@ -133,7 +134,7 @@ impl Controller {
     }
 
     /// Runs an election that an operator requested.
-    fn handle_election(&mut self, setting: &Setting, election: Election) -> Ruling {
+    fn handle_election(&mut self, setting: &Setting, bugs: Bugs, election: Election) -> Ruling {
         let mut ruling = Ruling::default();
         let mut next = self.now;
         self.spend(match election {
@@ -141,47 +142,47 @@ impl Controller {
             Election::Chosen(_) => Budget::Chosen,
             Election::Unclean => Budget::Unclean,
         });
-        self.change(setting, &mut next, self.now.isr, Some(election), &mut ruling.trail);
+        self.change(setting, bugs, &mut next, self.now.isr, Some(election), &mut ruling.trail);
         self.publish(setting, next, &mut ruling);
         ruling
     }
 
     /// Fences a broker whose session has expired. It leaves the ISR and loses any leadership.
-    fn handle_fencing(&mut self, setting: &Setting, broker: u8) -> Ruling {
+    fn handle_fencing(&mut self, setting: &Setting, bugs: Bugs, broker: u8) -> Ruling {
         let mut ruling = Ruling::default();
         self.spend(Budget::Fences);
         ruling.trail.mark(Label::Fenced);
-        let next = self.without(setting, broker, true, &mut ruling.trail);
+        let next = self.without(setting, bugs, broker, true, &mut ruling.trail);
         self.publish(setting, next, &mut ruling);
         ruling
     }
 
     /// Unfences a broker, and runs an election if the partition has no leader.
-    fn handle_unfencing(&mut self, setting: &Setting, broker: u8) -> Ruling {
+    fn handle_unfencing(&mut self, setting: &Setting, bugs: Bugs, broker: u8) -> Ruling {
         let mut ruling = Ruling::default();
         self.spend(Budget::Unfences);
         ruling.trail.mark(Label::Unfenced);
         let mut next = self.now;
         next.fenced &= !bit(broker);
         if next.leader == NOBODY {
-            self.change(setting, &mut next, self.now.isr, None, &mut ruling.trail);
+            self.change(setting, bugs, &mut next, self.now.isr, None, &mut ruling.trail);
         }
         self.publish(setting, next, &mut ruling);
         ruling
     }
 
     /// Starts a broker's controlled shutdown. It leaves the ISR and loses any leadership.
-    fn handle_shutdown(&mut self, setting: &Setting, broker: u8) -> Ruling {
+    fn handle_shutdown(&mut self, setting: &Setting, bugs: Bugs, broker: u8) -> Ruling {
         let mut ruling = Ruling::default();
         self.spend(Budget::Shutdowns);
         ruling.trail.mark(Label::ShutDown);
-        let next = self.without(setting, broker, false, &mut ruling.trail);
+        let next = self.without(setting, bugs, broker, false, &mut ruling.trail);
         self.publish(setting, next, &mut ruling);
         ruling
     }
 
     /// Returns the metadata after `broker` is fenced or, if `fenced` is false, starts a controlled shutdown.
-    fn without(&self, setting: &Setting, broker: u8, fenced: bool, trail: &mut Trail) -> Image {
+    fn without(&self, setting: &Setting, bugs: Bugs, broker: u8, fenced: bool, trail: &mut Trail) -> Image {
         let mut next = self.now;
         if fenced {
             next.fenced |= bit(broker);
@@ -190,13 +191,13 @@ impl Controller {
         }
         // The controller visits only the partitions that have the broker in their ISR.
         if self.now.isr & bit(broker) != 0 {
-            self.change(setting, &mut next, self.now.isr & !bit(broker), None, trail);
+            self.change(setting, bugs, &mut next, self.now.isr & !bit(broker), None, trail);
         }
         next
     }
 
     /// Registers a restarted broker under its new broker epoch. The broker starts out fenced.
-    fn handle_registration(&mut self, setting: &Setting, broker: u8, broker_epoch: u8) -> Ruling {
+    fn handle_registration(&mut self, setting: &Setting, bugs: Bugs, broker: u8, broker_epoch: u8) -> Ruling {
         let mut ruling = Ruling::default();
         // Kafka's controller assigns broker epochs itself, so a dead process's late registration cannot lower one.
         if broker_epoch < self.now.broker_epochs[usize::from(broker)] {
@@ -205,9 +206,9 @@ impl Controller {
         // Kafka rejects the registration until the old session has expired. Fencing first also ensures that a restarted
         // leader, which may have lost records, never writes in its old epoch again.
         // Mutant: `RegistersUnfenced` skips the fencing, so the leader keeps its epoch.
-        if self.now.is_active(broker) && !setting.has(Mutant::RegistersUnfenced) {
+        if self.now.is_active(broker) && !bugs.has(Mutant::RegistersUnfenced) {
             ruling.trail.mark(Label::RegisterFences);
-            let next = self.without(setting, broker, true, &mut ruling.trail);
+            let next = self.without(setting, bugs, broker, true, &mut ruling.trail);
             self.publish(setting, next, &mut ruling);
         }
         ruling.trail.mark(Label::Registered);
@@ -217,10 +218,10 @@ impl Controller {
         next.broker_epochs[usize::from(broker)] = broker_epoch;
         // The broker may have lost records, so it must not win a clean election (KIP-966). The model treats every
         // restart as an unclean shutdown here.
-        if keeps_elr(setting) && (next.isr | next.elr) & bit(broker) != 0 {
+        if keeps_elr(setting, bugs) && (next.isr | next.elr) & bit(broker) != 0 {
             ruling.trail.mark(Label::RegisterLeavesIsr);
             next.elr &= !bit(broker);
-            self.change(setting, &mut next, self.now.isr & !bit(broker), None, &mut ruling.trail);
+            self.change(setting, bugs, &mut next, self.now.isr & !bit(broker), None, &mut ruling.trail);
             next.elr &= !bit(broker);
         }
         self.publish(setting, next, &mut ruling);
@@ -230,10 +231,18 @@ impl Controller {
     /// Updates `next` for the new ISR `target`, and elects a leader if necessary (`PartitionChangeBuilder#build`).
     ///
     /// The leader epoch increases only if the leader changes. The partition epoch increases with every change.
-    fn change(&self, setting: &Setting, next: &mut Image, target: u8, election: Option<Election>, trail: &mut Trail) {
+    fn change(
+        &self,
+        setting: &Setting,
+        bugs: Bugs,
+        next: &mut Image,
+        target: u8,
+        election: Option<Election>,
+        trail: &mut Trail,
+    ) {
         let before = self.now;
-        let elected = elect(setting, next, target, election, trail);
-        let keeps_elr = keeps_elr(setting);
+        let elected = elect(setting, bugs, next, target, election, trail);
+        let keeps_elr = keeps_elr(setting, bugs);
         let mut isr = target;
         let leader = elected.map_or(NOBODY, |elected| elected.leader);
         match elected {
@@ -331,7 +340,7 @@ impl Controller {
         } else {
             let mut next = self.now;
             next.recovering = false;
-            self.change(setting, &mut next, isr, None, &mut ruling.trail);
+            self.change(setting, added.bugs(setting), &mut next, isr, None, &mut ruling.trail);
             ruling.trail.mark(Label::AlterApplied);
             self.publish(setting, next, &mut ruling);
             let Image { leader, epoch, partition_epoch, isr, .. } = self.now;
@@ -342,9 +351,9 @@ impl Controller {
     }
 }
 
-pub(super) fn keeps_elr(setting: &Setting) -> bool {
+pub(super) fn keeps_elr(setting: &Setting, bugs: Bugs) -> bool {
     // Mutant: `NoElr` disables eligible leader replicas although the bounds enable them.
-    setting.bounds.elr && !setting.has(Mutant::NoElr)
+    setting.bounds.elr && !bugs.has(Mutant::NoElr)
 }
 
 /// Validates an `AlterPartition` request, with the checks in Kafka's order (`docs/protocols/replication.md` 4.7).
@@ -363,9 +372,9 @@ fn validate(
         // 0 means that the leader sent no broker epoch for this member.
         // Mutant: `BrokerEpochUnchecked` accepts any broker epoch.
         let same =
-            known == 0 || known == now.broker_epochs[place] || added.has_bug(setting, Mutant::BrokerEpochUnchecked);
+            known == 0 || known == now.broker_epochs[place] || added.bugs(setting).has(Mutant::BrokerEpochUnchecked);
         // Mutant: `FencedMayJoin` accepts a member that is fenced or shutting down.
-        (now.is_active(member) || added.has_bug(setting, Mutant::FencedMayJoin)) && same
+        (now.is_active(member) || added.bugs(setting).has(Mutant::FencedMayJoin)) && same
     };
     if broker_epoch != now.broker_epochs[usize::from(from)] {
         // The sender has restarted since it sent the request.
@@ -379,7 +388,7 @@ fn validate(
     } else if from != now.leader {
         // Only the leader tracks the followers' progress.
         Err((Refusal::InvalidRequest, None))
-    } else if partition_epoch < now.partition_epoch && !setting.has(Mutant::PartitionEpochUnchecked) {
+    } else if partition_epoch < now.partition_epoch && !added.bugs(setting).has(Mutant::PartitionEpochUnchecked) {
         // The proposal is based on an old ISR. Applying it would undo the changes made since.
         // Mutant: `PartitionEpochUnchecked` applies it anyway.
         Err((Refusal::InvalidUpdateVersion, Some(Label::AlterOldVersion)))
@@ -398,6 +407,7 @@ fn validate(
 /// (`docs/protocols/replication.md` 4.7).
 fn elect(
     setting: &Setting,
+    bugs: Bugs,
     image: &Image,
     target: u8,
     election: Option<Election>,
@@ -434,7 +444,7 @@ fn elect(
     // No replica is known to have all committed records. The last leader is the most likely to have them, but it may
     // have lost some in a crash, so this election counts as unclean.
     let stored = image.last_leader;
-    if keeps_elr(setting) && electable == 0 && stored != NOBODY && image.is_active(stored) {
+    if keeps_elr(setting, bugs) && electable == 0 && stored != NOBODY && image.is_active(stored) {
         trail.mark(Label::ElectLastKnown);
         return Some(Elected { leader: stored, from_elr: false, unclean: true });
     }
@@ -454,7 +464,9 @@ impl Controller {
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn handle_message(&mut self, setting: &Setting, added: &Added, from: u8, msg: Msg) -> Ruling {
         match msg {
-            Msg::Register { broker_epoch, .. } => self.handle_registration(setting, from, broker_epoch),
+            Msg::Register { broker_epoch, .. } => {
+                self.handle_registration(setting, added.bugs(setting), from, broker_epoch)
+            }
             Msg::AlterPartition { epoch, partition_epoch, isr, broker_epochs, broker_epoch } => {
                 let checked = validate(
                     (setting, added),
@@ -480,12 +492,12 @@ impl Controller {
 
     /// Handles a local event: an election, or a broker that is fenced, unfenced or shut down.
     #[deny(clippy::wildcard_enum_match_arm)]
-    pub(super) fn handle_timer(&mut self, setting: &Setting, timer: Timer) -> Ruling {
+    pub(super) fn handle_timer(&mut self, setting: &Setting, bugs: Bugs, timer: Timer) -> Ruling {
         match timer {
-            Timer::Elect(election) => self.handle_election(setting, election),
-            Timer::Fence(broker) => self.handle_fencing(setting, broker),
-            Timer::Unfence(broker) => self.handle_unfencing(setting, broker),
-            Timer::ShutDown(broker) => self.handle_shutdown(setting, broker),
+            Timer::Elect(election) => self.handle_election(setting, bugs, election),
+            Timer::Fence(broker) => self.handle_fencing(setting, bugs, broker),
+            Timer::Unfence(broker) => self.handle_unfencing(setting, bugs, broker),
+            Timer::ShutDown(broker) => self.handle_shutdown(setting, bugs, broker),
             Timer::Apply(_)
             | Timer::Produce
             | Timer::Poll

@@ -22,7 +22,7 @@ impl Handler<'_> {
         let epoch = self.broker.leader_epoch;
         let latest = self.broker.epochs.latest();
         let entry = Entry { phase: Phase::Fetching, offset: self.broker.log.end, last: latest, epoch, ..Entry::IDLE };
-        if self.has_bug(Mutant::FollowsNewLeaderOnly) && !new_leader && self.broker.entry.phase != Phase::Idle {
+        if self.bugs.has(Mutant::FollowsNewLeaderOnly) && !new_leader && self.broker.entry.phase != Phase::Idle {
             // Mutant: the fetcher keeps its position, although another broker may have led in between (KAFKA-7164).
             self.broker.entry.epoch = epoch;
             // A new leader epoch ends the back-off in every variant.
@@ -198,7 +198,7 @@ impl Handler<'_> {
         let (start, end) = (self.broker.log.start, self.broker.log.end);
         // The follower may not have all committed records yet, so its own log limits the high watermark.
         // Mutant: `WatermarkAtLogEnd` treats every record that it has as committed.
-        let taken = if self.added.has(AddedMutant::WatermarkAtLogEnd) { end } else { high.clamp(start, end) };
+        let taken = if self.bugs.has(AddedMutant::WatermarkAtLogEnd) { end } else { high.clamp(start, end) };
         self.mark(Label::HighFromReply);
         if taken < self.broker.high {
             self.mark(Label::HighFalls);
@@ -210,7 +210,7 @@ impl Handler<'_> {
             entry.last = last;
             self.mark(Label::ReplyRecords);
         } else {
-            if self.added.has_bug(self.setting, Mutant::LastEpochLost) {
+            if self.bugs.has(Mutant::LastEpochLost) {
                 // Mutant: an empty response clears the last fetched epoch, which disables the divergence check
                 // (KAFKA-15510).
                 entry.last = UNDEFINED;
@@ -254,7 +254,7 @@ impl Handler<'_> {
     fn diverged(&mut self, at: EpochEnd, high: Offset) {
         assert!(self.broker.role == Role::Follower, "a leader never truncates");
         self.mark(Label::ReplyDiverging);
-        if self.has_bug(Mutant::DivergingHighWatermark) {
+        if self.bugs.has(Mutant::DivergingHighWatermark) {
             // Mutant: this high watermark can cover the follower's diverging records, which are not committed
             // (KAFKA-14704).
             self.broker.high = high.clamp(self.broker.log.start, self.broker.log.end);
@@ -272,7 +272,7 @@ impl Handler<'_> {
         let entry = self.broker.entry;
         if !self.follows(from) || entry.phase != Phase::Truncating {
             self.mark(Label::ReplyNotReady);
-        } else if entry.epoch != sent.epoch && !self.has_bug(Mutant::AnswerOfAnyEpoch) {
+        } else if entry.epoch != sent.epoch && !self.bugs.has(Mutant::AnswerOfAnyEpoch) {
             // The response describes the leader's log in an earlier leader epoch, and that log may have changed.
             // Mutant: `AnswerOfAnyEpoch` truncates by it anyway (KAFKA-7786).
             self.mark(Label::ReplyEpochChanged);

@@ -202,7 +202,7 @@ impl Handler<'_> {
         let high = self.broker.high;
         let future = &mut self.broker.future;
         // Mutant: `FutureHighUnbounded` takes a high watermark that can be above the future replica's log end.
-        let bound = if self.setting.has(Mutant::FutureHighUnbounded) { high } else { future.log.end };
+        let bound = if self.bugs.has(Mutant::FutureHighUnbounded) { high } else { future.log.end };
         future.high = high.min(bound);
     }
 

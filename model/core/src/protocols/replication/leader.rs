@@ -36,7 +36,7 @@ impl Broker {
     pub(super) fn handle_latest_offset(&self, setting: &Setting, added: &Added) -> Option<Offset> {
         // A new leader's high watermark lags, so it withholds the latest offset until it reaches the epoch start (KIP-207).
         // Mutant: `LatestAtOnce` reports it immediately.
-        if self.high < self.epoch_start && !added.has_bug(setting, Mutant::LatestAtOnce) {
+        if self.high < self.epoch_start && !added.bugs(setting).has(Mutant::LatestAtOnce) {
             return None;
         }
         Some(self.high)
@@ -148,7 +148,7 @@ impl Handler<'_> {
 
     /// Looks up the end of `epoch` in a log that has the cache `epochs` and ends at `end`.
     pub(super) fn epoch_end_in(&mut self, epochs: &Epochs, end: Offset, epoch: Epoch) -> EpochEnd {
-        if epoch > epochs.latest() && self.setting.has(Mutant::FutureEpochEndsAtLogEnd) {
+        if epoch > epochs.latest() && self.bugs.has(Mutant::FutureEpochEndsAtLogEnd) {
             // Mutant: an epoch that is newer than this log gets the log end offset instead of an undefined result.
             return EpochEnd { epoch, end };
         }
@@ -179,7 +179,7 @@ impl Handler<'_> {
                     answer = Fetched::Error(refusal);
                 }
             }
-            Fetched::Diverging { .. } if self.has_bug(Mutant::DivergingCounted) => {
+            Fetched::Diverging { .. } if self.bugs.has(Mutant::DivergingCounted) => {
                 // Mutant: the position counts towards the high watermark, although the follower's records differ from
                 // the leader's (KAFKA-13141).
                 let _ = self.update_follower(fetch);
@@ -252,7 +252,7 @@ impl Handler<'_> {
         let alive = self.broker.fenced & bit(from) == 0;
         let stale = alive && self.broker.broker_epochs[place] > broker_epoch;
         // Mutant: `BrokerEpochUnchecked` counts the stale fetch.
-        if stale && !self.has_bug(Mutant::BrokerEpochUnchecked) {
+        if stale && !self.bugs.has(Mutant::BrokerEpochUnchecked) {
             self.mark(Label::FetchStaleBroker);
             return Err(Refusal::NotLeaderOrFollower);
         }
@@ -299,14 +299,14 @@ impl Handler<'_> {
         let min_isr = self.setting.bounds.effective_min_isr();
         // Below the minimum ISR, nothing may be committed. Eligible leader replicas rely on this to stay complete.
         // Mutant: `HighWatermarkBelowMinIsr` skips this check (KAFKA-15583).
-        if self.broker.isr.count_ones() < min_isr && !self.has_bug(Mutant::HighWatermarkBelowMinIsr) {
+        if self.broker.isr.count_ones() < min_isr && !self.bugs.has(Mutant::HighWatermarkBelowMinIsr) {
             self.mark(Label::HighBelowMinIsr);
             return false;
         }
         let end = self.broker.log.end;
         // The controller may have accepted a pending proposal already, so it could elect any old or proposed member.
         // Mutant: `CommittedIsr` waits only for the confirmed ISR.
-        let maximal = if self.setting.has(Mutant::CommittedIsr) { self.broker.isr } else { self.broker.maximal_isr() };
+        let maximal = if self.bugs.has(Mutant::CommittedIsr) { self.broker.isr } else { self.broker.maximal_isr() };
         let mut candidate = end;
         for other in 0..self.setting.bounds.brokers {
             if other == self.me {
@@ -356,7 +356,7 @@ impl Handler<'_> {
             return;
         }
         // Mutant: `EpochStartIgnored` compares only with the high watermark (KAFKA-7128).
-        let below_start = end < self.broker.epoch_start && !self.has_bug(Mutant::EpochStartIgnored);
+        let below_start = end < self.broker.epoch_start && !self.bugs.has(Mutant::EpochStartIgnored);
         if self.broker.pending != 0 || self.broker.in_flight {
             // Only one ISR change can be pending. The follower's next fetch tries again.
             self.mark(Label::ExpandPending);
@@ -387,7 +387,7 @@ impl Handler<'_> {
         }
         // A follower at the leader's log end has every record, so it is not lagging however long ago it fetched.
         // Mutant: `LagUnseenAtEqualEnd` removes it anyway (KAFKA-7152).
-        let strict = self.has_bug(Mutant::LagUnseenAtEqualEnd);
+        let strict = self.bugs.has(Mutant::LagUnseenAtEqualEnd);
         let lags = |other: &u8| *other != self.me && (strict || self.broker.remotes[usize::from(*other)].end != end);
         let lagging = members(self.broker.isr).filter(lags).fold(0, |set, other| set | bit(other));
         if lagging == 0 || self.broker.pending != 0 || self.broker.in_flight {
@@ -483,7 +483,7 @@ impl Handler<'_> {
         let epoch = match self.broker.log.iter().last() {
             _ if old_format => UNDEFINED,
             // Mutant: a new leader continues its predecessor's epoch, so an epoch and an offset no longer identify a record.
-            Some((_, last)) if self.added.has(AddedMutant::AppendKeepsLastEpoch) && last.epoch() != UNDEFINED => {
+            Some((_, last)) if self.bugs.has(AddedMutant::AppendKeepsLastEpoch) && last.epoch() != UNDEFINED => {
                 last.epoch()
             }
             _ => self.broker.leader_epoch,
@@ -533,7 +533,7 @@ impl Handler<'_> {
         let old = matches!(ours.truncation, Truncation::AsksOnce | Truncation::HighWatermark);
         // Only the leader may respond, because any other replica's log can diverge.
         // Mutant: `FollowerAnswers` lets any replica respond.
-        let required = !self.setting.has(Mutant::FollowerAnswers);
+        let required = !self.bugs.has(Mutant::FollowerAnswers);
         // Kafka 2.0 added version 1. Kafka 2.1 added version 2, which carries the current leader epoch.
         let knows_fencing = ours.asks_fenced || ours.asks_v0 && !old;
         let answer = if old && !theirs.asks_v0 || has_epoch && !knows_fencing {

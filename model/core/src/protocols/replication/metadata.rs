@@ -26,15 +26,14 @@ impl Handler<'_> {
         broker.image_epoch = image.partition_epoch;
         if !changed {
             self.mark(Label::ApplyNothing);
-        } else if image.partition_epoch < self.broker.partition_epoch
-            && !self.added.has(AddedMutant::OldMetadataApplied)
+        } else if image.partition_epoch < self.broker.partition_epoch && !self.bugs.has(AddedMutant::OldMetadataApplied)
         {
             // An `AlterPartition` response has already given the broker a newer state.
             // Mutant: `OldMetadataApplied` returns to the older state.
             self.mark(Label::ApplyOld);
         } else if image.leader == self.me {
             self.make_leader(image);
-        } else if self.broker.leads() && self.added.has(AddedMutant::LeaderKeepsRole) {
+        } else if self.broker.leads() && self.bugs.has(AddedMutant::LeaderKeepsRole) {
             // Mutant: the broker goes on accepting writes, now in its successor's epoch.
             (self.broker.leader_epoch, self.broker.partition_epoch) = (image.epoch, image.partition_epoch);
         } else {
@@ -66,7 +65,7 @@ impl Handler<'_> {
             let rules = *self.setting.rules(self.me);
             // Caching the epoch before its first record lets the leader report where every earlier epoch ends.
             // Mutant: `EpochNotMarked` caches it only on the first append (KAFKA-7415).
-            if rules.marks && !self.setting.has(Mutant::EpochNotMarked) {
+            if rules.marks && !self.bugs.has(Mutant::EpochNotMarked) {
                 self.cache_epoch(image.epoch, start);
             }
             // If the broker skipped an epoch, another broker may have led in it and made the followers truncate. Their

@@ -102,6 +102,7 @@ use self::step::Input;
 use crate::engine::events::Events;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{ActionOf, WorldState};
+use crate::protocols::tunable::Bugs;
 
 /// The replication model for one configuration.
 #[derive(Clone, Debug)]
@@ -156,6 +157,10 @@ impl Replication {
             unconditional: false,
             events: Events::new(),
         }
+    }
+
+    fn bugs(&self) -> Bugs {
+        self.added.bugs(&self.setting)
     }
 
     /// Returns this configuration with metadata that travels in messages, as

@@ -52,7 +52,8 @@ impl Broker {
         handle: impl FnOnce(&mut Handler<'_>),
     ) -> Effect {
         let before = self.clone();
-        let mut handler = Handler { setting, added, me, broker: self, effect: Effect::default() };
+        let mut handler =
+            Handler { setting, added, bugs: added.bugs(setting), me, broker: self, effect: Effect::default() };
         handle(&mut handler);
         let mut effect = handler.effect;
         #[cfg(test)]
@@ -90,7 +91,7 @@ impl Controller {
         #[cfg_attr(not(test), expect(unused_mut, reason = "the tests corrupt it"))]
         let mut ruling = match input {
             Input::Message(from, msg) => self.handle_message(setting, added, from, msg),
-            Input::Timer(timer) => self.handle_timer(setting, timer),
+            Input::Timer(timer) => self.handle_timer(setting, added.bugs(setting), timer),
         };
         #[cfg(test)]
         corruption::apply(&before, &input, &mut ruling, self);

@@ -52,10 +52,10 @@ impl Handler<'_> {
             // A v0 response has only an offset, so truncate to it as KIP-101 does. The follower's high watermark lags,
             // so using it here would remove committed records.
             self.mark(Label::TargetOffsetOnly);
-            return match self.setting.mutant {
+            return match () {
                 // Mutant: both of these truncate to the lagging high watermark.
-                Mutant::NoEpochToHighWatermark => (high, true),
-                Mutant::MinWithHighWatermark => (reply.end.min(end).min(high), true),
+                () if self.bugs.has(Mutant::NoEpochToHighWatermark) => (high, true),
+                () if self.bugs.has(Mutant::MinWithHighWatermark) => (reply.end.min(end).min(high), true),
                 _ => (reply.end.min(end), true),
             };
         }
@@ -63,7 +63,7 @@ impl Handler<'_> {
         if own.end == UNDEFINED {
             // The replica cannot look up the leader's epoch, so only the leader's offset is available.
             // Mutant: `UnknownEpochToHighWatermark` uses the lagging high watermark instead.
-            let to = if self.setting.has(Mutant::UnknownEpochToHighWatermark) { high } else { reply.end.min(end) };
+            let to = if self.bugs.has(Mutant::UnknownEpochToHighWatermark) { high } else { reply.end.min(end) };
             return (to, true);
         }
         if own.epoch != reply.epoch {
@@ -72,9 +72,9 @@ impl Handler<'_> {
             // diverge. The logs may also diverge earlier, so the replica must ask about the epoch that remains.
             self.mark(Label::TargetAgain);
             // Mutant: `StepUnbounded` does not limit the offset to the log end.
-            let to = if self.setting.has(Mutant::StepUnbounded) { own.end } else { own.end.min(end) };
+            let to = if self.bugs.has(Mutant::StepUnbounded) { own.end } else { own.end.min(end) };
             // Mutant: `OneRound` stops here, and so keeps any earlier divergence.
-            return (to, self.setting.has(Mutant::OneRound));
+            return (to, self.bugs.has(Mutant::OneRound));
         }
         // Both logs have this epoch, so they match up to the point where it ends first.
         self.mark(Label::TargetFound);
@@ -96,7 +96,7 @@ impl Handler<'_> {
             // No record is removed, but an empty epoch at the log end must be. Otherwise the follower would send the
             // same epoch and receive the same response forever.
             // Mutant: `CacheNotCleaned` keeps the empty epoch (KAFKA-10706).
-            if !self.added.has_bug(self.setting, Mutant::CacheNotCleaned) {
+            if !self.bugs.has(Mutant::CacheNotCleaned) {
                 broker.epochs.truncate_from_end(broker.log.end);
             }
             self.effect.trail.mark(Label::CutNothing);

@@ -183,15 +183,11 @@ pub(super) fn scenarios() -> List {
     List::of(FIXED, &[designs, limits, planted]).with_general(Bounds::IDLE).with_starters(KAFKA, [STARTER; 2])
 }
 
-fn bugs(mutants: &[Mutant]) -> Bugs {
-    Bugs::of(mutants.iter().filter(|mutant| **mutant != Mutant::None).map(|mutant| *mutant as u8))
-}
-
 impl Catalogue for Tiering {
     fn configurations() -> Vec<Configuration<Self>> {
         scenarios().configurations(|variant, mutant, scenario| {
             let rules = if variant == FIXED { Rules::FIXED } else { Rules::KAFKA };
-            Some(Self::new(variant, Setting { rules, mutants: bugs(&[mutant]), bounds: scenario.bounds }))
+            Some(Self::new(variant, Setting { rules, mutants: Bugs::of([mutant]), bounds: scenario.bounds }))
         })
     }
 
@@ -246,7 +242,7 @@ impl Tunable for Tiering {
     }
 
     fn rebuilt(&self, variant: &'static str, rules: Rules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::new(variant, Setting { rules, mutants: bugs(&[mutant]), bounds })
+        Self::new(variant, Setting { rules, mutants: Bugs::of([mutant]), bounds })
     }
 
     fn with_bugs(self, mutants: &[Mutant]) -> Self {
@@ -254,6 +250,6 @@ impl Tunable for Tiering {
         if mutants.is_empty() {
             return self;
         }
-        Self::new(self.variant, Setting { mutants: bugs(mutants), ..*self.setting() })
+        Self::new(self.variant, Setting { mutants: Bugs::of(mutants.iter().copied()), ..*self.setting() })
     }
 }

@@ -8,7 +8,7 @@ use strum::{Display, EnumMessage, VariantArray};
 
 use super::labels::{Label, Labels};
 use super::steps::Step;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::tunable::{Bugs, planted};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {
@@ -34,7 +34,7 @@ impl<'a> Context<'a> {
     }
 
     pub(super) fn has(&self, mutant: Mutant) -> bool {
-        self.setting.mutants.contains(mutant as u8)
+        self.setting.mutants.has(mutant)
     }
 
     pub(super) fn mark(&mut self, label: Label) {
@@ -107,6 +107,8 @@ pub(crate) enum Mutant {
     /// A remote read takes the oldest segment with the offset, whatever its epoch.
     ReadIgnoresEpoch,
 }
+
+planted!(Mutant);
 
 /// The size of the cluster and the budget for each kind of event. `keys.rs` describes the fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -156,8 +156,8 @@ impl Eventful for Compaction {
 impl Compaction {
     fn in_log(&self, broker: &Broker, marks: &mut Marks<Event>) {
         let (setting, log, clock) = (&self.setting, &broker.log, broker.clock);
-        let (from, bound) = round::bounds_of(setting, log, clock, &mut Trail::default());
-        let is_eligible = round::choose(setting, log, clock, &mut Trail::default()).is_some();
+        let (from, bound) = round::bounds_of_with(setting, self.bugs(), log, clock, &mut Trail::default());
+        let is_eligible = round::choose_with(setting, self.bugs(), log, clock, &mut Trail::default()).is_some();
         let turn = log_selection::turn_with(setting, &self.added, broker);
         let is_expired = |batch: &Batch| (1..=clock).contains(&batch.due);
         marks.add_if(!is_eligible && log.batches.iter().any(is_expired), Event::ExpiredInIdleLog);

@@ -14,7 +14,7 @@ impl Compaction {
         match timer {
             // A larger offset map changes nothing unless the smaller one fills up.
             Timer::Clean { entries } if entries > self.setting.bounds.map_least => {
-                self.setting.mutant != Mutant::MarkersMapped && !may_fill_map(&broker.log, entries - 1)
+                !self.bugs().has(Mutant::MarkersMapped) && !may_fill_map(&broker.log, entries - 1)
             }
             Timer::Crash { moment, .. } if !self.added.bounds.snapshots => match moment {
                 Moment::Between | Moment::SwapNamed => false,

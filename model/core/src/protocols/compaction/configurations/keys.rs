@@ -161,16 +161,13 @@ impl Tunable for Compaction {
 
     fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: AllBounds) -> Self {
         let (mutant, added_mutant) = mutant.split();
-        let added = Added { rules: rules.added, mutant: added_mutant, bounds: bounds.1, ..Added::default() };
+        let added = Added { rules: rules.added, planted: Bugs::of(added_mutant), bounds: bounds.1 };
         Self::with_added(Setting { rules: rules.released, mutant, bounds: bounds.0 }, added)
     }
 
     fn with_bugs(self, bugs: &[Self::Mutant]) -> Self {
-        let bugs = bugs.iter().map(|bug| bug.split().0);
-        // The choice of a round's range sees only the setting.
-        let mutant = bugs.clone().find(|bug| *bug == Mutant::HighWatermarkIgnored).unwrap_or(self.setting.mutant);
-        let bugs = Bugs::of(bugs.filter(|bug| *bug != mutant).map(|bug| bug as u8));
-        Self::with_added(Setting { mutant, ..self.setting }, Added { bugs, ..self.added })
+        let planted = bugs.iter().copied().fold(self.added.planted, Bugs::with);
+        Self::with_added(self.setting, Added { planted, ..self.added })
     }
 }
 

@@ -13,6 +13,7 @@ use super::mutant::{self, Mutant};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::scenario::{Scenario, Scenarios};
 use crate::protocols::tunable::AnyMutant;
+use crate::protocols::tunable::Bugs;
 
 /// The name of the fixed variant, which is KIP-534 with our fixes.
 pub const ORACLE: &str = "delete-horizon-repaired";
@@ -43,7 +44,7 @@ fn added_model<M: Into<AnyMutant<Mutant, AddedMutant>>>(
     scenario: &Scenario<M, AllBounds>,
 ) -> Option<Compaction> {
     let ((mutant, added_mutant), (bounds, added_bounds)) = (mutant.into().split(), scenario.bounds);
-    let added = Added { mutant: added_mutant, bounds: added_bounds, ..Added::of(variant) };
+    let added = Added { planted: Bugs::of(added_mutant), bounds: added_bounds, ..Added::of(variant) };
     Some(Compaction::with_added(Setting { rules: rules(variant)?, mutant, bounds }, added))
 }
 

@@ -174,7 +174,7 @@ fn log_choice(row: &mut Row, protocol: &Compaction, broker: &Broker) {
     if bounds.max_lag.is_none() && bounds.other == 0 && bounds.dirty_percent == 0 {
         return;
     }
-    let (from, bound) = round::bounds_of(setting, log, broker.clock, &mut Trail::default());
+    let (from, bound) = round::bounds_of_with(setting, protocol.bugs(), log, broker.clock, &mut Trail::default());
     let percent = |share: Share| format!("{}%", (100 * share.dirty).checked_div(share.total).unwrap_or(0));
     row.fact("min.cleanable.dirty.ratio", format!("{}%", bounds.dirty_percent))
         .fact("dirty ratio", percent(Share::of(log, from, bound)))
@@ -242,7 +242,8 @@ fn events(
         }
     }
     let is_passed_over = |broker: &Broker| {
-        let (from, _) = round::bounds_of(&protocol.setting, &broker.log, broker.clock, &mut Trail::default());
+        let (from, _) =
+            round::bounds_of_with(&protocol.setting, protocol.bugs(), &broker.log, broker.clock, &mut Trail::default());
         let turn = log_selection::turn_with(&protocol.setting, &protocol.added, broker);
         log_selection::is_overdue(&protocol.setting, &broker.log, from, broker.clock) && turn.other && !turn.this
     };

@@ -92,6 +92,7 @@ impl Interpreter {
         };
         // This mutant needs a record key with the bytes of a marker's key, and the keys of these traces are words.
         let mutant = if mutant == Mutant::MarkersByKey { Mutant::None } else { mutant };
+        let added = Added { planted: added.planted.without(Mutant::MarkersByKey), ..added };
         let setting = Setting { rules, mutant, bounds };
         if configure.now_ms != BASE_MS || configure.retention_ms.is_some() || configure.max_compaction_lag_ms.is_some()
         {
@@ -235,7 +236,7 @@ impl Interpreter {
         let added = self.added;
         let (replica, setting) = self.replica_mut(place)?;
         let round = replica.broker.time_out_with(setting, &added, timer).round;
-        if added.has(AddedMutant::RecordsRenumbered) {
+        if added.bugs(setting).has(AddedMutant::RecordsRenumbered) {
             replica.renumber_values();
         }
         Ok(round)
@@ -261,6 +262,9 @@ impl Interpreter {
     /// Rolls the active segment if a batch of `bytes` bytes would not fit into it.
     fn make_room(&mut self, place: usize, bytes: u32) -> Result<(), String> {
         let Some(limit) = self.segment_bytes else { return Ok(()) };
+        if bytes > limit {
+            return Err("the model has no batch that is larger than a segment".to_owned());
+        }
         let replica = self.replica(place)?;
         let log = &replica.broker.log;
         if log.can_roll() && replica.segment_bytes(log.segments.len() - 1) + bytes > limit {
@@ -357,6 +361,7 @@ impl Interpreter {
     }
 
     fn start_round(&mut self, place: usize) -> Result<Option<Round>, String> {
+        let bugs = self.added.bugs(&self.setting);
         let percent = self.dirty_percent;
         let (replica, setting) = self.replica_mut(place)?;
         let broker = &replica.broker;
@@ -368,8 +373,8 @@ impl Interpreter {
         }
         // The model computes the dirty ratio from batch counts, but a trace uses bytes. No log has a ratio above 100
         // per cent.
-        let range = round::bounds_of(setting, &broker.log, broker.clock, &mut Trail::default());
-        let range = round::dirty_range(setting, &broker.log, range);
+        let range = round::bounds_of_with(setting, bugs, &broker.log, broker.clock, &mut Trail::default());
+        let range = round::dirty_range(bugs, &broker.log, range);
         let dirty = replica.is_dirtier_than(&setting.rules, range, percent);
         setting.bounds.dirty_percent = if dirty { 0 } else { 100 };
         self.run(place, Timer::StartRound)
@@ -454,7 +459,7 @@ impl Interpreter {
         let bytes = |replica: &Replica, batch: &Batch| replica.bytes_under(Some(&setting.rules), *batch);
         let had: u32 = active.map(|batch| bytes(follower, batch)).sum();
         let new: u32 = new.map(|batch| bytes(leader, batch)).sum();
-        if had > 0 && self.segment_bytes.is_some_and(|limit| had + new > limit) {
+        if self.segment_bytes.is_some_and(|limit| had + new > limit) {
             return Err("the model has no follower that rolls a full segment".to_owned());
         }
         let mut first = None;

@@ -20,7 +20,7 @@ use self::interpreter::{Interpreter, Reply};
 use self::plan::Planned;
 use self::steps::{Rendering, configure, map_sizes};
 use super::Compaction;
-use super::added::Added;
+use super::added::{Added, AddedMutant};
 use super::bounds::Setting;
 use super::configurations::{ORACLE, rules};
 use super::message::{Msg, Timer};
@@ -80,7 +80,9 @@ fn render_noting(
 /// Returns a hint for a failed export, naming the bound that allows behaviour which a trace cannot express.
 fn advice(protocol: &Compaction, map_sizes: usize) -> &'static str {
     let bounds = &protocol.setting.bounds;
-    if map_sizes > 1 {
+    if protocol.bugs().has(Mutant::MarkersByKey) && bounds.producers > 0 {
+        "No key in a trace has the bytes of a marker's key: add --rule KAFKA-14055=applied"
+    } else if map_sizes > 1 {
         "A trace has one offset map size: set map_least to map_most"
     } else if bounds.replicas > 1 {
         "A trace's replicas share one clock, and its follower copies everything in one fetch: set replicas=1"
@@ -232,13 +234,16 @@ impl Exporter for Compaction {
     const ERRORS: &'static [KafkaError] = &[KafkaError::InvalidProducerEpoch, KafkaError::OutOfOrderSequenceNumber];
 
     fn has_rules_of(&self, variant: &Variant) -> bool {
-        variant.rules == Rules::Compaction(self.setting.rules)
-            && self.added.rules == Added::of(variant.name).rules
-            && self.added.bugs.is_empty()
+        variant.rules == Rules::Compaction(self.setting.rules) && self.added.rules == Added::of(variant.name).rules
     }
 
     fn mutant_name(&self) -> Option<&'static str> {
-        (self.setting.mutant != Mutant::None).then(|| self.setting.mutant.name()).or(self.added.mutant.map(Into::into))
+        (self.setting.mutant != Mutant::None).then(|| self.setting.mutant.name()).or(self
+            .added
+            .planted
+            .each::<AddedMutant>()
+            .next()
+            .map(Into::into))
     }
 
     fn with_fix(&self) -> (&'static str, Self) {

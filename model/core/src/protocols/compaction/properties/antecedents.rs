@@ -29,7 +29,9 @@ fn will_copy(world: &Model, state: &State, test: impl Fn(&Broker, &Batch, u8) ->
             Some(round) => batch.base < round.bound.min(round.cleaned_to),
             None => {
                 log_selection::turn_with(setting, &world.protocol.added, broker).this
-                    && batch.base < round::bounds_of(setting, &broker.log, now, &mut Trail::default()).1
+                    && batch.base
+                        < round::bounds_of_with(setting, world.protocol.bugs(), &broker.log, now, &mut Trail::default())
+                            .1
             }
         })
     })

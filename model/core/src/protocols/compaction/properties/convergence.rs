@@ -18,7 +18,10 @@ fn quiet(world: &World<Compaction>, state: &State) -> bool {
         let is_passive = id > 0 && !setting.bounds.follower_cleans;
         // The first leader does not fetch after it resigns.
         let has_resigned = id == 0 && broker.role == Role::Follower;
-        let is_eligible = || round::choose(setting, &broker.log, broker.clock, &mut Trail::default()).is_some();
+        let is_eligible = || {
+            round::choose_with(setting, world.protocol.bugs(), &broker.log, broker.clock, &mut Trail::default())
+                .is_some()
+        };
         broker.round.is_none()
             && (has_resigned || broker.log.end >= setting.bounds.offsets)
             && (is_passive || broker.clock == setting.bounds.clock && (broker.is_uncleanable() || !is_eligible()))

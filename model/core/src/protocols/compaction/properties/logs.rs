@@ -169,7 +169,7 @@ pub(super) fn idle_round_is_idle(Compaction { setting, added, .. }: &Compaction,
             replicated: NONE,
             pairs: &[],
         };
-        let mut output = Rewrite { pass, bugs: added.bugs }.clean(&mut tracker, &mut Trail::default());
+        let mut output = Rewrite { pass, bugs: added.bugs(pass.setting) }.clean(&mut tracker, &mut Trail::default());
         let same = |old: &&Batch, new: &&Batch| {
             let stamped = old.horizon == 0 && (old.is_control() || old.has_tombstone());
             old.has_same_identity(new) && old.has_same_records(new) && (stamped || old.horizon == new.horizon)

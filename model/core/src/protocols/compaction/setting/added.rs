@@ -5,19 +5,19 @@ use fencepost_fixtures::variants::{self, CompactionRules, Rules, added};
 use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
 
 use super::bounds::Bounds;
+use super::bounds::Setting;
 use super::mutant::Mutant;
 use crate::engine::protocol::Tier::Full;
 use crate::protocols::scenario::Scenarios;
-use crate::protocols::tunable::{AnyMutant, Bugs};
+use crate::protocols::tunable::{AnyMutant, Bugs, planted};
 
-/// The parameters of a run that are not in its [`Setting`](super::bounds::Setting). With the default, the model behaves
+/// The parameters of a run that are not in its [`Setting`]. With the default, the model behaves
 /// as it did before they were added.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Added {
     pub(crate) rules: added::CompactionRules,
-    pub(crate) mutant: Option<AddedMutant>,
-    /// The bugs of a release, besides the setting's mutant.
-    pub(crate) bugs: Bugs,
+    /// The added mutant or the bugs of a release, which the setting cannot hold. See [`Self::bugs`].
+    pub(crate) planted: Bugs,
     pub(crate) bounds: AddedBounds,
 }
 
@@ -33,10 +33,14 @@ impl Added {
         Self { rules: added::CompactionRules::of(variant), ..Self::default() }
     }
 
-    pub(crate) fn has(&self, mutant: AddedMutant) -> bool {
-        self.mutant == Some(mutant)
+    /// Every planted bug. Handlers ask only this set.
+    #[inline]
+    pub(crate) fn bugs(&self, setting: &Setting) -> Bugs {
+        self.planted.with(setting.mutant)
     }
 }
+
+planted!(Mutant, AddedMutant);
 
 /// The limits that are not in [`Bounds`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -5,8 +5,8 @@ mod steps;
 
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
-use fencepost_fixtures::variants::added::ReferenceRules;
 use fencepost_fixtures::variants::controller::{ControllerRules, UncleanRecovery};
+use fencepost_fixtures::variants::reference::ReferenceRules;
 use fencepost_fixtures::variants::{self};
 
 pub(super) use self::goals::goals;

@@ -56,7 +56,7 @@ impl Coordinator {
         if request.epoch == 0 && request.owned != Some(Partitions::NONE) {
             return Err(KafkaError::InvalidRequest);
         }
-        let slot = self.find_or_create(setting, rules, added, request, trail)?;
+        let slot = self.find_or_create(setting, added, request, trail)?;
         let index = usize::from(slot);
         assert!(self.members[index].exists(), "an accepted heartbeat has a member");
         assert!(self.assignment_epoch <= self.group_epoch, "a target is computed for an epoch that the group has had");
@@ -134,7 +134,7 @@ impl Coordinator {
     fn find_or_create(
         &mut self,
         setting: &Setting,
-        rules: &FencingRules,
+
         added: added::FencingRules,
         request: &HeartbeatRequest,
         trail: &mut Trail,
@@ -148,7 +148,7 @@ impl Coordinator {
         let resident = if instance == 0 { None } else { self.static_member(instance) };
         let max_size = setting.bounds.max_size;
         // A full group readmits a static member with a known instance id (KAFKA-20601).
-        let known_instance = resident.is_some() && rules.release >= Release::V4_4;
+        let known_instance = resident.is_some() && added.full_group_takes_successor;
         if !known_instance && max_size > 0 && !exists && self.slots().count() >= usize::from(max_size) {
             trail.mark(Label::GroupFull);
             return Err(KafkaError::GroupMaxSizeReached);
@@ -163,7 +163,7 @@ impl Coordinator {
                 self.create(slot, instance);
                 Ok(slot)
             }
-            (0, _, _) => self.check_epoch(setting, rules, request, trail).map(|()| slot),
+            (0, _, _) => self.check_epoch(setting, added, request, trail).map(|()| slot),
             (_, 0, None) => {
                 trail.mark(Label::StaticCreated);
                 if !exists {
@@ -176,7 +176,7 @@ impl Coordinator {
                 // The fixed variant lets a static member repeat its own join, like a dynamic member. Kafka returns
                 // `UNRELEASED_INSTANCE_ID` until the session expires.
                 if resident == slot && added.static_rejoin == StaticRejoin::Accepted {
-                    return self.check_epoch(setting, rules, request, trail).map(|()| slot);
+                    return self.check_epoch(setting, added, request, trail).map(|()| slot);
                 }
                 trail.mark(Label::StaticUnreleased);
                 Err(KafkaError::UnreleasedInstanceId)
@@ -196,7 +196,7 @@ impl Coordinator {
                 trail.mark(Label::StaticFenced);
                 Err(KafkaError::FencedInstanceId)
             }
-            (_, _, Some(_)) => self.check_epoch(setting, rules, request, trail).map(|()| slot),
+            (_, _, Some(_)) => self.check_epoch(setting, added, request, trail).map(|()| slot),
         }
     }
 
@@ -217,7 +217,7 @@ impl Coordinator {
     fn check_epoch(
         &self,
         setting: &Setting,
-        rules: &FencingRules,
+        added: added::FencingRules,
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<(), KafkaError> {
@@ -226,7 +226,7 @@ impl Coordinator {
         let fenced = Err(KafkaError::FencedMemberEpoch);
         let received = request.epoch;
         // Mutant: `RejoinFenced` fences a known member that rejoins, as releases with KAFKA-19233 do.
-        let rejoins = rules.release >= Release::V4_2 && setting.mutant != Mutant::RejoinFenced;
+        let rejoins = added.epoch_zero_rejoins && setting.mutant != Mutant::RejoinFenced;
         // A client that was fenced or lost the response to its join knows no epoch, and must be able to return.
         if received == 0 && rejoins {
             trail.mark(Label::EpochZero);

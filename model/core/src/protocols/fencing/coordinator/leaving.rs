@@ -1,8 +1,8 @@
 //! Leave requests, and the removal of members after a timeout (`docs/protocols/fencing.md` 2.6, 2.8 and 2.9).
 
 use fencepost_fixtures::kafka_error::KafkaError;
+use fencepost_fixtures::variants::FencingRules;
 use fencepost_fixtures::variants::added::{self, StaticLeave};
-use fencepost_fixtures::variants::{FencingRules, Release};
 
 use super::{ABSENT, AWAY, Coordinator, Member};
 use crate::protocols::fencing::bounds::{MAX_SLOTS, Setting};
@@ -51,7 +51,7 @@ impl Coordinator {
                 return Err(KafkaError::UnknownMemberId);
             }
             trail.mark(Label::Left);
-            self.remove(setting, rules, slot, trail);
+            self.remove(setting, added, slot, trail);
             return Ok(ABSENT);
         }
         match self.static_member(instance) {
@@ -65,7 +65,7 @@ impl Coordinator {
             }
             Some(_) if epoch == ABSENT => {
                 trail.mark(Label::StaticLeft);
-                self.remove(setting, rules, slot, trail);
+                self.remove(setting, added, slot, trail);
                 Ok(ABSENT)
             }
             Some(_) => {
@@ -98,7 +98,7 @@ impl Coordinator {
     }
 
     /// Removes a member and frees its partitions (`docs/protocols/fencing.md` 2.8).
-    fn remove(&mut self, setting: &Setting, rules: &FencingRules, slot: u8, trail: &mut Trail) {
+    fn remove(&mut self, setting: &Setting, added: added::FencingRules, slot: u8, trail: &mut Trail) {
         self.members[usize::from(slot)] = Member::NONE;
         self.target[usize::from(slot)] = Partitions::NONE;
         // A higher group epoch triggers a new target, which reassigns the member's partitions.
@@ -110,7 +110,7 @@ impl Coordinator {
             trail.mark(Label::GroupEmptied);
             // No heartbeat will compute a target for an empty group, so the target epoch catches up here (KAFKA-20442).
             // Mutant: `EmptyGroupLags` leaves the target epoch behind.
-            if rules.release >= Release::V4_4 && setting.mutant != Mutant::EmptyGroupLags {
+            if added.empty_group_catches_up && setting.mutant != Mutant::EmptyGroupLags {
                 self.assignment_epoch = self.group_epoch;
                 self.interval_runs = false;
             }
@@ -119,17 +119,37 @@ impl Coordinator {
 
     /// Removes a member whose session timeout has expired.
     pub fn expire_session(&mut self, setting: &Setting, rules: &FencingRules, slot: u8, trail: &mut Trail) {
+        self.expire_session_with(setting, added::FencingRules::implied_by(rules), slot, trail);
+    }
+
+    pub(in crate::protocols::fencing) fn expire_session_with(
+        &mut self,
+        setting: &Setting,
+        added: added::FencingRules,
+        slot: u8,
+        trail: &mut Trail,
+    ) {
         trail.mark(Label::SessionExpired);
-        self.remove(setting, rules, slot, trail);
+        self.remove(setting, added, slot, trail);
     }
 
     /// Removes a member whose rebalance timeout has expired. If the member epoch has changed since the timer started,
     /// the timer is outdated and the member stays.
     pub fn expire_rebalance(&mut self, setting: &Setting, rules: &FencingRules, slot: u8, trail: &mut Trail) {
+        self.expire_rebalance_with(setting, added::FencingRules::implied_by(rules), slot, trail);
+    }
+
+    pub(in crate::protocols::fencing) fn expire_rebalance_with(
+        &mut self,
+        setting: &Setting,
+        added: added::FencingRules,
+        slot: u8,
+        trail: &mut Trail,
+    ) {
         let member = self.member(slot);
         if member.epoch == member.armed {
             trail.mark(Label::RebalanceExpired);
-            self.remove(setting, rules, slot, trail);
+            self.remove(setting, added, slot, trail);
         } else {
             trail.mark(Label::RebalanceOutdated);
             self.members[usize::from(slot)].armed = 0;

@@ -278,7 +278,7 @@ impl Interpreter {
         let full =
             rebalance_timeout_ms.is_some_and(|timeout| timeout != -1) && heartbeat.topics.is_some() && owned.is_some();
         let request = HeartbeatRequest { slot, epoch, owned, topics, full, instance };
-        let decision = self.coordinator.heartbeat_with(&self.setting, &self.rules, self.added, &request, trail);
+        let decision = self.coordinator.heartbeat_with(&self.setting, &self.rules, self.running(), &request, trail);
         if joins && instance != 0 && decision.is_ok() {
             let before = self.holders.insert(instance, slot).filter(|before| *before != slot);
             self.replaced.extend(before);
@@ -297,7 +297,7 @@ impl Interpreter {
         let instance = self.instance(leave.instance.as_ref().map(fencepost_fixtures::names::InstanceName::as_str));
         let slot = self.slot(&leave.member);
         let epoch =
-            self.coordinator.leave_with(&self.setting, (&self.rules, self.added), slot, epoch, instance, trail)?;
+            self.coordinator.leave_with(&self.setting, (&self.rules, self.running()), slot, epoch, instance, trail)?;
         Ok(Some(Answer { epoch: Some(Epoch(i32::from(epoch))), ..Answer::default() }))
     }
 
@@ -346,8 +346,13 @@ impl Interpreter {
         let Commit { member, epoch, offsets, instance, version, .. } = commit;
         let (request, id, refused) = self.request(member, *epoch, offsets)?;
         let request = CommitRequest { version: *version, instance: instance.is_some(), ..request };
-        let decision =
-            self.coordinator.commit_with(&self.setting_for(&request), (self.rules, self.added), &request, id, trail);
+        let decision = self.coordinator.commit_with(
+            &self.setting_for(&request),
+            (self.rules, self.running()),
+            &request,
+            id,
+            trail,
+        );
         Ok(decision
             .map(|()| Some(Answer { committed: Some(self.names(request.partitions)), refused, ..Answer::default() })))
     }
@@ -359,8 +364,13 @@ impl Interpreter {
         }
         let (request, id, refused) = self.request(member, *epoch, offsets)?;
         let request = CommitRequest { transactional: true, version: *version, instance: instance.is_some(), ..request };
-        let decision =
-            self.coordinator.commit_with(&self.setting_for(&request), (self.rules, self.added), &request, id, trail);
+        let decision = self.coordinator.commit_with(
+            &self.setting_for(&request),
+            (self.rules, self.running()),
+            &request,
+            id,
+            trail,
+        );
         Ok(decision
             .map(|()| Some(Answer { staged: Some(self.names(request.partitions)), refused, ..Answer::default() })))
     }
@@ -398,6 +408,11 @@ impl Interpreter {
         self.offsets.get(number)?.get(partition).cloned()
     }
 
+    /// The added rules of the current coordinator.
+    fn running(&self) -> added::FencingRules {
+        self.added.after_fail_over(self.setting.rules.release, self.rules.release)
+    }
+
     fn expire(&mut self, expire: &Expire, trail: &mut Trail) {
         let slot = expire.member.as_ref().map_or(STRANGER, |member| self.slot(member));
         let exists = usize::from(slot) < MAX_SLOTS && self.coordinator.member(slot).exists();
@@ -409,10 +424,10 @@ impl Interpreter {
                 }
             }
             Timer::Session if exists && self.coordinator.member(slot).timed => {
-                self.coordinator.expire_session(&self.setting, &self.rules, slot, trail);
+                self.coordinator.expire_session_with(&self.setting, self.running(), slot, trail);
             }
             Timer::Rebalance if exists && self.coordinator.member(slot).armed != 0 => {
-                self.coordinator.expire_rebalance(&self.setting, &self.rules, slot, trail);
+                self.coordinator.expire_rebalance_with(&self.setting, self.running(), slot, trail);
             }
             _ => {}
         }

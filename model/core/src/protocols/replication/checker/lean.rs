@@ -20,7 +20,7 @@ pub(super) fn applies(model: &Replication) -> bool {
     bounds.batch == u8::MAX
         && bounds.moves == 0
         && bounds.metadata == Metadata::Log
-        && !model.added.has(AddedMutant::LeaderKeepsRole)
+        && !model.bugs().has(AddedMutant::LeaderKeepsRole)
 }
 
 /// `unapplied` holds the records that the broker `me` can still apply.

@@ -185,10 +185,7 @@ impl Tunable for Replication {
     }
 
     fn with_bugs(self, bugs: &[Self::Mutant]) -> Self {
-        let bugs = bugs.iter().map(|bug| bug.split().0);
-        // The controller's elections see only the setting.
-        let mutant = bugs.clone().find(|bug| *bug == Mutant::NoElr).unwrap_or(self.setting.mutant);
-        let bugs = Bugs::of(bugs.filter(|bug| *bug != mutant).map(|bug| bug as u8));
-        Self::with_added(Setting { mutant, ..self.setting }, Added { bugs, ..self.added })
+        let planted = bugs.iter().copied().fold(self.added.planted, Bugs::with);
+        Self::with_added(self.setting, Added { planted, ..self.added })
     }
 }

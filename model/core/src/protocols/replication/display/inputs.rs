@@ -22,7 +22,7 @@ pub(super) fn of_broker(row: &mut Row, protocol: &Replication, id: u8, one: &Bro
         epoch_cache(row, one.epochs);
     }
     row.fact_if(one.up && one.role == Role::Follower && one.entry.phase == Phase::Truncating, "truncation", "pending");
-    let reports = protocol.added.has_bug(&protocol.setting, Mutant::LatestAtOnce);
+    let reports = protocol.bugs().has(Mutant::LatestAtOnce);
     row.input_if(reports && one.leads() && one.high < one.epoch_start, "reported latest offset", one.high);
 }
 

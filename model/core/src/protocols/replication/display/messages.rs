@@ -27,7 +27,7 @@ pub(crate) fn as_sent(protocol: &Replication, src: u8, msg: &Msg) -> Option<Stri
             format!("ListOffsets {}", if *earliest { "earliest" } else { "latest" })
         }
         Msg::AlterPartition { isr, broker_epochs, .. }
-            if can_lose_records(protocol) && !protocol.added.has_bug(setting, Mutant::BrokerEpochUnchecked) =>
+            if can_lose_records(protocol) && !protocol.added.bugs(setting).has(Mutant::BrokerEpochUnchecked) =>
         {
             format!("{}, broker epochs {}", message(msg), of_brokers(*isr, broker_epochs))
         }

@@ -17,7 +17,7 @@ use fencepost_fixtures::{Document, KafkaError};
 
 use self::steps::{Choice, Rendering, Resending};
 use super::Replication;
-use super::added::Added;
+use super::added::{Added, AddedMutant};
 use super::bounds::{Bounds, Setting};
 use super::log::MAX_BROKERS;
 use super::message::Timer;
@@ -132,14 +132,16 @@ impl Exporter for Replication {
         broker.is_some_and(|broker| {
             Some(self.setting.rules[broker]) == rules(variant.name)
                 && self.added.rules[broker] == ReplicationRules::of(variant.name)
-                && self.added.bugs.is_empty()
         })
     }
 
     fn mutant_name(&self) -> Option<&'static str> {
-        (self.setting.mutant != Mutant::None)
-            .then(|| name_in_traces(self.setting.mutant))
-            .or(self.added.mutant.map(Into::into))
+        (self.setting.mutant != Mutant::None).then(|| name_in_traces(self.setting.mutant)).or(self
+            .added
+            .planted
+            .each::<AddedMutant>()
+            .next()
+            .map(Into::into))
     }
 
     fn with_fix(&self) -> (&'static str, Self) {
@@ -154,7 +156,7 @@ impl Exporter for Replication {
     fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
         let mut trace: Rendered<Self> = rendered(world, walk.iter().filter_map(|(_, action)| Some(((*action)?, 0))))?;
         // The model has no step for a client's `ListOffsets`, and only its response shows this mutant.
-        if world.protocol.setting.has(Mutant::LatestAtOnce)
+        if world.protocol.bugs().has(Mutant::LatestAtOnce)
             && goal.is_some_and(|goal| goal.aim == Aim::Violation("P4d"))
             && let Some(step) = walk.last().and_then(|(state, _)| steps::early_latest_offset(state))
         {

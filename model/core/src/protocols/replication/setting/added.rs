@@ -11,16 +11,15 @@ use super::rules::{ORACLE, Rules};
 use crate::engine::protocol::Tier::Full;
 use crate::protocols::replication::log::MAX_BROKERS;
 use crate::protocols::scenario::Scenarios;
-use crate::protocols::tunable::{AnyMutant, Bugs};
+use crate::protocols::tunable::{AnyMutant, Bugs, planted};
 
 /// The parameters of a run that are not in its [`Setting`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Added {
     /// The added rules of each broker, indexed by broker id.
     pub(crate) rules: [ReplicationRules; MAX_BROKERS],
-    pub(crate) mutant: Option<AddedMutant>,
-    /// The bugs of a release, besides the setting's mutant.
-    pub(crate) bugs: Bugs,
+    /// The added mutant or the bugs of a release, which the setting cannot hold. See [`Self::bugs`].
+    pub(crate) planted: Bugs,
     pub(crate) details: Details,
 }
 
@@ -39,8 +38,7 @@ impl Added {
     pub(crate) fn new(setting: &Setting, rules: ReplicationRules, mutant: Option<AddedMutant>) -> Self {
         Self {
             rules: setting.others.map(|other| other.map_or(rules, ReplicationRules::of)),
-            mutant,
-            bugs: Bugs::default(),
+            planted: Bugs::of(mutant),
             details: Details::default(),
         }
     }
@@ -56,22 +54,21 @@ impl Added {
                 .find(has_them)
                 .map_or(before, |variant| ReplicationRules::of(variant.name))
         };
-        Self { rules: setting.rules.map(of_broker), mutant: None, bugs: Bugs::default(), details: Details::default() }
+        Self { rules: setting.rules.map(of_broker), planted: Bugs::default(), details: Details::default() }
     }
 
     pub(crate) fn rules(&self, broker: u8) -> ReplicationRules {
         self.rules[usize::from(broker)]
     }
 
-    /// True if the bug is the setting's mutant, or another bug of the release.
-    pub(crate) fn has_bug(&self, setting: &Setting, bug: Mutant) -> bool {
-        setting.mutant == bug || self.bugs.contains(bug as u8)
-    }
-
-    pub(crate) fn has(&self, mutant: AddedMutant) -> bool {
-        self.mutant == Some(mutant)
+    /// Every planted bug. Handlers ask only this set.
+    #[inline]
+    pub(crate) fn bugs(&self, setting: &Setting) -> Bugs {
+        self.planted.with(setting.mutant)
     }
 }
+
+planted!(Mutant, AddedMutant);
 
 /// A planted bug. Each one-line comment is also the mutant's summary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Display, EnumMessage, IntoStaticStr, VariantArray)]

@@ -1,18 +1,17 @@
 //! Exports paths as replication traces of format version 1.
 //!
 //! A mutant's built-in trace has the responses of the rules that it was planted in, so that an implementation with that bug
-//! fails it. A random path ends before the bug first acts. Any other counterexample has the mutant's own responses, if that
-//! is a bug of Kafka's history, because the reference has those too.
+//! fails it. Any other trace has the design's own responses if its bugs are those of Kafka's history, because the reference
+//! has those too. With another mutant, a random path ends before the bug first acts.
 
 mod goals;
 mod steps;
 
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Body, Header, Origin, Protocol, Trace};
-use fencepost_fixtures::variants::added::ReferenceRules;
 use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::reference::ReferenceRules;
 use fencepost_fixtures::variants::{self, TruncationRule};
-use strum::VariantArray as _;
 
 pub(super) use self::goals::goals;
 use super::Tiering;
@@ -28,10 +27,10 @@ use crate::protocols::tunable::Bugs;
 /// The variant of replication that has the fixes of this model.
 const FIXED_IN_TRACES: &str = "proposal-kept";
 
-/// The name of the only mutant, if it is a bug of Kafka's history.
-fn historic_mutant(setting: &Setting) -> Option<String> {
-    let name = Mutant::VARIANTS.iter().find(|mutant| setting.mutants == Bugs::of([**mutant as u8]))?.to_string();
-    history().bugs.iter().any(|bug| bug.mutant.as_ref() == Some(&name)).then_some(name)
+/// The mutant that the header names, if the design has bugs of Kafka's history.
+fn first_historic(setting: &Setting) -> Option<String> {
+    let is_planted = |name: &String| setting.mutants.each().any(|mutant: Mutant| mutant.to_string() == *name);
+    history().bugs.iter().filter_map(|bug| bug.mutant.clone()).find(is_planted)
 }
 
 impl Exported for Tiering {
@@ -76,21 +75,20 @@ impl Exported for Tiering {
         let moves = steps::moves(searched, &path);
         let write = |rules| steps::write(&Setting { rules, mutants: Bugs::default(), ..*searched }, &moves);
         let is_twin = matches!(header.origin, Origin::Twin { .. });
-        let steps::Written { mut behaviour, is_cut } = write(if is_twin { Rules::FIXED } else { searched.rules });
+        header.mutant = first_historic(searched).filter(|_| !is_twin && !goals::is_built_in(&header.id));
+        let steps::Written { mut behaviour, is_cut } = match header.mutant {
+            Some(_) => steps::write(searched, &moves),
+            None => write(if is_twin { Rules::FIXED } else { searched.rules }),
+        };
         let (buggy, mut decisive) = (steps::write(searched, &moves).behaviour, behaviour.steps.len());
         let shared = behaviour.steps.iter().zip(&buggy.steps).take_while(|(one, other)| one == other).count();
         match header.origin.clone() {
-            // A release with the bug must pass its own random paths too.
             Origin::Simulation { .. } => {
                 behaviour.steps.truncate(shared);
                 decisive = shared;
             }
             // The beginning of a random path is one too, but any other path needs its end.
             _ if is_cut => return None,
-            Origin::Counterexample { .. } if !goals::is_built_in(&header.id) && historic_mutant(searched).is_some() => {
-                (header.mutant, decisive) = (historic_mutant(searched), buggy.steps.len());
-                behaviour = buggy;
-            }
             Origin::Counterexample { property, configuration, path } if shared < decisive => {
                 (header.origin, decisive) = (Origin::Coverage { goal: property, configuration, path }, shared + 1);
             }

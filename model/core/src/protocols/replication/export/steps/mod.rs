@@ -119,7 +119,10 @@ impl<'a> Rendering<'a> {
         Ok(Configure {
             brokers: (0..bounds.brokers).map(name).collect(),
             min_isr: u16::from(bounds.min_isr),
-            elr: crate::protocols::replication::controller::keeps_elr(&self.world.protocol.setting),
+            elr: crate::protocols::replication::controller::keeps_elr(
+                &self.world.protocol.setting,
+                self.world.protocol.bugs(),
+            ),
             unclean_election: false,
             rules,
             old_message_format: set(bounds.old_formats),

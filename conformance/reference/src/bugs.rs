@@ -1,0 +1,68 @@
+//! A set of planted bugs. The released rules hold one mutant, but an old Kafka release has many bugs at once.
+//!
+//! The code of each bug in Kafka's history asks the set. A released function that takes one mutant has a twin that takes the set.
+
+use std::marker::PhantomData;
+
+/// An enum of mutants.
+pub trait Mutant: Copy {
+    /// Its position in the enum.
+    fn number(self) -> u8;
+}
+
+macro_rules! mutants {
+    ($($mutant:ty),*) => {$(
+        const _: () = assert!(<$mutant as strum::VariantArray>::VARIANTS.len() <= u128::BITS as usize);
+
+        impl Mutant for $mutant {
+            fn number(self) -> u8 {
+                self as u8
+            }
+        }
+    )*};
+}
+
+mutants!(
+    crate::client::slip::Slip,
+    crate::coordinator::Mutation,
+    crate::replica::slip::Slip,
+    crate::replica::tiering::TierBug,
+    crate::storage::mutation::Mutation
+);
+
+/// A set of mutants.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Bugs<M>(u128, PhantomData<M>);
+
+impl<M: Mutant> Bugs<M> {
+    /// The empty set.
+    pub const NONE: Self = Self(0, PhantomData);
+
+    /// The set of these mutants.
+    pub fn of(mutants: impl IntoIterator<Item = M>) -> Self {
+        Self::NONE.with(mutants)
+    }
+
+    /// This set with further mutants.
+    #[must_use]
+    pub fn with(self, mutants: impl IntoIterator<Item = M>) -> Self {
+        Self(mutants.into_iter().fold(self.0, |bits, mutant| bits | 1 << mutant.number()), PhantomData)
+    }
+
+    /// True if the bug is present.
+    pub fn has(self, mutant: M) -> bool {
+        self.0 >> mutant.number() & 1 == 1
+    }
+
+    /// True if no bug is present.
+    #[must_use]
+    pub const fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+}
+
+impl<M: Mutant> Default for Bugs<M> {
+    fn default() -> Self {
+        Self::NONE
+    }
+}
