@@ -46,8 +46,16 @@ limits:
   harm: wrong records
   trigger: [Truncation + ReplaySkipped + !SnapshotReload]
   fix: snapshot_replay=always
+  report:
+    name: truncation-forgets-transaction
+    impact: Aborted records become visible, and can replace a committed value
+    features: [KIP-98]
 
 - cause: A follower misses a tombstone or a marker, because it is offline for longer than delete.retention.ms.
   harm: wrong records
   trigger: [Unreplicated + B7|A6Gone|A6Header|CrashSwap|CrashDeleted|CrashRenamed]
   fix: removal=replicated
+  report:
+    name: offline-follower-revives-keys
+    impact: A deleted key comes back, or a transaction loses its outcome, when that follower becomes the leader
+    advice: Keep delete.retention.ms above your longest outage. After a longer one, let the broker copy its compacted partitions again from an empty log.

@@ -31,6 +31,10 @@ limits:
 - cause: A committed or stored position has no topic id.
   harm: missed truncation
   trigger: ["Recreation, StoredPosition"]
+  report:
+    name: stored-offset-outlives-topic
+    impact: A consumer that resumes on a recreated topic silently skips records
+    advice: Discard the stored offsets of a topic before you create it again.
 
 - cause: An offset that the application seeks to has no topic id.
   harm: missed truncation
@@ -50,6 +54,10 @@ limits:
   harm: missed truncation
   trigger: [Recreation]
   fix: topic=topic-id
+  report:
+    name: position-outlives-topic
+    impact: A running consumer silently skips records of a recreated topic
+    advice: Stop a topic's consumers before you delete it and create it again.
 
 - cause: The position has no leader epoch, or brokers cannot be asked about it, so it is not validated.
   harm: missed truncation

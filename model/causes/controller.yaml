@@ -53,3 +53,6 @@ limits:
   harm: loss
   trigger: ["UncleanLeavesElr < UncleanLeavesElr, LossyCrash|DiskFailure"]
   with: unclean_recovery=last-leader
+  report:
+    name: last-leader-lacks-records
+    impact: Acknowledged records are lost after every eligible replica has crashed

@@ -1,6 +1,9 @@
 //! The one table of the built-in models and their data files, which are compiled in so that an installed program needs no
 //! sources. Scripts read the names from `fencepost-model --help`.
 
+use fencepost_fixtures::yaml;
+use serde::{Deserialize, Serialize};
+
 /// The files that `check --bless` and `export` write for one protocol.
 pub(crate) struct Files {
     pub(crate) protocol: &'static str,
@@ -124,6 +127,21 @@ pub(crate) static MODELS: &[Model] = &[
 
 /// The ports of the public TLA+ modules. They have no plan, known limits or findings.
 static PORTS: &[Files] = &[files!("tla-parity"), files!("tla-parity-async-isr")];
+
+/// An entry of a file in `model/hunt/paths`.
+#[derive(Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Record {
+    pub(crate) about: String,
+    pub(crate) configuration: String,
+    pub(crate) property: String,
+    #[serde(default)]
+    pub(crate) path: String,
+}
+
+pub(crate) fn records(model: &Model) -> Vec<Record> {
+    yaml::from_checked_str(model.paths).expect("the built-in paths are valid")
+}
 
 impl Model {
     /// Returns `None` for a port, and for a protocol that is not built in.

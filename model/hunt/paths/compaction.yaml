@@ -210,6 +210,10 @@
   configuration: compaction/kafka-4.4/general:offsets=3:keys=2:rolls=2:clock=2:replicas=2:elects=true
   property: S2
   path: 0/1/0/0/2/4/3/3/1/1/1/0/0/0/1/2
+- about: limit-a-follower-misses-a-tombstone-or
+  configuration: compaction/3.0.2/general:offsets=3:keys=2:rolls=2:retention=0:replicas=2:elects=true
+  property: S2
+  path: 0/1/0/0/2/4/3/2/1/1/0/0/0/1/2
 - about: tombstones=record-header
   configuration: compaction/delete-horizon-repaired/altered-retention:rule.tombstones=record-header
   property: S7

@@ -37,7 +37,7 @@ impl Known {
                 ];
                 lists.into_iter().flat_map(|(all, effect)| all.iter().map(move |one| (*one, effect))).collect()
             }
-            Self::Fixed(bug) if bug.shown_by.is_some() => {
+            Self::Fixed(bug) => {
                 let of_protocol =
                     Model::named(&bug.protocol).into_iter().flat_map(|model| model.off_if.iter().copied());
                 let of_protocol = of_protocol.filter(|condition| bug.despite.iter().all(|other| other != condition));
@@ -46,8 +46,13 @@ impl Known {
                     .map(|one| (one, Effect::RulesOut))
                     .collect()
             }
-            Self::Fixed(_) | Self::Limit(..) => Vec::new(),
+            Self::Limit(..) => Vec::new(),
         }
+    }
+
+    /// True if Kafka's source settles the claim. Without tiered storage, a broker creates no `RemoteLogManager`.
+    pub(crate) fn source_confirms(self, condition: &str) -> bool {
+        matches!(self, Self::Fixed(_)) && condition == "remote.log.storage.system.enable is false"
     }
 
     /// The lines on which a run has confirmed the claim. Where the demo and the model differ, the demo decides.

@@ -50,7 +50,8 @@ impl Known {
     /// findings share stands for the most harmful one.
     pub(crate) fn named(name: &str) -> Option<Self> {
         let wanted = normalized(name);
-        let own = Self::all().find(|known| normalized(&known.name()) == wanted).map(|known| match known {
+        let is_own = |known: &Self| [known.name(), known.cause_name()].iter().any(|own| normalized(own) == wanted);
+        let own = Self::all().find(is_own).map(|known| match known {
             Self::Limit(limit, _) => limit.finding().map_or(known, Self::Finding),
             other => other,
         });
@@ -63,8 +64,13 @@ impl Known {
         match self {
             Self::Finding(finding) => finding.name.to_owned(),
             Self::Fixed(bug) => bug.id.clone(),
-            Self::Limit(limit, _) => limit.name(),
+            Self::Limit(limit, _) => limit.report.as_ref().map_or_else(|| limit.name(), |report| report.name.clone()),
         }
+    }
+
+    /// Its name in a hunt's results and in a question file.
+    pub(crate) fn cause_name(self) -> String {
+        if let Self::Limit(limit, _) = self { limit.name() } else { self.name() }
     }
 
     /// The first fixed release of each branch.

@@ -91,10 +91,19 @@ impl Presence {
     /// What the recorded runs and the model of the release show.
     pub(crate) fn of(finding: &Finding, release: KafkaRelease) -> Self {
         let recorded = Self::recorded(finding, release);
-        if matches!(recorded, Self::Absent(_)) || !model_shows(finding, release) {
+        if matches!(recorded, Self::Absent(_)) || !model_shows(finding.name, release) {
             return recorded;
         }
         Self::Present([Evidence::Model].into_iter().chain(recorded.evidence().iter().copied()).collect())
+    }
+
+    /// Only the model shows a known limit.
+    pub(crate) fn of_limit(name: &str, features: &[String], release: KafkaRelease) -> Self {
+        match release.missing_features().find(|feature| features.contains(&feature.id)) {
+            Some(feature) => Self::Absent(format!("it lacks {} ({})", feature.title, feature.id)),
+            None if model_shows(name, release) => Self::Present(vec![Evidence::Model]),
+            None => Self::Unknown("no model of this release has its steps".to_owned()),
+        }
     }
 
     /// What the recorded runs of Kafka show.
@@ -174,10 +183,10 @@ impl Presence {
 /// By a finding's name, the releases at which its model starts and stops to show it, in turn.
 type Shown = BTreeMap<String, Vec<KafkaRelease>>;
 
-/// True if the model of the release has the finding, as `crate::record` has found.
-pub(crate) fn model_shows(finding: &Finding, release: KafkaRelease) -> bool {
+/// True if the model of the release has the finding or the known limit, as `crate::record` has found.
+pub(crate) fn model_shows(name: &str, release: KafkaRelease) -> bool {
     static SHOWN: LazyLock<Shown> = LazyLock::new(|| {
         serde_json::from_str(include_str!("../../results/presence.json")).expect("the results are valid")
     });
-    SHOWN.get(finding.name).is_some_and(|changes| changes.partition_point(|change| *change <= release) % 2 == 1)
+    SHOWN.get(name).is_some_and(|changes| changes.partition_point(|change| *change <= release) % 2 == 1)
 }

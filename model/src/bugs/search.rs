@@ -94,7 +94,7 @@ fn text_of(bug: Known) -> String {
         }
         Known::Fixed(fixed) => texts.push(&fixed.impact),
         Known::Limit(limit, _) if limit.finding().is_some() => texts.clear(),
-        Known::Limit(..) => {}
+        Known::Limit(limit, _) => texts.extend(limit.report.iter().map(|report| report.impact.as_str())),
     }
     texts.join("\n")
 }

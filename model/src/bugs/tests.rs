@@ -43,7 +43,7 @@ fn a_model_shows_a_finding_on_the_releases_where_its_demo_does() {
     let (mut differing, mut compared) = (Vec::new(), 0);
     for finding in Finding::all().filter(|finding| !finding.path.is_empty()) {
         for (ran, run) in runs(finding.name).filter(|(ran, _)| is_modelled(finding.notes.protocol, *ran)) {
-            let is_shown = super::presence::model_shows(finding, ran);
+            let is_shown = super::presence::model_shows(finding.name, ran);
             let differs = run.bug != Outcome::Unknown && is_shown != (run.bug == Outcome::Present);
             differing.extend(differs.then(|| format!("{} is {:?} on {ran}", finding.name, run.bug)));
             compared += 1;

@@ -8,7 +8,7 @@ use serde::Deserialize;
 
 use super::trigger::Trigger;
 use super::{Case, Repair};
-use crate::embedded::{MODELS, Model};
+use crate::embedded::{MODELS, Model, Record, records};
 use crate::engine::keys::text;
 use crate::findings::Finding;
 
@@ -34,6 +34,19 @@ pub(crate) struct Limit {
     pub(crate) fix: Option<Repair>,
     pub(super) with: Option<Repair>,
     pub(super) finding: Option<String>,
+    pub(crate) report: Option<Report>,
+}
+
+/// What `findings` tells an operator about a limit that harms data under ordinary faults.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Report {
+    pub(crate) name: String,
+    pub(crate) impact: String,
+    pub(crate) advice: Option<String>,
+    /// The ids of the features that it needs.
+    #[serde(default)]
+    pub(crate) features: Vec<String>,
 }
 
 impl Limits {
@@ -81,11 +94,27 @@ impl Limit {
         Finding::all().find(|finding| finding.name == name)
     }
 
+    /// Its stored counterexamples.
+    pub(crate) fn records(&self, protocol: &str) -> impl Iterator<Item = Record> + use<> {
+        let name = self.name();
+        Model::named(protocol).into_iter().flat_map(records).filter(move |record| record.about == name)
+    }
+
+    /// The counterexample that its name selects.
+    pub(crate) fn steps(&self, protocol: &str) -> Option<Record> {
+        self.records(protocol).next()
+    }
+
+    /// Its cause, with the name that `findings` has for it.
+    pub(crate) fn summary(&self) -> String {
+        self.report.as_ref().map_or_else(|| self.cause.clone(), |report| format!("{} [{}]", self.cause, report.name))
+    }
+
     /// Its line in a hunt and on a page.
     pub(crate) fn title(&self) -> String {
         match self.finding() {
             Some(finding) => format!("Known finding {}: {}", finding.name, self.cause),
-            None => format!("Known limit: {}", self.cause),
+            None => format!("Known limit: {}", self.summary()),
         }
     }
 

@@ -42,8 +42,13 @@ pub(crate) fn repair_name(repair: &Repair) -> String {
     }
 }
 
-/// The own names of the model's findings and fixed bugs that `given` selects.
+/// The own names of the model's findings, fixed bugs and known limits that `given` selects.
 pub(crate) fn bugs_of_model(given: &str, custom: &Custom) -> Vec<String> {
+    if let Some(Known::Limit(limit, protocol)) = Known::named(given)
+        && protocol == custom.protocol
+    {
+        return vec![limit.name()];
+    }
     Fix::named(fixes(), given)
         .iter()
         .filter(|fix| fix.model == custom.protocol)
@@ -57,7 +62,7 @@ pub(crate) fn resolve(given: &str, custom: &Custom, registry: &Registry) -> Resu
     if !own.is_empty() {
         return Ok(own);
     }
-    let mut names: Vec<_> = Known::all().map(Known::name).collect();
+    let mut names: Vec<_> = Known::all().map(Known::cause_name).collect();
     names.extend(custom.rules.iter().map(|rule| format!("rule-{}", rule.name)));
     names.extend(Repair::all(custom).iter().map(repair_name));
     for subject in registry.subjects().filter(|subject| Name::of(subject.name()).protocol == custom.protocol) {
@@ -66,7 +71,7 @@ pub(crate) fn resolve(given: &str, custom: &Custom, registry: &Registry) -> Resu
     }
     let exact = names.iter().find(|name| name.eq_ignore_ascii_case(given)).cloned();
     exact
-        .or_else(|| Known::named(given).map(Known::name))
+        .or_else(|| Known::named(given).map(Known::cause_name))
         .map(|name| vec![name])
         .ok_or_else(|| UnknownName::new("cause", given, names.into_iter()))
 }

@@ -55,6 +55,10 @@ impl NamedBugs {
     }
 
     fn add(&mut self, bug: Known, is_changed: bool, registry: &Registry) -> Result<(), CliError> {
+        if let Known::Limit(limit, protocol) = bug {
+            self.others.extend(limit.steps(protocol).map(|steps| steps.configuration));
+            return Ok(());
+        }
         let example = if let Known::Fixed(bug) = bug { Example::of(bug) } else { None };
         match example {
             None => self.others.push(bug.name()),

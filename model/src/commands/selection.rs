@@ -54,15 +54,11 @@ impl Selection {
         if let Some(document) = stored(name, violates, overrides, registry)? {
             return Self::of_trace(Path::new(name), &document, None, registry);
         }
-        if let Some(Example { configuration, property, path, .. }) = example(name) {
+        if let Some((configuration, property, path)) = stored_steps(name, registry) {
             if path.is_some() && violates.is_none() && overrides.is_empty() {
-                return Ok(Self {
-                    subject: registry.resolve(&configuration)?,
-                    path,
-                    property: Some(property.to_owned()),
-                });
+                return Ok(Self { subject: registry.resolve(&configuration)?, path, property: Some(property) });
             }
-            return Self::named(&configuration, violates.or(Some(property)), overrides, search, registry);
+            return Self::named(&configuration, violates.or(Some(&property)), overrides, search, registry);
         }
         let finding = registry.finding(name.split(':').next().unwrap_or(name));
         let (configuration, subject) = changed(name, overrides, registry)?;
@@ -117,7 +113,7 @@ pub(super) fn configuration(
     if let Some(document) = stored(&name, None, overrides, registry)? {
         return Ok(Selection::of_trace(Path::new(&name), &document, None, registry)?.subject);
     }
-    let name = example(&name).map_or(name, |example| example.configuration);
+    let name = stored_steps(&name, registry).map_or(name, |(configuration, ..)| configuration);
     Ok(changed(&name, overrides, registry)?.1)
 }
 
@@ -131,7 +127,8 @@ pub(super) fn steps_of(bug: Known) -> Option<String> {
     match bug {
         Known::Finding(finding) if !finding.path.is_empty() => Some(bug.name()),
         Known::Fixed(fixed) => Example::of(fixed).map(|_| bug.name()),
-        Known::Finding(_) | Known::Limit(..) => None,
+        Known::Limit(limit, protocol) => limit.steps(protocol).map(|_| bug.name()),
+        Known::Finding(_) => None,
     }
 }
 
@@ -153,6 +150,14 @@ pub(super) fn modelled(name: &str, mut bugs: Vec<Known>, registry: &Registry) ->
 /// The counterexample of the bug in Kafka's history that has this id.
 pub(super) fn example(id: &str) -> Option<Example> {
     history().bugs.iter().find(|bug| bug.id == id && !Path::new(id).is_file()).and_then(Example::of)
+}
+
+/// The configuration, the property and the path of a known limit, or of a bug in Kafka's history.
+fn stored_steps(name: &str, registry: &Registry) -> Option<(String, String, Option<Indices>)> {
+    if let [Known::Limit(limit, protocol)] = known(name, registry)[..] {
+        return limit.steps(protocol).map(|steps| (steps.configuration, steps.property, steps.path.parse().ok()));
+    }
+    example(name).map(|one| (one.configuration, one.property.to_owned(), one.path))
 }
 
 /// Tells the user about the bugs of a name that the command leaves out.

@@ -114,12 +114,15 @@ impl Arguments {
         if !self.steps.is_empty() {
             return self.show_own_steps(registry);
         }
-        let bugs = selection::known(&self.what, registry);
+        let mut bugs = selection::known(&self.what, registry);
         if bugs.is_empty() {
             return match mentions(&self.what, registry) {
                 Some(text) => self.describe(&text, text.clone()),
                 None => self.show(&self.what, registry),
             };
+        }
+        if self.needs_steps() {
+            bugs = selection::modelled(&self.what, bugs, registry)?;
         }
         // A picture holds one bug.
         let shows_all = matches!(self.format, Output::Text | Output::Yaml) && lead_named(&self.what).is_none();
@@ -191,6 +194,11 @@ impl Arguments {
         Ok(0)
     }
 
+    /// True if the flags ask for more than a description can give.
+    fn needs_steps(&self) -> bool {
+        self.format != Output::Text || self.violates.is_some() || !self.overrides.is_empty()
+    }
+
     fn show_own_steps(&self, registry: &Registry) -> Result<u8, CliError> {
         let subject = selection::configuration(&self.what, &self.overrides, registry)?;
         let subject = subject.as_ref();
@@ -222,7 +230,7 @@ impl Arguments {
 
     /// Prints `text` in place of steps, unless the flags need steps.
     fn describe(&self, text: &str, error: String) -> Result<u8, CliError> {
-        if self.format != Output::Text || self.violates.is_some() || !self.overrides.is_empty() {
+        if self.needs_steps() {
             return Err(CliError::invalid(error));
         }
         print(text)?;

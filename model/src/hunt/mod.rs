@@ -25,7 +25,7 @@ mod plan;
 pub(crate) mod report;
 mod schedule;
 mod searches;
-pub(crate) mod stored;
+mod stored;
 mod triage;
 
 use std::collections::HashSet;

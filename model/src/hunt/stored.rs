@@ -4,15 +4,13 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
 use fencepost_fixtures::variants::history::{Bug, history};
-use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
-use serde::{Deserialize, Serialize};
 
 use super::Hunt;
 use super::plan::Change;
 use super::searches::{Task, internal};
 use crate::cause::{Case, Lab, Repair};
-use crate::embedded::Model;
+use crate::embedded::{Model, records};
 use crate::engine::keys::text;
 use crate::engine::script::Script;
 use crate::findings::{FINDINGS, Finding};
@@ -32,21 +30,6 @@ const OUTSIDE: &str = "outside";
 /// The key that counts a model's brokers or members, and its value.
 fn nodes(custom: &Custom) -> Option<(&'static str, u64)> {
     ["brokers", "members"].into_iter().find_map(|key| Some((key, custom.bound(key)?.as_u64()?)))
-}
-
-/// An entry of a file in `model/hunt/paths`.
-#[derive(Deserialize, Serialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct Record {
-    pub(crate) about: String,
-    pub(crate) configuration: String,
-    pub(crate) property: String,
-    #[serde(default)]
-    pub(crate) path: String,
-}
-
-pub(crate) fn records(model: &Model) -> Vec<Record> {
-    yaml::from_checked_str(model.paths).expect("the built-in paths are valid")
 }
 
 /// A counterexample in a form that fits any design of its model.

@@ -3,10 +3,10 @@
 use fencepost_fixtures::yaml;
 
 use crate::cause::{Case, Lab, Limit};
+use crate::embedded::Record;
 use crate::engine::limits::Limits;
 use crate::engine::path::Indices;
 use crate::engine::simulate::Random;
-use crate::hunt::stored::Record;
 use crate::registry::Registry;
 use crate::registry::custom::Question;
 

@@ -1,12 +1,13 @@
-//! The releases whose model shows each finding.
+//! The releases whose model shows each finding, and each known limit that `findings` reports.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 
-use crate::bugs::{is_modelled, lines};
-use crate::cause::{Case, Lab, Repair};
+use crate::bugs::{Known, is_modelled, lines};
+use crate::cause::{Case, Lab, Limit, Repair};
+use crate::embedded::Record;
 use crate::engine::limits::Limits;
 use crate::findings::{FINDINGS, Finding};
 use crate::registry::Registry;
@@ -17,29 +18,56 @@ use crate::registry::release::Release;
 /// A search for a finding's counterexample under another release's rules gives up after this many states.
 const EVIDENCE_STATES: u64 = 40_000;
 
-/// By a finding's name, the releases at which its model starts and stops to show it, in turn.
+/// By a bug's name, the releases at which its model starts and stops to show it, in turn.
 pub(super) fn results(registry: &Registry) -> BTreeMap<&'static str, Vec<String>> {
-    let changes = |finding| {
-        let mut changes = Vec::new();
-        for release in distinct_releases(finding) {
-            if shown(finding, release, registry).is_some() == (changes.len() % 2 == 0) {
-                changes.push(release.to_string());
-            }
+    let mut all = BTreeMap::new();
+    for finding in FINDINGS {
+        let mut releases = distinct_releases(finding.notes.protocol);
+        releases.extend(finding.notes.since.and_then(KafkaRelease::named));
+        releases.extend(finding.fixed_in());
+        all.insert(finding.name, changes(releases, |release| shown(finding, release, registry).is_some()));
+    }
+    for bug in Known::all() {
+        if let Known::Limit(limit @ Limit { report: Some(report), .. }, protocol) = bug {
+            let is_shown =
+                |release| limit.records(protocol).any(|steps| limit_shown(limit, &steps, release, registry).is_some());
+            all.insert(report.name.as_str(), changes(distinct_releases(protocol), is_shown));
         }
-        changes
-    };
-    FINDINGS.iter().map(|finding| (finding.name, changes(finding))).collect()
+    }
+    all
 }
 
-/// Any other release has the same model as the one before it.
-fn distinct_releases(finding: &Finding) -> BTreeSet<KafkaRelease> {
-    let bugs = history().bugs.iter().filter(|bug| bug.protocol == finding.notes.protocol);
+fn changes(releases: BTreeSet<KafkaRelease>, is_shown: impl Fn(KafkaRelease) -> bool) -> Vec<String> {
+    let mut changes = Vec::new();
+    for release in releases {
+        if is_shown(release) == (changes.len() % 2 == 0) {
+            changes.push(release.to_string());
+        }
+    }
+    changes
+}
+
+/// Any other release has the same history as the one before it.
+fn distinct_releases(protocol: &str) -> BTreeSet<KafkaRelease> {
+    let bugs = history().bugs.iter().filter(|bug| bug.protocol == protocol);
     let mut all: BTreeSet<_> = bugs.flat_map(|bug| bug.fixed.iter().copied().chain([bug.since])).collect();
     all.extend(history().features.iter().map(|feature| feature.since));
-    all.extend(finding.notes.since.and_then(KafkaRelease::named));
-    all.extend(finding.fixed_in());
     all.extend(lines());
     all
+}
+
+/// The counterexample that the release's rules have in these stored bounds, if it has the limit's events.
+fn limit_shown(limit: &Limit, steps: &Record, release: KafkaRelease, registry: &Registry) -> Option<Case> {
+    let (protocol, lab, version) = (Name::of(&steps.configuration).protocol, Lab::quick(registry), release.to_string());
+    let (subject, stored) = (registry.resolve(&steps.configuration).ok()?, Question::parse(&steps.configuration).ok()?);
+    let base = Name { variant: &version, ..Name::of(&stored.base) }.to_string();
+    let question = Question { base, rules: Release::of(protocol, &version)?.fixes(), ..stored };
+    let property = subject.find_property(&steps.property).ok()?;
+    let script = subject.internal()?.script(&steps.path.parse().ok()?);
+    let limits = Limits { states: Some(EVIDENCE_STATES), ..Limits::default() };
+    let case = lab.case(question.clone(), property, &script).or_else(|| lab.searched(question, property, &limits))?;
+    let fits = Limit::fitting(&case).any(|other| other.name() == limit.name());
+    (fits && limit.fix.as_ref().is_none_or(|fix| !lab.survives(&case, [fix]))).then_some(case)
 }
 
 /// The counterexample that the release's rules have in the finding's bounds, if the finding's fix removes it.

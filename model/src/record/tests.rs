@@ -6,9 +6,8 @@ use crate::bugs::Known;
 use crate::bugs::claims::key;
 use crate::bugs::presence::model_shows;
 use crate::cause::Limit;
-use crate::embedded::MODELS;
+use crate::embedded::{MODELS, Record, records};
 use crate::findings::{FINDINGS, Finding};
-use crate::hunt::stored::{Record, records};
 use crate::registry::Registry;
 use crate::settings::Effect;
 
@@ -18,7 +17,12 @@ fn the_record_has_the_findings_that_the_models_show_in_recent_releases() {
     for release in [KafkaRelease::latest(), KafkaRelease::named("3.9.1").expect("a release")] {
         for finding in FINDINGS {
             let is_shown = shown(finding, release, &registry).is_some();
-            assert_eq!(model_shows(finding, release), is_shown, "{} in {release}; record `presence`", finding.name);
+            assert_eq!(
+                model_shows(finding.name, release),
+                is_shown,
+                "{} in {release}; record `presence`",
+                finding.name
+            );
         }
     }
 }

@@ -8,6 +8,7 @@ use fencepost_fixtures::variants::history::{Bug, history};
 use super::check::paragraph;
 use super::unmodelled::instead;
 use crate::bugs::{Known, Outcome, Presence, in_words, lines, runs, runs_of_fixed};
+use crate::cause::Limit;
 use crate::engine::program;
 use crate::findings::Finding;
 use crate::route::Example;
@@ -25,10 +26,9 @@ pub(crate) fn description(bug: Known) -> String {
     let (mut facts, commands) = match bug {
         Known::Finding(finding) => of_finding(finding),
         Known::Fixed(fixed) => of_fixed(fixed),
-        Known::Limit(_, protocol) => (
-            vec![format!("A known limit of the {protocol} model. It has no finding and no stored steps.")],
-            vec![format!("{} hunt {protocol}/latest --until {}", program(), bug.name())],
-        ),
+        Known::Limit(limit, protocol) => {
+            (of_limit(limit, protocol), vec![format!("{} show {}", program(), bug.name())])
+        }
     };
     for (effect, heading, joint) in CLAIMS {
         let claims = bug.claims().into_iter().filter(|(_, own)| *own == effect);
@@ -44,6 +44,9 @@ pub(crate) fn description(bug: Known) -> String {
 pub(crate) fn claim(bug: Known, condition: &str, effect: Effect) -> Option<String> {
     if effect == Effect::MakesRarer {
         return Some(condition.to_owned());
+    }
+    if bug.source_confirms(condition) {
+        return Some(format!("{condition} (read in Kafka's source)"));
     }
     let lines = bug.checked_on(condition, effect).into_iter();
     let (ran, searched): (Vec<_>, Vec<_>) = lines.partition(|line| bug.cluster_confirms(condition, effect, *line));
@@ -74,8 +77,20 @@ fn of_finding(finding: &'static Finding) -> (Vec<String>, Vec<String>) {
     (facts, commands)
 }
 
+/// The paragraphs about a known limit.
+pub(crate) fn of_limit(limit: &Limit, protocol: &str) -> Vec<String> {
+    let Some(report) = &limit.report else {
+        return vec![format!("A known limit, which the {protocol} model shows. It has no finding.")];
+    };
+    let mut shown = lines();
+    shown.retain(|line| matches!(Presence::of_limit(&report.name, &report.features, *line), Presence::Present(_)));
+    let evidence = format!("It is a known limit of Kafka, which the {protocol} model shows in {}.", in_words(&shown));
+    let advice = report.advice.iter().map(|advice| format!("Workaround: {advice} It was not tested."));
+    [format!("Impact: {}. {evidence}", report.impact)].into_iter().chain(advice).collect()
+}
+
 fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
-    let mut facts = Vec::from_iter((!bug.impact.is_empty()).then(|| format!("Impact: {}.", bug.impact)));
+    let mut facts = vec![format!("Impact: {}.", bug.impact)];
     let fixed = match bug.fixed[..] {
         [] => "no release".to_owned(),
         [only] => only.to_string(),
@@ -83,7 +98,7 @@ fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
     };
     facts.push(format!("Since {}. Fixed in {fixed}. {}", bug.since, bug.advice.as_deref().unwrap_or_default()));
     facts.push(run_or_read(bug));
-    facts.extend(bug.returns_if.iter().map(|condition| format!("It returns if {condition}.")));
+    facts.extend(bug.return_conditions().map(|condition| format!("It returns if {condition}.")));
     facts.extend(bug.unconfirmed.iter().map(|why| format!("The range of releases is not confirmed: {why}")));
     facts.extend(bug.mistake.iter().map(|mistake| format!("Cause: {mistake}")));
     let is_sibling =

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::{cites, is_id, normalized, traces_citing};
 use fencepost_fixtures::variants::history::history;
 
@@ -51,10 +52,10 @@ pub(crate) fn mentions(name: &str, registry: &Registry) -> Option<String> {
         return None;
     }
     let (id, mut out) = (normalized(name).to_uppercase(), String::new());
-    let features = history().features.iter().map(|one| (&one.id, &one.title, one.since));
-    let changes = features.chain(history().changes.iter().map(|one| (&one.id, &one.title, one.since)));
+    let features = history().features.iter().map(|one| (&one.id, &one.title, vec![one.since]));
+    let changes = features.chain(history().changes.iter().map(|one| (&one.id, &one.title, one.first_releases())));
     for (_, title, since) in changes.filter(|(own, ..)| cites(own, &id)) {
-        out += &paragraph(&format!("It came with Kafka {since}: {title}."));
+        out += &paragraph(&format!("It came with Kafka {}: {title}.", KafkaRelease::listing(since)));
     }
     let is_related = |one: &&Finding| one.notes.related.iter().chain(one.notes.features).any(|own| cites(own, &id));
     let findings: Vec<_> = Finding::all().filter(is_related).map(|one| one.name.to_owned()).collect();

@@ -48,7 +48,8 @@ pub(crate) fn question_named(name: &str, registry: &Registry) -> Result<Question
     let configuration = bugs.iter().find_map(|bug| match bug {
         Known::Finding(finding) if !finding.configuration.is_empty() => Some(finding.configuration.to_owned()),
         Known::Fixed(bug) => Some(Example::of(bug)?.configuration),
-        Known::Finding(_) | Known::Limit(..) => None,
+        Known::Limit(limit, protocol) => Some(limit.steps(protocol)?.configuration),
+        Known::Finding(_) => None,
     });
     match configuration {
         Some(configuration) => Question::parse(&(configuration + changes)),

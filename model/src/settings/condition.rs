@@ -6,7 +6,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::{IndexMap, IndexSet};
 use serde::Serialize;
 
-use super::table::{Scope, Setting};
+use super::table::{Scope, Setting, version};
 use super::{Possible, Settings, Value};
 
 /// A report names at most this many places that have one value.
@@ -80,9 +80,11 @@ impl Settings {
         let default = setting.default(release)?;
         let order = |value: &str, other: &str| value.parse::<u64>().ok().cmp(&other.parse().ok());
         let other = test.strip_prefix("is below ").and_then(Setting::named);
+        let before = test.strip_prefix("is before ").and_then(|first| version(first, 0));
         let meets = |value: &str, limit: &str| match (test, test.split_once(' ')) {
             ("is below all", _) => matches!(value, "0" | "1"),
-            ("is before 0.11", _) => ["0.8", "0.9", "0.10"].iter().any(|old| value.starts_with(old)),
+            // Kafka reads `2.1` as the last internal version of 2.1. An unset version is the release's own.
+            _ if before.is_some() => version(value, u8::MAX).is_some_and(|own| Some(own) < before),
             ("is unset", _) => value.is_empty(),
             ("has one entry", _) => !value.contains(','),
             ("is above its default", _) => order(value, default).is_gt(),

@@ -77,6 +77,12 @@ impl<'a> Reader<'a> {
         if let Some(tiering) = part("tieredStorage") {
             pairs.push(Pair::new("remote.log.storage.system.enable", "true", tiering.line, Origin::Plain));
         }
+        // Older operators required this section even for KRaft, and ignored it.
+        let is_kraft = object.text_at(&["metadata", "annotations", "strimzi.io/kraft"]) == Some("enabled");
+        if let Some(zookeeper) = object.get(&["spec", "zookeeper"]).filter(|_| !is_kraft) {
+            pairs.push(Pair::new("zookeeper.connect", "", zookeeper.line, Origin::Unresolved));
+        }
+        pairs.extend(part("metadataVersion").map(|version| self.pair("metadata.version", version)));
         self.content.sections.push(Section { owner: Owner::Node, pairs });
     }
 

@@ -8,12 +8,16 @@
 //! | `reading` | whose settings a file has |
 //! | `condition` | whether the settings rule a bug out |
 //! | `losses` | the losses that they permit |
+//! | `returns` | the fixes that they switch off |
+//! | `mode` | whether the cluster uses `ZooKeeper` |
 
 mod compose;
 mod condition;
 mod losses;
 mod manifests;
+mod mode;
 mod reading;
+mod returns;
 mod syntax;
 mod table;
 mod tree;
@@ -23,6 +27,8 @@ use indexmap::IndexMap;
 
 pub(crate) use self::condition::{Check, Effect, exception};
 pub(crate) use self::losses::Loss;
+pub(crate) use self::mode::Mode;
+pub(crate) use self::returns::Returns;
 pub(crate) use self::table::Setting;
 use self::table::{Reader, Scope};
 
@@ -131,8 +137,7 @@ pub(crate) struct Settings {
     pub(crate) warnings: Vec<String>,
     /// The releases that the files name, each with its place.
     pub(crate) releases: Vec<(KafkaRelease, String)>,
-    /// The place of a setting that puts a broker into `ZooKeeper` mode.
-    pub(crate) zookeeper: Option<String>,
+    pub(crate) mode: Mode,
     /// The parts of the files that are not understood, each with its place.
     pub(crate) unread: Vec<String>,
     /// Whose settings those parts can override.

@@ -24,8 +24,9 @@ These commands print a cluster's settings in a form that --config reads:
 impl Settings {
     /// Adds the settings in one file. The error has the file's name and the line.
     pub(crate) fn read(&mut self, file: &str, bytes: &[u8]) -> Result<(), String> {
-        let mut content = content(file, &syntax::decode(bytes), &mut self.services)
-            .map_err(|cause| format!("{cause}\n{COMMANDS}"))?;
+        let text = syntax::decode(bytes);
+        self.mode.scan(file, &text);
+        let mut content = content(file, &text, &mut self.services).map_err(|cause| format!("{cause}\n{COMMANDS}"))?;
         let mut sections = std::mem::take(&mut content.sections);
         sections.iter_mut().flat_map(|section| &mut section.pairs).for_each(normalise);
         for (line, version) in content.releases {
@@ -43,12 +44,10 @@ impl Settings {
             let is_client = matches!(role, Role::Consumer | Role::Producer | Role::Client);
             let prefixed = pairs.iter().filter(|pair| is_client && has_unknown_prefix(&pair.key));
             content.unread.extend(prefixed.map(|pair| (pair.line, "a client's setting with a prefix".to_owned())));
-            // A node with roles runs KRaft, and Kafka 4 ignores a leftover address.
-            if matches!(role, Role::Combined | Role::Part) && value(pairs, "process.roles").is_none_or(str::is_empty) {
-                let is_set =
-                    |pair: &&Pair| pair.origin == Origin::Unresolved || !matches!(pair.value.as_str(), "" | "null");
-                let address = pairs.iter().rfind(|pair| pair.key == "zookeeper.connect").filter(is_set);
-                self.zookeeper = self.zookeeper.take().or(address.map(|pair| format!("{file}:{}", pair.line)));
+            if matches!(role, Role::Combined | Role::Controller | Role::Part)
+                && let Some(line) = zookeeper_line(pairs)
+            {
+                self.mode.prove(format!("{file}:{line}"));
             }
             let entity = self.entity(role, &name);
             let id = value(pairs, "node.id").or_else(|| value(pairs, "broker.id")).map(str::to_owned);
@@ -243,6 +242,17 @@ fn unreadable(place: &str, setting: &Setting, key: &str, pair: &Pair, allowed: &
 
 fn value<'a>(pairs: &'a [Pair], key: &str) -> Option<&'a str> {
     pairs.iter().rfind(|pair| pair.key == key).map(|pair| pair.value.as_str())
+}
+
+/// The line that shows that a node's cluster has brokers in `ZooKeeper` mode.
+fn zookeeper_line(pairs: &[Pair]) -> Option<usize> {
+    // A node with roles runs KRaft. Its address is a leftover, which Kafka 4 ignores, unless a migration is under way.
+    let is_migrating = value(pairs, "zookeeper.metadata.migration.enable") == Some("true");
+    if value(pairs, "process.roles").is_some_and(|roles| !roles.is_empty()) && !is_migrating {
+        return None;
+    }
+    let address = pairs.iter().rfind(|pair| pair.key == "zookeeper.connect")?;
+    (address.origin == Origin::Unresolved || !matches!(address.value.as_str(), "" | "null")).then_some(address.line)
 }
 
 fn role_of_node(pairs: &[Pair]) -> Role {

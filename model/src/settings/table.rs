@@ -93,6 +93,12 @@ pub(super) static SETTINGS: &[Setting] = {
             ..lenient(setting("message.format.version", Topic("log.message.format.version"), Version, &[("0.10", "")]))
         },
         Setting {
+            until: Some("4.0"),
+            ..lenient(setting("inter.broker.protocol.version", Broker, Version, &[("0.9", "")]))
+        },
+        lenient(setting("metadata.version", Feature, Version, &[("3.3", "")])),
+        lenient(setting("transaction.partition.verification.enable", Broker, Flag, &[("3.6", "true")])),
+        Setting {
             reader: Reader::Controller,
             ..setting(UNCLEAN, Topic(UNCLEAN), Flag, &[("0.8", "true"), ("0.11", "false")])
         },
@@ -153,6 +159,19 @@ pub(super) static SETTINGS: &[Setting] = {
         setting("acks", Producer, Word(&["all", "-1", "0", "1"]), &[("0.8", "1"), ("3.0", "all")]),
     ]
 };
+
+/// The numbers by which Kafka orders a version such as `2.8-IV1`. `internal` stands in for a missing `-IV` part.
+pub(super) fn version(text: &str, internal: u8) -> Option<[u8; 4]> {
+    let text = text.to_ascii_lowercase();
+    let (release, internal) = match text.split_once("-iv") {
+        Some((release, own)) => (release, own.parse().ok()?),
+        None => (text.as_str(), internal),
+    };
+    let numbers: Vec<u8> = release.split('.').map(|part| part.parse().ok()).collect::<Option<_>>()?;
+    let number = |at: usize| numbers.get(at).copied().unwrap_or(0);
+    // From 1.0, the third number is a patch release, which has no version of its own.
+    Some([number(0), number(1), if number(0) == 0 { number(2) } else { 0 }, internal])
+}
 
 impl Setting {
     /// Finds a setting by the topic's name or the broker's.
@@ -217,7 +236,10 @@ impl Setting {
             }
             Kind::Words(words) => Err(format!("a list of {}", words.join(", "))),
             Kind::Paths => Ok(items(value).join(",")),
-            Kind::Version if lower.replace("-iv", ".").split('.').all(|part| part.parse::<u8>().is_ok()) => Ok(lower),
+            // A bare number is the level of a feature, which has another order.
+            Kind::Version if (lower.contains('.') || self.scope != Scope::Feature) && version(&lower, 0).is_some() => {
+                Ok(lower)
+            }
             Kind::Version => Err("a version, such as 2.8-IV1".to_owned()),
             Kind::Text => Ok(value.to_owned()),
         }

@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use fencepost_fixtures::variants::KafkaRelease;
 use serde_json::Value;
 
 use crate::program::Folder;
@@ -85,7 +86,16 @@ fn a_comparison_shows_what_an_upgrade_fixes() {
     let change = &folder.report()["change"];
     assert_eq!(
         change["fixed"],
-        serde_json::json!(["KIP-966", "KAFKA-18991", "KAFKA-17076", "KAFKA-20732", "KAFKA-19975"]),
+        serde_json::json!([
+            "KIP-966",
+            "KAFKA-18991",
+            "KAFKA-17076",
+            "KAFKA-20732",
+            "KAFKA-20977",
+            "KAFKA-17062",
+            "KAFKA-16890",
+            "KAFKA-16146"
+        ]),
         "{text}"
     );
     assert!(change["gained"].as_array().expect("a list").contains(&"early-auto-commit".into()), "{text}");
@@ -153,7 +163,7 @@ fn every_format_starts_with_the_losses_that_the_settings_permit() {
     let (folder, all_safe) = (Folder::new(), safe.map(|pair| format!("--set {pair}")).join(" "));
     let text =
         expect(&folder, &format!("findings --format actions {all_safe}"), 0, &["no setting that you gave permits"]);
-    assert!(text.lines().count() <= 16, "{text}");
+    assert!(text.lines().count() <= 17, "{text}");
     for (change, format) in [
         ("acks=1", "actions"),
         ("replication.factor=1", "summary"),
@@ -265,6 +275,8 @@ fn the_controller_says_that_it_cannot_forget_a_log_start_offset() {
 fn the_readme_and_the_program_count_the_same_bugs() {
     let readme = fs::read_to_string("../README.md").expect("the README");
     let count = readme.split("We count ").nth(1).and_then(|rest| rest.split(' ').next()).expect("a count");
+    // The README counts only our own findings.
+    let count = count.parse::<usize>().expect("a number") + KafkaRelease::latest().bugs().count();
     expect(&Folder::new(), "findings --format actions", 0, &[&format!("In all, {count} known bugs apply, and 0 may")]);
 }
 

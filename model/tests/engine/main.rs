@@ -15,6 +15,7 @@ mod export;
 mod faults;
 mod findings;
 mod guard;
+mod history;
 mod hunt;
 mod laws;
 mod lean;

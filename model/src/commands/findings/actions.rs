@@ -6,7 +6,7 @@ use std::fmt::Write;
 use indexmap::IndexMap;
 
 use super::advice;
-use super::assessment::{Assessment, Entry, Given, ReleaseSource};
+use super::assessment::{Assessment, Entry, Given, Group, ReleaseSource};
 use super::text::{by_feature, undecided};
 
 /// The number of pieces of advice under each heading, and of names in a line.
@@ -23,8 +23,12 @@ pub(super) fn report(assessments: &[Assessment], given: &Given) -> String {
     if assessments.len() == 1 {
         out += &advice::sentences("At any time", target, given, |notes| notes.at_any_time);
         out += &advice::other_losses(target, given);
+        let limits = causes(target.entries.iter().filter(|entry| entry.applies() && entry.group() == Group::Limits));
+        out.extend((!limits.is_empty()).then(|| format!("Known limits: {}.\n", some(&limits))));
     }
-    let bugs = || target.entries.iter().filter(|entry| entry.finding().is_none_or(|one| one.lead().counts_as_bug()));
+    let is_bug =
+        |entry: &&Entry| entry.fixed().is_some() || entry.finding().is_some_and(|one| one.lead().counts_as_bug());
+    let bugs = || target.entries.iter().filter(is_bug);
     let applying = causes(bugs().filter(|entry| entry.applies())).len();
     let possible = causes(bugs().filter(|entry| entry.applies() || entry.is_unknown())).len() - applying;
     let _ = writeln!(
@@ -63,7 +67,9 @@ pub(super) fn basis(assessments: &[Assessment], given: &Given) -> String {
 /// The bugs that need a backport, and the losses that the settings permit. Every format starts with them.
 pub(super) fn losses(assessment: &Assessment, given: &Given) -> String {
     let Assessment { losses, unknown_settings, .. } = assessment;
+    let returned = returned(assessment);
     let verdict = match (losses.is_empty(), given.is_empty) {
+        (true, _) if !returned.is_empty() => "your settings switch off some of Kafka's fixes",
         (true, _) if !given.settings.unread.is_empty() => "your files were only partly read",
         (true, _) => "no setting that you gave permits the loss of acknowledged records",
         (false, true) => "its defaults permit the loss of acknowledged records",
@@ -72,7 +78,8 @@ pub(super) fn losses(assessment: &Assessment, given: &Given) -> String {
     let (mut out, mut subject) = (String::new(), subject(assessment, given));
     let fixed = assessment.entries.iter().filter(|entry| entry.applies()).filter_map(Entry::fixed);
     for bug in fixed.filter(|bug| !bug.backport_request.is_empty()) {
-        let (id, fix, advice) = (&bug.id, assessment.fixed_in(bug), bug.advice.as_deref().unwrap_or_default());
+        let (id, fix, advice) =
+            (&bug.id, bug.fixes_after(assessment.release), bug.advice.as_deref().unwrap_or_default());
         let _ = writeln!(out, "{subject}: upgrade to {fix}, which fixes {id}.\n  {}.\n  {advice}", bug.title);
         subject = format!("Kafka {}", assessment.release);
     }
@@ -80,11 +87,26 @@ pub(super) fn losses(assessment: &Assessment, given: &Given) -> String {
     for loss in losses {
         let _ = writeln!(out, "  {}. With {}, {}.", loss.action, loss.values.join(" and "), loss.harm);
     }
+    out += &returned;
     if !unknown_settings.is_empty() {
         let reason = if given.settings.unread.is_empty() { "Not given" } else { "Not certain" };
         let _ = writeln!(out, "  {reason}, so not checked: {}.", unknown_settings.join(", "));
     }
     out + &unread(given)
+}
+
+/// The fixes that the settings switch off, unless a loss already names the setting.
+fn returned(assessment: &Assessment) -> String {
+    let is_new = |condition: &&str| assessment.losses.iter().all(|loss| !condition.starts_with(loss.setting));
+    let mut by_values = IndexMap::<_, Vec<_>>::new();
+    for entry in assessment.entries.iter().filter(|entry| entry.applies() && entry.returns.met.iter().any(is_new)) {
+        by_values.entry(entry.returns.values.join(" and ")).or_default().push(entry.name);
+    }
+    let mut out = String::new();
+    for (values, names) in by_values {
+        let _ = writeln!(out, "  With {values}, these fixes have no effect: {}.", names.join(", "));
+    }
+    out
 }
 
 fn later_fixes(assessment: &Assessment) -> String {

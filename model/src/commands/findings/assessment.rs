@@ -6,9 +6,7 @@ use fencepost_fixtures::variants::history::{Bug, history};
 use crate::bugs::{Evidence, Known, Outcome, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;
 use crate::findings::{Finding, terms};
-use crate::settings::{Check, Effect, Loss, Settings};
-
-const LAST_WITH_ZOOKEEPER: &str = "3.9.2";
+use crate::settings::{Check, Effect, Loss, Mode, Returns, Settings};
 
 /// What the user has said, apart from the release.
 #[derive(Default)]
@@ -52,7 +50,7 @@ pub(super) struct Bound {
     pub(super) value: String,
 }
 
-/// A finding, or a bug that Kafka has fixed, in one release.
+/// A finding, a bug of Kafka's history or a known limit, in one release.
 pub(super) struct Entry {
     pub(super) bug: Known,
     pub(super) name: &'static str,
@@ -62,6 +60,17 @@ pub(super) struct Entry {
     pub(super) checks: Vec<Check>,
     /// The user's settings that rule it out, in words.
     pub(super) ruled_out: Option<String>,
+    pub(super) returns: Returns,
+}
+
+/// The lists of a report.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Group {
+    Findings,
+    FixedLater,
+    /// The bugs of Kafka's history that no release fixes.
+    Unfixed,
+    Limits,
 }
 
 impl Entry {
@@ -79,6 +88,15 @@ impl Entry {
         self.ruled_out.is_none() && matches!(self.presence, Presence::Unknown(_))
     }
 
+    pub(super) fn group(&self) -> Group {
+        match self.bug {
+            Known::Finding(_) => Group::Findings,
+            Known::Fixed(bug) if bug.fixed.is_empty() => Group::Unfixed,
+            Known::Fixed(_) => Group::FixedLater,
+            Known::Limit(..) => Group::Limits,
+        }
+    }
+
     pub(super) fn finding(&self) -> Option<&'static Finding> {
         if let Known::Finding(finding) = self.bug { Some(finding) } else { None }
     }
@@ -90,7 +108,7 @@ impl Entry {
 
 pub(super) struct Assessment {
     pub(super) release: KafkaRelease,
-    /// The findings by rank, and then the bugs that Kafka has fixed. Every assessment has the same, in the same order.
+    /// The findings by rank, then Kafka's history and the known limits. Every assessment has the same, in the same order.
     pub(super) entries: Vec<Entry>,
     pub(super) losses: Vec<Loss>,
     /// The settings that could permit other losses.
@@ -109,21 +127,26 @@ impl Assessment {
         };
         let mut entries = Vec::new();
         for bug in Known::all().filter(|bug| is_wanted(*bug)) {
+            let mut returns = Returns::default();
             let (name, impact, presence, by_bounds) = match bug {
                 Known::Finding(finding) => {
                     let presence = early_access(finding, release, &is_possible);
                     let presence = presence.unwrap_or_else(|| Presence::of(finding, release));
                     (finding.name, finding.impact, presence, given.lacks_bounds_of(finding))
                 }
-                Known::Fixed(fixed) if fixed.shown_by.is_some() => {
-                    let returns = fixed.returns_if.as_deref().is_some_and(is_possible);
-                    (fixed.id.as_str(), fixed.impact.as_str(), of_fixed(fixed, release, returns), false)
+                Known::Fixed(fixed) => {
+                    returns = given.settings.returns(fixed, release);
+                    (fixed.id.as_str(), fixed.impact.as_str(), of_fixed(fixed, release, !returns.met.is_empty()), false)
                 }
-                Known::Fixed(_) | Known::Limit(..) => continue,
+                Known::Limit(limit, _) => {
+                    let Some(report) = &limit.report else { continue };
+                    let presence = Presence::of_limit(&report.name, &report.features, release);
+                    (report.name.as_str(), report.impact.as_str(), presence, false)
+                }
             };
             let checks = checks(bug, release, &given.settings);
             let ruled_out = reason(&checks).or_else(|| by_bounds.then(|| "the bounds of --set".to_owned()));
-            entries.push(Entry { bug, name, impact, presence, checks, ruled_out });
+            entries.push(Entry { bug, name, impact, presence, checks, ruled_out, returns });
         }
         let (losses, unknown_settings) = given.settings.losses(release, installed);
         Self { release, entries, losses, unknown_settings }
@@ -137,6 +160,11 @@ impl Assessment {
     /// The bugs that the user may meet in this release, and that the other is known not to have.
     pub(super) fn only_here<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Entry> {
         self.beside(other).filter(|(here, there)| here.applies() && there.is_absent()).map(|(here, _)| here)
+    }
+
+    /// The bugs that count as fixed, although a setting that the user has not given can bring them back.
+    pub(super) fn unchecked_fixes(&self) -> impl Iterator<Item = &Entry> {
+        self.entries.iter().filter(|entry| entry.is_absent() && !entry.returns.unknown.is_empty())
     }
 
     /// The subjects for which the models do not cover this release.
@@ -154,18 +182,17 @@ impl Assessment {
 
     /// The arguments of `show` for a bug that Kafka has fixed.
     pub(super) fn counterexample(&self, bug: &'static Bug) -> String {
-        let (name, property) = counterexample(bug, Some(self.release)).expect("a listed bug has a counterexample");
-        format!("{name} --violates {property}")
+        let of_release = counterexample(bug, Some(self.release));
+        of_release.map_or_else(|| bug.id.replace(' ', "-"), |(name, property)| format!("{name} --violates {property}"))
     }
 
-    /// When Kafka fixed the bug, as seen from this release.
-    pub(super) fn fixed_in(&self, bug: &Bug) -> String {
-        match &bug.returns_if {
-            Some(condition) if !bug.affects(self.release) => {
-                format!("{}, but not if {condition}", bug.fixes_after(bug.since))
-            }
-            _ => bug.fixes_after(self.release),
-        }
+    /// When Kafka fixed the bug, as seen from this release. `None` if it has not.
+    pub(super) fn fixed_in(&self, entry: &Entry) -> Option<String> {
+        let bug = entry.fixed().filter(|bug| !bug.fixed.is_empty())?;
+        Some(match &entry.returns.met[..] {
+            [] => bug.fixes_after(self.release),
+            conditions => format!("{}, but not if {}", bug.fixes_after(bug.since), conditions.join(" or ")),
+        })
     }
 }
 
@@ -177,19 +204,21 @@ impl Given {
             Some((oldest, place)) => (vec![*oldest], ReleaseSource::File(place.clone())),
             None => (vec![KafkaRelease::latest()], ReleaseSource::Assumed),
         };
-        let last = KafkaRelease::named(LAST_WITH_ZOOKEEPER).expect("a known release");
-        if let Some(place) = self
-            .settings
-            .zookeeper
-            .as_ref()
-            .filter(|_| chosen.iter().all(|own| *own > last && !own.shares_branch(last)))
-        {
-            let problem = format!("{place} sets zookeeper.connect, but Kafka {} has no ZooKeeper mode", chosen[0]);
-            if matches!(source, ReleaseSource::Flag) {
-                return Err(format!("{problem}; give the release that you run, such as --release {last}"));
-            }
-            self.settings.warnings.push(format!("{problem}, so this report is for {last}; see --release"));
-            (chosen, source) = (vec![last], ReleaseSource::Assumed);
+        let (last, mode) = (Mode::last_with_zookeeper(), &self.settings.mode);
+        if let Some(place) = mode.zookeeper().filter(|_| !chosen.iter().copied().any(Mode::supports_zookeeper)) {
+            let problem = format!("{place} points to ZooKeeper, but Kafka {} has no ZooKeeper mode", chosen[0]);
+            let warning = match (&source, mode.is_proved()) {
+                (ReleaseSource::Flag, true) => {
+                    return Err(format!("{problem}; give the release that you run, such as --release {last}"));
+                }
+                // A mere sign can be a leftover, so a named release outweighs it.
+                (ReleaseSource::Flag | ReleaseSource::File(_), false) => problem,
+                _ => {
+                    (chosen, source) = (vec![last], ReleaseSource::Assumed);
+                    format!("{problem}, so this report is for {last}; see --release")
+                }
+            };
+            self.settings.warnings.push(warning);
         }
         self.release_source = source;
         let is_chosen = |release: KafkaRelease| chosen.iter().any(|own| own.shares_branch(release));
@@ -230,12 +259,13 @@ fn early_access(finding: &Finding, release: KafkaRelease, is_used: &dyn Fn(&'sta
 
 /// The history's ranges come from Kafka's sources, so they also hold where no model covers the release.
 fn of_fixed(bug: &Bug, release: KafkaRelease, returns: bool) -> Presence {
-    if !(bug.affects(release) || returns && bug.since <= release) {
+    if !(bug.affects(release) || returns) {
         let reason =
             if release < bug.since { format!("it dates from {}", bug.since) } else { "it is fixed".to_owned() };
         return Presence::Absent(reason);
     }
-    let read = if is_modelled(&bug.protocol, release) { Evidence::Model } else { Evidence::Sources };
+    let is_shown = bug.shown_by.is_some() && is_modelled(&bug.protocol, release);
+    let read = if is_shown { Evidence::Model } else { Evidence::Sources };
     let shown = runs(bug.demo.as_deref().unwrap_or_default())
         .filter(|(ran, run)| ran.shares_branch(release) && run.bug == Outcome::Present);
     Presence::Present([read].into_iter().chain(shown.map(|(ran, _)| Evidence::Run(Setup::Cluster, ran))).collect())
@@ -247,8 +277,10 @@ fn checks(bug: Known, release: KafkaRelease, settings: &Settings) -> Vec<Check> 
         let lines = bug.checked_on(condition, effect);
         check.checked_on = lines.iter().map(|line| line.minor()).collect();
         // The code of a feature that is off does not run, so one confirmation covers every release.
-        let is_general =
-            effect == Effect::RulesOut && is_switch(condition) && !lines.is_empty() && !bug.refutes(condition);
+        let is_general = effect == Effect::RulesOut
+            && is_switch(condition)
+            && (!lines.is_empty() || bug.source_confirms(condition))
+            && !bug.refutes(condition);
         (effect == Effect::MakesRarer || is_general || lines.iter().any(|line| line.shares_branch(release)))
             .then_some(check)
     };

@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::assessment::{Assessment, Entry, Given, ReleaseSource};
+use super::assessment::{Assessment, Entry, Given, Group, ReleaseSource};
 use super::text::{by_feature, undecided};
-use crate::bugs::runs;
+use crate::bugs::{Known, runs};
 use crate::findings::Finding;
 
 pub(super) fn report(assessments: &[Assessment], given: &Given) -> String {
@@ -42,20 +42,23 @@ pub(super) fn failure(error: &str, exit_code: u8) -> String {
 }
 
 fn release(assessment: &Assessment) -> Value {
-    let entries = |of_findings: bool| -> Vec<_> {
-        let entries =
-            assessment.entries.iter().filter(|one| !one.is_absent() && one.finding().is_some() == of_findings);
+    let entries = |group: Group| -> Vec<_> {
+        let entries = assessment.entries.iter().filter(|one| !one.is_absent() && one.group() == group);
         entries.map(|one| entry(one, assessment)).collect()
     };
     let absent = assessment.entries.iter().filter(|one| one.is_absent() && one.finding().is_some());
+    let unchecked = assessment.unchecked_fixes();
     let assumptions: Vec<_> =
         assessment.assumptions().iter().map(|(protocol, text)| format!("{protocol}: {text}")).collect();
     json!({
         "release": assessment.release.to_string(),
         "permitted_losses": assessment.losses,
         "unknown_settings": assessment.unknown_settings,
-        "findings": entries(true),
-        "fixed_later": entries(false),
+        "findings": entries(Group::Findings),
+        "fixed_later": entries(Group::FixedLater),
+        "unfixed": entries(Group::Unfixed),
+        "known_limits": entries(Group::Limits),
+        "unchecked_fixes": unchecked.map(|one| json!({"name": one.name, "returns_if": one.returns.unknown})).collect::<Value>(),
         "absent": absent.map(|one| json!({"finding": one.name, "reason": one.presence.grounds()})).collect::<Value>(),
         "not_modelled": assessment.not_modelled(),
         "assumptions": assumptions,
@@ -63,14 +66,19 @@ fn release(assessment: &Assessment) -> Value {
 }
 
 fn entry(entry: &Entry, assessment: &Assessment) -> Value {
-    let mut keys = match entry.fixed() {
-        Some(bug) => json!({
+    let mut keys = match entry.bug {
+        Known::Fixed(bug) => json!({
             "protocol": bug.protocol, "since": bug.since.to_string(), "unconfirmed": bug.unconfirmed, "advice": bug.advice,
             "fixed_in": bug.fixed.iter().map(ToString::to_string).collect::<Vec<_>>(),
-            "returns_if": bug.returns_if,
+            "returns_if": entry.returns.met.first().copied().or(bug.return_conditions().next()),
+            "return_conditions": bug.return_conditions().collect::<Value>(), "returned_by": entry.returns.values,
             "show": assessment.counterexample(bug),
         }),
-        None => finding(entry.finding().expect("an entry is a finding or a fixed bug")),
+        Known::Finding(own) => finding(own),
+        Known::Limit(limit, protocol) => {
+            let advice = limit.report.as_ref().map(|report| &report.advice);
+            json!({"protocol": protocol, "advice": advice, "show": entry.name})
+        }
     };
     let status = match entry.ruled_out {
         Some(_) => "ruled-out",

@@ -53,7 +53,11 @@ fn standing(bug: Known, assessments: &[Assessment]) -> String {
         let ruled_out =
             ruled_out.map(|reason| format!(" It is ruled out, because you have {reason}.")).unwrap_or_default();
         let (word, grounds) = (entry.presence.word(), entry.presence.grounds());
-        Some(paragraph(&format!("In Kafka {}, it is {word}: {grounds}.{ruled_out}", assessment.release)))
+        let returned = match &entry.returns.values[..] {
+            [] => String::new(),
+            values => format!(" Its fix has no effect with {}.", values.join(" and ")),
+        };
+        Some(paragraph(&format!("In Kafka {}, it is {word}: {grounds}.{returned}{ruled_out}", assessment.release)))
     };
     assessments.iter().filter_map(in_release).collect()
 }

@@ -24,6 +24,8 @@ use crate::engine::keys::About;
 use crate::findings::Finding;
 use crate::registry::custom::{Question, key_and_value};
 use crate::registry::{GENERAL, Registry, UnknownName};
+use crate::render::unmodelled::mentions;
+use crate::route::kafka_bugs_named;
 use crate::settings::Setting;
 
 /// The output of `kafka-configs.sh --describe --all` has about 5 kB per topic.
@@ -95,14 +97,19 @@ impl Arguments {
         let save = |text: String| self.json.as_ref().map_or(Ok(()), |path| write_report(path, &text));
         let read = || {
             let (named, mut given) = (self.releases()?, self.given(registry)?);
-            Ok::<_, CliError>((given.choose_releases(named).map_err(CliError::invalid)?, given, self.matches()?))
+            Ok::<_, CliError>((
+                given.choose_releases(named).map_err(CliError::invalid)?,
+                given,
+                self.matches(registry)?,
+            ))
         };
-        let (releases, given, matches) = read().inspect_err(|error| {
+        let (releases, given, (matches, mentioned)) = read().inspect_err(|error| {
             // The error itself is reported, so a second one adds nothing.
             let _ = save(json::failure(&error.to_string(), error.exit_code()));
         })?;
         given.settings.warnings.iter().for_each(|warning| warn(warning));
-        let is_wanted = |bug: Known| matches.is_empty() || matches.iter().any(|found| found.bug.name() == bug.name());
+        let is_wanted =
+            |bug: Known| self.words.is_empty() || matches.iter().any(|found| found.bug.name() == bug.name());
         let assess = |release: &KafkaRelease| Assessment::new([*release, releases[0]], &given, &is_wanted);
         let assessments: Vec<_> = releases.iter().map(assess).collect();
         let saved = if self.json.is_some() { save(json::report(&assessments, &given)) } else { Ok(()) };
@@ -111,11 +118,13 @@ impl Arguments {
             (Format::Report, [Match { bug: Known::Finding(finding), .. }]) => jira::report(finding),
             (Format::Report, [Match { bug: Known::Fixed(bug), .. }]) => jira::backport(bug),
             (Format::Report, _) => unreachable!("`matches` has checked that"),
+            (_, []) if !self.words.is_empty() => mentioned,
             (Format::Actions, []) => actions::report(&assessments, &given),
             (format, []) => text::report(&assessments, &given, format == Format::Summary),
             (_, _) => {
                 let asked = if self.release.is_empty() && given.is_empty { &[] } else { &assessments[..] };
-                actions::basis(asked, &given) + &lookup::report(&matches, asked, self.format == Some(Format::Full))
+                let bugs = lookup::report(&matches, asked, self.format == Some(Format::Full));
+                [actions::basis(asked, &given), bugs, mentioned].concat()
             }
         };
         // A file's name or a topic's may have control characters.
@@ -124,15 +133,16 @@ impl Arguments {
         Ok(0)
     }
 
-    /// The bugs that the words select. Empty if there are no words.
-    fn matches(&self) -> Result<Vec<Match>, CliError> {
+    /// The bugs that the words select, and what else mentions them if they are an id that no bug has.
+    fn matches(&self, registry: &Registry) -> Result<(Vec<Match>, String), CliError> {
         let mut text = self.words.join(" ");
         if text == "-" {
             let bytes = read(Path::new("-")).map_err(|source| CliError::File { path: "-".into(), source })?;
             text = String::from_utf8_lossy(&bytes).into_owned();
         }
         let matches = lookup::matches(&text);
-        if matches.is_empty() && !self.words.is_empty() {
+        let mentioned = if kafka_bugs_named(&text).is_empty() { mentions(&text, registry) } else { None };
+        if matches.is_empty() && mentioned.is_none() && !self.words.is_empty() {
             let is_name = !text.is_empty() && !text.contains(char::is_whitespace);
             let message = match KafkaRelease::named(&text) {
                 Some(release) => format!("`{text}` is a release; use --release {release}"),
@@ -149,7 +159,7 @@ impl Arguments {
         if self.format == Some(Format::Report) && !has_report {
             return Err(CliError::Usage("--format report needs the name of one finding, such as lost-ack"));
         }
-        Ok(matches)
+        Ok((matches, mentioned.unwrap_or_default()))
     }
 
     fn releases(&self) -> Result<Vec<KafkaRelease>, CliError> {
@@ -213,6 +223,9 @@ fn read(path: &Path) -> io::Result<Vec<u8>> {
 
 /// Handles one `--set`. `keys` are the bounds of all models, with their protocols.
 fn set(given: &mut Given, name: &str, value: &str, keys: &[(&'static str, &About)]) -> Result<(), CliError> {
+    if given.settings.mode.set(name, value) {
+        return Ok(());
+    }
     let invalid = |allowed: &str| Err(CliError::invalid(format!("{name}={value} is not allowed; allowed: {allowed}")));
     let bounds: Vec<_> = keys.iter().filter(|(_, key)| key.is_named(name)).collect();
     let fits_a_bound = bounds.iter().any(|(_, key)| is_plausible(key, &key.translated(name, value)));

@@ -7,8 +7,8 @@ use fencepost_fixtures::variants::history::history;
 use indexmap::IndexMap;
 
 use super::actions;
-use super::assessment::{Assessment, Entry, Given};
-use crate::bugs::{Outcome, runs};
+use super::assessment::{Assessment, Entry, Given, Group};
+use crate::bugs::{Known, Outcome, runs};
 use crate::engine::program;
 use crate::findings::Finding;
 use crate::registry::release::closest;
@@ -91,7 +91,11 @@ pub(super) fn by_feature<'a>(
     let mut groups = IndexMap::<_, Vec<_>>::new();
     for entry in entries {
         let needed = entry.finding().map_or(&[][..], |finding| finding.notes.features);
-        let of_model = entry.fixed().filter(|bug| bug.protocol == "fencing").map(|_| "KIP-848");
+        let of_model = match entry.bug {
+            Known::Fixed(bug) if bug.protocol == "fencing" && bug.since.has("KIP-848") => Some("KIP-848"),
+            Known::Fixed(bug) if bug.protocol == "tiering" => Some("KIP-405"),
+            _ => None,
+        };
         let missing = old.missing_features().filter(|one| needed.iter().chain(&of_model).any(|id| *id == one.id));
         let heading = missing.max_by_key(|feature| feature.since).map(|one| format!("With {} ({})", one.title, one.id));
         groups
@@ -114,8 +118,8 @@ pub(super) fn undecided<'a>(old: &'a Assessment, new: &'a Assessment) -> impl It
 
 fn list(assessment: &Assessment, is_brief: bool) -> (Vec<List<'_>>, String) {
     let (release, entries) = (assessment.release, &assessment.entries);
-    let (findings, fixed): (Vec<_>, Vec<_>) =
-        entries.iter().filter(|one| one.applies()).partition(|one| one.finding().is_some());
+    let applying = |group| entries.iter().filter(move |one| one.applies() && one.group() == group);
+    let findings: Vec<_> = applying(Group::Findings).collect();
     let bugs = findings.iter().copied().filter(|one| one.finding().is_some_and(|one| one.lead().counts_as_bug()));
     let count = format!(
         "By root cause, {} of the findings are bugs. The others are related, by design or improvements.\n",
@@ -126,13 +130,18 @@ fn list(assessment: &Assessment, is_brief: bool) -> (Vec<List<'_>>, String) {
         entries: findings,
         of: assessment,
     }];
-    if entries.iter().any(|entry| entry.fixed().is_some() && !entry.is_absent()) {
+    if entries.iter().any(|entry| entry.group() == Group::FixedLater && !entry.is_absent()) {
         lists.push(List {
             heading: format!("Bugs in {release} that Kafka fixed later"),
-            entries: fixed,
+            entries: applying(Group::FixedLater).collect(),
             of: assessment,
         });
     }
+    lists.push(List {
+        heading: format!("Known limits and other bugs in {release} that no release fixes"),
+        entries: applying(Group::Limits).chain(applying(Group::Unfixed)).collect(),
+        of: assessment,
+    });
     let without_evidence = entries.iter().filter(|entry| entry.is_unknown());
     (lists, count + &names("No evidence for this release, so unknown", without_evidence, is_brief))
 }
@@ -178,8 +187,8 @@ fn compare<'a>(old: &'a Assessment, new: &'a Assessment, is_brief: bool) -> (Vec
     }
     let differences = from.differences(to);
     for change in history().changes.iter().filter(|one| !is_brief && differences.iter().any(|row| row.id == one.id)) {
-        changes +=
-            &paragraph(&format!("{}, since {}: {} ({}).", change.protocol, change.since, change.title, change.id));
+        let since = KafkaRelease::listing(change.first_releases());
+        changes += &paragraph(&format!("{}, since {since}: {} ({}).", change.protocol, change.title, change.id));
     }
     (lists, if changes.is_empty() { rest } else { format!("{rest}Rules that change:\n{changes}") })
 }
@@ -200,7 +209,7 @@ fn lines(entries: &[&Entry], of: &Assessment, most: usize) -> String {
     let width = shown.iter().map(|entry| entry.name.len()).max().unwrap_or(0);
     let mut out = String::new();
     for entry in shown {
-        let fixed = entry.fixed().map(|bug| format!("fixed in {}: ", of.fixed_in(bug))).unwrap_or_default();
+        let fixed = of.fixed_in(entry).map(|releases| format!("fixed in {releases}: ")).unwrap_or_default();
         let line = format!("  {:width$}  {fixed}{}", entry.name, entry.impact);
         let _ = match line.get(..COLUMNS - 3) {
             Some(start) if line.len() > COLUMNS => {
@@ -228,9 +237,14 @@ fn entry(entry: &Entry, of: &Assessment, given: &Given) -> String {
     }
     if let Some(bug) = entry.fixed() {
         let advice = bug.advice.as_deref().unwrap_or_default();
-        facts.push(format!("Impact: {}. Fixed in {}. {advice}", entry.impact, of.fixed_in(bug)));
+        let fixed = of.fixed_in(entry).unwrap_or_else(|| "no release".to_owned());
+        facts.push(format!("Impact: {}. Fixed in {fixed}. {advice}", entry.impact));
         facts.extend(bug.unconfirmed.iter().map(|why| format!("The range of releases is not confirmed: {why}")));
         command = format!("  {} show {}\n", program(), of.counterexample(bug));
+    }
+    if let Known::Limit(limit, protocol) = entry.bug {
+        facts = bug::of_limit(limit, protocol);
+        command = format!("  {} show {}\n", program(), entry.name);
     }
     for (effect, heading, joint) in bug::CLAIMS {
         let checks: Vec<_> = entry.checks.iter().filter(|check| check.effect == effect).collect();
@@ -304,10 +318,16 @@ fn settings(assessments: &[Assessment], given: &Given, is_brief: bool) -> String
     }
 }
 
-/// What the models do not cover.
+/// What the settings and the models do not cover.
 fn scope(assessment: &Assessment, is_brief: bool) -> String {
     let (release, missing, assumptions) = (assessment.release, assessment.not_modelled(), assessment.assumptions());
     let mut out = String::new();
+    if !is_brief && assessment.unchecked_fixes().next().is_some() {
+        let _ = writeln!(out, "Fixes in Kafka {release} that depend on settings that you did not give:");
+        for Entry { name, returns, .. } in assessment.unchecked_fixes() {
+            out += &paragraph(&format!("The bug of {name} returns if {}.", returns.unknown.join(", or if ")));
+        }
+    }
     if !missing.is_empty() {
         let sentence = format!("Not modelled for Kafka {release}: {}.", missing.join(", "));
         let _ = writeln!(out, "{}", crate::drawing::canvas::wrap(&sentence, COLUMNS).join("\n"));

@@ -56,7 +56,7 @@ fn known_cause(run: &Run, verdict: &Verdict) -> Option<String> {
         Cause::FixedInKafka(bug, _) => Some(format!("{}: {}\n", kafka_bug(bug), bug.title)),
         Cause::Limit(limit) => Some(match limit.finding() {
             Some(finding) => format!("Finding {}: {}\n", finding.name, limit.cause),
-            None => format!("Known limit:  {}\n", limit.cause),
+            None => format!("Known limit:  {}\n", limit.summary()),
         }),
         Cause::Permitted(when) => Some(format!("Permitted:    the property is not claimed {when}.\n")),
         _ => None,
