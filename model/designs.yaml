@@ -1,4 +1,4 @@
-# What `check` presents. `src/route/designs.rs` describes the keys.
+# What `check` and `show` present. `src/route/designs.rs` describes the keys.
 
 overview:
   "Replication: do the replicas keep every acknowledged record?":
@@ -95,3 +95,9 @@ kips:
     reported:
       fencing/two-members-two-targets: [kafka-4.0, kafka-4.2, kafka-4.3, revocation-epoch-bumped, revocation-epoch-kept]
       fencing/one-commit-answer-lost: [kafka-4.2, kafka-4.3, client-exclusion, client-listener]
+
+exported:
+  # The example needs eligible leader replicas, which came after the fix.
+  KAFKA-15583: ["last-replica-standing:start.records=0", 0/0/2/0/0/0/0]
+  # In the example, KAFKA-7385 would stop the cleaner first, because the emptied marker is alone in its segment.
+  KAFKA-7467: ["general:offsets=4:producers=1:empty_transactions=true:rolls=3:clock=2:retention=0", 0/0/6/7/4/0/6/7/0/0/1]

@@ -20,6 +20,7 @@ use super::fingerprint::oracle;
 use super::reason::Reason;
 use super::recording::record;
 use super::replayer::{Replay, Verdict};
+use crate::protocols::adapter::RULE_PREFIX;
 use crate::targets::{Hello, Settings};
 
 /// A Kafka release, such as `kafka-4.4`.
@@ -98,6 +99,14 @@ impl Expected {
         Self { design: name.to_owned(), label: name.to_owned() }
     }
 
+    /// A release ships two consumers, which differ in `seek`. Its design has the other one.
+    fn classic_consumer(&self, document: &Document) -> Option<Self> {
+        (document.header().protocol == Protocol::Consumer).then(|| Self {
+            design: format!("{}{RULE_PREFIX}classic_seek=true", self.design),
+            label: format!("the classic consumer of {}", self.label),
+        })
+    }
+
     fn is_written_in(&self, document: &Document) -> bool {
         document.header().holds_for.contains(&self.design)
     }
@@ -161,8 +170,10 @@ impl Expected {
         let meets = |document: &Document, design: &Self| {
             design.is_written_in(document) || design.replay(document, hello, settings).agrees()
         };
-        let others: Vec<_> = [self, fixed].into_iter().filter(|design| !meets(document, design)).collect();
-        let file_is_allowed = others.len() < 2;
+        let classic = self.classic_consumer(document);
+        let (met, others): (Vec<_>, Vec<_>) =
+            [self, fixed].into_iter().chain(&classic).partition(|design| meets(document, design));
+        let file_is_allowed = !met.is_empty();
         if file_is_allowed && verdict == Verdict::Passed {
             written.annotation.has_known_bug = others.contains(&fixed);
             written.annotation.names_known_bug = others.contains(&fixed) && is_about_a_kafka_bug(document.header());

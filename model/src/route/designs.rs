@@ -14,6 +14,8 @@ pub(crate) struct Designs {
     /// Each protocol's question, with the bugs that Kafka has released.
     pub(crate) overview: IndexMap<String, Vec<Design>>,
     pub(crate) kips: IndexMap<String, Kip>,
+    /// The bounds and the path of a bug's trace, if the steps of its example do not show it in its release.
+    pub(super) exported: IndexMap<String, [String; 2]>,
 }
 
 /// What `check KIP-N` runs. Several rules are separated by spaces.

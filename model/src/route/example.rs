@@ -6,7 +6,7 @@
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
 
-use super::in_release;
+use super::{designs, in_release};
 use crate::bugs::{counterexample, is_modelled, lines};
 use crate::cause::{Case, Cause, Lab, Repair, repaired};
 use crate::engine::path::Indices;
@@ -53,17 +53,26 @@ impl Example {
 
     /// The steps of `path` under the rules and all the bugs of the release, if they show the violation there.
     pub(crate) fn moved_to(&self, release: KafkaRelease, path: &Indices, registry: &Registry) -> Option<Case> {
-        let (protocol, own) = (&self.bug.protocol, registry.resolve(&self.configuration).ok()?);
+        let protocol = &self.bug.protocol;
+        let (configuration, path) = match designs().exported.get(&self.bug.id) {
+            Some([bounds, path]) => (format!("{protocol}/{release}/{bounds}"), path.parse().expect("a valid path")),
+            None => (self.configuration.clone(), path.clone()),
+        };
+        let own = registry.resolve(&configuration).ok()?;
         // If the release's model lacks the bug, a later release without its newer fixes stands for it.
         let later = lines().into_iter().filter(|line| *line > release);
         let start =
             [release].into_iter().chain(later).find(|it| is_modelled(protocol, *it) && self.bug.is_modelled_in(*it))?;
-        let mut question = in_release(&self.configuration, start, registry).ok()?;
+        let mut question = in_release(&configuration, start, registry).ok()?;
         question.bounds.extend(Release::of(protocol, &start.to_string())?.missing_bounds());
         let newer = release.bugs().filter(|bug| bug.protocol == *protocol && !bug.affects(start));
         let newer = newer.filter(|bug| Repair::of_bug(bug).is_some());
         question.rules.extend(newer.map(|bug| (bug.id.clone(), "undone".to_owned())));
-        Lab::quick(registry).case(question, own.find_property(self.property).ok()?, &own.internal()?.script(path))
+        Lab::quick(registry).case(
+            question,
+            own.find_property(self.property).ok()?,
+            &own.internal()?.stored_script(&path).ok()?,
+        )
     }
 
     /// The full names of the configuration with the bug and with its fix.

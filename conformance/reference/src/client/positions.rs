@@ -28,8 +28,9 @@ impl Client {
     pub(super) fn seek(&mut self, place: Place, nearest: bool) {
         let given = if self.has_epochs() { place.epoch } else { None };
         let epoch = given.or(self.epoch_of_sought(place.offset));
+        let known = self.metadata.current_leader();
         self.raise_last_seen(epoch);
-        let leader = self.metadata.current_leader();
+        let leader = if self.has_classic_seek { known } else { self.metadata.current_leader() };
         // Mutant: `SeekNotValidated` fetches without validating.
         let validates = !self.slips(Slip::SeekNotValidated);
         self.go_to(place.offset, epoch, leader, validates);

@@ -168,6 +168,7 @@ pub(super) struct Partition {
 pub struct Client {
     pub(super) setup: ClientSetup,
     pub(super) bugs: Bugs<Slip>,
+    pub(super) has_classic_seek: bool,
     pub(super) metadata: Metadata,
     pub(super) partition: Option<Partition>,
     pub(super) outstanding: BTreeMap<Correlation, (BrokerId, Asked)>,
@@ -190,6 +191,7 @@ impl Client {
     pub fn with_bugs(setup: ClientSetup, bugs: Bugs<Slip>) -> Self {
         Self {
             bugs: bugs.with(setup.rules.slip),
+            has_classic_seek: false,
             setup,
             metadata: Metadata::default(),
             partition: None,
@@ -198,6 +200,12 @@ impl Client {
             next_correlation: Correlation(0),
             requests: Vec::new(),
         }
+    }
+
+    /// Makes `seek` look up the leader before it raises the last seen epoch, as `ClassicKafkaConsumer#seek` does.
+    #[doc(hidden)]
+    pub fn set_classic_seek(&mut self, is_classic: bool) {
+        self.has_classic_seek = is_classic;
     }
 
     /// Handles one input, and returns the resulting requests and the application's result.

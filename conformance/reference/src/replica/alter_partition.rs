@@ -34,10 +34,7 @@ pub fn validate_alter_partition_with(
     let members = || request.isr.keys();
     match () {
         // The sender has restarted since it sent the request, so its view of the followers is obsolete.
-        // Mutant: `BrokerEpochIgnored` skips this check.
-        () if registered != Some(request.broker_epoch) && !bugs.has(Slip::BrokerEpochIgnored) => {
-            Err(ErrorCode::StaleBrokerEpoch)
-        }
+        () if registered != Some(request.broker_epoch) => Err(ErrorCode::StaleBrokerEpoch),
         // Mutant: fences a leader that is ahead of this controller (KAFKA-14154).
         () if request.leader_epoch > state.leader_epoch && bugs.has(Slip::StaleControllerFences) => {
             Err(ErrorCode::FencedLeaderEpoch)

@@ -330,6 +330,16 @@ impl Broker {
         self.bugs = bugs;
     }
 
+    /// Takes back what an empty response does under KAFKA-15510. A trace's setup states its result, and not its responses.
+    #[doc(hidden)]
+    pub fn recall_last_fetched_epoch(&mut self) {
+        if let Some(process) = self.process.as_mut().filter(|process| process.slips(Slip::EmptyReplyForgetsEpoch))
+            && let Some(entry) = &mut process.entry
+        {
+            entry.last_fetched_epoch = process.log.epochs().latest();
+        }
+    }
+
     /// Gives the broker a remote log manager and these topic settings, from the next start on.
     #[doc(hidden)]
     pub fn set_tiering(&mut self, enabled: bool, copy_disabled: bool) {

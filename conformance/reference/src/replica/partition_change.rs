@@ -143,13 +143,14 @@ impl Controller {
         let Assignment { replicas, adding, removing } = &*assignment;
         let (target, remaining) = (without(replicas, removing), without(isr, removing));
         let added = if self.books.fixes.reassigns_from_original { &without(adding, removing) } else { adding };
-        // Mutant: `CompletionNeedsAll` also waits for a replica that the reassignment does not touch (KAFKA-19975).
-        let needs_all = removing.len() > adding.len() || self.bugs.has(Slip::CompletionNeedsAll);
         let is_in_sync = |brokers: &[BrokerId]| without(brokers, &remaining).is_empty();
-        let is_complete = adding.len() + removing.len() > 0
-            && !remaining.is_empty()
-            && is_in_sync(added)
-            && (!needs_all || is_in_sync(&target));
+        // Mutant: waits for exactly the target's replicas, also those that the reassignment does not touch (KAFKA-19975).
+        let is_ready = if self.bugs.has(Slip::CompletionNeedsAll) {
+            is_in_sync(&target)
+        } else {
+            is_in_sync(added) && (removing.len() <= adding.len() || is_in_sync(&target))
+        };
+        let is_complete = adding.len() + removing.len() > 0 && !remaining.is_empty() && is_ready;
         if is_complete {
             (*assignment, *isr) = (Assignment { replicas: target, ..Assignment::default() }, remaining);
         }

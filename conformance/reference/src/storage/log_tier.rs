@@ -42,6 +42,8 @@ pub(crate) struct LocalTier {
     pub(crate) highest_remote: Offset,
     /// True from a truncation until the remote tier has applied its fixes for that.
     pub(crate) is_truncated: bool,
+    /// Mutant: a restart of the log at another offset does not move `local_start` (KAFKA-15695).
+    pub(crate) leaves_local_start: bool,
 }
 
 impl Log {

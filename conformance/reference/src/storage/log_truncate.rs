@@ -92,7 +92,7 @@ impl Log {
         self.log_start = log_start;
         self.recovery_point = offset;
         self.tier.iter_mut().for_each(|tier| tier.is_truncated = true);
-        if let Some(tier) = self.enabled_tier() {
+        if let Some(tier) = self.enabled_tier().filter(|tier| !tier.leaves_local_start) {
             tier.local_start = offset;
         }
         // This writes an empty producer snapshot if the log starts below `offset`.

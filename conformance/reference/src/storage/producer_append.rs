@@ -16,6 +16,7 @@ use super::mutation::Mutation;
 use super::names::{Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use super::producer_entry::{BatchMetadata, ProducerEntry};
 use super::transaction_tracker::AbortedTxn;
+use crate::bugs::Bugs;
 
 /// The source of an appended batch, which determines how it is validated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -95,21 +96,21 @@ pub struct CompletedTransaction {
 impl ProducerEntry {
     /// Validates and applies a data batch. A rejected batch leaves the entry unchanged.
     pub fn append_data(&mut self, origin: AppendOrigin, batch: &DataBatch) -> Result<(), AppendError> {
-        self.append_data_with(origin, batch, None)
+        self.append_data_with(origin, batch, Bugs::NONE)
     }
 
     pub(super) fn append_data_with(
         &mut self,
         origin: AppendOrigin,
         batch: &DataBatch,
-        mutation: Option<Mutation>,
+        bugs: Bugs<Mutation>,
     ) -> Result<(), AppendError> {
         let checked = matches!(origin, AppendOrigin::Client | AppendOrigin::Coordinator(_));
-        if checked && batch.epoch < self.epoch && mutation != Some(Mutation::FencedProducerAccepted) {
+        if checked && batch.epoch < self.epoch && !bugs.has(Mutation::FencedProducerAccepted) {
             return Err(self.invalid_epoch(batch.epoch));
         }
         if origin == AppendOrigin::Client {
-            self.check_sequence(batch, mutation)?;
+            self.check_sequence(batch, bugs)?;
         }
         if self.transaction_start.is_some() && !batch.transactional && origin != AppendOrigin::Replay {
             return Err(AppendError::InvalidTxnState { producer: self.producer });
@@ -138,19 +139,18 @@ impl ProducerEntry {
         origin: AppendOrigin,
         marker: &EndMarker,
     ) -> Result<Option<CompletedTransaction>, AppendError> {
-        self.append_marker_with(origin, marker, None)
+        self.append_marker_with(origin, marker, Bugs::NONE)
     }
 
     pub(super) fn append_marker_with(
         &mut self,
         origin: AppendOrigin,
         marker: &EndMarker,
-        mutation: Option<Mutation>,
+        bugs: Bugs<Mutation>,
     ) -> Result<Option<CompletedTransaction>, AppendError> {
         if let AppendOrigin::Coordinator(protocol) = origin {
-            self.check_marker_epoch(protocol, marker.epoch, mutation)?;
-            if self.coordinator_epoch > marker.coordinator_epoch && mutation != Some(Mutation::CoordinatorEpochIgnored)
-            {
+            self.check_marker_epoch(protocol, marker.epoch, bugs)?;
+            if self.coordinator_epoch > marker.coordinator_epoch && !bugs.has(Mutation::CoordinatorEpochIgnored) {
                 let (given, current) = (marker.coordinator_epoch, self.coordinator_epoch);
                 return Err(AppendError::TransactionCoordinatorFenced { producer: self.producer, given, current });
             }
@@ -171,16 +171,14 @@ impl ProducerEntry {
         &self,
         protocol: TransactionProtocol,
         epoch: ProducerEpoch,
-        mutation: Option<Mutation>,
+        bugs: Bugs<Mutation>,
     ) -> Result<(), AppendError> {
         let may_be_equal = match (protocol, self.transaction_start) {
             (TransactionProtocol::One, _) => true,
             // The coordinator repeats a marker if it got no response.
-            (TransactionProtocol::Two, None) => mutation != Some(Mutation::RepeatedMarkerRejected),
+            (TransactionProtocol::Two, None) => !bugs.has(Mutation::RepeatedMarkerRejected),
             // The marker belongs to the previous transaction, unless the epoch cannot rise any further.
-            (TransactionProtocol::Two, Some(_)) => {
-                epoch.0 == i16::MAX || mutation == Some(Mutation::LateMarkerAccepted)
-            }
+            (TransactionProtocol::Two, Some(_)) => epoch.0 == i16::MAX || bugs.has(Mutation::LateMarkerAccepted),
         };
         if epoch > self.epoch || (epoch == self.epoch && may_be_equal) {
             Ok(())
@@ -189,17 +187,17 @@ impl ProducerEntry {
         }
     }
 
-    fn check_sequence(&self, batch: &DataBatch, mutation: Option<Mutation>) -> Result<(), AppendError> {
+    fn check_sequence(&self, batch: &DataBatch, bugs: Bugs<Mutation>) -> Result<(), AppendError> {
         let (first, last) = (batch.first_sequence, self.last_sequence());
         let follows = if self.epoch == ProducerEpoch::NONE {
             // The producer is unknown, for example because its records were removed, so accept any sequence.
             true
         } else if batch.epoch != self.epoch {
-            first == Sequence(0) || mutation == Some(Mutation::NewEpochTakesAnySequence)
+            first == Sequence(0) || bugs.has(Mutation::NewEpochTakesAnySequence)
         } else if last == Sequence(i32::MAX) {
-            first == Sequence(0) && mutation != Some(Mutation::SequenceDoesNotWrap)
+            first == Sequence(0) && !bugs.has(Mutation::SequenceDoesNotWrap)
         } else {
-            first.0 == last.0 + 1 || (first > last && mutation == Some(Mutation::SequenceGapAccepted))
+            first.0 == last.0 + 1 || (first > last && bugs.has(Mutation::SequenceGapAccepted))
         };
         if follows {
             Ok(())

@@ -19,6 +19,7 @@ use super::producer_append::{AppendOrigin, CompletedTransaction, DataBatch, EndM
 use super::producer_entry::ProducerEntry;
 use super::producer_snapshot;
 use super::segment_files::{FileKind, FileName, FileStage};
+use crate::bugs::Bugs;
 
 /// A transaction that holds back the last stable offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -45,7 +46,7 @@ pub struct ProducerState {
     map_end: Offset,
     last_snapshot: Offset,
     pub(super) verifications: Verifications,
-    pub(super) mutation: Option<Mutation>,
+    pub(super) bugs: Bugs<Mutation>,
 }
 
 /// The state before an append, for rolling it back.
@@ -71,7 +72,7 @@ impl ProducerState {
             map_end: Offset(0),
             last_snapshot: Offset(0),
             verifications: Verifications::default(),
-            mutation: None,
+            bugs: Bugs::NONE,
         }
     }
 
@@ -144,7 +145,7 @@ impl ProducerState {
         let completed = if batch.is_control() {
             self.append_control(&mut entry, origin, batch)?
         } else {
-            entry.append_data_with(origin, &data_batch(batch), self.mutation)?;
+            entry.append_data_with(origin, &data_batch(batch), self.bugs)?;
             None
         };
         if let (None, Some(first)) = (open_before, entry.transaction_start) {
@@ -198,7 +199,7 @@ impl ProducerState {
                 offset: batch.base_offset(),
                 timestamp: record.timestamp,
             },
-            self.mutation,
+            self.bugs,
         )
     }
 

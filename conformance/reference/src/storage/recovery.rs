@@ -92,6 +92,7 @@ impl Log {
                 local_start: open.log_start,
                 highest_remote: Offset(-1),
                 is_truncated: false,
+                leaves_local_start: false,
             }),
             fs,
         };
@@ -101,7 +102,7 @@ impl Log {
         }
         log.settle(open)?;
         log.producers = producers(open);
-        log.producers.mutation = open.rules.cleaner.mutation;
+        log.producers.bugs = log.bugs();
         log.load_producers(open.clean_shutdown, open.now)?;
         log.update_first_unstable();
         Ok(log)

@@ -105,9 +105,7 @@ impl RemoteTier {
         if self.fixes.downloads_first && (files.is_none() || fails.is_some()) {
             return Ok(());
         }
-        let local_start = process.log.local_start();
         process.log.restart_at(next, leader.start, Process::clock())?;
-        self.fixes.after_bootstrap(&mut process.log, local_start);
         // From here on, a failure leaves a log that looks complete to the next leader epoch or start.
         if fails == Some(Download::Epochs) {
             return Ok(());

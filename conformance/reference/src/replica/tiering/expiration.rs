@@ -49,6 +49,10 @@ fn is_on_lineage(segment: &Segment, log: &Log) -> bool {
 }
 
 impl Context<'_> {
+    fn is_ours(&self, segment: &Segment) -> bool {
+        is_on_lineage(segment, self.log) && !self.overlooks(segment)
+    }
+
     /// The segments of our epochs, in the order in which retention visits them.
     fn segments_by_epoch(&self) -> Vec<SegmentId> {
         self.log.epochs().entries().iter().flat_map(|entry| self.cache.list(self.remote, entry.epoch)).collect()
@@ -60,7 +64,7 @@ impl Context<'_> {
         let mut size = local().map(LocalSegment::size).sum();
         let mut bound = local().next().map_or(self.log.end_offset(), LocalSegment::base);
         let finished = self.cache.finished().map(|id| &self.remote.segments[id]);
-        let mut remote: Vec<_> = finished.filter(|one| one.first > offset && is_on_lineage(one, self.log)).collect();
+        let mut remote: Vec<_> = finished.filter(|one| one.first > offset && self.is_ours(one)).collect();
         remote.sort_by_key(|segment| segment.last);
         for segment in remote.into_iter().rev() {
             if segment.last < bound {
@@ -99,7 +103,7 @@ impl ExpirationTask {
                 // It has several epochs.
             } else if is_below_start {
                 doomed.push_back(id);
-            } else if is_on_lineage(segment, log) && !context.overlooks(segment) {
+            } else if context.is_ours(segment) {
                 // Retention removes only a prefix of the log.
                 let is_needed = |limit| context.fixes.counts_offsets_once && context.size_after(segment.last) < limit;
                 if segment.last >= retention.too_old
@@ -131,13 +135,14 @@ impl ExpirationTask {
     fn excess(&mut self, context: &Context<'_>, limit: u64) -> u64 {
         let (log, segments) = (&*context.log, &context.remote.segments);
         let only_local = log.segments().filter(|segment| segment.base() > log.highest_remote());
-        let local = only_local.map(LocalSegment::size).sum::<u64>() + context.miscounted(&context.segments_by_epoch());
+        let mut listed = context.segments_by_epoch();
+        listed.retain(|id| context.is_ours(&segments[*id]));
+        let local = only_local.map(LocalSegment::size).sum::<u64>() + context.miscounted(&listed);
         let finished: u64 = context.cache.finished().map(|id| segments[id].size).sum();
-        if self.trusts_sizes || local + finished <= limit {
+        if (self.trusts_sizes || local + finished <= limit) && !context.counts_listed() {
             return (local + finished).saturating_sub(limit);
         }
-        let listed = context.segments_by_epoch();
-        let valid = context.cache.finished().filter(|id| listed.contains(id) && is_on_lineage(&segments[*id], log));
+        let valid = context.cache.finished().filter(|id| listed.contains(id));
         let valid: u64 = valid.map(|id| segments[id].size).sum();
         self.trusts_sizes = valid == finished;
         (local + valid).saturating_sub(limit)

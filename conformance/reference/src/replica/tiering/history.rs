@@ -40,8 +40,9 @@ impl TierFixes {
         self.bugs.has(bug)
     }
 
-    /// Gives a log that was just loaded the start offset that it has with the bug.
+    /// Gives a log that was just loaded the start offsets that it has with the bugs.
     pub(super) fn after_loading(self, log: &mut Log) {
+        log.tier.iter_mut().for_each(|tier| tier.leaves_local_start = self.has(TierBug::LocalStartLeftBehind));
         if !log.is_tiered() {
             return;
         }
@@ -49,13 +50,6 @@ impl TierFixes {
             log.log_start = log.local_start();
         } else if self.has(TierBug::StartNotCheckpointed) && log.log_start() <= log.first_base() {
             log.log_start = Offset(0);
-        }
-    }
-
-    /// Takes back a bootstrap's change of the local log start offset, which was `before`.
-    pub(super) fn after_bootstrap(self, log: &mut Log, before: Offset) {
-        if let Some(tier) = log.tier.as_mut().filter(|_| self.has(TierBug::LocalStartLeftBehind)) {
-            tier.local_start = before;
         }
     }
 }
@@ -78,6 +72,11 @@ impl Context<'_> {
             bytes += last.size();
         }
         bytes
+    }
+
+    /// True if the finished segments alone do not give the size that retention counts.
+    pub(super) fn counts_listed(&self) -> bool {
+        self.fixes.has(TierBug::SegmentCountedPerEpoch) || self.fixes.has(TierBug::FailedCopyCounted)
     }
 
     /// True if retention passes over the segment, because it starts below the epoch cache.

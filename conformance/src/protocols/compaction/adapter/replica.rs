@@ -13,6 +13,7 @@ use fencepost_reference::storage::batch as reference;
 use fencepost_reference::storage::batch_reader::BatchReader;
 use fencepost_reference::storage::checkpoint::{CheckpointKind, TopicPartition};
 use fencepost_reference::storage::clean_times::CleanTimes;
+use fencepost_reference::storage::cleaner::CleaningError;
 use fencepost_reference::storage::cleaner_manager::CleaningState;
 use fencepost_reference::storage::compression::Compression as Codec;
 use fencepost_reference::storage::fs::{FileSystem, remove_if_exists};
@@ -208,17 +209,28 @@ impl Replica {
     pub(super) fn build_map(&mut self) -> Done {
         let Some(mut round) = self.round.take() else { return Ok(None) };
         let built = self.partition()?.build_map(&mut round);
-        self.round = Some(round);
-        let built = built.map_err(|error| Refused::Fault(error.to_string()))?;
-        Ok(Some(mapped(&built, Answer::default())))
+        Ok(self.go_on(round, built)?.map(|built| mapped(&built, Answer::default())))
     }
 
     /// Cleans the next group of segments. Returns false if no group is left.
     pub(super) fn group(&mut self) -> Result<bool, Refused> {
         let Some(mut round) = self.round.take() else { return Ok(false) };
         let cleaned = self.partition()?.clean_group(&mut round);
-        self.round = Some(round);
-        cleaned.map_err(|error| Refused::Fault(error.to_string()))
+        Ok(self.go_on(round, cleaned)?.unwrap_or(true))
+    }
+
+    /// Keeps the round for its next step, unless the cleaner has failed on the log's content.
+    fn go_on<T>(&mut self, round: OpenRound, step: Result<T, CleaningError>) -> Result<Option<T>, Refused> {
+        match step {
+            Err(error) if !matches!(error, CleaningError::Storage(_)) => {
+                self.partition()?.fail_round(&round, error)?;
+                Ok(None)
+            }
+            step => {
+                self.round = Some(round);
+                step.map(Some).map_err(|error| Refused::Fault(error.to_string()))
+            }
+        }
     }
 
     pub(super) fn end_round(&mut self, aborted: bool) -> Result<(), Refused> {

@@ -62,7 +62,8 @@ impl Adapter<Consumer> for Cluster {
             read_committed: configure.read_committed,
             old_brokers: configure.old_brokers,
         };
-        let client = Client::with_bugs(setup, bugs(settings.variant, None));
+        let mut client = Client::with_bugs(setup, bugs(settings.variant, None));
+        client.set_classic_seek(rules::has_classic_seek(settings.variant)?);
         let cluster = Self {
             rules,
             brokers: names.ids().map(broker).collect(),

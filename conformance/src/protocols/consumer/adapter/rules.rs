@@ -8,16 +8,29 @@ use fencepost_fixtures::variants::{
 };
 use fencepost_reference::client::rules as reference;
 use fencepost_reference::client::slip::Slip;
+use serde::Deserialize;
 
 use crate::protocols::adapter::{Designs, Unavailable, mutant};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "strict";
 
+#[derive(Clone, Copy, Deserialize)]
+struct Table {
+    #[serde(flatten)]
+    released: ConsumerRules,
+    classic_seek: bool,
+}
+
+static DESIGNS: Designs<Table> = Designs::new(Protocol::Consumer);
+
+pub(super) fn has_classic_seek(variant: Option<&str>) -> Result<bool, Unavailable> {
+    Ok(DESIGNS.rules(variant.unwrap_or(DEFAULT))?.classic_seek)
+}
+
 /// The rules of `variant`, with the mutant `slip`.
 pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
-    static DESIGNS: Designs<ConsumerRules> = Designs::new(Protocol::Consumer);
-    let rules = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
+    let rules = DESIGNS.rules(variant.unwrap_or(DEFAULT))?.released;
     Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_client(&rules) })
 }
 

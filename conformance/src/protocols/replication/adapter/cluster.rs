@@ -222,6 +222,7 @@ impl Cluster {
                 reached &= level(self, *follower)? == wanted;
             }
             if reached {
+                self.brokers.values_mut().for_each(Broker::recall_last_fetched_epoch);
                 return Ok(());
             }
             let parked = self.broker(leader)?.parked_fetches();

@@ -459,7 +459,7 @@ impl Rewrite<'_> {
             // Mutant: the producer's last batch is removed like any other (KAFKA-5490).
             _ if self.bugs.has(Mutant::ProducerNotKept) => false,
             // Mutant: every data batch counts as the producer's last, so its header stays (KAFKA-8335).
-            _ if self.bugs.has(Mutant::ProducerBySequence) => !batch.is_control(),
+            _ if self.bugs.has(Mutant::ProducerBySequence) && !batch.is_control() => true,
             NONE => batch.is_control() && batch.epoch == producer.epoch,
             last_data => batch.last() == last_data,
         });

@@ -116,8 +116,8 @@ impl<'a> Change<'a> {
             return false;
         }
         let (replicas, isr) = (new.replicas.set() - new.removing, new.isr - new.removing);
-        if self.setting.has(Mutant::CompletionNeedsAll) && !isr.covers(replicas) {
-            return false;
+        if self.setting.has(Mutant::CompletionNeedsAll) {
+            return !isr.is_empty() && isr.covers(replicas);
         }
         // Some replica that stays must have the committed records.
         if isr.is_empty() {

@@ -259,15 +259,19 @@ impl Interpreter {
         }
     }
 
+    /// True if a batch of `bytes` bytes fits into the active segment.
+    pub(super) fn has_room(&self, place: usize, bytes: u32) -> Result<bool, String> {
+        let replica = self.replica(place)?;
+        let active = replica.broker.log.segments.len() - 1;
+        Ok(self.segment_bytes.is_none_or(|limit| replica.segment_bytes(active) + bytes <= limit))
+    }
+
     /// Rolls the active segment if a batch of `bytes` bytes would not fit into it.
     fn make_room(&mut self, place: usize, bytes: u32) -> Result<(), String> {
-        let Some(limit) = self.segment_bytes else { return Ok(()) };
-        if bytes > limit {
+        if self.segment_bytes.is_some_and(|limit| bytes > limit) {
             return Err("the model has no batch that is larger than a segment".to_owned());
         }
-        let replica = self.replica(place)?;
-        let log = &replica.broker.log;
-        if log.can_roll() && replica.segment_bytes(log.segments.len() - 1) + bytes > limit {
+        if self.replica(place)?.broker.log.can_roll() && !self.has_room(place, bytes)? {
             self.time_out(place, Timer::Roll)?;
         }
         Ok(())

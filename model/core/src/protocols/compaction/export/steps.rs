@@ -262,6 +262,8 @@ impl<'a> Rendering<'a> {
     ///
     /// Each error is tested once, and again after a crash, a truncation or an expiry has changed the producer state.
     fn refusals(&mut self, place: usize, operation: &Operation) -> Result<Vec<Refusal<Vocabulary>>, String> {
+        /// A batch header, and a record with a key of one byte and the value `late`.
+        const PROBE_BYTES: u32 = 61 + 12;
         match operation {
             Operation::Crash(_) | Operation::Truncate(_) | Operation::ExpireProducers(_) => self.asked.clear(),
             Operation::Append(_) | Operation::EndTransaction(_) => {}
@@ -286,11 +288,16 @@ impl<'a> Rendering<'a> {
                     }],
                 }))
             };
+            // Kafka rolls a full segment before it checks the producer, so such a refusal would change its state. Only a
+            // transactional batch's epoch is checked earlier.
+            let fits = self.interpreter.has_room(place, PROBE_BYTES)?;
             let mut probes = Vec::new();
-            if let Some(old) = epoch.and_then(|epoch| epoch.checked_sub(1)) {
+            if let Some(old) = epoch.and_then(|epoch| epoch.checked_sub(1))
+                && (fits || !self.protocol.setting.bounds.idempotent)
+            {
                 probes.push(probe(Some(old.into()), 0)?);
             }
-            if let (Some(last), true) = (replica.last_sequence(number), epoch.is_some()) {
+            if let (Some(last), true) = (replica.last_sequence(number), epoch.is_some() && fits) {
                 probes.push(probe(None, last + 2)?);
             }
             for operation in probes {
