@@ -84,6 +84,10 @@
       guards: Each modelled bug resolves by name, appears, disappears with its fix, and has a trace that tells the two apart.
       needs: [programs]
       run: python3 .ci/checks/route.py --bin-dir "$bin"
+    release-laws-sample:
+      guards: A sample of releases and bugs means the same in the checker, in its traces and in the replayer.
+      needs: [programs]
+      run: python3 .ci/checks/release_laws.py --bin-dir "$bin" --sample 2 --count 2
     recipe-sample:
       guards: The CI job that the manual recommends fails for a sample of regressions.
       needs: [programs]

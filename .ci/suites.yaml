@@ -168,6 +168,11 @@ models:
     guards: A search by each bug's name finds it, and its traces tell the releases with it from those with its fix.
     needs: [programs]
     run: python3 .ci/checks/route.py --bin-dir "$bin" --search
+  release-laws:
+    guards: Every release and every bug of Kafka's history means the same in the checker, in its traces and in the replayer.
+    each: models
+    needs: [programs]
+    run: python3 .ci/checks/release_laws.py --bin-dir "$bin" {}
   rule-agreement:
     guards: The models and the reference agree when one rule of a historic variant changes.
     needs: [programs]
@@ -264,6 +269,12 @@ targets:
     run: |
       bash $drivers/kafka/replay {}
       bash $drivers/kafka/replay-at {}
+  own-release:
+    guards: Kafka's classes pass `--compatible-with` and 100 sequences of `fuzz` under their own version.
+    each: [4.4.0, 4.3.2, 4.3.1, 4.2.1, 4.1.2]
+    rotates: true
+    needs: ['classes {}', programs]
+    run: bash .ci/checks/own-release.sh {}
   older-stock-kafka: &stock
     guards: Kafka with default settings passes by address.
     each: replayed_releases

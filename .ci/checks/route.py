@@ -119,16 +119,16 @@ class Route:
             return f"the reference with the bug fails its trace\n{replayed.stdout}{replayed.stderr}"
         if bug.is_finding and not bug.rule:
             return None
-        # `--variant` drops the trace's mutant. The page names the rules of any other fix.
-        page = (self.pages / f"{bug.name.lower()}.html").read_text()
-        rules = re.findall(r"--rule ([\w.=-]+)", page.partition('id="fixed"')[2].partition("</b>")[0])
-        fixed = ":rule.".join([header_of(trace)["variant"], *rules])
-        code = self.run("conformance", "replay", "-", "--variant", fixed, given=trace).returncode
-        return None if code == 1 else f"replaying its trace on {fixed} exits with {code}, and not with 1"
+        fixed = f"--rule={bug.name}=applied"
+        code = self.run("conformance", "replay", "-", fixed, given=trace).returncode
+        return None if code == 1 else f"replaying its trace with {fixed} exits with {code}, and not with 1"
 
     def add_traces(self, bug: Bug, trace: str) -> None:
         """Lists the generated traces of the same violation or mutant, and keeps `trace` if there are none."""
         own = header_of(trace)
+        if not bug.is_finding:
+            # The trace comes from a whole release, and the generated ones from the example's own configuration.
+            own["configuration"] = re.findall(r"^In (\S+):$", self.run("model", "show", bug.name).stdout, re.MULTILINE)[0]
         mutant = re.search(r"\+[^/]+/", own["configuration"])
         from_empty_logs = re.sub(r":start\.records=\d+", "", own["configuration"])
 

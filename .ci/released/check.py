@@ -165,6 +165,10 @@ def main(releases: list[str]) -> None:
                 formats.reports_with_checksums(old, MODEL, CONFORMANCE)
             if release == formats.BUG_NAMES.name:
                 formats.bug_names(old, MODEL, CONFORMANCE)
+            if release == formats.EXPORTS.name:
+                formats.exports(old, MODEL, CONFORMANCE)
+            if (examples := old / "conformance/bugs/exported.yaml").exists():
+                formats.require_passes(old, CONFORMANCE, examples)
             questions(release, old)
             pins = HERE / release / "rules.txt"
             if release == NEWEST or pins.exists():

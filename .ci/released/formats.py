@@ -1,6 +1,7 @@
 """Checks the formats that the later releases added, against samples. Those releases wrote the reports among them."""
 
 import json
+import lzma
 import re
 import shutil
 import sys
@@ -13,6 +14,7 @@ SAMPLES = Path(__file__).resolve().parent / "583cfd58"
 FINDINGS = SAMPLES.with_name("c39c6781")
 CHECKSUMS = SAMPLES.with_name("a3898ecd")
 BUG_NAMES = SAMPLES.with_name("cce64f4f")
+EXPORTS = SAMPLES.with_name("91345319")
 
 
 def keys(value: object, path: str = "") -> Iterator[str]:
@@ -103,6 +105,22 @@ def bug_names(old: Path, model: Path, conformance: Path) -> None:
         require_keys(BUG_NAMES / report.name, report)
         if json.loads(report.read_text()).get("version") != run(old, command[0], "--version").split()[-1]:
             sys.exit(f"the report of {name} lacks the program's version")
+
+
+def exports(old: Path, model: Path, conformance: Path) -> None:
+    """Replays the traces that users have exported. Those of a Kafka release name only one of its mutants."""
+    (old / "exports.yaml").write_bytes(lzma.decompress((EXPORTS / "exports.yaml.xz").read_bytes()))
+    for file in (old / "exports.yaml", EXPORTS / "saved-path.yaml"):
+        require_passes(old, conformance, file)
+    if "9" not in re.findall(r"^ *(\d+)\b", run(old, model, "show", EXPORTS / "saved-path.yaml"), re.MULTILINE):
+        sys.exit("the saved path no longer has its steps")
+
+
+def require_passes(old: Path, conformance: Path, file: Path) -> None:
+    """An inconclusive trace does not change the exit code."""
+    results = json.loads(run(old, conformance, "replay", "--format=json", file, codes=(0, 1)))["traces"]
+    if others := [result["id"] for result in results if result["verdict"] != "passed"]:
+        sys.exit(f"these traces of {file.name} no longer pass: {others}")
 
 
 def scenarios(root: Path, old: Path, conformance: Path) -> None:

@@ -1,0 +1,174 @@
+"""Checks that a release means the same in the checker, in its traces and in the replayer.
+
+bugs    A bug's trace passes on the release that it came from, also with a fix that this release has, and fails with its
+        own fix. So does a counterexample that the checker finds in the whole release. `model/untraced.txt` lists the
+        bugs that no trace can show.
+paths   A random path of a release passes as it is written, and under the name of that release.
+files   An edit of a printed file asks the same question as the flags for that edit.
+
+The releases are those at which a model's bugs or features change, because any other equals the one before it.
+"""
+
+import argparse
+import fnmatch
+import json
+import random
+import re
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import yaml
+from models import model_names
+
+HISTORY = yaml.safe_load(Path("fixtures/history.yaml").read_text())
+UNTRACED = {line.split()[0] for line in Path("model/untraced.txt").read_text().splitlines()}
+SCHEMAS = {one["title"]: one["properties"] for one in json.loads(Path("model/config.schema.json").read_text())["anyOf"]}
+
+
+def numbers(release: str) -> tuple[int, ...]:
+    return (*map(int, release.split(".")), 0, 0)[:4]
+
+
+@dataclass
+class Laws:
+    """Each law yields one entry per case, which is empty if the case holds."""
+
+    bin_dir: Path
+    dice: random.Random
+    # The number of cases per release, and the number of releases per model, or `None` for all.
+    count: int
+    sample: int | None
+
+    def run(self, program: str, *arguments: str, given: str = "") -> subprocess.CompletedProcess[str]:
+        command = [str(self.bin_dir / f"fencepost-{program}"), *arguments]
+        return subprocess.run(command, input=given, capture_output=True, text=True, check=False)
+
+    def replay(self, source: str, traces: str, verdict: str, *flags: str) -> str:
+        done = self.run("conformance", "replay", "-", "--format=json", *flags, given=traces)
+        results = json.loads(done.stdout or "{}").get("traces", [])
+        others = [result for result in results if result["verdict"] != verdict]
+        if results and not others:
+            return ""
+        details = "".join(f"  {one['id']}: {one.get('why', {}).get('message', one['verdict'])}\n" for one in others)
+        return f"{source} | replay - {' '.join(flags)}: not {verdict}\n{details}{done.stderr}"
+
+    def chosen(self, cases: list[Any]) -> list[Any]:
+        return cases if self.sample is None else self.dice.sample(cases, min(self.sample, len(cases)))
+
+    def releases(self, model: str) -> list[str]:
+        rows = [row for key in ("bugs", "changes") for row in HISTORY[key] if row["protocol"] == model]
+        rows += [feature for feature in HISTORY["features"] if model in feature.get("without", {})]
+        points = {one for row in rows for one in [row["since"], *row.get("fixed", []), *row.get("backports", [])]}
+        oldest = re.search(r"starts with Kafka ([\d.]+)", self.run("model", "check", "--list", f"{model}/0.8/general").stderr)
+        first = f"{oldest[1] if oldest else 0.8}.0"
+        later = {one for one in [*points, *HISTORY["surveyed"]] if numbers(one) > numbers(first)}
+        return self.chosen([first, *sorted(later, key=numbers)])
+
+    def bugs(self, model: str) -> Iterator[str]:
+        own = [bug for bug in HISTORY["bugs"] if bug["protocol"] == model and ("mutant" in bug or "rules" in bug)]
+        for bug in self.chosen([bug for bug in own if "example" in bug or "shown_by" in bug]):
+            name = bug["id"]
+            if name in UNTRACED or bug["fixed"] == [bug["since"]]:
+                continue
+            shown = self.run("model", "show", name, "--format=yaml")
+            if not (found := re.search(rf"{name} in Kafka ([\d.]+)", shown.stdout)):
+                yield f"show {name} names no release\n{shown.stderr}"
+                continue
+            release = found[1]
+            present = [one for one in own if one["fixed"] and numbers(one["fixed"][-1]) <= numbers(release)]
+            applied = [f"--rule={one['id']}=applied" for one in present]
+            for start in [], [f"--variant={release}"]:
+                yield self.replay(f"show {name}", shown.stdout, "passed", *start)
+                yield self.replay(f"show {name}", shown.stdout, "passed", *start, *applied)
+                yield self.replay(f"show {name}", shown.stdout, "failed", *start, f"--rule={name}=applied")
+            if "shown_by" in bug:
+                untraced = "".join(f":rule.{one['id']}=applied" for one in own if one["id"] in UNTRACED)
+                yield from self.searched(f"{model}/{release}/{bug['shown_by'][0]}{untraced}", bug["shown_by"][1], applied)
+
+    def searched(self, question: str, violated: str, applied: list[str]) -> Iterator[str]:
+        """Another bug of the release can have a shorter counterexample, so only all fixes together must remove it."""
+        command = ["show", question, f"--violates={violated}", "--format=yaml"]
+        trace, source = self.run("model", *command).stdout, " ".join(command)
+        yield self.replay(source, trace, "passed", *applied)
+        yield self.replay(source, trace, "passed", f"--variant={question.split('/')[1]}")
+        yield self.replay(source, trace, "failed", "--variant=fixed")
+
+    def bounds(self, model: str) -> list[str]:
+        """Returns the names of the model's bounds whose paths a trace can express."""
+        listed = self.run("model", "check", "--list", "--all", model).stdout
+        names = {line.split()[1] for line in listed.splitlines() if line[:1].isalpha()}
+        globs = [line.split()[0] for line in Path(".ci/checks/without-traces.txt").read_text().splitlines()]
+        traced = (name for name in names if not any(fnmatch.fnmatchcase(name, glob) for glob in globs))
+        return sorted({name.split("/")[2] for name in traced} - {"general"})
+
+    def paths(self, model: str) -> Iterator[str]:
+        bounds = self.bounds(model)
+        for release in self.releases(model):
+            for name in self.dice.sample(bounds, min(self.count, len(bounds))):
+                command = ["simulate", f"{model}/{release}/{name}", f"--seed={self.dice.randrange(10**6)}"]
+                command += ["--count=5", "--depth=50"]
+                walks, source = self.run("model", *command), " ".join(command)
+                # Bounds can require a feature that the release lacks.
+                if walks.returncode == 2 and self.run("model", "check", "--list", command[1]).returncode == 2:
+                    continue
+                if f"configuration: {model}/{release}" not in walks.stdout:
+                    yield f"{source} does not name the release\n{walks.stderr}"
+                    continue
+                yield self.replay(source, walks.stdout, "passed")
+                yield self.replay(source, walks.stdout, "passed", f"--variant={release}")
+
+    def files(self, model: str) -> Iterator[str]:
+        """A question's full name determines its model, so equal names give equal results."""
+        for release in self.releases(model):
+            name = f"{model}/{release}/{self.dice.choice(['general', 'starter-2'])}"
+            printed = self.run("model", "check", name, "--print-config").stdout
+            for flag, key, value in self.dice.sample(all_edits := list(edits(model)), min(self.count, len(all_edits))):
+                section = "\nset:" if flag == "--set" else "\nrules:"
+                head, _, keys = printed.partition(section)
+                edited = head + section + re.sub(rf"(?m)^  (# )?{re.escape(key)}: .*", f"  {key}: {value}", keys, count=1)
+                if edited == printed:
+                    continue
+                with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+                    Path(file.name).write_text(edited)
+                    by_file = self.run("model", "check", "--list", f"--config={file.name}")
+                by_flag = self.run("model", "check", "--list", name, flag, key + "=" + value.strip('"'))
+                is_same = (by_file.returncode, by_file.stdout) == (by_flag.returncode, by_flag.stdout)
+                is_named = by_file.returncode == 2 or f"{model}/{release}" in by_file.stdout
+                yield "" if is_same and is_named else f"{name} {flag} {key}={value}:\n{by_flag.stdout}{by_file.stdout}"
+
+
+def edits(model: str) -> Iterator[tuple[str, str, str]]:
+    """Yields a flag, a key, and a value in YAML."""
+    for flag, section in ("--set", "set"), ("--rule", "rules"):
+        for key, schema in SCHEMAS[model][section]["properties"].items():
+            values = schema.get("enum") or {"boolean": [True, False], "integer": [1, 2]}.get(str(schema.get("type")), [])
+            yield from ((flag, key, json.dumps(value)) for value in values)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("models", nargs="*", help="default: all")
+    parser.add_argument("--bin-dir", type=Path, default="target/release")
+    parser.add_argument("--law", action="append", choices=["bugs", "paths", "files"], help="default: all")
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--count", type=int, default=12, help="bounds and edits per release")
+    parser.add_argument("--sample", type=int, help="bugs and releases per model (default: all)")
+    args = parser.parse_args()
+    cases = problems = 0
+    for model in args.models or model_names(str(args.bin_dir / "fencepost-model")):
+        for law in args.law or ["bugs", "paths", "files"]:
+            laws = Laws(args.bin_dir, random.Random(f"{args.seed} {model} {law}"), args.count, args.sample)
+            results = list(getattr(laws, law)(model))
+            broken = [result for result in results if result]
+            print(*broken, f"{model}, {law}: {len(results)} cases, {len(broken)} problems", sep="\n", flush=True)
+            cases, problems = cases + len(results), problems + len(broken)
+    return 1 if problems or not cases else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
