@@ -67,13 +67,18 @@ models:
     needs: [tests]
     run: |
       cargo test --release --workspace --no-fail-fast -- --ignored \
-        --skip children:: --skip refutation:: --skip within_large_bounds --skip named_targets::
+        --skip children:: --skip refutation:: --skip within_large_bounds --skip named_targets:: --skip planted_bugs::
   named-targets:
     guards: Every kind of driver gets the right verdict for a KIP's name.
     was: [slow-tests]
     needs: [tests]
     run: |
       cargo test --release --workspace --test commands named_targets:: -- --ignored
+  planted-bugs:
+    guards: With each bug alone in the reference, only that bug is present. No name passes a target that skips its operation.
+    needs: [tests]
+    run: |
+      cargo test --release --workspace --test commands planted_bugs:: -- --ignored
   claims:
     guards: The models confirm the recorded releases of each finding, and the claims about Kafka's settings.
     was: [slow-tests]

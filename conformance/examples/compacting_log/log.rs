@@ -12,7 +12,7 @@ pub(crate) enum Expiry {
     /// A cleaning round gives the tombstone a deadline, which never moves.
     DeleteHorizon,
     /// The bug before KIP-534: its segment must be older than the last clean one, by the retention. An old tombstone then
-    /// goes at once (KAFKA-4545), and one in a quiet log never (KAFKA-8522).
+    /// goes at once (KAFKA-4545), and one in a merged segment never (KAFKA-8522).
     SegmentAge,
 }
 
@@ -104,5 +104,15 @@ impl Log {
             });
         }
         self.first_dirty = dirty.end;
+        self.merge_clean_segments();
+    }
+
+    /// As in Kafka, the merged segment gets the modification time of its newest part.
+    fn merge_clean_segments(&mut self) {
+        while self.closed.get(1).is_some_and(|second| second.base < self.first_dirty) {
+            let second = self.closed.remove(1);
+            self.closed[0].modified_ms = second.modified_ms;
+            self.closed[0].records.extend(second.records);
+        }
     }
 }

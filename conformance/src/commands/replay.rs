@@ -14,12 +14,12 @@ use fencepost_fixtures::{Protocol, TraceId, variants};
 
 use super::bootstrap::BootstrapArgs;
 use super::input::Input;
-use super::named_bugs;
+use super::named_bugs::{self, Request};
 use super::reporting::{IDS_SHOWN, Outcome, ReportArgs, run_and_report};
 use super::target::{TargetArgs, launcher};
 use crate::bootstrap::Cluster;
 use crate::replay::annotation::{Annotated, Annotations};
-use crate::replay::attribution::View;
+use crate::replay::observed::View;
 use crate::replay::bugs::{bugs_of, only_cited, require_traces};
 use crate::replay::compatibility::Release;
 use crate::replay::design::{Choice, design_named};
@@ -148,9 +148,16 @@ impl ReplayArgs {
         demands
     }
 
-    fn view<'a>(&'a self, hello: &'a Hello, release: Option<Release>) -> View<'a> {
+    fn request<'a>(&'a self, hello: &'a Hello, demands: &Demands) -> Request<'a> {
         let settings = Settings { only: self.at.as_ref(), ..Settings::default() };
-        View { hello, settings, release, is_broker: self.broker.is_set() }
+        let demands = demands.values().flatten();
+        Request {
+            view: View { hello, settings, release: self.release(), is_broker: self.broker.is_set() },
+            protocols: &self.protocol,
+            bugs: demands.flat_map(|it| it.bugs.iter().map(|fix| (fix.name, it.standard.release()))).collect(),
+            names_traces: !self.traces.is_empty(),
+            follows_traces: self.variant.is_none() && !hello.variants.is_empty(),
+        }
     }
 
     fn target_name(&self) -> &'static str {
@@ -257,7 +264,7 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     let subjects = Subjects { named: arguments.protocol.iter().copied().collect(), claimed, ..input.subjects };
     let mut outcome = Outcome { assessment, annotations, subjects, target_noun, filtered, errors: input.errors, notes };
     if let Some(hello) = target.get().filter(|_| !arguments.is_reference()) {
-        named_bugs::conclude(&mut outcome, &traces, &arguments.protocol, arguments.view(hello, arguments.release()));
+        named_bugs::conclude(&mut outcome, &traces, &arguments.request(hello, &demands));
     }
     Ok(outcome)
 }
@@ -307,16 +314,13 @@ fn run_target(
         |document: &Document, hello: &Hello, implementation: &mut dyn Implementation, settings: Settings<'_>| {
             target.get_or_init(|| hello.clone());
             let mut results = Vec::new();
-            for Demand { standard, bugs } in demands.get(&document.header().id).unwrap_or(&unnamed) {
-                let mut result = match cluster {
+            for Demand { standard, .. } in demands.get(&document.header().id).unwrap_or(&unnamed) {
+                let result = match cluster {
                     Some(cluster) => cluster.judge(document, standard.release()),
                     None => judge_driver(arguments, standard, document, hello, implementation, settings),
                 };
                 if matches!(result.replay.verdict, Verdict::Broken(_)) {
                     return result;
-                }
-                if !(matches!(standard, Standard::Twins) && records_a_bug(document)) {
-                    arguments.view(hello, standard.release()).attribute(document, bugs, &mut result);
                 }
                 results.push(result);
             }

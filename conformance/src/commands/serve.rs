@@ -18,6 +18,7 @@ use super::reporting::{Outcome, ReportArgs, run_and_report};
 use super::target::seconds;
 use crate::replay::compatibility::Release;
 use crate::replay::selection::select_open;
+use crate::report::diagnosis::KipResult;
 use crate::report::{Assessment, Subjects};
 use crate::scenarios;
 use crate::serve::group::Plan;
@@ -151,6 +152,7 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     for fixture in &fixtures {
         subjects.add_trace(fixture);
     }
+    subjects.diagnosis.kips.push(KipResult::of_plays(&served.annotations));
     Ok(outcome(served, subjects, names != DEFAULT_TRACES))
 }
 

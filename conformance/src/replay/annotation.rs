@@ -6,12 +6,13 @@ use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Body, Origin};
 use fencepost_fixtures::{Trace, TraceId};
 
-use super::cause::{Cause, Severity};
+use super::cause::{Cause, Harm, Mismatch, Promise, Severity};
+use super::presence::Sign;
 use super::reason::Reason;
 use super::replayer::{Failure, PastStep, Replay, Verdict};
 use crate::protocols::playable::{Playable, step_lacks};
 use crate::protocols::with_trace;
-use crate::targets::{Feature, Hello, Place};
+use crate::targets::{Feature, Hello, Place, Unseen};
 
 pub(crate) type Annotations = BTreeMap<TraceId, Annotation>;
 
@@ -50,8 +51,12 @@ pub(crate) struct Annotation {
     pub(crate) is_broker_fault: bool,
     /// The target has its own cleaner, so its log was judged by what a client can see.
     pub(crate) is_by_contract: bool,
-    /// The named bugs that this result shows or rules out.
-    pub(crate) decided_bugs: Vec<&'static str>,
+    /// What a play of `serve` shows of KIP-320, if it is deciding.
+    pub(crate) sign: Option<Sign>,
+    /// The requests that the target has skipped without ending the trace.
+    pub(crate) skipped: Vec<Place>,
+    /// The state that the target could not show in this trace, beyond what its `hello` says.
+    pub(crate) unseen: BTreeSet<Unseen>,
 }
 
 /// A replay with its annotation.
@@ -69,10 +74,8 @@ impl From<Replay> for Annotated {
 impl Annotated {
     /// The result of a trace that several arguments have selected: a failure before a pass, and a pass before neither.
     pub(crate) fn worst(results: Vec<Self>) -> Self {
-        let decided_bugs = results.iter().flat_map(|it| &it.annotation.decided_bugs).copied().collect();
         let worst = results.into_iter().max_by_key(|it| (it.failure().is_some(), it.replay.verdict == Verdict::Passed));
-        let Self { replay, annotation } = worst.expect("a trace is judged at least once");
-        Self { replay, annotation: Annotation { decided_bugs, ..annotation } }
+        worst.expect("a trace is judged at least once")
     }
 
     /// True if the target agreed with the trace up to its decisive step, even if it hid what the trace is about.
@@ -126,6 +129,16 @@ impl Annotation {
 
     pub(crate) fn hides_subject(&self) -> bool {
         matches!(self.reason, Some(Reason::HiddenSubject(_)))
+    }
+
+    /// The promise that the target has broken.
+    pub(crate) fn promise(&self) -> Option<Promise> {
+        if let Mismatch::Promise(promise) = self.cause.as_ref()?.mismatch { Some(promise) } else { None }
+    }
+
+    /// What is wrong with a follower's log, if the trace judges only that.
+    pub(super) fn harm(&self) -> Option<Harm> {
+        if let Mismatch::Outcome(harm, _) = self.cause.as_ref()?.mismatch { Some(harm) } else { None }
     }
 
     pub(crate) fn severity(&self) -> Severity {

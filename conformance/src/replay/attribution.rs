@@ -1,245 +1,228 @@
-//! Decides what a target's result says about a named bug, by playing the same trace on the reference with that bug.
+//! Gathers the evidence about a bug, by playing a target's traces on the reference with the bug and with its fix.
 //!
-//! A pass rules the bug out only if the reference fails with it, while it shows no more than the target does. A failure
-//! is the bug only if the reference then differs at the same step, in the same field. Any other is *unrelated*.
+//! `presence` defines the terms, and decides. A bug can have hundreds of traces, so each form is played only until a
+//! further trace cannot change the result.
 
-use std::borrow::Cow;
-
+use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::Document;
-use fencepost_fixtures::open::consumer::CONSUMER;
-use fencepost_fixtures::trace::{Body, Trace};
-use fencepost_fixtures::variants::design::{Design, Fix};
+use fencepost_fixtures::variants::design::Fix;
 
-use super::annotation::Annotated;
-use super::bugs::{failing_with, fixes, is_own_trace};
-use super::cause::{Amount, Cause};
-use super::compatibility::Release;
-use super::design::{Played, family};
-use super::fingerprint::oracle;
-use super::forms::{mutants, play, symptom, with_fix};
-use super::reason::Reason;
-use super::recording::{record, record_until};
+use super::annotation::{Annotated, Annotation};
+use super::bugs::failing_with;
+use super::cause::{Cause, Promise};
+use super::forms::{Form, forms, play, symptom, with_fix};
+use super::observed::{Observed, Prediction, View};
+use super::presence::{Presence, Sign, decide};
+use super::recording::record_until;
 use super::replayer::Verdict;
-use super::standard::records_a_bug;
 use crate::protocols::reference::Reference;
 use crate::targets::implementation::Implementation as _;
-use crate::targets::{Hello, Place, Settings};
+use crate::targets::{Hello, Place};
 
 /// How many of a bug's traces are searched for what the target lacks.
-const ADVISING_TRACES: usize = 12;
+const ADVISING_TRACES: usize = 4;
 
-/// What a target shows, and what it is compared with.
-#[derive(Clone, Copy)]
-pub(crate) struct View<'a> {
-    pub(crate) hello: &'a Hello,
-    pub(crate) settings: Settings<'a>,
-    pub(crate) release: Option<Release>,
-    /// With `--bootstrap`, the target does not run the consumer's steps.
-    pub(crate) is_broker: bool,
+/// The forms of one bug, as a target would show them.
+pub(crate) struct Controls<'a> {
+    fix: &'a Fix,
+    forms: Vec<Form>,
+    view: View<'a>,
 }
 
-impl View<'_> {
-    /// Notes which of the `bugs` the result decides, and makes an unrelated failure inconclusive.
-    pub(crate) fn attribute(self, trace: &Document, bugs: &[&'static Fix], result: &mut Annotated) {
-        let is_pass = result.replay.verdict == Verdict::Passed;
-        if bugs.is_empty() || (!is_pass && result.failure().is_none()) {
-            return;
-        }
-        let recorded = result.annotation.expected_from.and_then(|variant| record(trace, variant));
-        let control = self.control(recorded.map_or(Cow::Borrowed(trace), Cow::Owned));
-        let reproduces = result.annotation.verdict_as_written == Some(Verdict::Passed) && records_a_bug(trace);
-        let decides = |fix: &&&Fix| match &control {
-            // Without a switch for the bug, the reference can tell nothing more than the verdict does.
-            _ if fix.rules.is_empty() && fix.planted().is_none() => true,
-            _ if !is_pass && reproduces && is_own_trace(fix, trace) => true,
-            Some(control) if is_pass => control.rules_out(fix, result),
-            Some(control) => control.blames(fix, result),
-            None => is_own_trace(fix, trace),
-        };
-        result.annotation.decided_bugs = bugs.iter().filter(decides).map(|fix| fix.name).collect();
-        let Some(failure) = result.failure() else { return };
-        if result.annotation.decided_bugs.is_empty() {
-            let difference = format!("{}, {}: {}", failure.at, failure.doing, failure.message());
-            result.set_inconclusive(Reason::Unrelated(difference));
-        } else if let Some(other) = control.as_ref().and_then(|control| control.other_bug_with_outcome(bugs, result)) {
-            result.annotation.decided_bugs.clear();
-            result.set_inconclusive(Reason::Other(format!("the outcome is wrong, but {other} would cause it too")));
-        } else {
-            let names = result.annotation.decided_bugs.join(" or ");
-            result.annotation.explanation.push(format!("the difference is that of {names}"));
-            // A log that only keeps too much at the trace's end has removed nothing too early.
-            if let Some(control) = control
-                && result.annotation.is_by_contract
-                && result.annotation.cause.as_ref().and_then(Cause::amount) == Some(Amount::More)
-                && result.replay.operations >= control.passed.replay.operations
-            {
-                let early = bugs.iter().filter(|fix| symptom(fix) == Some(Amount::Fewer));
-                let ruled_out = early.filter(|fix| control.rules_out(fix, &control.passed));
-                result.annotation.decided_bugs.extend(ruled_out.map(|fix| fix.name));
-            }
-        }
+/// The first request of a trace to which a form and its fix respond differently.
+struct Split {
+    at: Place,
+    /// The result of the one that differs from the trace there.
+    failed: Box<Annotated>,
+    /// True if that is the design with the fix.
+    expects_bug: bool,
+}
+
+impl<'a> Controls<'a> {
+    pub(crate) fn new(fix: &'a Fix, view: View<'a>) -> Self {
+        let forms = Protocol::ALL.into_iter().flat_map(|protocol| forms(protocol, fix, view.release)).collect();
+        Self { fix, forms, view }
     }
 
-    /// True if a pass of this trace would rule the bug out.
-    pub(crate) fn can_rule_out(self, fix: &Fix, trace: &Document) -> bool {
-        self.control(Cow::Borrowed(trace)).is_some_and(|control| {
-            control.passed.replay.verdict == Verdict::Passed && control.rules_out(fix, &control.passed)
+    /// Returns what the target's results in the bug's traces prove, and the traces that prove it.
+    pub(crate) fn judge<'o>(&self, traces: &[&'o Observed<'o>]) -> (Presence, Vec<&'o Observed<'o>>) {
+        let (mut passed, suspects): (Vec<_>, Vec<_>) =
+            traces.iter().copied().filter(|it| !it.is_declined()).partition(|it| self.responds_as_fixed(it));
+        passed.retain(|it| it.is_pass());
+        let mut evidence: Vec<Vec<(&Observed<'_>, Sign)>> = Vec::new();
+        for form in &self.forms {
+            let signed = |trace: &&'o Observed<'o>| Some((*trace, self.sign(form, trace)?));
+            let has = |is_wanted: fn(Sign) -> bool| evidence.iter().flatten().any(|(_, sign)| is_wanted(*sign));
+            let (has_failure, is_exercised) = (has(|sign| !sign.is_pass()), has(|sign| sign == Sign::AsFix));
+            let (mut passes, mut others) = (passed.iter().filter_map(signed), suspects.iter().filter_map(signed));
+            let mut signs = Vec::from_iter(others.next());
+            if !signs.is_empty() {
+                // The bug is not absent, so it only remains to refute this form.
+                let mut rest = passes.chain(others);
+                while signs.last().is_some_and(|(_, sign)| !sign.refutes_form())
+                    && let Some(next) = rest.next()
+                {
+                    signs.push(next);
+                }
+            } else if !has_failure && !is_exercised {
+                signs.extend(passes.find(|(_, sign)| *sign == Sign::AsFix));
+            }
+            if std::env::var_os("FPDEBUG").is_some() && !signs.is_empty() { eprintln!("DBG {} {} {:?} {} {:?}", self.fix.name, form.buggy.design.variant, form.buggy.mutant, signs.len(), signs.last().map(|(t, s)| (t.result.id.as_str(), s))); }
+            evidence.push(signs);
+            if decide(&evidence).0 == Presence::Present {
+                break;
+            }
+        }
+        decide(&evidence)
+    }
+
+    fn forms_for(&self, trace: &Document) -> impl Iterator<Item = &Form> {
+        let protocol = trace.header().protocol;
+        self.forms.iter().filter(move |form| form.protocol == protocol)
+    }
+
+    /// True if a design with the fix responds as the target did, so that even a failure is no sign of this bug.
+    fn responds_as_fixed(&self, trace: &Observed<'_>) -> bool {
+        let mut designs: Vec<_> = self.forms_for(trace.written).map(|form| &form.fixed).collect();
+        designs.dedup_by(|one, other| one.design == other.design);
+        designs.extend(self.forms_for(trace.written).filter_map(|form| form.first_fixed.as_ref()));
+        designs.into_iter().any(|design| trace.responds_as(design, self.view))
+    }
+
+    /// `None` if the trace is not deciding for this form.
+    fn sign(&self, form: &Form, trace: &Observed<'_>) -> Option<Sign> {
+        // Another broken promise can hide the bug. But a tombstone that goes late has shown its whole life.
+        let is_late = trace.annotation.promise() == Some(Promise::TombstoneRemovedInTime);
+        if !trace.is_pass() && !is_late && self.lacks_symptom(trace.annotation) {
+            return Some(Sign::Unclear);
+        }
+        let view = trace.view(self.view);
+        let split = self.split(form, trace.expected(), view)?;
+        if self.is_shared_outcome(form, &split, trace.expected(), view) {
+            return (!trace.is_pass()).then_some(Sign::Unclear);
+        }
+        if trace.is_pass() {
+            return match (trace.has_run(split.at, &split.failed), split.expects_bug) {
+                (false, _) => None,
+                (true, true) => (!self.responds_as_fixed(trace)).then_some(Sign::AsBug),
+                (true, false) if self.exercises(form, &split, trace.expected(), view) => Some(Sign::AsFix),
+                (true, false) => Some(Sign::NotThisForm),
+            };
+        }
+        let Some(failure) = trace.result.failure() else { return Some(Sign::Unclear) };
+        let Split { at, failed, expects_bug } = split;
+        // After the same wrong truncation, implementations can end with different logs.
+        let has_same_harm = failed.annotation.harm().is_some_and(|harm| trace.annotation.harm() == Some(harm));
+        let is_as_bug = if expects_bug {
+            failure.at > at && trace.has_run(at, &failed)
+        } else {
+            trace.matches(&Prediction::Fails(at, failed))
+        };
+        Some(if is_as_bug {
+            Sign::AsBug
+        } else if failure.at < at || has_same_harm || trace.annotation.skipped.contains(&at) {
+            Sign::Unclear
+        } else {
+            Sign::OtherFailure
+        })
+    }
+
+    fn split(&self, form: &Form, trace: &Document, view: View<'_>) -> Option<Split> {
+        use Prediction::{Agrees, Fails};
+        if form.protocol != trace.header().protocol {
+            return None;
+        }
+        let split = match (view.predict(trace, &form.buggy), view.predict(trace, &form.fixed)) {
+            (Fails(at, failed), Agrees) => Split { at, failed, expects_bug: false },
+            (Fails(at, failed), Fails(later, _)) if at < later => Split { at, failed, expects_bug: false },
+            (Agrees, Fails(at, failed)) if !form.is_mutant => Split { at, failed, expects_bug: true },
+            _ => return None,
+        };
+        let is_of_later_fix = form.first_fixed.as_ref().is_some_and(|design| match view.predict(trace, design) {
+            Agrees => split.expects_bug,
+            first => !split.expects_bug && first.is_failure(split.at, &split.failed.annotation),
+        });
+        let is_own = match self.has_symptom(&split.failed.annotation) {
+            Some(has_symptom) => has_symptom != split.expects_bug,
+            None => !self.lacks_symptom(&split.failed.annotation),
+        };
+        (is_own && !is_of_later_fix).then_some(split)
+    }
+
+    /// A trace that judges only the outcome shows no message, so another bug can fail it exactly as this form does.
+    fn is_shared_outcome(&self, form: &Form, split: &Split, trace: &Document, view: View<'_>) -> bool {
+        split.failed.annotation.harm().is_some()
+            && failing_with(trace.header().id.as_str())
+                .filter_map(|other| with_fix(form.protocol, &form.fixed.design, other, false))
+                .filter(|other| other.design.has(self.fix))
+                .any(|other| view.predict(trace, &other).is_failure(split.at, &split.failed.annotation))
+    }
+
+    /// `None` if the bug has no symptom, or if the failure is not about the number of records.
+    fn has_symptom(&self, failed: &Annotation) -> Option<bool> {
+        Some(symptom(self.fix)? == failed.cause.as_ref().and_then(Cause::amount)?)
+    }
+
+    /// A log with its own cleaner shows nothing of a bug but its symptom.
+    fn lacks_symptom(&self, failed: &Annotation) -> bool {
+        failed.is_by_contract && symptom(self.fix).is_some() && self.has_symptom(failed) != Some(true)
+    }
+
+    /// True if a pass of this deciding trace speaks against the bug itself, and not only against this form.
+    fn exercises(&self, form: &Form, split: &Split, trace: &Document, view: View<'_>) -> bool {
+        if form.is_mutant {
+            // A mutant is easier to catch than the bug itself, so it counts only where the old design cannot run.
+            return self.forms_for(trace).filter(|old| !old.is_mutant).all(|old| {
+                let agrees = |design| matches!(view.predict(trace, design), Prediction::Agrees);
+                matches!(view.predict(trace, &old.buggy), Prediction::CannotRun)
+                    || old.first_fixed.as_ref().is_some_and(|design| !agrees(design))
+            });
+        }
+        if symptom(self.fix).is_none() || self.has_symptom(&split.failed.annotation) == Some(true) {
+            return true;
+        }
+        // The state of the old design differs before its records do.
+        let decisive = trace.header().decisive.unwrap_or(1);
+        record_until(trace, &form.buggy.name, form.buggy.mutant.as_deref(), decisive).is_some_and(|trace| {
+            self.has_symptom(&play(&trace, &form.buggy, view.hello, view.settings).annotation) == Some(true)
+        })
+    }
+
+    /// True if a target with this `hello` can pass the trace, and that would exercise the bug.
+    pub(crate) fn can_rule_out(&self, trace: &Document, hello: &Hello) -> bool {
+        let view = View { hello, ..self.view };
+        self.forms_for(trace).any(|form| {
+            self.split(form, trace, view).is_some_and(|it| !it.expects_bug && self.exercises(form, &it, trace, view))
+                && play(trace, &form.fixed, hello, view.settings).replay.verdict == Verdict::Passed
         })
     }
 
     /// The fewest kinds and features with which one of the `traces` would decide the bug, as in "the kind `state`".
-    pub(crate) fn lacks(self, fix: &Fix, traces: &[&Document]) -> Option<String> {
-        let all = Reference::default().open_hello().expect("the reference has a description");
-        let decides =
-            |trace: &Document, hello: &Hello| View { hello, is_broker: false, ..self }.can_rule_out(fix, trace);
-        let needs =
-            traces.iter().filter(|trace| !records_a_bug(trace) && !decides(trace, self.hello)).filter_map(|trace| {
-                let mut hello =
-                    Hello { kinds: all.kinds.clone(), features: all.features.clone(), ..self.hello.clone() };
-                let mut needs = decides(trace, &hello).then(Vec::new)?;
-                for kind in (&all.kinds - &self.hello.kinds).into_iter().rev() {
-                    hello.kinds.remove(&kind);
-                    if !decides(trace, &hello) {
-                        hello.kinds.insert(kind);
-                        needs.push(format!("the kind `{kind}`"));
-                    }
+    pub(crate) fn lacks(&self, traces: &[&Observed<'_>]) -> Option<String> {
+        let (own, all) = (self.view.hello, Reference::default().open_hello().expect("the reference has a description"));
+        let mut traces = traces.to_vec();
+        traces.sort_by_key(|trace| trace.annotation.unlocked_by.is_none());
+        let needs = traces.iter().filter_map(|trace| {
+            let mut hello = Hello { kinds: all.kinds.clone(), features: all.features.clone(), ..own.clone() };
+            let mut needs = self.can_rule_out(trace.written, &hello).then(Vec::new)?;
+            for kind in (&all.kinds - &own.kinds).into_iter().rev() {
+                hello.kinds.remove(&kind);
+                if !self.can_rule_out(trace.written, &hello) {
+                    hello.kinds.insert(kind);
+                    needs.push(format!("the kind `{kind}`"));
                 }
-                for feature in &all.features - &self.hello.features {
-                    hello.features.remove(&feature);
-                    if !decides(trace, &hello) {
-                        hello.features.insert(feature);
-                        needs.push(format!("the feature `{feature}`"));
-                    }
+            }
+            for feature in &all.features - &own.features {
+                hello.features.remove(&feature);
+                if !self.can_rule_out(trace.written, &hello) {
+                    hello.features.insert(feature);
+                    needs.push(format!("the feature `{feature}`"));
                 }
-                Some(needs)
-            });
-        needs.take(ADVISING_TRACES).min_by_key(Vec::len).map(|needs| needs.join(" and "))
-    }
-
-    /// Finds a variant of the reference that gives the expected responses.
-    fn control<'a>(&'a self, expected: Cow<'a, Document>) -> Option<Control<'a>> {
-        let (header, protocol) = (expected.header(), expected.header().protocol);
-        let variants = [oracle(protocol), self.release.and_then(|it| it.variant(protocol)), Some(&header.variant)];
-        let (base, passed) = variants.into_iter().flatten().find_map(|name| {
-            let design = Played::new(protocol, family(protocol).design(name)?, None);
-            let passed = play(&expected, &design, self.hello, self.settings);
-            // The target can fail before the step at which a missing feature ends the trace.
-            matches!(passed.replay.verdict, Verdict::Passed | Verdict::Inconclusive(_))
-                .then_some((design.design, passed))
-        })?;
-        Some(Control { view: *self, expected, base, passed })
+            }
+            Some(needs)
+        });
+        let fewest = needs.take(ADVISING_TRACES).filter(|needs| !needs.is_empty()).min_by_key(Vec::len);
+        fewest.map(|needs| needs.join(" and "))
     }
 }
 
-/// A trace, and a design that does not fail it.
-struct Control<'a> {
-    view: View<'a>,
-    expected: Cow<'a, Document>,
-    base: Design,
-    passed: Annotated,
-}
-
-impl Control<'_> {
-    fn play(&self, design: &Played) -> Annotated {
-        play(&self.expected, design, self.view.hello, self.view.settings)
-    }
-
-    /// The design without the fix. If the trace expects the bug, as a comparison with a release can, it gets the fix.
-    fn opposite(&self, fix: &Fix) -> Option<Played> {
-        with_fix(self.expected.header().protocol, &self.base, fix, !self.base.has(fix))
-    }
-
-    /// The result of `design` at this step, even if it has differed earlier. Its `first` result ends at that difference.
-    fn play_step(&self, design: &Played, first: Annotated, step: usize) -> Option<Annotated> {
-        let first_step = Some(first.failure()?.at.step).filter(|step| self.is_run(*step))?;
-        // A log with its own cleaner breaks the same promise at a step of its own.
-        if first_step == step || first.annotation.is_by_contract {
-            return Some(first);
-        }
-        let trace = record_until(&self.expected, &design.name, design.mutant.as_deref(), step)?;
-        Some(play(&trace, design, self.view.hello, self.view.settings))
-            .filter(|it| it.failure().is_some_and(|it| it.at.step == step))
-    }
-
-    fn rules_out(&self, fix: &Fix, result: &Annotated) -> bool {
-        let decisive = self.expected.header().decisive.unwrap_or(1);
-        let is_told_apart = |buggy: &Annotated| {
-            let Some(Place { step, within }) = buggy.failure().map(|failure| failure.at) else { return false };
-            // A target can pass although it skips a refusal, or the steps after the decisive one.
-            let was_reached = (step <= decisive
-                || buggy.annotation.is_by_contract
-                || result.replay.operations >= buggy.replay.operations)
-                && (within.is_none() || result.replay.compared.refusals >= buggy.replay.compared.refusals);
-            was_reached && self.is_run(step)
-        };
-        let undone = self.opposite(fix).map(|design| (self.play(&design), design));
-        let Some((first, design)) =
-            undone.filter(|(first, _)| !matches!(first.annotation.reason, Some(Reason::Skipped(..))))
-        else {
-            // A mutant is easier to catch than the bug itself, so it counts only where the old design cannot run.
-            return mutants(self.expected.header().protocol, &self.base, fix)
-                .iter()
-                .any(|it| is_told_apart(&self.play(it)));
-        };
-        let has_symptom = |buggy: &Annotated| {
-            symptom(fix).is_none_or(|own| buggy.annotation.cause.as_ref().and_then(Cause::amount) == Some(own))
-        };
-        is_told_apart(&first)
-            && (has_symptom(&first) || self.play_step(&design, first, decisive).is_some_and(|it| has_symptom(&it)))
-    }
-
-    fn blames(&self, fix: &Fix, result: &Annotated) -> bool {
-        let (Some(failure), Some(cause)) = (result.failure(), &result.annotation.cause) else { return false };
-        // A broken promise is the symptom itself, while other batches can have many causes.
-        if let Some((own, seen)) = symptom(fix).zip(cause.amount())
-            && (own != seen || result.annotation.is_by_contract)
-        {
-            return own == seen;
-        }
-        let protocol = self.expected.header().protocol;
-        let is_same = |other: &Annotated| {
-            other.failure().is_some_and(|it| (it.at, &it.differences) == (failure.at, &failure.differences))
-        };
-        let undone = self.opposite(fix);
-        // An old design can have this fix, and lack only a later one.
-        let alone = undone.as_ref().and_then(|undone| with_fix(protocol, &undone.design, fix, self.base.has(fix)));
-        if alone.is_some_and(|alone| is_same(&self.play(&alone))) {
-            return false;
-        }
-        let designs = undone.into_iter().chain(mutants(protocol, &self.base, fix));
-        let buggy: Vec<_> =
-            designs.filter_map(|design| self.play_step(&design, self.play(&design), failure.at.step)).collect();
-        let is_similar = |other: &Annotated| {
-            other.annotation.cause.as_ref().is_some_and(|other| other.overlaps(cause))
-                || other.failure().is_some_and(|it| it.differences.iter().any(|one| failure.differences.contains(one)))
-        };
-        let mut other_bugs = (fixes().iter().filter(|other| other.model == fix.model))
-            .filter_map(|other| with_fix(protocol, &self.base, other, false))
-            .filter(|other| other.design.has(fix));
-        buggy.iter().any(is_same)
-            || (buggy.iter().any(is_similar) && !other_bugs.any(|other| is_same(&self.play(&other))))
-    }
-
-    /// A trace that judges only the outcome shows no message, so a design without the `named` bugs can fail it alike.
-    fn other_bug_with_outcome(&self, named: &[&Fix], result: &Annotated) -> Option<&'static str> {
-        let Document::Replication(Trace { header, body: Body::Behaviour(behaviour) }) = &*self.expected else {
-            return None;
-        };
-        let failure = result.failure().filter(|_| behaviour.configure.convergence_rounds.is_some())?;
-        let fails_alike = |other: &&Fix| {
-            with_fix(header.protocol, &self.base, other, false)
-                .filter(|other| named.iter().all(|fix| other.design.has(fix) == self.base.has(fix)))
-                .is_some_and(|other| {
-                    self.play(&other).failure().is_some_and(|it| it.differences == failure.differences)
-                })
-        };
-        failing_with(header.id.as_str()).find(fails_alike).map(|fix| fix.name)
-    }
-
-    /// False for a step of the consumer, if the target is a broker.
-    fn is_run(&self, number: usize) -> bool {
-        let Document::Consumer(Trace { body: Body::Behaviour(behaviour), .. }) = &*self.expected else { return true };
-        let node = number.checked_sub(1).and_then(|index| behaviour.steps.get(index)?.at.as_ref());
-        !self.view.is_broker || node.is_some_and(|node| node.as_str() != CONSUMER)
-    }
-}

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::open::{Document, Fixture, OPEN_SCHEMA_VERSION, corpus};
+use fencepost_fixtures::open::{Fixture, OPEN_SCHEMA_VERSION, corpus};
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::{Header, Origin, Trace};
 use fencepost_fixtures::variants::KafkaRelease;
@@ -47,7 +47,7 @@ static INDEX: LazyLock<BTreeMap<String, Entry>> =
     LazyLock::new(|| serde_json::from_str(include_str!("../../bugs/index.json")).expect("the index is valid"));
 
 /// The fixes of the findings, and those of Kafka's history.
-pub(super) fn fixes() -> &'static [Fix] {
+pub(crate) fn fixes() -> &'static [Fix] {
     static FIXES: LazyLock<Vec<Fix>> = LazyLock::new(|| {
         let words = |all: &'static [String]| all.iter().map(String::as_str).collect::<Vec<_>>();
         let findings = INDEX.iter().filter(|(name, _)| !is_id(name)).map(|(name, entry)| Fix {
@@ -81,11 +81,14 @@ pub(crate) fn protocol_of(fix: &Fix) -> Protocol {
         .unwrap_or(Protocol::Fencing)
 }
 
-/// True for the bug's counterexamples and their twins.
-pub(super) fn is_own_trace(fix: &Fix, trace: &Document) -> bool {
-    let id = trace.header().id.as_str();
-    INDEX.get(fix.name).is_some_and(|entry| entry.traces.iter().any(|own| own == id))
-        || exported_for(id).is_some_and(|(bug, _)| bug == fix.name)
+/// The ids of the traces that can decide the bug: its counterexamples, their twins, and those that fail because of it.
+pub(crate) fn ids_of(fix: &Fix) -> BTreeSet<String> {
+    let mut ids: BTreeSet<_> = failing(&[fix.name]).map(str::to_owned).collect();
+    if let Some(entry) = INDEX.get(fix.name) {
+        ids.extend(entry.traces.iter().filter(|id| corpus::ids().any(|known| known == *id)).cloned());
+        ids.extend(entry.exported.iter().flat_map(|id| [id.clone(), format!("{id}-twin")]));
+    }
+    ids
 }
 
 /// The ids of the built-in traces that the reference fails because of one of these bugs.

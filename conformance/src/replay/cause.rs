@@ -1,9 +1,11 @@
 //! Groups failures by cause: the same operation with the same kind of difference, whatever the names and numbers.
 //!
-//! The replayer derives a [`Cause`] from the values that it compared, in their serialised form.
+//! The replayer derives a [`Cause`] from the values that it compared, in their serialised form. Equal causes
+//! have the same wrong values, and [`Cause::kind`] forgets those values.
 
-use std::cmp::Reverse;
+use std::cmp::{Ordering, Reverse};
 use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::OnceLock;
 
 use fencepost_fixtures::open::Terms;
@@ -37,6 +39,8 @@ pub(crate) enum Mismatch {
     Completes(BTreeSet<Change>),
     State(BTreeSet<Change>),
     Promise(Promise),
+    /// A follower's log after `follow`, and the [`digest`] of its wrong values.
+    Outcome(Harm, u64),
     /// The kinds of outcome of a client under `serve`.
     Client {
         expected: &'static str,
@@ -53,7 +57,45 @@ pub(crate) enum Promise {
     RetentionHonoured,
     KeyStaysDeleted,
     TombstoneRemoved,
+    TombstoneRemovedInTime,
     ValueRemoved,
+}
+
+impl Promise {
+    pub(crate) fn breach(self) -> &'static str {
+        match self {
+            Self::ReadsAreExact => "a read fails, or returns a record that the consumer must not see",
+            Self::RecordKept => "a record is lost",
+            Self::TimestampsKept => "a lookup by time has a wrong result",
+            Self::RetentionHonoured => "a tombstone or a marker is removed before delete.retention.ms has passed",
+            Self::KeyStaysDeleted => "a deleted key has its value again",
+            Self::TombstoneRemoved => "an expired tombstone is not removed",
+            Self::TombstoneRemovedInTime => "an expired tombstone is removed up to a second late",
+            Self::ValueRemoved => "a replaced value is not removed",
+        }
+    }
+}
+
+/// What is wrong with a follower's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Harm {
+    KeptDivergent,
+    RemovedCommon,
+    WrongCopy,
+    NotCaughtUp,
+}
+
+impl Harm {
+    /// `None` unless both are responses to `follow`.
+    fn of(expected: &Value, got: &Value) -> Option<Self> {
+        let is_prefix = expected["records"].as_array()?.starts_with(got["records"].as_array()?);
+        Some(match got["kept_below"].as_i64()?.cmp(&expected["kept_below"].as_i64()?) {
+            Ordering::Greater => Self::KeptDivergent,
+            Ordering::Less => Self::RemovedCommon,
+            Ordering::Equal if is_prefix => Self::NotCaughtUp,
+            Ordering::Equal => Self::WrongCopy,
+        })
+    }
 }
 
 /// The records that a target has kept, compared with the expected ones.
@@ -81,6 +123,8 @@ pub(crate) struct Change {
     path: Vec<&'static str>,
     expected: Shape,
     got: Shape,
+    /// The [`digest`] of the wrong values.
+    values: u64,
 }
 
 /// A value without its names and numbers.
@@ -100,18 +144,29 @@ impl Cause {
         Self { operation, mismatch }
     }
 
-    /// True if the same field differs in both, or if both have the same wrong error.
-    pub(super) fn overlaps(&self, other: &Self) -> bool {
-        use Mismatch::{Completes, Error, Response, Sends, State};
-        match (&self.mismatch, &other.mismatch) {
-            // `follow` has only an outcome. One mistake can end in other records, or in no convergence.
-            _ if self.operation == Some("follow") => other.operation == self.operation,
-            (Error { got: one, .. }, Error { got: other, .. }) => one == other,
-            (Response(ours), Response(theirs))
-            | (Sends(ours), Sends(theirs))
-            | (Completes(ours), Completes(theirs))
-            | (State(ours), State(theirs)) => ours.iter().any(|one| theirs.iter().any(|other| one.path == other.path)),
-            (one, other) => one == other,
+    /// The cause without its names and numbers.
+    fn kind(&self) -> Self {
+        use Mismatch::{Client, Completes, Error, Outcome, Promise, Response, Sends, State};
+        let mut kind = self.clone();
+        match &mut kind.mismatch {
+            Response(changes) | Sends(changes) | Completes(changes) | State(changes) => {
+                *changes = changes.iter().map(|change| Change { values: 0, ..change.clone() }).collect();
+            }
+            Outcome(_, values) => *values = 0,
+            Error { .. } | Promise(_) | Client { .. } => {}
+        }
+        kind
+    }
+
+    /// The harm in words, if the trace judges an outcome or a promise.
+    pub(crate) fn headline(&self) -> Option<&'static str> {
+        match self.mismatch {
+            Mismatch::Promise(promise) => Some(promise.breach()),
+            Mismatch::Outcome(Harm::KeptDivergent, _) => Some("the follower kept a divergent record"),
+            Mismatch::Outcome(Harm::RemovedCommon, _) => Some("the follower removed a common record"),
+            Mismatch::Outcome(Harm::WrongCopy, _) => Some("the follower's records are not the leader's"),
+            Mismatch::Outcome(Harm::NotCaughtUp, _) => Some("the follower did not catch up"),
+            _ => None,
         }
     }
 
@@ -147,7 +202,12 @@ impl Mismatch {
     /// Compares two results, each of which is a value or an error's name.
     pub(super) fn of_results<V: Terms, T: Serialize>(expected: Result<T, String>, got: Result<T, String>) -> Self {
         match (expected, got) {
-            (Ok(expected), Ok(got)) => Self::Response(changes::<V>(&expected, &got)),
+            (Ok(expected), Ok(got)) => {
+let (expected, got) = (json(&expected), json(&got));
+match Harm::of(&expected, &got) {
+Some(harm) => Self::Outcome(harm, digest(&differing(&expected, &got))),
+None => Self::Response(changes::<V>(&expected, &got)),
+}}
             (expected, got) => Self::Error { expected: expected.err(), got: got.err() },
         }
     }
@@ -162,12 +222,28 @@ impl Mismatch {
             patched.is_none_or(|state| !V::differences(expected, &state, unseen).is_empty())
         });
         let entity = leaves.first().and_then(|leaf| leaf.path.first());
-        Self::State(leaves.iter().filter(|leaf| leaf.path.first() == entity).map(Leaf::change::<V>).collect())
+let (first, values) = (leaves.iter().filter(|leaf| leaf.path.first() == entity), digest(&leaves));
+Self::State(first.map(|leaf| leaf.change::<V>(values)).collect())
     }
 }
 
 pub(super) fn changes<V: Terms>(expected: &impl Serialize, got: &impl Serialize) -> BTreeSet<Change> {
-    differing(&json(expected), &json(got)).iter().map(Leaf::change::<V>).collect()
+let (expected, got) = (json(expected), json(got));
+let leaves = differing(&expected, &got);
+let values = digest(&leaves);
+leaves.iter().map(|leaf| leaf.change::<V>(values)).collect()
+}
+
+/// A hash of the wrong values and their places.
+fn digest(leaves: &[Leaf<'_>]) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    for Leaf { path, expected, got } in leaves {
+        // Targets start their epochs at different numbers, so a positive number counts by its distance.
+        let positive = |value: Option<&Value>| value?.as_i64().filter(|number| *number > 0);
+        let distance = positive(*got).zip(positive(*expected)).map(|(got, expected)| got - expected);
+        (path, distance.ok_or(got)).hash(&mut hasher);
+    }
+    hasher.finish()
 }
 
 fn json(value: &impl Serialize) -> Value {
@@ -219,7 +295,7 @@ impl Leaf<'_> {
         Some(expected)
     }
 
-    fn change<V: Terms>(&self) -> Change {
+    fn change<V: Terms>(&self, values: u64) -> Change {
         let shape = |value: Option<&Value>, other: Option<&Value>| match (value, other) {
             (None, _) => Shape::Absent,
             // The shorter of two lists lacks an item.
@@ -231,6 +307,7 @@ impl Leaf<'_> {
             path: self.path.iter().filter_map(|key| word::<V>(key)).collect(),
             expected: shape(self.expected, self.got),
             got: shape(self.got, self.expected),
+values,
         }
     }
 }
@@ -262,7 +339,7 @@ pub(crate) fn group<'a>(
     let mut causes: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for result in results {
         if let Some(failure) = result.failure() {
-            let cause = annotations.get(&result.id).and_then(|annotation| annotation.cause.as_ref());
+            let cause = annotations.get(&result.id).and_then(|annotation| annotation.cause.as_ref()).map(Cause::kind);
             causes
                 .entry((result.protocol, cause.ok_or_else(|| failure.message())))
                 .or_default()
@@ -274,7 +351,7 @@ pub(crate) fn group<'a>(
         traces.sort_by_key(|(_, failure)| (failure.steps, failure.at));
     }
     causes.sort_by_key(|((_, cause), traces)| {
-        (cause.as_ref().map_or(Severity::Other, |it| it.severity()), Reverse(traces.len()))
+        (cause.as_ref().map_or(Severity::Other, Cause::severity), Reverse(traces.len()))
     });
     causes.into_iter().map(|(_, traces)| traces).collect()
 }
@@ -308,7 +385,7 @@ mod tests {
 
     fn of(operation: &str, expected: Result<Value, &str>, got: Value) -> Cause {
         let mismatch = Mismatch::of_results::<Fencing, _>(expected.map_err(str::to_owned), Ok(got));
-        Cause::new::<Fencing>(&json!({ operation: {} }), mismatch)
+        Cause::new::<Fencing>(&json!({ operation: {} }), mismatch).kind()
     }
 
     #[test]
@@ -317,6 +394,13 @@ mod tests {
         assert_eq!(stale, of("commit", Err("STALE"), json!({ "committed": ["t-1", "u-1"] })));
         assert_ne!(stale, of("commit", Err("FENCED"), json!({ "committed": ["t-0"] })));
         assert_ne!(stale, of("txn_commit", Err("STALE"), json!({ "committed": ["t-0"] })));
+    }
+
+    #[test]
+    fn equal_mismatches_have_the_same_wrong_value_whatever_the_first_epoch() {
+        let of = |expected, got| changes::<Fencing>(&json!({ "epoch": expected }), &json!({ "epoch": got }));
+        assert_eq!(of(2, 3), of(3, 4));
+        assert_ne!(of(2, 3), of(2, 4));
     }
 
     #[test]
@@ -342,7 +426,8 @@ mod tests {
         let member = |epoch, since| json!({ "epoch": epoch, "state": "stable", "assigned": { "t-0": since }, "pending_revocation": {} });
         let of = |expected: Value, got: Value| {
             let [expected, got] = [expected, got].map(|state| serde_json::from_value(state).expect("a state"));
-            Mismatch::of_states::<Fencing>(&expected, &got, &[Unseen::AssignmentEpochs].into())
+let mismatch = Mismatch::of_states::<Fencing>(&expected, &got, &[Unseen::AssignmentEpochs].into());
+Cause { operation: None, mismatch }.kind()
         };
         let epoch = of(json!({ "a": member(2, 2) }), json!({ "a": member(1, 2) }));
         assert_eq!(epoch, of(json!({ "b": member(4, 3) }), json!({ "a": null, "b": member(3, 0), "offsets": {} })));

@@ -142,7 +142,7 @@ impl Release {
                 Settings { variant: Some(kafka), ..settings },
             );
             if release.failure().is_some_and(|it| it.differences[0].expected == failure.differences[0].expected) {
-                played.set_inconclusive(Reason::Other(format!("the target breaks a promise that {self} breaks too")));
+                played.set_inconclusive(Reason::Excused(format!("the target breaks a promise that {self} breaks too")));
             }
         }
         played

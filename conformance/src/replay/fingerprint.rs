@@ -2,6 +2,7 @@
 //!
 //! A trace's `holds_for` lists the variants that pass it. The target behaves like the variant from which it differs on
 //! the fewest traces. In a tie, the shortest trace that distinguishes the variants decides.
+//! This compares only verdicts, so `replay` then checks the responses in `likeness`.
 
 use std::fmt::Write as _;
 
@@ -125,11 +126,6 @@ fn fingerprint(protocol: Protocol, results: &[TraceResult]) -> Option<Fingerprin
 }
 
 impl Fingerprint {
-    /// False if every variant matches, so that the traces say nothing about the target.
-    pub(crate) fn distinguishes(&self) -> bool {
-        self.like.len() == 1 || !self.ruled_out.is_empty()
-    }
-
     /// Describes the fingerprint, as in `Its fencing behaves like kafka-4.4.`
     #[must_use]
     pub fn sentence(&self) -> String {

@@ -1,6 +1,6 @@
 //! The designs in which the reference has a bug, and the built-in traces that fail because of it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use fencepost_fixtures::Protocol::{self, Compaction, Consumer, Fencing, Replication};
@@ -9,7 +9,7 @@ use fencepost_fixtures::trace::{Body, Header, Trace};
 use fencepost_fixtures::variants::design::{Design, Fix};
 
 use super::annotation::Annotated;
-use super::bugs::fixes;
+use super::bugs::{fixes, ids_of, protocol_of};
 use super::cause::Amount;
 use super::compatibility::Release;
 use super::design::{Played, family};
@@ -41,7 +41,7 @@ const MUTANTS: [(&str, Protocol, &[&str]); 7] = [
             "marker-ignores-horizon",
         ],
     ),
-    ("KAFKA-8522", Compaction, &["horizon-renewed", "stays-at-the-horizon"]),
+    ("KAFKA-8522", Compaction, &["horizon-renewed"]),
     ("KIP-1251", Fencing, &["commit-refuses-older-epoch"]),
 ];
 
@@ -52,6 +52,34 @@ pub(super) fn symptom(fix: &Fix) -> Option<Amount> {
         "KAFKA-8522" => Some(Amount::More),
         _ => None,
     }
+}
+
+/// A design of the reference that has a bug, and the same design without it.
+pub(super) struct Form {
+    pub(super) protocol: Protocol,
+    pub(super) buggy: Played,
+    pub(super) fixed: Played,
+    /// `buggy` with this fix alone, if undoing it has also undone the fixes that build on it.
+    pub(super) first_fixed: Option<Played>,
+    /// True for one of [`MUTANTS`], and false for the design before the fix.
+    pub(super) is_mutant: bool,
+}
+
+/// The forms of the bug in the two designs that a target may follow: the fixed variant, and the release.
+pub(super) fn forms(protocol: Protocol, fix: &Fix, release: Option<Release>) -> Vec<Form> {
+    let (family, mut forms) = (family(protocol), Vec::new());
+    let release = family.design(&release.unwrap_or_else(Release::baseline).0.to_string());
+    for base in family.design(family.fixed).into_iter().chain(release) {
+        let fixed = || with_fix(protocol, &base, fix, true).unwrap_or_else(|| Played::new(protocol, base.clone(), None));
+        if let Some(buggy) = with_fix(protocol, &base, fix, false) {
+            let first_fixed = with_fix(protocol, &buggy.design, fix, true).filter(|it| it.design != fixed().design);
+            forms.push(Form { protocol, buggy, fixed: fixed(), first_fixed, is_mutant: false });
+        }
+        for buggy in mutants(protocol, &fixed().design, fix) {
+            forms.push(Form { protocol, buggy, fixed: fixed(), first_fixed: None, is_mutant: true });
+        }
+    }
+    forms
 }
 
 /// `base` with the fix applied or undone, if the protocol has that fix.
@@ -81,6 +109,36 @@ pub(super) fn play(trace: &Document, design: &Played, hello: &Hello, settings: S
     let hello =
         Hello { name: REFERENCE_NAME.to_owned(), variants: vec![design.design.variant.to_owned()], ..hello.clone() };
     replay_annotated(trace, &hello, &mut Reference::default(), design.settings(true, settings))
+}
+
+/// The fixed variant with one bug, for the workspace's tests.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct PlantedBug {
+    /// The bug's name.
+    pub name: &'static str,
+    /// The model that it belongs to.
+    pub model: &'static str,
+    /// The name of the fixed variant.
+    pub fixed: &'static str,
+    /// The settings of the reference with the bug, as `VARIANT` or `VARIANT+MUTANT`.
+    pub design: String,
+    /// The ids of its traces.
+    pub traces: BTreeSet<String>,
+}
+
+/// Every bug that has traces, and a switch in the reference.
+#[must_use]
+pub fn planted_bugs() -> Vec<PlantedBug> {
+    let plant = |fix: &Fix| {
+        let (protocol, traces) = (protocol_of(fix), ids_of(fix));
+        let fixed = oracle(protocol).filter(|_| !traces.is_empty())?;
+        let buggy = with_fix(protocol, &family(protocol).design(fixed)?, fix, false)?;
+        let Settings { variant, slip, .. } = buggy.settings(true, Settings::default());
+        let design = variant.into_iter().chain(slip).collect::<Vec<_>>().join("+");
+        Some(PlantedBug { name: fix.name, model: fix.model, fixed, design, traces })
+    };
+    fixes().iter().filter_map(plant).collect()
 }
 
 /// `passing` has the designs that pass the trace.

@@ -23,8 +23,8 @@ pub(crate) enum Reason {
     HiddenSubject(usize),
     /// A time-out or a limit ended the trace, although the target has what it needs.
     Lost(String),
-    /// The trace was selected for a bug, and the target has this difference, which that bug does not cause.
-    Unrelated(String),
+    /// The target failed, but so does the release that it is compared with.
+    Excused(String),
     /// A reason that needs no special treatment in reports.
     Other(String),
 }
@@ -47,8 +47,7 @@ impl Reason {
             Self::HiddenResult(_) => "the target cannot show the result of the decisive step".to_owned(),
             Self::HiddenSubject(_) => "the target cannot show what the trace is about".to_owned(),
             Self::Lost(why) => format!("{LOST}{why}"),
-            Self::Unrelated(_) => "an unrelated difference".to_owned(),
-            Self::Other(text) => text.clone(),
+            Self::Excused(text) | Self::Other(text) => text.clone(),
         }
     }
 }
@@ -68,8 +67,7 @@ impl fmt::Display for Reason {
                 write!(formatter, "{}, step {step}", self.heading())
             }
             Self::Lost(_) => formatter.write_str(&self.heading()),
-            Self::Unrelated(difference) => write!(formatter, "{} at {difference}", self.heading()),
-            Self::Other(text) => formatter.write_str(text),
+            Self::Excused(text) | Self::Other(text) => formatter.write_str(text),
         }
     }
 }

@@ -27,6 +27,13 @@ pub(super) fn abridged(failure: &Failure) -> Failure {
     failure
 }
 
+/// The operation and its first difference, on one line.
+pub(super) fn first_difference(failure: &Failure) -> String {
+    let mut failure = abridged(failure);
+    failure.differences.truncate(1);
+    format!("{}: {}", failure.doing, failure.message().trim_start_matches("answer: "))
+}
+
 /// Leaves out the start and the end that two long texts have in common.
 fn differing_parts(expected: &str, got: &str) -> [String; 2] {
     let [one, other] = [expected, got].map(|text| text.chars().collect::<Vec<_>>());

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use fencepost_fixtures::TraceId;
 
 use super::Summary;
+use super::abridge::first_difference;
 use crate::replay::annotation::Annotation;
 use crate::replay::cause::{self, Severity};
 use crate::replay::compatibility::Release;
@@ -19,6 +20,8 @@ pub(super) struct Cause<'a> {
     pub(super) failure: &'a Failure,
     /// The shortest trace comes first.
     pub(super) traces: Vec<&'a TraceId>,
+    /// The harm or the broken promise, or else the first difference.
+    pub(super) headline: String,
     pub(super) rule: String,
     pub(super) severity: Severity,
 }
@@ -42,31 +45,14 @@ impl<'a> Summary<'a> {
             classes.into_values().flat_map(|results| cause::group(results, self.annotations)).map(|failures| {
                 let (shortest, failure) = failures[0];
                 let traces = failures.iter().map(|(result, _)| &result.id).collect();
-                // Prefer a trace that fails at the step it was written to test, because its title describes the broken
-                // rule.
-                let mut results: Vec<_> = failures.iter().map(|(result, _)| *result).collect();
-                if self.is_of_broker() {
-                    self.retain_typical(&mut results);
-                }
-                let states_rule =
-                    |result: &&TraceResult| self.annotation(result).is_some_and(|found| found.title_states_rule);
-                let about = results.iter().copied().find(states_rule).or(results.first().copied());
-                let severity = self.annotation(shortest).map_or(Severity::Other, Annotation::severity);
-                Cause { shortest, failure, traces, rule: self.rule(about.unwrap_or(shortest)), severity }
-            });
-        causes.collect()
-    }
-
-    /// Keeps the traces that cite the most common source. The others hit the difference while they test something else.
-    fn retain_typical(&self, results: &mut Vec<&TraceResult>) {
-        let sources = |result: &TraceResult| self.annotation(result).into_iter().flat_map(|found| &found.rests_on);
-        let mut counts: BTreeMap<_, usize> = BTreeMap::new();
-        for source in results.iter().flat_map(|result| sources(result)) {
-            *counts.entry(source).or_default() += 1;
-        }
-        let most = counts.values().max();
-        results.retain(|result| sources(result).any(|source| counts.get(source) == most));
-    }
+let severity = self.annotation(shortest).map_or(Severity::Other, Annotation::severity);
+let harm = self.annotation(shortest).and_then(|annotation| annotation.cause.as_ref()?.headline());
+let headline = harm.map_or_else(|| first_difference(failure), str::to_owned);
+let rule = self.rule(shortest).unwrap_or_else(|| headline.clone());
+Cause { shortest, failure, traces, headline, rule, severity }
+});
+causes.collect()
+}
 
     /// The broken traces, grouped by fault and by whether the expectation list allows it.
     pub(super) fn breakdowns(&self) -> Vec<Vec<&'a TraceResult>> {
@@ -75,13 +61,15 @@ impl<'a> Summary<'a> {
         [unlisted, listed].into_iter().flat_map(|results| cause::group_broken(results, self.annotations)).collect()
     }
 
-    fn rule(&self, result: &TraceResult) -> String {
-        match self.annotation(result).filter(|annotation| !annotation.rests_on.is_empty()) {
-            Some(annotation) if annotation.title_states_rule => {
-                format!("{} ({})", result.title, annotation.rests_on.join("; "))
-            }
-            Some(annotation) => annotation.rests_on.join("; "),
-            None => result.title.clone(),
+    /// The rule that the trace tests. It supplies only the inputs of a broken promise.
+    fn rule(&self, result: &TraceResult) -> Option<String> {
+        let annotation = self.annotation(result).filter(|annotation| annotation.promise().is_none())?;
+        let sources = annotation.rests_on.join("; ");
+        match (annotation.title_states_rule, sources.is_empty()) {
+            (true, false) => Some(format!("{} ({sources})", result.title)),
+            (true, true) => Some(result.title.clone()),
+            (false, false) => Some(sources),
+            (false, true) => None,
         }
     }
 

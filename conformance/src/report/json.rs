@@ -39,6 +39,7 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
     let causes = summary.causes().into_iter().map(|cause| {
         json!({
             "message": cause.failure.message(),
+            "headline": cause.headline,
             "rule": cause.rule,
             "severity": cause.severity,
             "notes": summary.remarks(cause.shortest),
@@ -59,6 +60,8 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
         "seconds": run.elapsed.as_secs_f64(),
         "interrupted": run.interrupted,
         "fingerprints": assessment.fingerprints,
+        "bugs": summary.subjects.diagnosis.bugs,
+        "kips": summary.subjects.diagnosis.kips,
         "stale": assessment.checked.as_ref().map(|checked| &checked.stale),
         "problems": summary.problems(),
         "notes": summary.notes,

@@ -19,12 +19,13 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
     let mut report = Report::new(format!("fencepost-conformance: {}", printable(&run.hello.title())));
     report.set_time(run.elapsed);
     report.add_test_suites(run_suite(summary));
+    let notes: Vec<_> = summary.notes.iter().cloned().chain(summary.subjects.diagnosis.lines()).collect();
     for protocol in Protocol::ALL {
         let mut suite = TestSuite::new(protocol.name());
         let cases = summary.reported().filter(|result| result.protocol == protocol);
         suite.add_test_cases(cases.map(|result| case(summary, result)));
-        if !summary.notes.is_empty() {
-            suite.set_system_out(printable_lines(&summary.notes.join("\n")));
+        if !notes.is_empty() {
+            suite.set_system_out(printable_lines(&notes.join("\n")));
         }
         if suite.tests > 0 {
             report.add_test_suite(suite);

@@ -50,9 +50,7 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         "{} responses, {} rejections, {} states and {} functions compared.",
         compared.answers, compared.refusals, compared.states, compared.functions
     )?;
-    for fingerprint in assessment.fingerprints.iter().filter(|found| found.distinguishes()) {
-        writeln!(out, "{}", cell(&fingerprint.sentence()))?;
-    }
+    section(out, "", summary.subjects.diagnosis.lines().map(|line| format!("- {}", cell(&line))))?;
     write_failures(out, summary)?;
     if let Some((sentence, traces)) = summary.describe_known_bugs() {
         writeln!(out, "\n{sentence}")?;

@@ -9,6 +9,7 @@
 
 mod abridge;
 mod causes;
+pub(crate) mod diagnosis;
 pub mod json;
 pub mod junit;
 pub mod markdown;

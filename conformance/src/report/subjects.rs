@@ -10,6 +10,7 @@ use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::{Protocol, ReadError, TraceId};
 
 use super::Summary;
+use super::diagnosis::Diagnosis;
 use crate::replay::annotation::loss;
 use crate::replay::bugs::names_bugs;
 use crate::replay::replayer::Verdict;
@@ -28,8 +29,9 @@ pub(crate) struct Subjects {
     pub(crate) arguments: BTreeMap<String, Vec<TraceId>>,
     /// The user's files, each with its traces or its scenario.
     pub(crate) files: BTreeMap<String, Vec<TraceId>>,
-    /// The named bugs that no trace has decided, each with its message.
-    pub(crate) undecided: BTreeMap<String, String>,
+    /// The named bugs that are undecided. The flag is true if the KIP or alias that named the bug is broken anyway.
+    pub(crate) undecided: BTreeSet<(String, bool)>,
+    pub(crate) diagnosis: Diagnosis,
 }
 
 impl Subjects {
@@ -38,7 +40,8 @@ impl Subjects {
         claimed: BTreeSet::new(),
         arguments: BTreeMap::new(),
         files: BTreeMap::new(),
-        undecided: BTreeMap::new(),
+        undecided: BTreeSet::new(),
+diagnosis: Diagnosis::NONE,
     };
 
     /// Reads the traces that `arguments` name, and adds each argument: an id, a pattern, a folder or a file.
@@ -101,8 +104,10 @@ impl Summary<'_> {
             let other = if self.target_noun == "driver" { "the target's hello" } else { "the reasons in this report" };
             format!("Nothing was compared conclusively. Check the selected traces and {other}.")
         });
-        for (bug, message) in &self.subjects.undecided {
-            ledger.require(bug, false, || message.clone());
+        for (bug, is_name_broken) in &self.subjects.undecided {
+            // The user has an answer, unless an expectation list would turn it into a pass.
+            let is_answered = *is_name_broken && self.new_failures().next().is_some();
+            ledger.require(bug, is_answered, || format!("The run did not decide {bug}."));
         }
         if !has_evidence {
             return;

@@ -1,4 +1,4 @@
-//! A run as plain text: the first wrong step of each failure, the totals, the fingerprints, and last the new failures.
+//! A run as plain text: the first wrong step of each failure, the totals, the new failures, and last the bugs and KIPs.
 
 use std::fmt::{self, Write as _};
 
@@ -109,9 +109,6 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
         write!(out, "{sentence}")?;
         write_known_bugs(out, &traces, style)?;
     }
-    for fingerprint in assessment.fingerprints.iter().filter(|found| found.distinguishes()) {
-        writeln!(out, "{}", fingerprint.sentence())?;
-    }
     for note in &summary.notes {
         writeln!(out, "{}", printable(note))?;
     }
@@ -120,6 +117,9 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
         writeln!(out, "{} {}", style.bad(label), printable(&problem.message.replace("\n  ", ". ")))?;
     }
     write_new_failures(out, summary, style)?;
+    for line in summary.subjects.diagnosis.lines() {
+        writeln!(out, "{}", printable(&line))?;
+    }
     match summary.exit() {
         Exit::AsExpected => writeln!(out, "exit 0"),
         exit => writeln!(out, "exit {}  {}", exit.number(), summary.reasons_for_exit()),
@@ -145,7 +145,7 @@ fn write_new_failures(out: &mut String, summary: &Summary<'_>, style: Style) -> 
     let heading = if summary.assessment.checked.is_some() { "New failures:" } else { "Failures:" };
     writeln!(out, "\n{}", style.bad(heading))?;
     for cause in causes.iter().take(CAUSES_SHOWN) {
-        writeln!(out, "    {}   {}", some_ids(cause.traces.iter().copied(), 1), printable(&cause.shortest.title))?;
+        writeln!(out, "    {}   {}", some_ids(cause.traces.iter().copied(), 1), printable(&cause.headline))?;
     }
     if causes.len() > CAUSES_SHOWN {
         writeln!(out, "    Further causes, shown above: {}.", causes.len() - CAUSES_SHOWN)?;

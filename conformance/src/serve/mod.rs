@@ -177,6 +177,7 @@ fn serve(script: &Script, options: &Options<'_>) -> Judgement {
             }
             let mut judgement =
                 verdict::judge(script, &play, options.variant, traffic.rejected.clone().or(wrong_group));
+            judgement.annotation.sign = verdict::sign_of_kip_320(script, &play, &judgement.verdict);
             judgement.annotation.events.clone_from(&play.history);
             let gave_up = matches!(play.outcome, Outcome::Stalled(_) | Outcome::FalseAlarm);
             if !matches!(judgement.verdict, Verdict::Failed(_)) || !gave_up || !traffic.may_need_more() {

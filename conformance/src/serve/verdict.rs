@@ -2,7 +2,7 @@
 
 use fencepost_fixtures::consumer::ResetPolicy;
 use fencepost_reference::client::message::Question;
-use fencepost_reference::client::rules::{Confirmation, Rules};
+use fencepost_reference::client::rules::{Confirmation, Detection, Rules};
 
 use super::Options;
 use super::exchange::Exchange;
@@ -15,6 +15,7 @@ use crate::protocols::consumer::adapter::rules;
 use crate::protocols::playable::Difference;
 use crate::replay::annotation::Annotation;
 use crate::replay::cause::{Cause, Mismatch};
+use crate::replay::presence::Sign;
 use crate::replay::reason::Reason;
 use crate::replay::replayer::{Failure, Verdict};
 use crate::targets::Place;
@@ -132,6 +133,22 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
             steps_shown: Some(REQUESTS_SHOWN),
             ..Annotation::default()
         },
+    }
+}
+
+/// `None` unless the play harms a consumer that does not validate its position, and none that follows KIP-320.
+pub(super) fn sign_of_kip_320(script: &Script, play: &Play, verdict: &Verdict) -> Option<Sign> {
+    let kip_320 = rules::of(Some("kip-320"), None).expect("a consumer variant");
+    let without = simulate(script, Rules { detection: Detection::None, ..kip_320 }).outcome;
+    let misses_truncation = matches!(without, Outcome::Skipped(_) | Outcome::TruncationNotReported(_));
+    if !misses_truncation || !simulate(script, kip_320).outcome.is_safe() {
+        None
+    } else if play.outcome.is_safe() {
+        (*verdict == Verdict::Passed).then_some(Sign::AsFix)
+    } else if play.outcome == without {
+        Some(Sign::AsBug)
+    } else {
+        Some(Sign::OtherFailure)
     }
 }
 

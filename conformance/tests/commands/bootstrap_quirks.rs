@@ -340,9 +340,9 @@ fn a_group_without_its_member_is_called_empty() {
 fn a_name_tests_the_leader_epochs_of_a_broker() {
     let test = Test::new();
     assert_contains(&test.replay("KIP-101", 2), "it needs a driver with the protocol replication");
-    for (ignores_epochs, exit) in [(false, 0), (true, 1)] {
+    for (ignores_epochs, exit, line) in [(false, 0, "KAFKA-6361 is absent"), (true, 1, "KAFKA-6361 is present")] {
         test.broker.state().ignores_epochs = ignores_epochs;
-        assert_contains(&test.replay(&format!("KIP-279 {MOVE_LEADER}"), exit), "Traces that decided KAFKA-6361");
+        assert_contains(&test.replay(&format!("KIP-279 {MOVE_LEADER}"), exit), line);
         assert_contains(&test.replay(&format!("KIP-320 {MOVE_LEADER}"), exit), "KAFKA-7747 was not tested");
     }
 }
@@ -350,9 +350,9 @@ fn a_name_tests_the_leader_epochs_of_a_broker() {
 #[test]
 fn a_name_tests_the_tombstones_of_a_broker() {
     let test = Test::new();
-    let report = test.replay("KIP-534", 2);
+    let report = test.replay("KIP-534", 1);
     assert_contains(&report, "the difference is that of KAFKA-8522\n");
-    assert_contains(&report, "No trace decided KAFKA-4545.");
+    assert_contains(&report, "KAFKA-4545 is undecided");
     test.broker.state().drops_tombstones = true;
     assert_contains(&test.replay("KIP-534", 1), "the difference is that of KAFKA-4545\n");
     test.replay("KAFKA-8522", 0);

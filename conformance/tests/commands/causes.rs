@@ -45,9 +45,9 @@ fn one_reason_covers_a_cause_and_outlives_its_entry() {
 }
 
 #[test]
-fn a_target_far_from_every_variant_is_said_to_be() {
+fn a_target_far_from_every_variant_is_likened_to_none() {
     let report = Sandbox::new().replay("fence", "'fencing/*'", 1);
-    assert_contains(&report, "behaves like no known variant");
+    assert!(!report.contains("behaves like"), "{report}");
     assert_contains(&report, "the target lacks the feature `bytes`");
     assert_contains(&report, "would unlock the most traces");
 }

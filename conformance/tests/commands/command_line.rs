@@ -116,7 +116,7 @@ fn the_python_driver_passes_the_smoke_checks() {
 #[test]
 #[ignore = "runs in the regression run"]
 fn the_python_driver_passes_every_function_trace_that_it_supports() {
-    assert_contains(&run(&format!("replay {PYTHON_DRIVER}"), 0), "Its fencing behaves like assignment-epoch-owned.");
+    assert_contains(&run(&format!("replay {PYTHON_DRIVER}"), 0), "KIP-1251 is kept: its bug is absent.");
 }
 
 #[test]

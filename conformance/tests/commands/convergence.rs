@@ -4,6 +4,7 @@ use crate::sandbox::{Sandbox, assert_contains};
 
 const EXAMPLE: &str = include_str!("../../drivers/python/two_replicas.py");
 const TRUNCATION: &str = "self.truncate(min(end, self.end_of(epoch)[1]))";
+const CHECK: &str = "if epoch < last_epoch or end < len(self.log):";
 const CLEAN: &str = "replication/convergence/clean";
 
 #[track_caller]
@@ -20,11 +21,27 @@ fn replay_on_example(selection: &str, code: &str, replacement: &str, exit: i32) 
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
 fn outcomes_alone_decide_a_named_bug() {
-    for (name, wrong) in [("KIP-101", "self.truncate(self.high_watermark)"), ("KIP-279", "self.truncate(end)")] {
-        replay_on_example(name, TRUNCATION, TRUNCATION, 0);
-        assert_contains(&replay_on_example(name, TRUNCATION, wrong, 1), "the difference is that of");
+    let to_high_watermark = "follower.apply(record); follower.truncate(follower.high_watermark)";
+    let unchecked = EXAMPLE.replace(CHECK, "if False:");
+    let before_kip_101 = unchecked.replace("follower.apply(record)", to_high_watermark);
+    for (name, wrong) in [("KIP-101", before_kip_101), ("KIP-279", EXAMPLE.replace(TRUNCATION, "self.truncate(end)"))] {
+        assert_contains(&replay_on_example(name, TRUNCATION, TRUNCATION, 0), &format!("{name} is kept"));
+        assert_contains(&replay_on_example(name, EXAMPLE, &wrong, 1), &format!("{name} is broken"));
+    }
+}
+
+#[test]
+fn another_mistake_fails_with_its_harm_and_without_a_diagnosis() {
+    for (name, code, wrong, harm) in [
+        ("KIP-101", TRUNCATION, "self.truncate(0)", "removed a common record"),
+        ("KIP-279", CHECK, "if self.high_watermark > 0 and (epoch < last_epoch or end < len(self.log)):", "kept a divergent record"),
+    ] {
+        let report = replay_on_example(name, code, wrong, 2);
+        assert_contains(&report, &format!("{name} is not tested conclusively"));
+        assert_contains(&report, &format!("more   the follower {harm}\n"));
+        assert_eq!(report.matches("FAIL").count(), 1, "{report}");
+        assert!(!report.contains("is that of") && !report.contains("behaves like"), "{report}");
     }
 }
 

@@ -19,6 +19,7 @@ mod named_targets;
 mod own_cleaner;
 mod pinned_lists;
 mod plain_log;
+mod planted_bugs;
 mod red_runs;
 mod reference_driver;
 mod reports;

@@ -19,9 +19,9 @@ fn every_kind_decides(name: &str, protocol: &str, right: &'static str, wrong: &[
             assert_contains(&replay(name, right, &hello, 2), "could decide it");
             continue;
         }
-        assert!(!replay(name, right, &hello, 0).contains("unrelated"));
+        assert_contains(&replay(name, right, &hello, 0), &format!("{name} is kept"));
         for design in wrong {
-            assert_contains(&replay(name, design, &hello, 1), "the difference is that of");
+            assert_contains(&replay(name, design, &hello, 1), &format!("{name} is broken"));
         }
     }
 }
@@ -83,22 +83,69 @@ fn a_consumers_empty_response_equals_none() {
 }
 
 #[test]
-fn an_accepted_commit_is_unrelated_to_kip_1251() {
-    let report = replay("KIP-1251", "kafka-4.4+newer-epoch-accepted", &json!({}), 0);
-    assert_contains(&report, "unrelated to the named bugs");
-    assert_contains(&report, "A name tests only for its own bugs.");
+fn kip_320_is_decided_by_responses_alone() {
+    for (protocol, features, right, wrong) in [
+        ("replication", &["cluster"][..], "kafka-4.4", "kafka-4.4+requests-not-fenced"),
+        ("consumer", &[], "kip-320", "no-epoch"),
+    ] {
+        let hello = json!({ "kinds": ["wire"], "protocols": [protocol], "features": features });
+        assert_contains(&replay("KIP-320", right, &hello, 0), "KIP-320 is kept");
+        assert_contains(&replay("KIP-320", wrong, &hello, 1), "KIP-320 is broken");
+    }
+}
+
+#[test]
+fn an_accepted_commit_fails_kip_1251_without_a_diagnosis() {
+    let report = replay("KIP-1251", "kafka-4.4+newer-epoch-accepted", &json!({}), 2);
+    assert_contains(&report, "The bug of KIP-1251 is undecided");
+    assert!(report.contains("FAIL") && !report.contains("is that of"), "{report}");
+}
+
+#[test]
+fn a_plain_run_reports_its_kips_in_every_format_and_keeps_its_exit_code() {
+    let functions = json!({ "kinds": ["function"] });
+    let no_features = json!({ "kinds": ["wire"], "features": [] });
+    for (design, hello, result, line) in [
+        ("kafka-4.4", &functions, "kept", "KIP-1251 is kept: its bug is absent."),
+        ("kafka-4.2", &functions, "broken", "KIP-1251 is broken: its bug is present."),
+        ("kafka-4.2", &no_features, "not_tested", "KIP-1251 is not tested: a driver with the "),
+    ] {
+        let (sandbox, target) = (Sandbox::new(), target(design, hello));
+        let flags = format!("--protocol fencing --compatible-with {design} --json r.json --markdown r.md");
+        let report = sandbox.run(&format!("fencepost-conformance replay {flags} {target}"), 0);
+        assert_contains(report.lines().nth_back(1).unwrap(), line);
+        assert_contains(&sandbox.read("r.md"), line);
+        let json: Value = serde_json::from_str(&sandbox.read("r.json")).unwrap();
+        assert_eq!(json["kips"][0]["result"], result);
+    }
+}
+
+#[test]
+fn a_likeness_needs_equal_responses() {
+    let target = target("kafka-4.2", &json!({ "kinds": ["function"] }));
+    let report = |target: &str| {
+        let filter = r#"for line in open(0): print(line.replace("STALE_MEMBER", "FENCED_MEMBER") if "/no-fencing" in line else line, end="")"#;
+        let sandbox = Sandbox::new();
+        sandbox.write("code.py", filter);
+        sandbox.run(&format!("fencepost-conformance replay --protocol fencing {target}"), 1)
+    };
+    assert_contains(&report(&target), "Its fencing behaves like Kafka 4.2 in the compared traces.");
+    // The same traces fail, but one fails with another error.
+    assert!(!report(&target.replace("exec cat", "exec python3 -u code.py")).contains("behaves like"));
 }
 
 #[test]
 #[ignore = "runs in the regression run"]
-fn another_bug_is_an_unrelated_difference() {
+fn another_bug_fails_a_name_without_blame() {
     for (name, protocol, design) in [
         ("KIP-279", "replication", "kafka-4.4+reply-has-raised-high-watermark"),
         ("KIP-279", "replication", "kafka-4.4+epoch-not-marked"),
         ("KIP-279", "replication", "kip-320"),
         ("KIP-534", "compaction", "kafka-4.4+sequence-gap-accepted"),
     ] {
-        assert_contains(&replay(name, design, &json!({ "protocols": [protocol] }), 0), "unrelated to the named bugs");
+        let target = target(design, &json!({ "protocols": [protocol] }));
+        let report = Sandbox::new().run(&format!("! fencepost-conformance replay {name} {target}"), 0);
+        assert!(report.contains("FAIL") && !report.contains("is present"), "{report}");
     }
 }
 
@@ -106,7 +153,7 @@ fn another_bug_is_an_unrelated_difference() {
 fn an_undecided_bug_names_what_the_target_lacks() {
     let hello = json!({ "kinds": ["wire"], "features": ["cluster"], "protocols": ["replication"] });
     let report = replay("KAFKA-20732", "kafka-4.4", &hello, 2);
-    assert_contains(&report, "No trace decided KAFKA-20732. A driver with ");
+    assert_contains(&report, "KAFKA-20732 is undecided: a driver with ");
     assert_contains(&report, "the feature `tiered_storage` could decide it.");
 }
 

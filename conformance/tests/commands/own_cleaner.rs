@@ -124,13 +124,15 @@ fn a_wrong_log_fails_for_its_own_mistake() {
 }
 
 #[test]
-#[ignore = "runs in the regression run"]
+fn an_expectation_list_cannot_pass_an_undecided_bug() {
+    assert_contains(&replay("KIP-534", "at-once", 1), "KAFKA-8522 is undecided");
+    let report = replay("KIP-534 --expect list.yaml --update-expect", "at-once", 2);
+    assert_contains(&report, "The run did not decide KAFKA-8522.");
+}
+
+#[test]
 fn each_bug_of_kip_534_is_blamed_alone() {
-    replay("KIP-534", "eager", 0);
-    assert_contains(
-        &replay("KIP-534", "at-once", 1),
-        "KAFKA-8522 was not tested, because KAFKA-4545 fails its traces.",
-    );
+    assert_contains(&replay("KIP-534", "eager", 0), "KIP-534 is kept");
     for (traits, own, other) in
         [("by-record-time", "KAFKA-4545", "KAFKA-8522"), ("immortal", "KAFKA-8522", "KAFKA-4545")]
     {

@@ -44,8 +44,11 @@ fn the_example_passes_unless_it_has_the_bug_before_kip_534() {
     let [passed, failed] = verdicts_of_example(Expiry::DeleteHorizon);
     assert_eq!(failed, [""; 0]);
     let [_, caught] = verdicts_of_example(Expiry::SegmentAge);
-    let id = "compaction/read-back/tombstone-before-a-newer-segment".to_owned();
-    assert!(passed.contains(&id) && caught.contains(&id));
+    // The traces of KAFKA-4545 and KAFKA-8522.
+    for name in ["tombstone-before-a-newer-segment", "tombstone-of-a-merged-segment"] {
+        let id = format!("compaction/read-back/{name}");
+        assert!(passed.contains(&id) && caught.contains(&id), "{id}");
+    }
 }
 
 #[test]

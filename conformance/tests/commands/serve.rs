@@ -29,6 +29,7 @@ fn a_client_without_epochs_passes_the_controls_and_skips_records_after_a_truncat
     assert_contains(&report, "consumer/s20/same-leader-returns: records skipped silently (offsets 3, 4)");
     assert_contains(&report, "note      sent Fetch without a leader epoch");
     assert_eq!(report.matches("   FAIL   ").count(), 5, "only the two reset policies share a cause: {report}");
+    assert_contains(&report, "KIP-320 is broken: the consumer misses the truncation in ");
     assert_contains(&report, "21 planned = 12 passed + 6 failed + 3 inconclusive");
 }
 

@@ -177,6 +177,7 @@ struct Run<'a, V: Playable> {
     operations: usize,
     /// The last step that the target has run.
     reached: usize,
+    skipped: Vec<Place>,
     /// The message and frames of the exception in the target's last reply.
     exception: Vec<String>,
 }
@@ -194,6 +195,7 @@ impl<'a, V: Playable> Run<'a, V> {
             compared: Counts::default(),
             operations: 0,
             reached: 0,
+skipped: Vec::new(),
             exception: Vec::new(),
         }
     }
@@ -209,6 +211,7 @@ impl<'a, V: Playable> Run<'a, V> {
             Err(End::Inconclusive(reason)) => Verdict::Inconclusive(annotation.reason.insert(reason).to_string()),
             Err(End::Broken(breakdown)) => Verdict::Broken(breakdown),
         };
+        (annotation.skipped, annotation.unseen) = (self.skipped, &self.unseen - &unseen(self.hello));
         let compared = self.compared;
         let not_compared = Counts {
             answers: planned.answers.saturating_sub(compared.answers),
@@ -468,6 +471,7 @@ impl<'a, V: Playable> Run<'a, V> {
         let input = Input { trace: self.id, at, broker, action, message: None, observe };
         let mut reply = self.target.step(&input).map_err(|fault| End::broken(at, fault))?;
         self.exception = exception_in(&mut reply.answered);
+        self.skipped.extend(matches!(reply.answered, Answered::Skipped(_)).then_some(at));
         self.operations += usize::from(!matches!(input.action, Action::Observe));
         Ok(reply)
     }

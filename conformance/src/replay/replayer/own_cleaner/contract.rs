@@ -344,17 +344,20 @@ impl Contract {
                 && entry.record.1.is_some()
                 && !self.is_aborted(entry)
         });
-        if let Some(tombstone) = left.clone().find(|entry| entry.is_tombstone()) {
-            return Some(tombstone.breach(Promise::TombstoneRemoved, "is gone, because it has expired"));
-        }
+        let tombstone = left.clone().find(|entry| entry.is_tombstone());
         // A log without empty batches keeps a producer's last batch for its sequence number.
         let is_last_of_producer = |entry: &Entry| {
             let last = self.entries.iter().rfind(|other| other.producer.is_some() && other.producer == entry.producer);
             last.is_some_and(|last| last.batch == entry.batch)
         };
         let mut replaced = left.filter(|entry| self.successors(entry, end).next().is_some());
-        let value = replaced.find(|entry| !is_last_of_producer(entry))?;
-        Some(value.breach(Promise::ValueRemoved, "is gone, because a later record has replaced it"))
+        let value = replaced.find(|entry| !is_last_of_producer(entry));
+        if let Some(tombstone) = tombstone {
+            // A log that does not even remove replaced records has one mistake, which is not about tombstones.
+            let promise = if value.is_some() { Promise::ValueRemoved } else { Promise::TombstoneRemoved };
+            return Some(tombstone.breach(promise, "is gone, because it has expired"));
+        }
+        Some(value?.breach(Promise::ValueRemoved, "is gone, because a later record has replaced it"))
     }
 
     pub(super) fn records(&self) -> impl Iterator<Item = &LogRecord> {

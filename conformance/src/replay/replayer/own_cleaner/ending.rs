@@ -12,11 +12,16 @@ use fencepost_fixtures::open::compaction::{Append, EndTransaction, NewRecord, No
 
 use super::super::End;
 use super::Play;
+use crate::replay::cause::{Mismatch, Promise};
 use crate::targets::Place;
 
 /// The cleanings that a log gets before its tombstones expire, and again afterwards. Each record of the trace adds one,
 /// because a cleaning may handle only one record.
 const CLEANINGS: usize = 10;
+/// A log may have rounded a horizon up by this much.
+const ROUNDING_MS: i64 = 1000;
+/// The most cleanings that are spent on finding that out.
+const ROUNDING_CLEANINGS: i64 = 25;
 /// The clock is not set beyond the year 9999, where a log's own arithmetic may overflow.
 const LATEST_MS: i64 = 253_402_300_799_000;
 
@@ -53,7 +58,28 @@ impl Play<'_, '_> {
         self.clean_up_to(end, &write, cleanings)?;
         let Some(breach) = self.contract.leftover(end) else { return Ok(()) };
         let doing = format!("clean {cleanings} times, wait for delete.retention.ms, and clean {cleanings} times again");
-        Err(self.breach(doing, breach, "a consumer still reads it".to_owned()))
+        let mut wrong = self.breach(doing, breach, "a consumer still reads it".to_owned());
+        if let End::Wrong(_, cause) = &mut wrong
+            && cause.mismatch == Mismatch::Promise(Promise::TombstoneRemoved)
+        {
+            match self.is_only_late(end, &write) {
+                Ok(true) => cause.mismatch = Mismatch::Promise(Promise::TombstoneRemovedInTime),
+                Err(broken @ End::Broken(_)) => return Err(broken),
+                Ok(false) | Err(_) => {}
+            }
+        }
+        Err(wrong)
+    }
+
+    /// Tells a rounded horizon from one that each cleaning renews, by cleanings that are less than the retention apart.
+    fn is_only_late(&mut self, end: i64, write: &Operation) -> Result<bool, End> {
+        let step_ms = self.contract.retention_ms.highest.saturating_sub(1).clamp(1, ROUNDING_MS);
+        let until_ms = self.contract.now_ms + ROUNDING_MS.min(step_ms * ROUNDING_CLEANINGS);
+        while self.contract.now_ms < until_ms && self.contract.leftover(end).is_some() {
+            self.advance(until_ms.min(self.contract.now_ms + step_ms))?;
+            self.clean_after(write)?;
+        }
+        Ok(self.contract.leftover(end).is_none())
     }
 
     /// Returns true as soon as nothing below `end` is left to remove.

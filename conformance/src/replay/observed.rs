@@ -1,0 +1,144 @@
+//! What a target did in a trace, and what a design of the reference does in its place.
+
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use fencepost_fixtures::open::consumer::CONSUMER;
+use fencepost_fixtures::open::{Document, Released as _};
+use fencepost_fixtures::trace::{Body, Trace};
+
+use super::annotation::{Annotated, Annotation, Annotations};
+use super::compatibility::Release;
+use super::design::Played;
+use super::document::is_judged_by_contract;
+use super::fingerprint::oracle;
+use super::forms::play;
+use super::reason::Reason;
+use super::recording::record;
+use super::replayer::Verdict;
+use super::runner::TraceResult;
+use crate::targets::{Hello, Place, Settings};
+
+/// What a target shows, and what it is compared with.
+#[derive(Clone, Copy)]
+pub(crate) struct View<'a> {
+    pub(crate) hello: &'a Hello,
+    pub(crate) settings: Settings<'a>,
+    pub(crate) release: Option<Release>,
+    /// With `--bootstrap`, the target does not run the consumer's steps.
+    pub(crate) is_broker: bool,
+}
+
+/// The result of a design in a trace, if it shows only what the target shows.
+pub(super) enum Prediction {
+    Agrees,
+    Fails(Place, Box<Annotated>),
+    CannotRun,
+}
+
+impl View<'_> {
+    pub(super) fn predict(self, trace: &Document, design: &Played) -> Prediction {
+        let is_plain = design.mutant.is_none() && design.design.planted.is_empty();
+        // A design can give a trace's responses, and still break a promise in the cleanings that follow them.
+        let keeps_promises = !is_judged_by_contract(trace, self.hello) || oracle(trace.header().protocol) == Some(&design.name);
+        if is_plain && keeps_promises && trace.header().holds_for.contains(&design.name) {
+            return Prediction::Agrees;
+        }
+        let played = play(trace, design, self.hello, self.settings);
+        match (&played.replay.verdict, &played.annotation.reason) {
+            (Verdict::Failed(failure), _) if self.runs(trace, failure.at.step) => {
+                Prediction::Fails(failure.at, Box::new(played))
+            }
+            (Verdict::Failed(_) | Verdict::Broken(_), _) | (_, Some(Reason::Skipped(..))) => Prediction::CannotRun,
+            (Verdict::Passed | Verdict::Inconclusive(_), _) => Prediction::Agrees,
+        }
+    }
+
+    /// False for a step of the consumer, if the target is a broker.
+    fn runs(self, trace: &Document, step: usize) -> bool {
+        let Document::Consumer(Trace { body: Body::Behaviour(behaviour), .. }) = trace else { return true };
+        let node = step.checked_sub(1).and_then(|index| behaviour.steps.get(index)?.at.as_ref());
+        !self.is_broker || node.is_some_and(|node| node.as_str() != CONSUMER)
+    }
+}
+
+impl Prediction {
+    pub(super) fn is_failure(&self, at: Place, annotation: &Annotation) -> bool {
+        // A log with its own cleaner may break the same promise in an earlier cleaning.
+        matches!(self, Self::Fails(own, played)
+            if played.annotation.cause == annotation.cause && (*own == at || (annotation.promise().is_some() && at < *own)))
+    }
+}
+
+/// A target's result in one trace.
+pub(crate) struct Observed<'a> {
+    pub(crate) written: &'a Document,
+    pub(crate) result: &'a TraceResult,
+    pub(crate) annotation: &'a Annotation,
+    /// The target's `hello`, with the state that it could not show in this trace.
+    hello: OnceCell<Hello>,
+    recorded: OnceCell<Option<Document>>,
+}
+
+impl<'a> Observed<'a> {
+    /// Leaves out the results of streamed traces, whose steps are not kept.
+    pub(crate) fn all(traces: &'a [Document], results: &'a [TraceResult], annotations: &'a Annotations) -> Vec<Self> {
+        static PLAIN: LazyLock<Annotation> = LazyLock::new(Annotation::default);
+        let by_id: BTreeMap<_, _> = traces.iter().map(|trace| (&trace.header().id, trace)).collect();
+        let observe = |result: &'a TraceResult| {
+            let (written, annotation) = (*by_id.get(&result.id)?, annotations.get(&result.id).unwrap_or(&PLAIN));
+            Some(Self { written, result, annotation, hello: OnceCell::new(), recorded: OnceCell::new() })
+        };
+        results.iter().filter_map(observe).collect()
+    }
+
+    /// The trace with the responses that the target was compared with.
+    pub(super) fn expected(&self) -> &Document {
+        let recorded = self.recorded.get_or_init(|| record(self.written, self.annotation.expected_from?));
+        recorded.as_ref().unwrap_or(self.written)
+    }
+
+    /// The run's view, narrowed to what the target showed in this trace.
+    pub(super) fn view<'v>(&'v self, run: View<'v>) -> View<'v> {
+        let hello = self.hello.get_or_init(|| {
+            let mut hello = run.hello.clone();
+            hello.unseen.extend(self.annotation.unseen.iter().map(|part| part.widen()));
+            hello
+        });
+        View { hello, ..run }
+    }
+
+    pub(super) fn is_pass(&self) -> bool {
+        self.result.verdict == Some(Verdict::Passed)
+    }
+
+    /// True if the target lacks something that the trace needs. Any other trace without a verdict may hide a failure.
+    pub(super) fn is_declined(&self) -> bool {
+        matches!(self.result.verdict, Some(Verdict::Inconclusive(_)))
+            && !matches!(self.annotation.reason, Some(Reason::Lost(_) | Reason::Excused(_)))
+    }
+
+    /// True if the target and the design both agree with the trace, or first differ from it in the same way.
+    pub(super) fn matches(&self, prediction: &Prediction) -> bool {
+        match self.result.failure() {
+            Some(failure) => prediction.is_failure(failure.at, self.annotation),
+            None => self.is_pass() && matches!(prediction, Prediction::Agrees),
+        }
+    }
+
+    pub(super) fn responds_as(&self, design: &Played, run: View<'_>) -> bool {
+        self.matches(&self.view(run).predict(self.expected(), design))
+    }
+
+    /// True if the target has run the request at which `control` fails. It can pass although it skips a refusal, or the
+    /// steps after the decisive one.
+    pub(super) fn has_run(&self, at: Place, control: &Annotated) -> bool {
+        let has_run_step = at.step <= self.expected().header().decisive.unwrap_or(1)
+            || self.annotation.is_by_contract
+            || self.result.operations >= control.replay.operations;
+        has_run_step
+            && !self.annotation.skipped.contains(&at)
+            && (at.within.is_none() || self.result.compared.refusals >= control.replay.compared.refusals)
+    }
+}
