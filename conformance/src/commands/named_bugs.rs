@@ -10,11 +10,10 @@ use super::reporting::Outcome;
 use crate::replay::attribution::Controls;
 use crate::replay::bugs::{bugs_of, fixes, ids_of, protocol_of};
 use crate::replay::cause::Promise;
-use crate::replay::compatibility::Release;
 use crate::replay::observed::{Observed, View};
 use crate::replay::presence::Presence;
 use crate::replay::replayer::Verdict;
-use crate::replay::standard::records_a_bug;
+use crate::replay::standard::{Standard, records_a_bug};
 use crate::report::diagnosis::{BugResult, Diagnosis, KipResult, KipStatus};
 use crate::report::some_ids;
 
@@ -32,11 +31,9 @@ pub(super) struct Request<'a> {
     pub(super) view: View<'a>,
     /// The values of `--protocol`.
     pub(super) protocols: &'a [Protocol],
-    /// The named bugs, each with the release that its traces were compared with.
-    pub(super) bugs: BTreeMap<&'static str, Option<Release>>,
+    /// The named bugs, each with what its traces were compared with.
+    pub(super) bugs: BTreeMap<&'static str, &'a Standard>,
     pub(super) names_traces: bool,
-    /// True if the target has variants, and none was chosen.
-    pub(super) follows_traces: bool,
 }
 
 pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], request: &Request<'_>) {
@@ -125,16 +122,17 @@ impl Request<'_> {
 
     /// The error says why the bug does not concern this run.
     fn judge(&self, fix: &'static Fix, observed: &[Observed<'_>]) -> Result<BugResult, String> {
-        let release = self.bugs.get(fix.name).copied().unwrap_or(self.view.release);
+        let is_rerecorded = self.view.release.is_some() || matches!(self.bugs.get(fix.name), Some(Standard::Release(_) | Standard::Patched(_)));
+        let follows_traces = self.view.variant.is_none() && !self.view.hello.variants.is_empty();
         // A correct target fails a trace that expects a bug, unless it is set to that trace's variant.
         let is_evidence = |trace: &Observed<'_>| {
-            release.is_some()
+is_rerecorded
                 || !records_a_bug(trace.written)
-                || (trace.result.verdict == Some(Verdict::Passed) && !self.follows_traces)
+                || (trace.result.verdict == Some(Verdict::Passed) && !follows_traces)
         };
         let ids = ids_of(fix);
         let own: Vec<_> = observed.iter().filter(|it| ids.contains(it.result.id.as_str()) && is_evidence(it)).collect();
-        let controls = Controls::new(fix, View { release, ..self.view });
+        let controls = Controls::new(fix, self.view);
         let (mut result, grounds) = controls.judge(&own);
         let mut traces: Vec<_> = grounds.iter().map(|trace| trace.result.id.clone()).collect();
         if result == Presence::Undecided {

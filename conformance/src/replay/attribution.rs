@@ -40,7 +40,7 @@ struct Split {
 
 impl<'a> Controls<'a> {
     pub(crate) fn new(fix: &'a Fix, view: View<'a>) -> Self {
-        let forms = Protocol::ALL.into_iter().flat_map(|protocol| forms(protocol, fix, view.release)).collect();
+        let forms = Protocol::ALL.into_iter().flat_map(|protocol| forms(protocol, fix, view.bases(protocol))).collect();
         Self { fix, forms, view }
     }
 

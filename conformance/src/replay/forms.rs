@@ -13,9 +13,8 @@ use super::bugs::{fixes, ids_of, protocol_of};
 use super::cause::Amount;
 use super::compatibility::Release;
 use super::design::{Played, family};
-use super::document::replay_annotated;
+use super::document::replay_on_reference;
 use super::fingerprint::oracle;
-use crate::protocols::adapter::REFERENCE_NAME;
 use crate::protocols::reference::Reference;
 use crate::targets::implementation::Implementation as _;
 use crate::targets::{Hello, Settings};
@@ -65,11 +64,10 @@ pub(super) struct Form {
     pub(super) is_mutant: bool,
 }
 
-/// The forms of the bug in the two designs that a target may follow: the fixed variant, and the release.
-pub(super) fn forms(protocol: Protocol, fix: &Fix, release: Option<Release>) -> Vec<Form> {
-    let (family, mut forms) = (family(protocol), Vec::new());
-    let release = family.design(&release.unwrap_or_else(Release::baseline).0.to_string());
-    for base in family.design(family.fixed).into_iter().chain(release) {
+/// The forms of the bug in each of the `bases`.
+pub(super) fn forms(protocol: Protocol, fix: &Fix, bases: impl Iterator<Item = Design>) -> Vec<Form> {
+    let mut forms = Vec::new();
+    for base in bases {
         let fixed = || with_fix(protocol, &base, fix, true).unwrap_or_else(|| Played::new(protocol, base.clone(), None));
         if let Some(buggy) = with_fix(protocol, &base, fix, false) {
             let first_fixed = with_fix(protocol, &buggy.design, fix, true).filter(|it| it.design != fixed().design);
@@ -93,8 +91,7 @@ pub(super) fn with_fix(protocol: Protocol, base: &Design, fix: &Fix, is_applied:
                 family.set_fix(&mut design, later, false);
             }
         }
-        let mutant = design.planted.iter().find_map(|bug| bug.traced_mutant()).map(str::to_owned);
-        Played::new(protocol, design, mutant)
+        Played::new(protocol, design, None)
     })
 }
 
@@ -106,9 +103,7 @@ pub(super) fn mutants(protocol: Protocol, base: &Design, fix: &Fix) -> Vec<Playe
 
 /// Replays a trace on the reference with this design. The reference shows only what a target with this `hello` does.
 pub(super) fn play(trace: &Document, design: &Played, hello: &Hello, settings: Settings<'_>) -> Annotated {
-    let hello =
-        Hello { name: REFERENCE_NAME.to_owned(), variants: vec![design.design.variant.to_owned()], ..hello.clone() };
-    replay_annotated(trace, &hello, &mut Reference::default(), design.settings(true, settings))
+    replay_on_reference(trace, hello, design.settings(true, settings))
 }
 
 /// The fixed variant with one bug, for the workspace's tests.
@@ -121,7 +116,7 @@ pub struct PlantedBug {
     pub model: &'static str,
     /// The name of the fixed variant.
     pub fixed: &'static str,
-    /// The settings of the reference with the bug, as `VARIANT` or `VARIANT+MUTANT`.
+    /// That variant with the bug, as the reference names it.
     pub design: String,
     /// The ids of its traces.
     pub traces: BTreeSet<String>,
@@ -134,9 +129,7 @@ pub fn planted_bugs() -> Vec<PlantedBug> {
         let (protocol, traces) = (protocol_of(fix), ids_of(fix));
         let fixed = oracle(protocol).filter(|_| !traces.is_empty())?;
         let buggy = with_fix(protocol, &family(protocol).design(fixed)?, fix, false)?;
-        let Settings { variant, slip, .. } = buggy.settings(true, Settings::default());
-        let design = variant.into_iter().chain(slip).collect::<Vec<_>>().join("+");
-        Some(PlantedBug { name: fix.name, model: fix.model, fixed, design, traces })
+        Some(PlantedBug { name: fix.name, model: fix.model, fixed, design: buggy.name, traces })
     };
     fixes().iter().filter_map(plant).collect()
 }

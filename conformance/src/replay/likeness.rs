@@ -1,6 +1,7 @@
 //! Checks a fingerprint against the target's responses. Two designs can fail the same traces in different ways.
 
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::design::Design;
 
 use super::compatibility::Release;
 use super::design::{Played, family};
@@ -12,7 +13,7 @@ impl Fingerprint {
     pub(crate) fn keep_equal(&mut self, observed: &[Observed<'_>], view: View<'_>) {
         self.exceptions.clear();
         for variant in std::mem::take(&mut self.like) {
-            match self.difference(variant, observed, view) {
+            match self.difference(family(self.protocol).design(variant).expect("a variant"), observed, view) {
                 Some(it) => self.ruled_out.push(RuledOut { variant, by: it.result.id.clone(), met: it.is_pass() }),
                 None => self.like.push(variant),
             }
@@ -23,13 +24,12 @@ impl Fingerprint {
     pub(crate) fn likeness(&self, observed: &[Observed<'_>], view: View<'_>) -> Option<String> {
         let protocol = self.protocol;
         let is_like = |line: &KafkaRelease| Release(*line).variant(protocol).is_some_and(|it| self.like.contains(&it));
-        let release = KafkaRelease::lines().filter(is_like).max()?.minor();
-        let is_equal = !self.ruled_out.is_empty() && self.difference(&release, observed, view).is_none();
-        is_equal.then(|| format!("Its {protocol} behaves like Kafka {release} in the compared traces."))
+        let release = KafkaRelease::lines().filter(is_like).max()?;
+        let is_equal = !self.ruled_out.is_empty() && self.difference(Release(release).design(protocol)?, observed, view).is_none();
+        is_equal.then(|| format!("Its {protocol} behaves like Kafka {} in the compared traces.", release.minor()))
     }
 
-    fn difference<'o>(&self, design: &str, observed: &'o [Observed<'o>], view: View<'_>) -> Option<&'o Observed<'o>> {
-        let design = family(self.protocol).design(design).expect("the protocol has this variant or release");
+    fn difference<'o>(&self, design: Design, observed: &'o [Observed<'o>], view: View<'_>) -> Option<&'o Observed<'o>> {
         let design = Played::new(self.protocol, design, None);
         let mut compared = observed.iter().filter(|it| it.result.protocol == self.protocol && it.result.was_compared());
         compared.find(|trace| !trace.responds_as(&design, view))

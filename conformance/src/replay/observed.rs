@@ -6,11 +6,13 @@ use std::sync::LazyLock;
 
 use fencepost_fixtures::open::consumer::CONSUMER;
 use fencepost_fixtures::open::{Document, Released as _};
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::design::Design;
 use fencepost_fixtures::trace::{Body, Trace};
 
 use super::annotation::{Annotated, Annotation, Annotations};
 use super::compatibility::Release;
-use super::design::Played;
+use super::design::{Played, design_named, family};
 use super::document::is_judged_by_contract;
 use super::fingerprint::oracle;
 use super::forms::play;
@@ -26,6 +28,8 @@ pub(crate) struct View<'a> {
     pub(crate) hello: &'a Hello,
     pub(crate) settings: Settings<'a>,
     pub(crate) release: Option<Release>,
+    /// The value of `--variant`.
+    pub(crate) variant: Option<&'a str>,
     /// With `--bootstrap`, the target does not run the consumer's steps.
     pub(crate) is_broker: bool,
 }
@@ -38,11 +42,17 @@ pub(super) enum Prediction {
 }
 
 impl View<'_> {
+    /// The designs that the target may follow, apart from its mistakes.
+    pub(super) fn bases(self, protocol: Protocol) -> impl Iterator<Item = Design> {
+        let (family, release) = (family(protocol), self.release.unwrap_or_else(Release::baseline));
+        let chosen = self.variant.and_then(|name| family.design(design_named(protocol, name)?.variant));
+        [family.design(family.fixed), release.design(protocol), chosen].into_iter().flatten()
+    }
+
     pub(super) fn predict(self, trace: &Document, design: &Played) -> Prediction {
-        let is_plain = design.mutant.is_none() && design.design.planted.is_empty();
         // A design can give a trace's responses, and still break a promise in the cleanings that follow them.
         let keeps_promises = !is_judged_by_contract(trace, self.hello) || oracle(trace.header().protocol) == Some(&design.name);
-        if is_plain && keeps_promises && trace.header().holds_for.contains(&design.name) {
+        if design.mutant.is_none() && keeps_promises && trace.header().holds_for.contains(&design.name) {
             return Prediction::Agrees;
         }
         let played = play(trace, design, self.hello, self.settings);
@@ -95,7 +105,7 @@ impl<'a> Observed<'a> {
 
     /// The trace with the responses that the target was compared with.
     pub(super) fn expected(&self) -> &Document {
-        let recorded = self.recorded.get_or_init(|| record(self.written, self.annotation.expected_from?));
+        let recorded = self.recorded.get_or_init(|| record(self.written, &self.annotation.expected_from.as_ref()?.design));
         recorded.as_ref().unwrap_or(self.written)
     }
 
@@ -123,6 +133,7 @@ impl<'a> Observed<'a> {
     pub(super) fn matches(&self, prediction: &Prediction) -> bool {
         match self.result.failure() {
             Some(failure) => prediction.is_failure(failure.at, self.annotation),
+            None if matches!(self.annotation.reason, Some(Reason::Excused(_))) => matches!(prediction, Prediction::Fails(..)),
             None => self.is_pass() && matches!(prediction, Prediction::Agrees),
         }
     }

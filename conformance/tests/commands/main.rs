@@ -22,6 +22,7 @@ mod plain_log;
 mod planted_bugs;
 mod red_runs;
 mod reference_driver;
+mod releases;
 mod reports;
 mod sandbox;
 mod schema;

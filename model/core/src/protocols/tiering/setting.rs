@@ -8,7 +8,7 @@ use strum::{Display, EnumMessage, VariantArray};
 
 use super::labels::{Label, Labels};
 use super::steps::Step;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::tunable::{Bugs, planted};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {
@@ -34,7 +34,7 @@ impl<'a> Context<'a> {
     }
 
     pub(super) fn has(&self, mutant: Mutant) -> bool {
-        self.setting.mutants.contains(mutant as u8)
+        self.setting.mutants.has(mutant)
     }
 
     pub(super) fn mark(&mut self, label: Label) {
@@ -92,7 +92,7 @@ pub(crate) enum Mutant {
     LastSegmentSetsStart,
     /// A segment that begins below the leader's epoch cache does not expire (KAFKA-16511).
     OverlapNeverExpires,
-    /// Retention by size counts a segment once for each of its epochs (KAFKA-15479).
+    /// Retention by size counts a segment once for each of its epochs, which PR 13561 guards against.
     SegmentCountedPerEpoch,
     /// Retention by size counts a failed copy (KAFKA-17062).
     FailedCopyCounted,
@@ -107,6 +107,8 @@ pub(crate) enum Mutant {
     /// A remote read takes the oldest segment with the offset, whatever its epoch.
     ReadIgnoresEpoch,
 }
+
+planted!(Mutant);
 
 /// The size of the cluster and the budget for each kind of event. `keys.rs` describes the fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
