@@ -122,11 +122,15 @@ impl Request<'_> {
 
     /// The error says why the bug does not concern this run.
     fn judge(&self, fix: &'static Fix, observed: &[Observed<'_>]) -> Result<BugResult, String> {
-        let is_rerecorded = self.view.release.is_some() || matches!(self.bugs.get(fix.name), Some(Standard::Release(_) | Standard::Patched(_)));
+        let is_rerecorded = self.view.release.is_some()
+            || matches!(
+                self.bugs.get(fix.name),
+                Some(Standard::Release(_) | Standard::Patched(_) | Standard::Extended(_))
+            );
         let follows_traces = self.view.variant.is_none() && !self.view.hello.variants.is_empty();
         // A correct target fails a trace that expects a bug, unless it is set to that trace's variant.
         let is_evidence = |trace: &Observed<'_>| {
-is_rerecorded
+            is_rerecorded
                 || !records_a_bug(trace.written)
                 || (trace.result.verdict == Some(Verdict::Passed) && !follows_traces)
         };
@@ -139,6 +143,8 @@ is_rerecorded
             traces.truncate(1);
         }
         let shown = some_ids(traces.iter(), 1);
+        let reaches_leader =
+            self.view.is_broker && (self.protocols.is_empty() || self.protocols.contains(&Protocol::Consumer));
         let reason = match result {
             // The traces that were left out could tell the bug from another mistake.
             Presence::Present if self.is_partial(fix) => {
@@ -148,8 +154,8 @@ is_rerecorded
             Presence::Present => format!("the target responds as the reference does with this bug, in {shown}"),
             Presence::Absent => format!("the target passes the traces that fail with this bug, such as {}", traces[0]),
             Presence::Undecided if traces.is_empty() => match self.why_left_out(fix) {
-                Some(why) => return Err(why),
-                None => self.advice(fix, &controls, &own),
+                Some(why) if !(reaches_leader && controls.has_leaders_part()) => return Err(why),
+                _ => self.advice(fix, &controls, &own),
             },
             Presence::Undecided => format!("the target's results fit neither the bug nor its fix; see {shown}"),
         };

@@ -19,11 +19,11 @@ use super::reporting::{IDS_SHOWN, Outcome, ReportArgs, run_and_report};
 use super::target::{TargetArgs, launcher};
 use crate::bootstrap::Cluster;
 use crate::replay::annotation::{Annotated, Annotations};
-use crate::replay::observed::View;
 use crate::replay::bugs::{bugs_of, only_cited, require_traces};
 use crate::replay::compatibility::Release;
 use crate::replay::design::Choice;
 use crate::replay::document::replay_annotated;
+use crate::replay::observed::View;
 use crate::replay::replayer::{Replay, Verdict};
 use crate::replay::runner::{self, Options, Run};
 use crate::replay::selection::STANDARD_INPUT;
@@ -154,7 +154,13 @@ impl ReplayArgs {
         let settings = Settings { only: self.at.as_ref(), ..Settings::default() };
         let demands = demands.values().flatten();
         Request {
-            view: View { hello, settings, release: self.release(), variant: self.choice().variant, is_broker: self.broker.is_set() },
+            view: View {
+                hello,
+                settings,
+                release: self.release(),
+                variant: self.choice().variant,
+                is_broker: self.broker.is_set(),
+            },
             protocols: &self.protocol,
             bugs: demands.flat_map(|it| it.bugs.iter().map(|fix| (fix.name, &it.standard))).collect(),
             names_traces: !self.traces.is_empty(),
@@ -360,6 +366,9 @@ fn judge_driver(
     }
     if let (Standard::Patched(fixes), Some(chosen)) = (standard, &chosen) {
         return fixes.applied_to(document.header().protocol, chosen).judge(document, hello, settings, &mut play);
+    }
+    if let Standard::Extended(fixes) = standard {
+        return fixes.judge_extended(document, |trace| play(trace, settings));
     }
     let mut played = play(document, settings);
     played.annotation.kafka_fails_too =

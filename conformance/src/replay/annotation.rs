@@ -6,7 +6,7 @@ use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::{Body, Origin};
 use fencepost_fixtures::{Trace, TraceId};
 
-use super::cause::{Cause, Harm, Mismatch, Promise, Severity};
+use super::cause::{Cause, Mismatch, Promise, Severity};
 use super::presence::Sign;
 use super::reason::Reason;
 use super::replayer::{Failure, PastStep, Replay, Verdict};
@@ -143,11 +143,6 @@ impl Annotation {
     /// The promise that the target has broken.
     pub(crate) fn promise(&self) -> Option<Promise> {
         if let Mismatch::Promise(promise) = self.cause.as_ref()?.mismatch { Some(promise) } else { None }
-    }
-
-    /// What is wrong with a follower's log, if the trace judges only that.
-    pub(super) fn harm(&self) -> Option<Harm> {
-        if let Mismatch::Outcome(harm, _) = self.cause.as_ref()?.mismatch { Some(harm) } else { None }
     }
 
     pub(crate) fn severity(&self) -> Severity {

@@ -8,9 +8,10 @@ use fencepost_fixtures::open::Document;
 use fencepost_fixtures::variants::design::Fix;
 
 use super::annotation::{Annotated, Annotation};
-use super::bugs::failing_with;
-use super::cause::{Cause, Promise};
-use super::forms::{Form, forms, play, symptom, with_fix};
+use super::bugs::{failing_with, fixes, is_own_trace};
+use super::cause::{Cause, Mismatch, Promise};
+use super::design::Played;
+use super::forms::{Form, adds_an_epoch, forms, play, symptom, with_fix};
 use super::observed::{Observed, Prediction, View};
 use super::presence::{Presence, Sign, decide};
 use super::recording::record_until;
@@ -67,13 +68,35 @@ impl<'a> Controls<'a> {
             } else if !has_failure && !is_exercised {
                 signs.extend(passes.find(|(_, sign)| *sign == Sign::AsFix));
             }
-            if std::env::var_os("FPDEBUG").is_some() && !signs.is_empty() { eprintln!("DBG {} {} {:?} {} {:?}", self.fix.name, form.buggy.design.variant, form.buggy.mutant, signs.len(), signs.last().map(|(t, s)| (t.result.id.as_str(), s))); }
+            if self.fits_another_bug(form, &signs) {
+                signs.retain(|(_, sign)| *sign != Sign::AsBug);
+            }
             evidence.push(signs);
             if decide(&evidence).0 == Presence::Present {
                 break;
             }
         }
         decide(&evidence)
+    }
+
+    /// True if the form leaves some failures unexplained, and another bug explains all those that it does explain.
+    fn fits_another_bug(&self, form: &Form, signs: &[(&Observed<'_>, Sign)]) -> bool {
+        let (presence, shown) = decide(&[signs.to_vec()]);
+        presence == Presence::Present
+            && shown.len() < signs.len()
+            && self.rivals(form, fixes().iter()).any(|rival| shown.iter().all(|it| it.responds_as(&rival, self.view)))
+    }
+
+    /// The designs that have this bug's fix, and lack that of one of the `others`.
+    fn rivals(&self, form: &Form, others: impl Iterator<Item = &'static Fix>) -> impl Iterator<Item = Played> {
+        others
+            .filter_map(|other| with_fix(form.protocol, &form.fixed.design, other, false))
+            .filter(|rival| rival.design.has(self.fix))
+    }
+
+    /// True if the consumer's traces can show the bug in a leader's responses.
+    pub(crate) fn has_leaders_part(&self) -> bool {
+        self.forms.iter().any(|form| form.is_mutant && form.protocol == Protocol::Consumer)
     }
 
     fn forms_for(&self, trace: &Document) -> impl Iterator<Item = &Form> {
@@ -111,8 +134,8 @@ impl<'a> Controls<'a> {
         }
         let Some(failure) = trace.result.failure() else { return Some(Sign::Unclear) };
         let Split { at, failed, expects_bug } = split;
-        // After the same wrong truncation, implementations can end with different logs.
-        let has_same_harm = failed.annotation.harm().is_some_and(|harm| trace.annotation.harm() == Some(harm));
+        let causes = trace.annotation.cause.as_ref().zip(failed.annotation.cause.as_ref());
+        let has_same_harm = failure.at == at && causes.is_some_and(|(one, other)| one.has_harm_of(other));
         let is_as_bug = if expects_bug {
             failure.at > at && trace.has_run(at, &failed)
         } else {
@@ -151,10 +174,9 @@ impl<'a> Controls<'a> {
 
     /// A trace that judges only the outcome shows no message, so another bug can fail it exactly as this form does.
     fn is_shared_outcome(&self, form: &Form, split: &Split, trace: &Document, view: View<'_>) -> bool {
-        split.failed.annotation.harm().is_some()
-            && failing_with(trace.header().id.as_str())
-                .filter_map(|other| with_fix(form.protocol, &form.fixed.design, other, false))
-                .filter(|other| other.design.has(self.fix))
+        matches!(split.failed.annotation.cause, Some(Cause { mismatch: Mismatch::Outcome(..), .. }))
+            && self
+                .rivals(form, failing_with(trace.header().id.as_str()))
                 .any(|other| view.predict(trace, &other).is_failure(split.at, &split.failed.annotation))
     }
 
@@ -170,6 +192,10 @@ impl<'a> Controls<'a> {
 
     /// True if a pass of this deciding trace speaks against the bug itself, and not only against this form.
     fn exercises(&self, form: &Form, split: &Split, trace: &Document, view: View<'_>) -> bool {
+        if adds_an_epoch(self.fix) {
+            let is_function = trace.header().decisive.is_none();
+            return form.is_mutant || is_function || is_own_trace(self.fix, trace.header().id.as_str());
+        }
         if form.is_mutant {
             // A mutant is easier to catch than the bug itself, so it counts only where the old design cannot run.
             return self.forms_for(trace).filter(|old| !old.is_mutant).all(|old| {
@@ -225,4 +251,3 @@ impl<'a> Controls<'a> {
         fewest.map(|needs| needs.join(" and "))
     }
 }
-

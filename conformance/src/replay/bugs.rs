@@ -81,6 +81,12 @@ pub(crate) fn protocol_of(fix: &Fix) -> Protocol {
         .expect("every model with a bug exports the traces of a protocol")
 }
 
+/// True for the bug's counterexamples and their twins.
+pub(super) fn is_own_trace(fix: &Fix, id: &str) -> bool {
+    INDEX.get(fix.name).is_some_and(|entry| entry.traces.iter().any(|own| own == id))
+        || exported_for(id).is_some_and(|(bug, _)| bug == fix.name)
+}
+
 /// The ids of the traces that can decide the bug: its counterexamples, their twins, and those that fail because of it.
 pub(crate) fn ids_of(fix: &Fix) -> BTreeSet<String> {
     let mut ids: BTreeSet<_> = failing(&[fix.name]).map(str::to_owned).collect();

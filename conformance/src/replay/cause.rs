@@ -158,6 +158,16 @@ impl Cause {
         kind
     }
 
+    /// True if both do the same harm, although their details may differ. After the same wrong truncation,
+    /// implementations can end with different logs, and they can reject the same rightful request with different errors.
+    pub(super) fn has_harm_of(&self, other: &Self) -> bool {
+        match (&self.mismatch, &other.mismatch) {
+            (Mismatch::Outcome(one, _), Mismatch::Outcome(other, _)) => one == other,
+            (Mismatch::Error { expected: None, .. }, Mismatch::Error { expected: None, .. }) => true,
+            _ => false,
+        }
+    }
+
     /// The harm in words, if the trace judges an outcome or a promise.
     pub(crate) fn headline(&self) -> Option<&'static str> {
         match self.mismatch {
@@ -203,11 +213,12 @@ impl Mismatch {
     pub(super) fn of_results<V: Terms, T: Serialize>(expected: Result<T, String>, got: Result<T, String>) -> Self {
         match (expected, got) {
             (Ok(expected), Ok(got)) => {
-let (expected, got) = (json(&expected), json(&got));
-match Harm::of(&expected, &got) {
-Some(harm) => Self::Outcome(harm, digest(&differing(&expected, &got))),
-None => Self::Response(changes::<V>(&expected, &got)),
-}}
+                let (expected, got) = (json(&expected), json(&got));
+                match Harm::of(&expected, &got) {
+                    Some(harm) => Self::Outcome(harm, digest(&differing(&expected, &got))),
+                    None => Self::Response(changes::<V>(&expected, &got)),
+                }
+            }
             (expected, got) => Self::Error { expected: expected.err(), got: got.err() },
         }
     }
@@ -222,16 +233,16 @@ None => Self::Response(changes::<V>(&expected, &got)),
             patched.is_none_or(|state| !V::differences(expected, &state, unseen).is_empty())
         });
         let entity = leaves.first().and_then(|leaf| leaf.path.first());
-let (first, values) = (leaves.iter().filter(|leaf| leaf.path.first() == entity), digest(&leaves));
-Self::State(first.map(|leaf| leaf.change::<V>(values)).collect())
+        let (first, values) = (leaves.iter().filter(|leaf| leaf.path.first() == entity), digest(&leaves));
+        Self::State(first.map(|leaf| leaf.change::<V>(values)).collect())
     }
 }
 
 pub(super) fn changes<V: Terms>(expected: &impl Serialize, got: &impl Serialize) -> BTreeSet<Change> {
-let (expected, got) = (json(expected), json(got));
-let leaves = differing(&expected, &got);
-let values = digest(&leaves);
-leaves.iter().map(|leaf| leaf.change::<V>(values)).collect()
+    let (expected, got) = (json(expected), json(got));
+    let leaves = differing(&expected, &got);
+    let values = digest(&leaves);
+    leaves.iter().map(|leaf| leaf.change::<V>(values)).collect()
 }
 
 /// A hash of the wrong values and their places.
@@ -307,7 +318,7 @@ impl Leaf<'_> {
             path: self.path.iter().filter_map(|key| word::<V>(key)).collect(),
             expected: shape(self.expected, self.got),
             got: shape(self.got, self.expected),
-values,
+            values,
         }
     }
 }
@@ -426,8 +437,8 @@ mod tests {
         let member = |epoch, since| json!({ "epoch": epoch, "state": "stable", "assigned": { "t-0": since }, "pending_revocation": {} });
         let of = |expected: Value, got: Value| {
             let [expected, got] = [expected, got].map(|state| serde_json::from_value(state).expect("a state"));
-let mismatch = Mismatch::of_states::<Fencing>(&expected, &got, &[Unseen::AssignmentEpochs].into());
-Cause { operation: None, mismatch }.kind()
+            let mismatch = Mismatch::of_states::<Fencing>(&expected, &got, &[Unseen::AssignmentEpochs].into());
+            Cause { operation: None, mismatch }.kind()
         };
         let epoch = of(json!({ "a": member(2, 2) }), json!({ "a": member(1, 2) }));
         assert_eq!(epoch, of(json!({ "b": member(4, 3) }), json!({ "a": null, "b": member(3, 0), "offsets": {} })));

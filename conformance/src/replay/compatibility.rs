@@ -106,7 +106,7 @@ impl Expected {
         replay_on_reference(document, hello, Settings { variant: Some(&self.design), slip: None, ..settings })
     }
 
-    fn does_not_apply(&self) -> Annotated {
+    pub(super) fn does_not_apply(&self) -> Annotated {
         Replay::inconclusive(format!("the trace's inputs do not apply to {}", self.label)).into()
     }
 
@@ -133,7 +133,8 @@ impl Expected {
         if let Some(failure) = played.failure() {
             let (release, label) = (self.replay(&trace, hello, settings), &self.label);
             if release.failure().is_some_and(|it| it.differences[0].expected == failure.differences[0].expected) {
-                played.set_inconclusive(Reason::Excused(format!("the target breaks a promise that {label} breaks too")));
+                played
+                    .set_inconclusive(Reason::Excused(format!("the target breaks a promise that {label} breaks too")));
             }
         }
         played

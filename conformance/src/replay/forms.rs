@@ -22,11 +22,7 @@ use crate::targets::{Hello, Settings};
 /// The mutants that make a bug's mistake in today's design (model-labelled). Undoing a KIP also brings back older
 /// requests and files, which a new implementation with the same mistake does not have.
 const MUTANTS: [(&str, Protocol, &[&str]); 7] = [
-    (
-        "KAFKA-6361",
-        Replication,
-        &["own-epochs-ignored", "divergence-by-offset-alone", "one-round", "answer-has-current-epoch"],
-    ),
+    ("KAFKA-6361", Replication, &["own-epochs-ignored", "divergence-by-offset-alone", "answer-has-current-epoch"]),
     ("KAFKA-6361", Consumer, &["current-epoch-answered"]),
     ("KIP-320", Replication, &["requests-not-fenced", "zombie-leader-serves"]),
     ("KIP-320", Consumer, &["client-not-fenced"]),
@@ -53,6 +49,12 @@ pub(super) fn symptom(fix: &Fix) -> Option<Amount> {
     }
 }
 
+/// True if the old design differs in nearly every trace, because the fix adds an epoch to requests and to the state.
+/// A target can carry that epoch, and never check it.
+pub(super) fn adds_an_epoch(fix: &Fix) -> bool {
+    matches!(fix.name, "KIP-320" | "KAFKA-7747")
+}
+
 /// A design of the reference that has a bug, and the same design without it.
 pub(super) struct Form {
     pub(super) protocol: Protocol,
@@ -68,7 +70,8 @@ pub(super) struct Form {
 pub(super) fn forms(protocol: Protocol, fix: &Fix, bases: impl Iterator<Item = Design>) -> Vec<Form> {
     let mut forms = Vec::new();
     for base in bases {
-        let fixed = || with_fix(protocol, &base, fix, true).unwrap_or_else(|| Played::new(protocol, base.clone(), None));
+        let fixed =
+            || with_fix(protocol, &base, fix, true).unwrap_or_else(|| Played::new(protocol, base.clone(), None));
         if let Some(buggy) = with_fix(protocol, &base, fix, false) {
             let first_fixed = with_fix(protocol, &buggy.design, fix, true).filter(|it| it.design != fixed().design);
             forms.push(Form { protocol, buggy, fixed: fixed(), first_fixed, is_mutant: false });
@@ -114,8 +117,8 @@ pub struct PlantedBug {
     pub name: &'static str,
     /// The model that it belongs to.
     pub model: &'static str,
-    /// The name of the fixed variant.
-    pub fixed: &'static str,
+    /// The fixed variant with the bug's fix. It lacks a few fixes otherwise.
+    pub fixed: String,
     /// That variant with the bug, as the reference names it.
     pub design: String,
     /// The ids of its traces.
@@ -127,8 +130,10 @@ pub struct PlantedBug {
 pub fn planted_bugs() -> Vec<PlantedBug> {
     let plant = |fix: &Fix| {
         let (protocol, traces) = (protocol_of(fix), ids_of(fix));
-        let fixed = oracle(protocol).filter(|_| !traces.is_empty())?;
-        let buggy = with_fix(protocol, &family(protocol).design(fixed)?, fix, false)?;
+        let family = family(protocol);
+        let base = family.design(family.fixed).filter(|_| !traces.is_empty())?;
+        let fixed = with_fix(protocol, &base, fix, true)?.name;
+        let buggy = with_fix(protocol, &base, fix, false)?;
         Some(PlantedBug { name: fix.name, model: fix.model, fixed, design: buggy.name, traces })
     };
     fixes().iter().filter_map(plant).collect()

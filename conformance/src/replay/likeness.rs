@@ -25,7 +25,8 @@ impl Fingerprint {
         let protocol = self.protocol;
         let is_like = |line: &KafkaRelease| Release(*line).variant(protocol).is_some_and(|it| self.like.contains(&it));
         let release = KafkaRelease::lines().filter(is_like).max()?;
-        let is_equal = !self.ruled_out.is_empty() && self.difference(Release(release).design(protocol)?, observed, view).is_none();
+        let is_equal =
+            !self.ruled_out.is_empty() && self.difference(Release(release).design(protocol)?, observed, view).is_none();
         is_equal.then(|| format!("Its {protocol} behaves like Kafka {} in the compared traces.", release.minor()))
     }
 

@@ -4,11 +4,11 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::consumer::CONSUMER;
 use fencepost_fixtures::open::{Document, Released as _};
-use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::design::Design;
 use fencepost_fixtures::trace::{Body, Trace};
+use fencepost_fixtures::variants::design::Design;
 
 use super::annotation::{Annotated, Annotation, Annotations};
 use super::compatibility::Release;
@@ -51,7 +51,8 @@ impl View<'_> {
 
     pub(super) fn predict(self, trace: &Document, design: &Played) -> Prediction {
         // A design can give a trace's responses, and still break a promise in the cleanings that follow them.
-        let keeps_promises = !is_judged_by_contract(trace, self.hello) || oracle(trace.header().protocol) == Some(&design.name);
+        let keeps_promises =
+            !is_judged_by_contract(trace, self.hello) || oracle(trace.header().protocol) == Some(&design.name);
         if design.mutant.is_none() && keeps_promises && trace.header().holds_for.contains(&design.name) {
             return Prediction::Agrees;
         }
@@ -105,7 +106,8 @@ impl<'a> Observed<'a> {
 
     /// The trace with the responses that the target was compared with.
     pub(super) fn expected(&self) -> &Document {
-        let recorded = self.recorded.get_or_init(|| record(self.written, &self.annotation.expected_from.as_ref()?.design));
+        let recorded =
+            self.recorded.get_or_init(|| record(self.written, &self.annotation.expected_from.as_ref()?.design));
         recorded.as_ref().unwrap_or(self.written)
     }
 
@@ -133,7 +135,9 @@ impl<'a> Observed<'a> {
     pub(super) fn matches(&self, prediction: &Prediction) -> bool {
         match self.result.failure() {
             Some(failure) => prediction.is_failure(failure.at, self.annotation),
-            None if matches!(self.annotation.reason, Some(Reason::Excused(_))) => matches!(prediction, Prediction::Fails(..)),
+            None if matches!(self.annotation.reason, Some(Reason::Excused(_))) => {
+                matches!(prediction, Prediction::Fails(..))
+            }
             None => self.is_pass() && matches!(prediction, Prediction::Agrees),
         }
     }

@@ -55,13 +55,17 @@ pub(crate) fn decide<T: Copy>(forms: &[Vec<(T, Sign)>]) -> (Presence, Vec<T>) {
     }
     let all = forms.concat();
     let (exercised, failed) = (traces(&all, |sign| sign == Sign::AsFix), traces(&all, |sign| !sign.is_pass()));
-    if failed.is_empty() && !exercised.is_empty() { (Presence::Absent, exercised) } else { (Presence::Undecided, failed) }
+    if failed.is_empty() && !exercised.is_empty() {
+        (Presence::Absent, exercised)
+    } else {
+        (Presence::Undecided, failed)
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::Presence::{Absent, Present, Undecided};
-    use super::Sign::{AsBug, AsFix, Unclear, NotThisForm, OtherFailure};
+    use super::Sign::{AsBug, AsFix, NotThisForm, OtherFailure, Unclear};
     use super::*;
 
     #[test]

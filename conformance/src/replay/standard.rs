@@ -5,7 +5,7 @@ use fencepost_fixtures::open::Document;
 use fencepost_fixtures::variants::design::Fix;
 
 use super::annotation::{Annotated, Expected};
-use super::bugs::{fixes, names_bugs};
+use super::bugs::{fixes, names_bugs, protocol_of};
 use super::compatibility::Release;
 use super::design::{Choice, Played, family};
 use super::document::replay_annotated;
@@ -28,6 +28,8 @@ pub(crate) enum Standard {
     Fixed(Fixes),
     /// Those of the variant that a driver runs with these fixes, or of the fixed variant. It must not need a later fix.
     Patched(Fixes),
+    /// Those of the fixed variant with these fixes, which it lacks.
+    Extended(Fixes),
 }
 
 impl Standard {
@@ -45,6 +47,8 @@ impl Standard {
             Self::Fixed(Fixes(named))
         } else if !named.is_empty() && named.iter().all(|fix| !fix.fixed.is_empty()) {
             if choice.variant.is_some() { Self::Patched(Fixes(named)) } else { Self::Release(Release::baseline()) }
+        } else if named.iter().any(|fix| is_beyond_fixed_variant(fix)) {
+            Self::Extended(Fixes(named))
         } else if traces.iter().all(|trace| records_a_bug(trace)) {
             Self::Written
         } else {
@@ -67,6 +71,11 @@ pub(crate) fn records_a_bug(trace: &Document) -> bool {
     header.holds_for.iter().all(|variant| Some(variant.as_str()) != oracle(header.protocol))
 }
 
+fn is_beyond_fixed_variant(fix: &Fix) -> bool {
+    let family = family(protocol_of(fix));
+    family.can_change(fix) && family.design(family.fixed).is_some_and(|design| !design.has(fix))
+}
+
 /// The fixes that one name selects.
 #[derive(Clone)]
 pub(crate) struct Fixes(Vec<&'static Fix>);
@@ -86,6 +95,17 @@ impl Fixes {
             family(protocol).set_fix(&mut design, fix, true);
         }
         Expected { label: format!("{} with the fix", design.variant), design: Played::new(protocol, design, None).name }
+    }
+
+    /// Plays the trace with the responses of the fixed variant plus the fixes.
+    pub(crate) fn judge_extended(&self, trace: &Document, play: impl FnOnce(&Document) -> Annotated) -> Annotated {
+        let (protocol, family) = (trace.header().protocol, family(trace.header().protocol));
+        let fixed = family.design(family.fixed).expect("every protocol has a fixed variant");
+        let expected = self.applied_to(protocol, &Played::new(protocol, fixed, None));
+        let Some(recorded) = record_with(trace, &expected.design, None) else { return expected.does_not_apply() };
+        let mut played = play(&recorded);
+        played.annotation.expected_from = Some(expected);
+        played
     }
 
     /// Says why `traces` do not test the fixes. Each protocol that has one of them needs a trace that shows it.

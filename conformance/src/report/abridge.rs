@@ -31,7 +31,7 @@ pub(super) fn abridged(failure: &Failure) -> Failure {
 pub(super) fn first_difference(failure: &Failure) -> String {
     let mut failure = abridged(failure);
     failure.differences.truncate(1);
-    format!("{}: {}", failure.doing, failure.message().trim_start_matches("answer: "))
+    format!("{} -> {}", failure.doing, failure.message().trim_start_matches("answer: ").trim_start_matches("outcome: "))
 }
 
 /// Leaves out the start and the end that two long texts have in common.

@@ -45,14 +45,14 @@ impl<'a> Summary<'a> {
             classes.into_values().flat_map(|results| cause::group(results, self.annotations)).map(|failures| {
                 let (shortest, failure) = failures[0];
                 let traces = failures.iter().map(|(result, _)| &result.id).collect();
-let severity = self.annotation(shortest).map_or(Severity::Other, Annotation::severity);
-let harm = self.annotation(shortest).and_then(|annotation| annotation.cause.as_ref()?.headline());
-let headline = harm.map_or_else(|| first_difference(failure), str::to_owned);
-let rule = self.rule(shortest).unwrap_or_else(|| headline.clone());
-Cause { shortest, failure, traces, headline, rule, severity }
-});
-causes.collect()
-}
+                let severity = self.annotation(shortest).map_or(Severity::Other, Annotation::severity);
+                let harm = self.annotation(shortest).and_then(|annotation| annotation.cause.as_ref()?.headline());
+                let headline = harm.map_or_else(|| first_difference(failure), str::to_owned);
+                let rule = self.rule(shortest).unwrap_or_else(|| headline.clone());
+                Cause { shortest, failure, traces, headline, rule, severity }
+            });
+        causes.collect()
+    }
 
     /// The broken traces, grouped by fault and by whether the expectation list allows it.
     pub(super) fn breakdowns(&self) -> Vec<Vec<&'a TraceResult>> {

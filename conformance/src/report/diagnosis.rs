@@ -60,7 +60,8 @@ impl KipResult {
         let reason = if presence == Presence::Undecided {
             worst.next()?.reason.clone()
         } else {
-            let names = worst.map(|bug| format!("{} is {presence}", if bug.name == name { "its bug" } else { bug.name }));
+            let names =
+                worst.map(|bug| format!("{} is {presence}", if bug.name == name { "its bug" } else { bug.name }));
             names.collect::<Vec<_>>().join(", and ")
         };
         Some(Self { name, result, reason, bugs })
@@ -73,7 +74,9 @@ impl KipResult {
         let (presence, traces) = decide(&[signs]);
         let (result, reason) = match (missed, presence, traces.first()) {
             (Some(id), ..) => (KipStatus::Broken, format!("the consumer misses the truncation in {id}")),
-            (_, Presence::Absent, Some(id)) => (KipStatus::Kept, format!("the consumer notices truncations, as in {id}")),
+            (_, Presence::Absent, Some(id)) => {
+                (KipStatus::Kept, format!("the consumer notices truncations, as in {id}"))
+            }
             (.., Some(id)) => (KipStatus::NotTested, format!("the consumer fails {id} in another way")),
             (.., None) => (KipStatus::NotTested, "no decided play has a truncation that needs it".to_owned()),
         };

@@ -41,7 +41,7 @@ impl Subjects {
         arguments: BTreeMap::new(),
         files: BTreeMap::new(),
         undecided: BTreeSet::new(),
-diagnosis: Diagnosis::NONE,
+        diagnosis: Diagnosis::NONE,
     };
 
     /// Reads the traces that `arguments` name, and adds each argument: an id, a pattern, a folder or a file.

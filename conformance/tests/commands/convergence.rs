@@ -35,7 +35,12 @@ fn outcomes_alone_decide_a_named_bug() {
 fn another_mistake_fails_with_its_harm_and_without_a_diagnosis() {
     for (name, code, wrong, harm) in [
         ("KIP-101", TRUNCATION, "self.truncate(0)", "removed a common record"),
-        ("KIP-279", CHECK, "if self.high_watermark > 0 and (epoch < last_epoch or end < len(self.log)):", "kept a divergent record"),
+        (
+            "KIP-279",
+            CHECK,
+            "if self.high_watermark > 0 and (epoch < last_epoch or end < len(self.log)):",
+            "kept a divergent record",
+        ),
     ] {
         let report = replay_on_example(name, code, wrong, 2);
         assert_contains(&report, &format!("{name} is not tested conclusively"));

@@ -75,6 +75,13 @@ fn a_finding_is_decided() {
 }
 
 #[test]
+fn a_finding_that_the_fixed_variant_has_needs_its_own_fix() {
+    let hello = json!({ "protocols": ["fencing"] });
+    assert_contains(&replay("static-return", "assignment-epoch-owned", &hello, 1), "static-return is present");
+    replay("static-return", "assignment-epoch-owned:rule.static_leave=keeps-epochs", &hello, 0);
+}
+
+#[test]
 fn a_consumers_empty_response_equals_none() {
     let target = target("kip-320", &json!({ "features": [] })).replace("exec cat", "exec python3 -u empty.py");
     let filter = r#"for line in open(0): print(line.replace("\"answer\":null", "\"answer\":{}"), end="")"#;

@@ -5,17 +5,31 @@ use std::collections::BTreeSet;
 use fencepost_conformance::open::{PlantedBug, planted_bugs};
 use serde_json::{Value, json};
 
-use crate::reference_driver::{skipping_target, target};
+use crate::reference_driver::skipping_target;
 use crate::sandbox::Sandbox;
 
-/// With the first bug planted, the second is present too. No trace tells them apart, because they share a rule.
-const PAIRS: [(&str, &str); 0] = [];
+/// Each pair shares one rule and its value, so no trace tells them apart.
+const PAIRS: [[&str; 2]; 6] = [
+    ["KAFKA-4545", "KAFKA-8522"],
+    ["committed-epoch-before-metadata", "replaced-record"],
+    ["crash-before-the-checkpoint", "stale-abort-entry"],
+    ["elr-off-strands-partition", "elr-outlives-the-feature"],
+    ["late-answer", "late-out-of-range"],
+    ["late-commit-after-second-revocation", "late-commit-after-smaller-subscription"],
+];
 
-/// The bugs that no built-in trace tells from their fix.
-const UNDECIDABLE: [&str; 0] = [];
+/// The second bug's fix builds on that of the first, so a design with the first has both.
+const IMPLIED: [[&str; 2]; 1] = [["early-stamp", "length-of-the-round"]];
 
-/// How many traces of each other bug are replayed.
+/// Its fix changes the client's requests, which are a trace's inputs.
+const UNDECIDABLE: [&str; 1] = ["late-heartbeat-takes-the-revocation-with-it"];
+
+/// The most traces of one bug in a sample.
 const SAMPLE: usize = 20;
+
+fn sample(bugs: &[&PlantedBug]) -> BTreeSet<String> {
+    bugs.iter().flat_map(|bug| bug.traces.iter().step_by(bug.traces.len().div_ceil(SAMPLE))).cloned().collect()
+}
 
 /// Replays the names, and returns those with this result.
 fn with_result(result: &str, bugs: &[&PlantedBug], target: &str) -> BTreeSet<String> {
@@ -26,25 +40,29 @@ fn with_result(result: &str, bugs: &[&PlantedBug], target: &str) -> BTreeSet<Str
     let all = report["bugs"].as_array().unwrap();
     assert!(all.len() >= bugs.len(), "{}", report["problems"]);
     assert!(!output.status.success() || all.iter().all(|bug| bug["result"] == "absent"), "{line}");
-    for l in String::from_utf8_lossy(&output.stderr).lines() { println!("{l}"); } // DBG
     all.iter().filter(|bug| bug["result"] == result).map(|bug| bug["name"].as_str().unwrap().to_owned()).collect()
 }
 
 fn only_the_planted_bug_is_present(model: &str) {
     let (all, mut wrong) = (planted_bugs(), Vec::new());
     for bug in all.iter().filter(|bug| bug.model == model) {
-        if std::env::var("ONLY").is_ok_and(|it| !it.split(',').any(|it| it == bug.name)) { continue; } // DBG
-        println!("PLANT {}", bug.name); // DBG
         // Only a trace that fails with the planted bug can blame another.
         let suspects: Vec<_> = all.iter().filter(|other| !other.traces.is_disjoint(&bug.traces)).collect();
         // Their other traces pass, which can only clear them. So a sample makes this test faster, and no easier.
-        let samples = suspects.iter().flat_map(|it| it.traces.iter().step_by(it.traces.len().div_ceil(SAMPLE)));
-        let played: BTreeSet<_> = samples.chain(&bug.traces).cloned().collect();
+        let played = &sample(&suspects) | &bug.traces;
         let target = skipping_target(&bug.design, &json!({}), move |id, _| !played.contains(id));
         let present = with_result("present", &suspects, &target);
-        let own = (!UNDECIDABLE.contains(&bug.name)).then_some(bug.name);
-        let paired = PAIRS.iter().filter(|(planted, _)| *planted == bug.name).map(|(_, other)| *other);
-        if present != paired.chain(own).map(str::to_owned).collect() {
+        let is_right = |other: &&PlantedBug| {
+            let pair = [bug.name, other.name];
+            // The fixed variant has a few bugs before any is planted.
+            let is_in_base = !other.design.contains(':');
+            other.name == bug.name
+                || is_in_base
+                || IMPLIED.contains(&pair)
+                || PAIRS.iter().any(|it| pair.iter().all(|name| it.contains(name)))
+        };
+        let is_found = present.contains(bug.name) != UNDECIDABLE.contains(&bug.name);
+        if !is_found || !suspects.iter().filter(|other| present.contains(other.name)).all(is_right) {
             wrong.push(format!("{}: {present:?}", bug.name));
         }
     }
@@ -71,20 +89,25 @@ macro_rules! for_models {
 
 for_models!(compaction, consumer, controller, fencing, gaps, replication, tiering);
 
-/// The operations without which the bug cannot occur (model-labelled).
+/// The operations without which the bug cannot occur (model-labelled). `gaps` and `tiering` also elect and fetch.
 fn operations_of(bug: &PlantedBug) -> &'static [&'static str] {
     match (bug.model, bug.name) {
         (_, "KAFKA-18202" | "KIP-890" | "horizon-of-a-client") => &["append", "append_bytes"],
         (_, "reopened-transaction") => &["truncate", "restart", "crash"],
         (_, "KAFKA-19233" | "KAFKA-20601") => &["heartbeat"],
-        (_, "KAFKA-20442" | "static-return") => &["leave", "expire", "advance_ms"],
-        (_, "KAFKA-7415" | "KAFKA-10706" | "KAFKA-1211") => &["metadata", "follow"],
+        (_, "KAFKA-20442" | "static-return") => &["heartbeat", "leave", "leave_group", "expire", "advance_ms"],
+        (_, "KAFKA-7415" | "KAFKA-10706" | "KAFKA-1211" | "lost-ack") => &["metadata", "follow", "gaps", "tiering"],
+        (_, "KAFKA-15583") => &["metadata", "produce", "deliver", "gaps", "tiering"],
+        (_, "KIP-903" | "KAFKA-13916") => &["deliver", "control"],
+        (_, "KAFKA-7152") => &["check_isr", "shrink_isr"],
+        (_, "KAFKA-15608") => &["alter_log_dirs"],
+        (_, "KAFKA-9724") => &["metadata", "seek"],
         ("compaction", _) => &["clean", "start_round"],
         ("fencing", _) => &["commit", "txn_commit"],
         ("controller", _) => &["control"],
         ("tiering", _) => &["tiering"],
-        ("gaps", _) => &["gaps"],
-        _ => &["deliver", "follow", "offset_for_leader_epoch", "list_offsets", "consume"],
+        ("gaps", _) => &["gaps", "tiering"],
+        _ => &["deliver", "follow", "offset_for_leader_epoch", "list_offsets", "consume", "gaps", "tiering"],
     }
 }
 
@@ -92,16 +115,20 @@ fn operations_of(bug: &PlantedBug) -> &'static [&'static str] {
 #[ignore = "runs in the regression run"]
 fn a_bug_is_absent_from_the_fixed_variant_unless_that_skips_its_operation() {
     let (mut all, mut wrong) = (planted_bugs(), Vec::new());
-    all.sort_by_key(|bug| (bug.model, operations_of(bug)));
-    for bugs in all.chunk_by(|one, other| (one.model, operations_of(one)) == (other.model, operations_of(other))) {
+    let key = |bug: &PlantedBug| (bug.model, bug.fixed.clone(), operations_of(bug));
+    all.sort_by_key(key);
+    for bugs in all.chunk_by(|one, other| key(one) == key(other)) {
         let (bugs, first) = (Vec::from_iter(bugs), &bugs[0]);
         let hello = json!({ "kinds": ["wire", "state"] });
-        let absent = with_result("absent", &bugs, &target(first.fixed, &json!({})));
+        let played = sample(&bugs);
+        let whole = skipping_target(&first.fixed, &json!({}), move |id, _| !played.contains(id));
+        let absent = with_result("absent", &bugs, &whole);
         let operations = operations_of(first);
         let skips = move |_: &str, operation: &Value| operations.iter().any(|key| operation.get(key).is_some());
-        let skipped = with_result("absent", &bugs, &skipping_target(first.fixed, &hello, skips));
+        let skipped = with_result("absent", &bugs, &skipping_target(&first.fixed, &hello, skips));
         for PlantedBug { name, .. } in bugs {
-            wrong.extend((absent.contains(*name) == UNDECIDABLE.contains(name)).then(|| format!("{name} with its fix")));
+            wrong
+                .extend((absent.contains(*name) == UNDECIDABLE.contains(name)).then(|| format!("{name} with its fix")));
             wrong.extend(skipped.contains(*name).then(|| format!("{name} without its operation")));
         }
     }

@@ -17,7 +17,11 @@ pub(crate) fn target(design: &str, changes: &Value) -> String {
 }
 
 /// As [`target`], for a driver that skips a command if `skips` is true for its trace and its operation.
-pub(crate) fn skipping_target(design: &str, changes: &Value, skips: impl Fn(&str, &Value) -> bool + Send + 'static) -> String {
+pub(crate) fn skipping_target(
+    design: &str,
+    changes: &Value,
+    skips: impl Fn(&str, &Value) -> bool + Send + 'static,
+) -> String {
     let design: &'static str = design.to_owned().leak();
     let mut hello = json!(Reference::default().open_hello().unwrap());
     (hello["name"], hello["variants"]) = (json!(design), json!([]));
@@ -26,7 +30,9 @@ pub(crate) fn skipping_target(design: &str, changes: &Value, skips: impl Fn(&str
     let settings = Settings { variant: Some(variant), slip, only: None };
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
-    std::thread::spawn(move || listener.incoming().flatten().for_each(|stream| serve(&stream, &hello, settings, &skips)));
+    std::thread::spawn(move || {
+        listener.incoming().flatten().for_each(|stream| serve(&stream, &hello, settings, &skips))
+    });
     format!("--target \"bash -c 'exec 3<>/dev/tcp/127.0.0.1/{port}; cat <&0 >&3 2>&- & exec cat <&3'\"")
 }
 
@@ -36,7 +42,9 @@ fn serve(mut stream: &TcpStream, hello: &Value, settings: Settings<'_>, skips: &
         let command: Value = serde_json::from_str(&line).unwrap();
         let operation = command["do"].get("do").unwrap_or(&command["do"]);
         let response = match command["trace"].as_str().and_then(|id| id.split('/').next()) {
-            _ if command["trace"].as_str().is_some_and(|id| skips(id, operation)) => Ok(json!({ "skipped": "not supported" })),
+            _ if command["trace"].as_str().is_some_and(|id| skips(id, operation)) => {
+                Ok(json!({ "skipped": "not supported" }))
+            }
             Some("fencing") => respond(&mut *reference.open_fencing().unwrap(), &command, settings),
             Some("compaction") => respond(&mut *reference.open_compaction().unwrap(), &command, settings),
             Some("replication") => respond(&mut *reference.open_replication().unwrap(), &command, settings),

@@ -195,7 +195,7 @@ impl<'a, V: Playable> Run<'a, V> {
             compared: Counts::default(),
             operations: 0,
             reached: 0,
-skipped: Vec::new(),
+            skipped: Vec::new(),
             exception: Vec::new(),
         }
     }
