@@ -1,6 +1,6 @@
 //! The designs in which the reference has a bug, and the built-in traces that fail because of it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use fencepost_fixtures::Protocol::{self, Compaction, Consumer, Fencing, Replication};
@@ -9,7 +9,7 @@ use fencepost_fixtures::trace::{Body, Header, Trace};
 use fencepost_fixtures::variants::design::{Design, Fix};
 
 use super::annotation::Annotated;
-use super::bugs::fixes;
+use super::bugs::{fixes, ids_of, protocol_of};
 use super::cause::Amount;
 use super::compatibility::Release;
 use super::design::{Played, family};
@@ -22,11 +22,7 @@ use crate::targets::{Hello, Settings};
 /// The mutants that make a bug's mistake in today's design (model-labelled). Undoing a KIP also brings back older
 /// requests and files, which a new implementation with the same mistake does not have.
 const MUTANTS: [(&str, Protocol, &[&str]); 7] = [
-    (
-        "KAFKA-6361",
-        Replication,
-        &["own-epochs-ignored", "divergence-by-offset-alone", "one-round", "answer-has-current-epoch"],
-    ),
+    ("KAFKA-6361", Replication, &["own-epochs-ignored", "divergence-by-offset-alone", "answer-has-current-epoch"]),
     ("KAFKA-6361", Consumer, &["current-epoch-answered"]),
     ("KIP-320", Replication, &["requests-not-fenced", "zombie-leader-serves"]),
     ("KIP-320", Consumer, &["client-not-fenced"]),
@@ -40,7 +36,7 @@ const MUTANTS: [(&str, Protocol, &[&str]); 7] = [
             "marker-ignores-horizon",
         ],
     ),
-    ("KAFKA-8522", Compaction, &["horizon-renewed", "stays-at-the-horizon"]),
+    ("KAFKA-8522", Compaction, &["horizon-renewed"]),
     ("KIP-1251", Fencing, &["commit-refuses-older-epoch"]),
 ];
 
@@ -51,6 +47,40 @@ pub(super) fn symptom(fix: &Fix) -> Option<Amount> {
         "KAFKA-8522" => Some(Amount::More),
         _ => None,
     }
+}
+
+/// True if the old design differs in nearly every trace, because the fix adds an epoch to requests and to the state.
+/// A target can carry that epoch, and never check it.
+pub(super) fn adds_an_epoch(fix: &Fix) -> bool {
+    matches!(fix.name, "KIP-320" | "KAFKA-7747")
+}
+
+/// A design of the reference that has a bug, and the same design without it.
+pub(super) struct Form {
+    pub(super) protocol: Protocol,
+    pub(super) buggy: Played,
+    pub(super) fixed: Played,
+    /// `buggy` with this fix alone, if undoing it has also undone the fixes that build on it.
+    pub(super) first_fixed: Option<Played>,
+    /// True for one of [`MUTANTS`], and false for the design before the fix.
+    pub(super) is_mutant: bool,
+}
+
+/// The forms of the bug in each of the `bases`.
+pub(super) fn forms(protocol: Protocol, fix: &Fix, bases: impl Iterator<Item = Design>) -> Vec<Form> {
+    let mut forms = Vec::new();
+    for base in bases {
+        let fixed =
+            || with_fix(protocol, &base, fix, true).unwrap_or_else(|| Played::new(protocol, base.clone(), None));
+        if let Some(buggy) = with_fix(protocol, &base, fix, false) {
+            let first_fixed = with_fix(protocol, &buggy.design, fix, true).filter(|it| it.design != fixed().design);
+            forms.push(Form { protocol, buggy, fixed: fixed(), first_fixed, is_mutant: false });
+        }
+        for buggy in mutants(protocol, &fixed().design, fix) {
+            forms.push(Form { protocol, buggy, fixed: fixed(), first_fixed: None, is_mutant: true });
+        }
+    }
+    forms
 }
 
 /// `base` with the fix applied or undone, if the protocol has that fix.
@@ -77,6 +107,36 @@ pub(super) fn mutants(protocol: Protocol, base: &Design, fix: &Fix) -> Vec<Playe
 /// Replays a trace on the reference with this design. The reference shows only what a target with this `hello` does.
 pub(super) fn play(trace: &Document, design: &Played, hello: &Hello, settings: Settings<'_>) -> Annotated {
     replay_on_reference(trace, hello, design.settings(true, settings))
+}
+
+/// The fixed variant with one bug, for the workspace's tests.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct PlantedBug {
+    /// The bug's name.
+    pub name: &'static str,
+    /// The model that it belongs to.
+    pub model: &'static str,
+    /// The fixed variant with the bug's fix. It lacks a few fixes otherwise.
+    pub fixed: String,
+    /// That variant with the bug, as the reference names it.
+    pub design: String,
+    /// The ids of its traces.
+    pub traces: BTreeSet<String>,
+}
+
+/// Every bug that has traces, and a switch in the reference.
+#[must_use]
+pub fn planted_bugs() -> Vec<PlantedBug> {
+    let plant = |fix: &Fix| {
+        let (protocol, traces) = (protocol_of(fix), ids_of(fix));
+        let family = family(protocol);
+        let base = family.design(family.fixed).filter(|_| !traces.is_empty())?;
+        let fixed = with_fix(protocol, &base, fix, true)?.name;
+        let buggy = with_fix(protocol, &base, fix, false)?;
+        Some(PlantedBug { name: fix.name, model: fix.model, fixed, design: buggy.name, traces })
+    };
+    fixes().iter().filter_map(plant).collect()
 }
 
 /// `passing` has the designs that pass the trace.
