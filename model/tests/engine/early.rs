@@ -3,7 +3,7 @@
 use std::fs;
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use fencepost_model::engine::effort::{self, Prices};
 use fencepost_model::engine::limits::{Cut, Limits, Silent};
@@ -67,7 +67,18 @@ fn every_search_that_is_cut_short_says_which_depth_it_completed() {
 
 /// Counted work stands in for the clock.
 #[test]
-fn the_symbolic_search_runs_until_the_time_limit_and_has_every_violation_up_to_its_depth() {
+fn the_symbolic_search_runs_until_the_time_limit() {
+    let space = Registry::shipped().resolve(HUGE).expect("a configuration").state_space().expect("a search");
+    let deadline = Instant::now() + Duration::from_secs(1);
+    let limits = Limits { deadline: Some(deadline), ..Limits::default() };
+    let survey = space.survey(&Request { strategy: Strategy::Beyond(100), ..Request::new(&limits, &Silent) });
+    assert_eq!(survey.cut, Some(Cut::Time));
+    assert!(Instant::now() >= deadline, "the search has ended early");
+    assert!(survey.symbolic.is_some(), "the explicit search has had a part of the time");
+}
+
+#[test]
+fn a_symbolic_search_that_is_cut_short_has_every_violation_up_to_its_depth() {
     let (subject, limits) = (Registry::shipped().resolve(HUGE).expect("a configuration"), Limits::default());
     let zombie_commit = subject.find_property("S3").expect("a property");
     effort::set_prices(Prices { diagram_ns: 80, ..Prices::default() });

@@ -83,12 +83,39 @@ fn with_the_full_history_no_record_is_skipped() {
     }
 }
 
+/// True if a case in the source of a `corruptions.rs` expects this property to fail. Its unit test verifies that.
+fn has_violating_case(source: &str, property: &str) -> bool {
+    const KINDS: &str = "SuccessForError ErrorForSuccess ShiftedNumber DroppedElement AddedElement DiscardedEffect";
+    let code: String =
+        source.lines().filter_map(|line| line.split("//").next()).flat_map(str::split_whitespace).collect();
+    assert!(!code.contains("#[ignore") && !code.contains("/*"), "every case must run");
+    let quoted = format!("{property:?}");
+    let is_property = |word: &str| word == quoted || code.contains(&format!("const{word}:&str={quoted};"));
+    let words: Vec<_> = code.split(['(', '[', ',']).collect();
+    // A macro for such cases also takes the kind and then the property.
+    words.windows(3).any(|case| {
+        !case[0].ends_with("Harmless") && KINDS.split(' ').any(|kind| kind == case[1]) && is_property(case[2])
+    })
+}
+
+#[test]
+fn only_a_case_that_expects_a_violation_shows_that_a_property_can_fail() {
+    for (source, counts) in [
+        (r#"Violates(AddedElement, "p", change)"#, true),
+        (r#"const P: &str = "p"; after!(Step::Write(_), AddedElement, P, change)"#, true),
+        (r#"const P: &str = "p"; Violates(AddedElement, "q", change)"#, false),
+        (r#"// Violates(AddedElement, "p", change)"#, false),
+        (r#"Harmless(AddedElement, "p", change), Impossible(&[AddedElement], "p")"#, false),
+    ] {
+        assert_eq!(has_violating_case(source, "p"), counts, "{source}");
+    }
+}
+
 #[test]
 fn every_property_holds_in_one_configuration_and_fails_in_another_or_for_a_corrupted_output() {
     let mut gaps = Vec::new();
     for entry in Registry::shipped().protocols.iter().filter(|entry| !entry.name.starts_with("tla-parity")) {
         let rows = matrix(entry.name).rows;
-        // The unit tests in this file violate each property that it names.
         let corruptions = std::fs::read_to_string(format!("core/src/protocols/{}/corruptions.rs", entry.name));
         let (corruptions, subject) = (corruptions.expect("each model has its corruptions"), &entry.subjects[0]);
         for property in subject.properties() {
@@ -97,7 +124,7 @@ fn every_property_holds_in_one_configuration_and_fails_in_another_or_for_a_corru
             if unviolated.all(|row| row.vacuous.contains(&id)) {
                 gaps.push(format!("{} {id} never holds", entry.name));
             }
-            if !rows.iter().any(|row| row.fails.contains_key(&id)) && !corruptions.contains(&format!("{name:?}")) {
+            if !rows.iter().any(|row| row.fails.contains_key(&id)) && !has_violating_case(&corruptions, name) {
                 gaps.push(format!("{} {id} never fails", entry.name));
             }
         }
