@@ -2,7 +2,7 @@
 
 use super::scene::{CONSUMER, FIRST_DIRTY, LOGS, PRODUCERS, REPLAYED, entries, removed};
 use super::text::{key, producer};
-use crate::engine::protocol::Walk;
+use crate::engine::protocol::{Protocol, Walk};
 use crate::engine::scene::{Harm, last_step, when};
 use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::compaction::Compaction;
@@ -65,11 +65,7 @@ pub(crate) fn harm(protocol: &Compaction, walk: &Walk<Compaction>, property: &st
             );
             Harm::new(text).mark(row, dirty, "not cleaned").mark_fact(row, "the cleaner takes")
         }
-        "S20" | "S21" => Harm::new(format!(
-            "The step did not have the requested effect. Before it, the log had {}. Now it has {}.",
-            summary(&old.log),
-            summary(log)
-        )),
+        "S20" | "S21" => broken_promise(protocol, (old, new), action)?,
         "S22" => {
             let (offset, text, batch) = removed(&old.log, log).last()?;
             let (written, lag) = (write_time(&old.log, batch), protocol.setting.bounds.min_lag);
@@ -90,12 +86,35 @@ pub(crate) fn harm(protocol: &Compaction, walk: &Walk<Compaction>, property: &st
     })
 }
 
+fn broken_promise(
+    protocol: &Compaction,
+    (old, new): (&Broker, &Broker),
+    action: &ActionOf<Compaction>,
+) -> Option<Harm> {
+    let (promise, input) = match *action {
+        Action::Timeout(_, timer) => {
+            (new.promise_broken_by(&protocol.setting.bounds, old, timer)?, protocol.describe_action(action))
+        }
+        Action::Deliver(sent) | Action::Drop(sent) => {
+            let response = old.clone().receive(&protocol.setting, sent.msg).sends;
+            (new.judge_message(old, sent.msg, response).err()?, protocol.describe_message(&sent.msg))
+        }
+    };
+    let (was, is) = (summary(&old.log), summary(&new.log));
+    let logs =
+        if was == is { format!("The log still has {is}.") } else { format!("The log had {was}. Now it has {is}.") };
+    Some(Harm::new(format!("The step \"{input}\" breaks the promise that {promise}. {logs}")))
+}
+
 fn summary(log: &Log) -> String {
     let records: Vec<_> = entries(log).map(|(offset, text, _)| format!("{offset}: {text}")).collect();
     let offsets = format!("start {}, last stable offset {}, high watermark {}", log.start, log.stable(), log.high);
     let known = (1..).zip(&log.producers).filter(|(_, state)| state.exists);
     let mut parts = vec![format!("[{}]", records.join(", ")), offsets, format!("end {}", log.end)];
-    parts.extend(known.map(|(id, state)| format!("producer {} in epoch {}", producer(id), state.epoch)));
+    parts.extend(known.map(|(id, state)| {
+        let open = (state.open != NONE).then(|| format!(" with a transaction open from offset {}", state.open));
+        format!("producer {} in epoch {}{}", producer(id), state.epoch, open.unwrap_or_default())
+    }));
     parts.join(", ")
 }
 

@@ -63,12 +63,10 @@ impl Broker {
         for (known, ended) in self.truth.ended.iter_mut().zip(&output.ended) {
             *known = (*known).max(*ended);
         }
-        let rest = |log: &Log| (log.start, log.high, log.end, log.producers);
-        self.require(bit::S21, rest(before) == rest(&self.log));
+        self.require(bit::S21, self.judge_cleaned(before).is_ok());
         if self.log.batches == before.batches {
             return;
         }
-        self.require(bit::S21, self.world.compacts);
         let dead = self.truth.dead;
         self.observe_removals(setting, before);
         // A state predicate judges the leader. A follower can also miss a tombstone, which matters only once it leads.

@@ -1,7 +1,7 @@
 //! States a violation of fencing's properties in terms of members, partitions and epochs.
 
 use super::scene::{OFFSETS, commit_in, committed, name, outcome};
-use super::text::client;
+use super::text::{client, phase, plain};
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Harm, last_step, when};
 use crate::engine::world::{Action, Envelope, World, WorldState};
@@ -78,6 +78,29 @@ pub(crate) fn harm(protocol: &Fencing, walk: &Walk<Fencing>, property: &str) -> 
             judge(protocol, &before.actors, action, &state.network).text(index).map(Harm::new)
         })
         .or_else(|| of_step(protocol, walk, property))
+        .or_else(|| matches!(property, "L1" | "L2" | "L3").then(|| unreconciled(protocol, state))?)
+}
+
+/// A member that does not reach its target, although it waits for nobody.
+fn unreconciled(protocol: &Fencing, state: &WorldState<Fencing>) -> Option<Harm> {
+    let (group, topics) = (&state.actors.broker.now, protocol.setting.bounds.topics);
+    let target = |slot: u8| group.target[usize::from(slot)];
+    let is_behind = |slot: &u8| {
+        let member = group.member(*slot);
+        member.epoch != group.assignment_epoch || member.assigned != target(*slot) & topics.of(member.topics)
+    };
+    let unstable = group.slots().find(|slot| group.member(*slot).phase != Phase::Stable);
+    let slot = unstable.or_else(|| group.slots().find(is_behind))?;
+    let (who, member) = (name(protocol, slot), group.member(slot));
+    let text = format!(
+        "No heartbeat reconciles {who}. It stays {} with {} in epoch {}, and its target is {} in epoch {}.",
+        phase(member.phase),
+        plain(topics, member.assigned),
+        member.epoch,
+        plain(topics, target(slot)),
+        group.assignment_epoch
+    );
+    Some(Harm::new(text).mark_fact(who, "state"))
 }
 
 /// A violation that concerns a member or the group, and no single partition.
@@ -124,6 +147,10 @@ fn of_step(protocol: &Fencing, walk: &Walk<Fencing>, property: &str) -> Option<H
     let (before, action, after) = last_step(walk)?;
     let (old, new) = (&before.actors.broker.now, &after.actors.broker.now);
     Some(match (property, action) {
+        ("S2" | "S13", _) => {
+            let who = name(protocol, old.slots().find(|slot| !new.member(*slot).exists())?);
+            Harm::new(format!("{who} is removed and loses its partitions, although it has neither left nor timed out."))
+        }
         ("S6", _) => Harm::new("An epoch has decreased in this step.".to_owned()),
         ("S9", Action::Deliver(Envelope { msg: Msg::Fetch(fetch), .. })) => {
             let (who, what) = (name(protocol, fetch.slot), protocol.setting.bounds.topics.name(fetch.partition));

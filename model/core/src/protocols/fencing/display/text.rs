@@ -46,7 +46,7 @@ fn since(topics: Topics, partitions: Partitions, member: &Member) -> String {
     words.join(", ")
 }
 
-fn plain(topics: Topics, partitions: Partitions) -> String {
+pub(super) fn plain(topics: Topics, partitions: Partitions) -> String {
     if partitions.is_empty() {
         return "nothing".to_owned();
     }

@@ -1,7 +1,7 @@
 //! States a violation of replication's properties in terms of brokers, offsets and steps.
 
 use super::scene::{HIGH_WATERMARK, PRODUCER, committed, future_row};
-use super::text::{broker, leader, message, name, set};
+use super::text::{broker, entry, leader, message, name, set};
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Harm, last_step, when};
 use crate::engine::world::{Action, World, WorldState};
@@ -70,21 +70,7 @@ pub(in crate::protocols::replication) fn harm(
         "P4b" => return uncovered(state),
         "P4d" => return wrong_latest(protocol, state),
         "P6a" | "P6b" | "P6c" => return wrong_epoch(before, state, actor, property),
-        "P7a" => {
-            let end = replica(image.leader)?.log.end;
-            let is_behind = |id: u8, one: &Broker| {
-                one.up && image.fenced & bit(id) == 0 && (image.isr & bit(id) == 0 || one.log.end != end)
-            };
-            let (id, one) = actors.numbered().find(|(id, one)| is_behind(*id, one))?;
-            let harm = if one.log.end == end { "ends up outside the ISR" } else { "never catches up" };
-            let text = format!(
-                "If only fetches and the lag timer follow, {} {harm}: its log ends at {}, {leader}'s at {end}, and the ISR is {}.",
-                broker(id),
-                one.log.end,
-                set(image.isr)
-            );
-            Harm::new(text).mark_fact(broker(id), "role")
-        }
+        "P7a" => return left_behind(state),
         "P7b" => {
             let text = format!(
                 "{who} is stuck at offset {}: {} keeps rejecting its position.",
@@ -109,6 +95,32 @@ pub(in crate::protocols::replication) fn harm(
         }
         _ => wrong_response(step, step.breach(1 << CLAIMS.iter().position(|claim| claim.id == property)?)?),
     })
+}
+
+/// A running replica that stays behind its leader or outside the ISR, and the state that keeps it there.
+fn left_behind(state: &WorldState<Replication>) -> Option<Harm> {
+    let image = &state.actors.controller.now;
+    let (leader, leading) = (broker(image.leader), state.actors.brokers().get(usize::from(image.leader))?);
+    let end = leading.log.end;
+    let is_behind =
+        |id: u8, one: &Broker| one.up && image.is_active(id) && (image.isr & bit(id) == 0 || one.log.end != end);
+    let (id, one) = state.actors.numbered().find(|(id, one)| is_behind(*id, one))?;
+    let harm = if one.log.end == end { "ends up outside the ISR" } else { "never catches up" };
+    let proposal = match (leading.pending, leading.in_flight) {
+        (0, false) => "proposes no change".to_owned(),
+        (0, true) => "still waits for an AlterPartition response".to_owned(),
+        (pending, _) => format!("keeps its proposal {}", set(pending)),
+    };
+    let text = format!(
+        "If only fetches and the lag timer follow, {who} {harm}: its log ends at {}, {leader}'s at {end}, and the ISR is {}. \
+         {leader} leads in epoch {} and {proposal}. The fetcher of {who}: {}.",
+        one.log.end,
+        set(image.isr),
+        leading.leader_epoch,
+        entry(&one.entry),
+        who = broker(id),
+    );
+    Some(Harm::new(text).mark_fact(broker(id), "role"))
 }
 
 fn wrong_response(step: &Observed<'_>, breach: Breach) -> Harm {

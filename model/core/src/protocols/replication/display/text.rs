@@ -64,7 +64,7 @@ fn refusal(refusal: Refusal) -> &'static str {
     KafkaError::from(refusal).name()
 }
 
-fn entry(entry: &Entry) -> String {
+pub(super) fn entry(entry: &Entry) -> String {
     let Entry { phase, offset, .. } = *entry;
     let words = match phase {
         Phase::Idle => return "fetches nothing".to_owned(),
