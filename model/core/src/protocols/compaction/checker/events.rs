@@ -163,9 +163,9 @@ impl Compaction {
         marks.add_if(!is_eligible && log.batches.iter().any(is_expired), Event::ExpiredInIdleLog);
         // A cleaner that overlooks a log must not pass for this limit, so the settings have to permit the wait.
         let is_late = setting.bounds.max_lag.is_some_and(|lag| properties::has_waited(setting, broker, lag));
-        let may_wait = setting.bounds.dirty_percent > 0 && !is_late;
-        let is_dirty = log_selection::Share::of(log, from, bound).dirty > 0;
-        marks.add_if(!is_eligible && is_dirty && may_wait, Event::NotDirtyEnough);
+        let share = log_selection::Share::of(log, from, bound);
+        let may_wait = !share.is_above(setting.bounds.dirty_percent) && !is_late;
+        marks.add_if(!is_eligible && share.dirty > 0 && may_wait, Event::NotDirtyEnough);
         marks.add_if(is_eligible && turn.other && !turn.this, Event::Outranked);
         marks.add_if(log.batches.iter().any(|batch| batch.is_control() && batch.is_empty()), Event::EmptiedMarker);
         marks.add_if(log_selection::is_overdue(setting, log, from, clock), Event::Overdue);
