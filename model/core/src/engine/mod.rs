@@ -4,6 +4,8 @@
 
 pub mod actors;
 #[doc(hidden)]
+pub mod assertion;
+#[doc(hidden)]
 pub mod comparison;
 pub mod condition;
 pub(crate) mod copying;
@@ -12,6 +14,8 @@ pub mod distributed;
 pub mod effort;
 #[doc(hidden)]
 pub mod events;
+#[doc(hidden)]
+pub mod fair;
 pub mod goals;
 pub mod keys;
 pub mod limits;

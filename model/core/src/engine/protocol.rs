@@ -18,6 +18,7 @@ use stateright::actor::{Actor, Id, Out};
 use crate::engine::comparison::{Outcome, Role};
 use crate::engine::condition::Condition;
 use crate::engine::events::{Events, Fault};
+use crate::engine::fair::Fairness;
 use crate::engine::keys::Key;
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -52,6 +53,9 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     /// False if a message stands for several of the real system's, which the scenes then name.
     #[doc(hidden)]
     const SHOWS_MESSAGES: bool = true;
+    /// The schedule and the goals with which a hunt looks for endless work.
+    #[doc(hidden)]
+    const FAIRNESS: Option<Fairness<Self>> = None;
 
     /// Returns the actors. An actor's id is its index in this list.
     ///

@@ -7,6 +7,8 @@ use std::sync::Arc;
 
 use stateright::Model;
 
+use super::assertion::with_steps;
+use super::fair;
 use super::path::{Indices, PathError, walk};
 use super::protocol::{Exported, Protocol};
 use super::repeat::same_kind;
@@ -88,24 +90,30 @@ fn follow<P: Exported>(
     actions: &[ActionOf<P>],
     property: usize,
 ) -> Option<(Vec<ActionOf<P>>, Indices)> {
-    // Under other bounds, an optional property may be missing.
-    let holds = world.protocol.properties().get(property)?.holds;
-    let (mut state, mut taken, mut path, mut enabled) = (world.initial(), Vec::new(), Indices(vec![0]), Vec::new());
+    // Under other bounds, an optional property may be missing. A fair run is slow, so it starts only after the last action.
+    let claim = if property == fair::PROPERTY { None } else { Some(world.protocol.properties().get(property)?) };
+    let (mut state, mut path, mut enabled) = (world.initial(), Indices(vec![0]), Vec::new());
     let mut actions = actions.iter();
-    while holds(world, &state) {
-        super::effort::spend(1, |prices| prices.step_ns);
-        enabled.clear();
-        world.actions(&state, &mut enabled);
-        let index = actions.find_map(|action| {
-            let same = enabled.iter().position(|other| other == action);
-            let same = same.or_else(|| enabled.iter().position(|other| P::same_choice(action, other)));
-            same.or_else(|| enabled.iter().rposition(|other| similar(action, other)))
-        })?;
-        state = world.next_state(&state, enabled[index])?;
-        taken.push(enabled[index]);
-        path.0.push(index);
-    }
-    Some((taken, path))
+    with_steps(&world.protocol, |taken| {
+        while claim.is_none_or(|claim| (claim.holds)(world, &state)) {
+            super::effort::spend(1, |prices| prices.step_ns);
+            enabled.clear();
+            world.actions(&state, &mut enabled);
+            let index = actions.find_map(|action| {
+                let same = enabled.iter().position(|other| other == action);
+                let same = same.or_else(|| enabled.iter().position(|other| P::same_choice(action, other)));
+                same.or_else(|| enabled.iter().rposition(|other| similar(action, other)))
+            });
+            let index = match index {
+                None if claim.is_none() && fair::stalls(world, &state) => break,
+                index => index?,
+            };
+            taken.push(enabled[index]);
+            state = world.next_state(&state, enabled[index])?;
+            path.0.push(index);
+        }
+        Some((std::mem::take(taken), path))
+    })
 }
 
 fn similar<M, T: PartialEq>(one: &Action<M, T>, other: &Action<M, T>) -> bool {

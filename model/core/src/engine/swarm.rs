@@ -9,6 +9,7 @@ use std::mem::{Discriminant, discriminant};
 use smallvec::SmallVec;
 use stateright::Model;
 
+use super::assertion::with_steps;
 use super::limits::Limits;
 use super::path::{Indices, walk};
 use super::protocol::Protocol;
@@ -31,6 +32,7 @@ pub struct Sample {
     pub applied: u64,
     /// The shortest violation that the walks found, by the property's index.
     pub violations: BTreeMap<usize, Indices>,
+    pub(crate) paths: Vec<Indices>,
 }
 
 /// How a walk chooses its next action.
@@ -124,29 +126,34 @@ pub(crate) fn sample<P: Protocol>(
         let kept = random.choose(2 * starts.len()).unwrap_or(0).min(start.steps());
         let (mut state, mut path) = (starts[kept].0.clone(), Indices(start.0[..=kept].to_vec()));
         weights.drawn.clear();
-        loop {
-            let facts = Facts { applied: wanted.applied & !sample.applied, ..wanted }.of(world, &state);
-            sample.applied |= facts.applied;
-            for property in ones(facts.failed) {
-                if sample.violations.get(&property).is_none_or(|known| path.steps() < known.steps()) {
-                    sample.violations.insert(property, path.clone());
+        with_steps(&world.protocol, |so_far| {
+            so_far.extend(starts[..kept].iter().filter_map(|(_, action)| *action));
+            loop {
+                let facts = Facts { applied: wanted.applied & !sample.applied, ..wanted }.of(world, &state);
+                sample.applied |= facts.applied;
+                for property in ones(facts.failed) {
+                    if sample.violations.get(&property).is_none_or(|known| path.steps() < known.steps()) {
+                        sample.violations.insert(property, path.clone());
+                    }
                 }
+                actions.clear();
+                world.actions(&state, &mut actions);
+                let index = match choice {
+                    Choice::Uniform => random.choose(actions.len()),
+                    Choice::Weighted => weights.choose(actions.iter().map(kind::<P>), random),
+                };
+                let Some(index) = index else { break };
+                if path.steps() >= kept + length {
+                    break;
+                }
+                so_far.push(actions[index]);
+                state = world.next_state(&state, actions[index]).expect("a listed action can be taken");
+                path.0.push(index);
             }
-            actions.clear();
-            world.actions(&state, &mut actions);
-            let index = match choice {
-                Choice::Uniform => random.choose(actions.len()),
-                Choice::Weighted => weights.choose(actions.iter().map(kind::<P>), random),
-            };
-            let Some(index) = index else { break };
-            if path.steps() >= kept + length {
-                break;
-            }
-            state = world.next_state(&state, actions[index]).expect("a listed action can be taken");
-            path.0.push(index);
-        }
+        });
         taken += path.0.len() - kept;
         sample.walks += 1;
+        sample.paths.push(path);
     }
     super::effort::spend(taken as u64, |prices| prices.step_ns);
     sample

@@ -7,6 +7,7 @@
 
 use std::collections::HashSet;
 use std::hash::BuildHasherDefault;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::Ordering;
 use std::time::Instant;
 
@@ -36,35 +37,39 @@ fn take<P: Protocol>(
     let mut seen = HashSet::<u64, BuildHasherDefault<NoHashHasher<u64>>>::default();
     let mut progress = Progress::default();
     let mut actions = Vec::new();
-    for number in 0..walks.number {
-        let mut random = Random::new(walks.seed, number);
-        let mut path = Indices(vec![0]);
-        let Some(mut state) = world.init_states().into_iter().next() else { break };
-        loop {
-            let mut cut = limits.exceeded(progress.unique);
-            if progress.generated % WATCH_STEPS == 0 {
-                observer.progress(progress);
-                cut = limits.reached(progress.unique);
+    let walk_all = || {
+        for number in 0..walks.number {
+            let mut random = Random::new(walks.seed, number);
+            let mut path = Indices(vec![0]);
+            let Some(mut state) = world.init_states().into_iter().next() else { break };
+            loop {
+                let mut cut = limits.exceeded(progress.unique);
+                if progress.generated % WATCH_STEPS == 0 {
+                    observer.progress(progress);
+                    cut = limits.reached(progress.unique);
+                }
+                if cut.is_some() {
+                    return cut;
+                }
+                progress.generated += 1;
+                progress.unique += u64::from(seen.insert(hasher.hash_one(&state)));
+                progress.depth = progress.depth.max(path.steps() as u64);
+                if !each(&state, &path) || path.steps() as u64 >= walks.steps {
+                    break;
+                }
+                actions.clear();
+                world.actions(&state, &mut actions);
+                let Some(index) = random.choose(actions.len()) else { break };
+                let Some(next) = world.next_state(&state, actions[index]) else { break };
+                path.0.push(index);
+                state = next;
             }
-            if cut.is_some() {
-                return (progress, cut);
-            }
-            progress.generated += 1;
-            progress.unique += u64::from(seen.insert(hasher.hash_one(&state)));
-            progress.depth = progress.depth.max(path.steps() as u64);
-            if !each(&state, &path) || path.steps() as u64 >= walks.steps {
-                break;
-            }
-            actions.clear();
-            world.actions(&state, &mut actions);
-            let Some(index) = random.choose(actions.len()) else { break };
-            let Some(next) = world.next_state(&state, actions[index]) else { break };
-            path.0.push(index);
-            state = next;
         }
-    }
-    observer.progress(progress);
-    (progress, limits.exceeded(progress.unique))
+        observer.progress(progress);
+        limits.exceeded(progress.unique)
+    };
+    let cut = catch_unwind(AssertUnwindSafe(walk_all)).unwrap_or(Some(Cut::Panicked));
+    (progress, cut)
 }
 
 /// Checks all properties along the walks, and counts the states that they visit.

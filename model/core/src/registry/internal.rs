@@ -11,8 +11,10 @@ use super::Subject;
 use super::custom::{self, Custom, Question, QuestionError};
 use super::own_question::{self, Wanted};
 use super::typed::Typed;
+use crate::engine::assertion::{self, FailedAssertion, within};
 use crate::engine::comparison::{Graph, graph_of};
 use crate::engine::events::Observed;
+use crate::engine::fair::{self, Runs, Stall};
 use crate::engine::limits::Limits;
 use crate::engine::parity;
 use crate::engine::path::{Indices, PathError, walk};
@@ -50,6 +52,14 @@ pub trait Internal {
     fn repeated(&self, script: &Script) -> Story;
     /// Takes weighted walks; see `swarm::sample`. `unmet` has the bits of [`Facts::applied`] to look for.
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample;
+    /// True if the model states goals for fair runs.
+    fn has_goals(&self) -> bool;
+    /// Takes weighted walks, and starts fair runs from their states.
+    fn fair_runs(&self, random: &mut Random, steps: usize, limits: &Limits) -> Runs;
+    /// The fair run after a path, if it does not meet a goal.
+    fn stall(&self, path: &Indices) -> Option<Stall>;
+    /// After a search has panicked, looks for the steps that lead there.
+    fn failed_assertion(&self, limits: &Limits) -> Option<FailedAssertion>;
     /// The faults and the work in all steps that were taken in this configuration. `None` if the model records none.
     fn observed(&self) -> Option<Observed>;
     /// Every name that a trigger can use.
@@ -108,11 +118,11 @@ impl<P: Exported> Internal for Typed<P> {
     }
 
     fn follow(&self, script: &Script, property: usize) -> Option<Indices> {
-        script.follow(&self.world(), property)
+        within(&self.0.name, || script.follow(&self.world(), property))
     }
 
     fn shortened(&self, script: &Script, property: usize) -> Script {
-        script.shortened(&self.world(), property)
+        within(&self.0.name, || script.shortened(&self.world(), property))
     }
 
     fn repeated(&self, script: &Script) -> Story {
@@ -121,7 +131,28 @@ impl<P: Exported> Internal for Typed<P> {
 
     fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample {
         let wanted = Facts { failed: u64::MAX, applied: unmet };
-        swarm::sample(&self.world(), (start, Choice::Weighted), random, steps, wanted, limits)
+        within(&self.0.name, || swarm::sample(&self.world(), (start, Choice::Weighted), random, steps, wanted, limits))
+    }
+
+    fn has_goals(&self) -> bool {
+        P::FAIRNESS.is_some()
+    }
+
+    fn fair_runs(&self, random: &mut Random, steps: usize, limits: &Limits) -> Runs {
+        let (world, start) = (self.world(), (&Indices(vec![0]), Choice::Weighted));
+        within(&self.0.name, || {
+            let walks = swarm::sample(&world, start, random, steps, Facts::default(), limits).paths;
+            fair::sample(&world, &walks, random)
+        })
+    }
+
+    fn stall(&self, path: &Indices) -> Option<Stall> {
+        let world = self.world();
+        fair::describe(&world, &walk(&world, path).ok()?[path.steps()].0)
+    }
+
+    fn failed_assertion(&self, limits: &Limits) -> Option<FailedAssertion> {
+        assertion::find(&self.world(), &self.0.name, limits)
     }
 
     fn observed(&self) -> Option<Observed> {
@@ -135,7 +166,8 @@ impl<P: Exported> Internal for Typed<P> {
     fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>> {
         let states = walk(&self.world(), path).expect("the path comes from this configuration");
         let model = &self.0.protocol;
-        model.events().map(|events| events.of_path(model, &states, model.properties()[property].id)).unwrap_or_default()
+        let id = if property == fair::PROPERTY { fair::NAME } else { model.properties()[property].id };
+        model.events().map(|events| events.of_path(model, &states, id)).unwrap_or_default()
     }
 
     fn facts_after(&self, script: &Script) -> Facts {

@@ -21,6 +21,7 @@ use super::{Compaction, display, enabled, properties};
 use crate::engine::comparison::{Outcome, Role, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
+use crate::engine::fair::Fairness;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
@@ -34,6 +35,7 @@ impl Protocol for Compaction {
 
     const NAME: &'static str = "compaction";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const FAIRNESS: Option<Fairness<Self>> = Some(properties::FAIRNESS);
 
     fn actors(&self) -> &[Actor] {
         &self.actors

@@ -7,6 +7,7 @@ mod conditions;
 mod convergence;
 mod fetches;
 mod logs;
+mod progress;
 mod steps;
 
 use self::conditions::{LOWERED, NOT_COMPACTED, PRODUCER_DELETED, RELOADED, REOPENED, TRUNCATED};
@@ -18,6 +19,7 @@ use self::logs::{
     clean_is_stable, clean_is_unique, end_is_known, idle_round_is_idle, index_complete, isolates, markers_outlive_data,
     replays, resurrected,
 };
+pub(super) use self::progress::FAIRNESS;
 pub use self::steps::step_violations;
 use super::batch::Kind;
 use super::monitor::bit;

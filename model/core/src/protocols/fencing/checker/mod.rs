@@ -19,6 +19,7 @@ use super::{Fencing, actors, display, properties};
 use crate::engine::comparison::{self, Outcome, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
+use crate::engine::fair::Fairness;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -32,6 +33,7 @@ impl Protocol for Fencing {
 
     const NAME: &'static str = "fencing";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const FAIRNESS: Option<Fairness<Self>> = Some(properties::FAIRNESS);
 
     fn actors(&self) -> &[Actor] {
         &self.actors

@@ -2,6 +2,7 @@
 
 mod convergence;
 mod in_flight;
+mod progress;
 mod steps;
 
 use self::convergence::{
@@ -14,6 +15,7 @@ use self::in_flight::{
     Offence, accepted, before_grant, fetched_too_early, gone, held_throughout, legal, released, retries, zombie,
 };
 pub use self::in_flight::{commits, culprit};
+pub(super) use self::progress::FAIRNESS;
 pub use self::steps::step_violations;
 use super::Fencing;
 use super::consumer::{Consumer, Life};

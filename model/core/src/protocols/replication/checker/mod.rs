@@ -23,6 +23,7 @@ use super::{Replication, display, enabled, properties};
 use crate::engine::comparison::{Outcome, Role, Service, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
+use crate::engine::fair::Fairness;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
 use crate::engine::world::{ActionOf, World, WorldState, index_of};
@@ -36,6 +37,7 @@ impl Protocol for Replication {
 
     const NAME: &'static str = "replication";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const FAIRNESS: Option<Fairness<Self>> = Some(properties::FAIRNESS);
 
     fn actors(&self) -> &[Actor] {
         &self.actors

@@ -9,6 +9,7 @@ use super::{Detailed, Extra, Local, Node, Packed, Packet, on_first_connection, p
 use crate::engine::comparison::{Outcome, Role};
 use crate::engine::condition::Condition;
 use crate::engine::events::{Eventful, Events, Fault, Marks, Steps};
+use crate::engine::fair::Fairness;
 use crate::engine::path::States;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
@@ -20,7 +21,7 @@ use crate::protocols::replication::display::{harm, scene, text};
 use crate::protocols::replication::labels::Label;
 use crate::protocols::replication::leader::ReadFetch;
 use crate::protocols::replication::message::{Msg, Timer};
-use crate::protocols::replication::properties::{CLAIMS, CONDITIONS, Observed, is_periodic, step_violations};
+use crate::protocols::replication::properties::{CLAIMS, CONDITIONS, FAIRNESS, Observed, is_periodic, step_violations};
 use crate::protocols::replication::step::Input;
 use crate::protocols::replication::{Done, Replication};
 
@@ -127,6 +128,13 @@ impl Protocol for Detailed {
 
     const NAME: &'static str = Replication::NAME;
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = Replication::PROPERTY_NAMES;
+    const FAIRNESS: Option<Fairness<Self>> = Some(Fairness {
+        rounds: FAIRNESS.rounds,
+        is_routine: |timer| finished_by(timer).is_some() || (FAIRNESS.is_routine)(timer),
+        timeouts: |detailed, state| (FAIRNESS.timeouts)(detailed.model(), &whole(state)),
+        has_room: |packed| (FAIRNESS.has_room)(&packed.actors),
+        unmet: |detailed, packed| (FAIRNESS.unmet)(detailed.model(), &packed.actors),
+    });
 
     fn actors(&self) -> &[Node] {
         &self.nodes
@@ -295,7 +303,8 @@ impl Eventful for Detailed {
     }
 
     fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
-        self.model().on_path(&whole_walk(walk), marks);
+        // The plain model reads only the last step.
+        self.model().on_path(&whole_walk(&walk[walk.len().saturating_sub(2)..]), marks);
     }
 
     /// These steps start with an empty network, handle each fetch at once and resend nothing. So they need no details.

@@ -13,6 +13,7 @@
 
 mod convergence;
 mod logs;
+mod progress;
 mod responses;
 mod steps;
 
@@ -24,6 +25,7 @@ use self::logs::{
     leader_is_complete, one_writer_per_epoch, pairs,
 };
 pub(super) use self::logs::{has_returned, lies_in, logs_match};
+pub(super) use self::progress::FAIRNESS;
 pub(super) use self::responses::{Breach, Observed};
 pub(super) use self::steps::may_truncate;
 pub use self::steps::step_violations;

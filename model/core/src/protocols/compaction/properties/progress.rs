@@ -1,0 +1,39 @@
+//! What the replicas and the consumer must achieve once the faults and the writes stop (`work-ends`).
+
+use crate::engine::fair::{Fairness, first_unmet};
+use crate::engine::protocol::Protocol;
+use crate::protocols::compaction::Compaction;
+use crate::protocols::compaction::actors::Actors;
+use crate::protocols::compaction::batch::Batch;
+use crate::protocols::compaction::message::Timer;
+
+pub(crate) const FAIRNESS: Fairness<Compaction> = Fairness {
+    // With a full offset map, each offset can take a cleaning round, which has a step for each segment.
+    rounds: 320,
+    is_routine: |timer| timer == Timer::RaiseHigh || is_cleaning(timer),
+    timeouts: |_, _| Vec::new(),
+    has_room: |_| true,
+    unmet,
+};
+
+fn is_cleaning(timer: Timer) -> bool {
+    use Timer::{BuildMap, Clean, CleanGroup, CleanOther, FinishRound, StartRound};
+    matches!(timer, Clean { .. } | StartRound | BuildMap { .. } | CleanGroup | FinishRound | CleanOther)
+}
+
+fn unmet(model: &Compaction, actors: &Actors) -> Option<&'static str> {
+    let (bounds, first, reader) = (&model.setting.bounds, &actors.broker, &actors.reader);
+    // The first leader need not fetch after it has resigned.
+    let follower = actors.other.as_deref().filter(|_| !first.world.elected);
+    let end = first.log.batches.last().map_or(0, Batch::next);
+    let mut is_busy = actors.brokers().any(|one| one.round.is_some());
+    (0..bounds.replicas).for_each(|id| model.timers(actors, id, &mut |timer| is_busy |= is_cleaning(timer)));
+    first_unmet(&[
+        ("a replica leads and commits its whole log", actors.leaders().any(|one| one.log.high == one.log.end)),
+        ("the follower reaches the leader's log end", follower.is_none_or(|one| one.log.end >= end)),
+        ("the follower learns the high watermark", follower.is_none_or(|one| one.log.high >= end)),
+        ("the leader learns the follower's position", follower.is_none() || first.replicated >= end),
+        ("the consumer reaches the end", bounds.reader.is_none() || reader.at >= reader.target.min(first.log.stable())),
+        ("the cleaner comes to rest", !is_busy),
+    ])
+}
