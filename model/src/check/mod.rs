@@ -25,7 +25,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use crate::engine::distributed::team::TeamError;
-use crate::engine::limits::{Limits, peak_bytes};
+use crate::engine::limits::{Cut, Limits, peak_bytes};
 use crate::engine::protocol::Tier;
 use crate::engine::runs::Shortest;
 use crate::matrix::{Matrix, MatrixError, Row};
@@ -194,7 +194,9 @@ pub(crate) fn against(
         let own = own.iter().find(|own| Arc::ptr_eq(&own.custom.subject, &item.subject));
         let named = items.len() == 1 || options.globs.iter().any(|glob| glob == item.subject.name());
         let first = runs.last().map_or(0, |run| run.verdicts.end);
-        runs.push(run_of((item, results, decider), own, named, first, known, &mut report));
+        let panicked = item.subject.internal().filter(|_| results.cut() == Some(Cut::Panicked));
+        let failed_assertion = panicked.and_then(|model| model.failed_assertion(&options.limits));
+        runs.push(Run { failed_assertion, ..run_of((item, results, decider), own, named, first, known, &mut report) });
     }
     Ok(Outcome { report, runs, not_run, assumptions: Vec::new() })
 }
@@ -243,6 +245,7 @@ fn run_of(
         missing_evidence: own.and_then(|own| own.missing_evidence(results, registry)),
         named,
         resolved: None,
+        failed_assertion: None,
         warnings,
         causes: BTreeMap::new(),
     }

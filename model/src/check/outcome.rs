@@ -13,6 +13,7 @@ use super::plan::Decider;
 use super::scope::Unviolated;
 use super::verdict::{Report, Verdict};
 use crate::cause::{Cause, known_cause};
+use crate::engine::assertion::FailedAssertion;
 use crate::engine::keys::About;
 use crate::registry::custom::{Custom, Question};
 use crate::registry::{Registry, Subject};
@@ -31,6 +32,8 @@ pub(crate) struct Run {
     pub(crate) unviolated: Option<Unviolated>,
     /// For a breadth-first run that was cut short: every state within this many steps was checked.
     pub(crate) complete_depth: Option<u64>,
+    /// If the model panicked, the steps that lead there.
+    pub(crate) failed_assertion: Option<FailedAssertion>,
     /// The ids of the properties that only a random walk had violated when a limit ended the search.
     pub(crate) sampled: Vec<&'static str>,
     /// True for a user's own configuration, which also has `bounds`.
@@ -108,7 +111,8 @@ impl Outcome {
         for run in self.runs.iter_mut().filter(|run| run.named || are_few) {
             run.resolved = Question::parse(run.subject.name()).and_then(|question| registry.customize(&question)).ok();
         }
-        for run in self.runs.iter_mut().filter(|run| run.named) {
+        // The experiments that name a cause would meet a failed assertion again.
+        for run in self.runs.iter_mut().filter(|run| run.named && run.failed_assertion.is_none()) {
             for verdict in &self.report.verdicts[run.verdicts.clone()] {
                 let Some(path) = verdict.path.as_ref().and_then(|path| path.parse().ok()) else { continue };
                 let index = run.subject.find_property(&verdict.property).expect("a violation names its property");
@@ -155,6 +159,9 @@ impl Outcome {
             }
             if let Some(depth) = run.complete_depth {
                 summary["complete_depth"] = json!(depth);
+            }
+            if let Some(failed) = &run.failed_assertion {
+                summary["failed_assertion"] = json!(failed);
             }
             for key in &run.bounds {
                 summary["bounds"][&key.name] = key.value.clone();

@@ -1,6 +1,7 @@
 //! Tests of the checker and its commands, mostly on a toy protocol.
 
 mod added;
+mod assertions;
 mod browser;
 mod caching;
 mod causes;

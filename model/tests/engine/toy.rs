@@ -1,10 +1,12 @@
 //! A toy protocol for testing the checker: a desk lends one ticket to one client at a time.
 //!
-//! A client requests the ticket, the desk grants or refuses it, and the holder later returns it. There are three
+//! A client requests the ticket, the desk grants or refuses it, and the holder later returns it. There are four
 //! variants. The polite desk refuses while the ticket is out. The careless desk always grants, so both clients can hold
-//! the ticket after six steps. The deaf desk ignores a request that it should refuse.
+//! the ticket after six steps. The deaf desk ignores a request that it should refuse, and the naive desk asserts
+//! that there is none.
 
 use std::borrow::Cow;
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -53,6 +55,7 @@ pub(crate) enum Rule {
     Polite,
     Careless,
     Deaf,
+    Naive,
 }
 
 #[derive(Clone, Debug)]
@@ -101,6 +104,7 @@ impl Actor for ToyActor {
         let client = u8::try_from(usize::from(src)).unwrap_or(0);
         let after = match (self, before, msg) {
             (Self::Desk(rule), State::Desk(holder), Msg::Ask) => {
+                assert!(holder == 0 || *rule != Rule::Naive, "nobody asks while the ticket is out");
                 if holder == 0 || *rule == Rule::Careless {
                     out.send(src, Msg::Granted);
                     State::Desk(client)
@@ -302,6 +306,11 @@ pub(crate) fn registry() -> Registry {
     Registry::default().with::<Toy>()
 }
 
+thread_local! {
+    /// The desk of the variant `careless` in the registries that this thread builds.
+    pub(crate) static WRONG_DESK: Cell<Rule> = const { Cell::new(Rule::Careless) };
+}
+
 fn configuration<P>(name: &str, tier: Tier, protocol: P) -> Configuration<P> {
     Configuration { name: name.to_owned(), tier, reason: "small", walks: None, protocol }
 }
@@ -314,12 +323,12 @@ impl<const DEAD: bool> Catalogue for AnyToy<DEAD> {
     fn configurations() -> Vec<Configuration<Self>> {
         vec![
             configuration("toy/polite/one-ask", Tier::Smoke, Self::new(Rule::Polite, 1)),
-            configuration("toy/careless/one-ask", Tier::Smoke, Self::new(Rule::Careless, 1)),
+            configuration("toy/careless/one-ask", Tier::Smoke, Self::new(WRONG_DESK.get(), 1)),
             configuration("toy/polite/lossy", Tier::Smoke, Self::new(Rule::Polite, 1).lossy()),
             configuration("toy/polite/three-asks", Tier::Full, Self::new(Rule::Polite, 3)),
             Configuration {
                 walks: Some(Walks { seed: 7, number: 20, steps: 12 }),
-                ..configuration("toy/careless/walks", Tier::Full, Self::new(Rule::Careless, 3))
+                ..configuration("toy/careless/walks", Tier::Full, Self::new(WRONG_DESK.get(), 3))
             },
         ]
     }

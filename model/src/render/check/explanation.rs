@@ -80,6 +80,9 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
             }
             out.push_str(&commands(run, verdict, program));
         }
+        _ if verdict.is_summary() && run.failed_assertion.is_some() => {
+            out.extend(run.failed_assertion.iter().map(ToString::to_string));
+        }
         // Give advice on a search that hit a limit only if it got beyond the initial state.
         (Answer::Cut(cut), _) if verdict.is_summary() && verdict.unique > 1 => {
             let _ = writeln!(out, "  {}", headline(run, verdict));
@@ -113,6 +116,9 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
 
 /// An unexpected verdict in one line.
 pub(super) fn headline(run: &Run, verdict: &Verdict) -> String {
+    if let Some(failed) = run.failed_assertion.as_ref().filter(|_| verdict.is_summary()) {
+        return failed.headline();
+    }
     if !verdict.is_summary() && verdict.differences.is_empty() {
         return format!(
             "{} {}{}; expected: {}",

@@ -91,8 +91,9 @@ fn fit(text: &str, lines: usize) -> String {
 
 fn problems(outcome: &Outcome, runs: &[&Run], program: &str) -> String {
     let mut out = String::new();
-    let (started, waiting): (Vec<&Run>, _) =
-        runs.iter().partition(|run| run.unviolated.is_some() || outcome.verdicts(run)[0].unique > 1);
+    let (started, waiting): (Vec<&Run>, _) = runs.iter().partition(|run| {
+        run.unviolated.is_some() || run.failed_assertion.is_some() || outcome.verdicts(run)[0].unique > 1
+    });
     for run in started.into_iter().filter(|run| outcome.unexpected(run).next().is_some()) {
         let _ = writeln!(out, "UNEXPECTED {}", run.subject.name());
         for verdict in outcome.unexpected(run) {
