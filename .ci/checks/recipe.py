@@ -89,7 +89,7 @@ def changes(program: str, model: str) -> Iterator[Change]:
     for bug in designs.history(model):
         variants = mutants.get(bug.get("mutant"), [FIXED])
         yield Change(HISTORY, bug["id"], tuple(designs.undone(bug, variant) for variant in variants))
-    for rule in sorted({kafka[key] for key, rule in fixed.items() if rule in fixes} | rejected):
+    for rule in sorted({kafka[key] for key, rule in fixed.items() if rule in fixes - {kafka[key]}} | rejected):
         # A rule of the fixed variant can do harm without the others.
         yield Change(RULES, rule, (Design(model, KAFKA if rule in fixed.values() else FIXED, (rule,)),))
     for mutant, variants in mutants.items():

@@ -9,7 +9,7 @@ harms:
     clean-keys-unique, superseded-before-horizon, idle-round-changes-nothing, superseded-records-removed,
     aborted-records-removed]
   cleaner: [records-unaltered, horizon-never-changes, no-early-horizon, delete-retention-honoured, swap-survives-crash,
-    producer-sequence-kept, producer-epoch-kept, follower-reaches-end, cleaner-advances]
+    producer-sequence-kept, producer-epoch-kept, follower-reaches-end, cleaner-advances, work-ends]
   wrong response: [fetch-returns-next-records, write-takes-effect, log-changes-as-requested, minimum-lag-honoured]
 
 limits:

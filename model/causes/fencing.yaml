@@ -3,7 +3,7 @@
 harms:
   reused epoch: [group-epochs-monotonic]
   stall: [group-converges, revocation-ends, release-wait-ends, owner-can-commit, fenced-client-rejoins,
-    crashed-client-removed]
+    crashed-client-removed, work-ends]
   rejected commit: [owner-commit-accepted, held-partition-commit-accepted]
   zombie commit: [no-zombie-commit, new-owner-sees-commits, retried-commit-owned]
   coordinator: [one-owner-per-partition, release-before-handover, no-old-epoch-zombie-commit, group-epochs-ordered,
@@ -31,7 +31,7 @@ limits:
 
 - cause: "H6: a delayed temporary leave suspends a static member that has already returned."
   harm: rejected commit
-  trigger: [Return < StaticLeftForNow]
+  trigger: [Return < StaticLeftForNow|StaticLeftUnrevoked]
 
 - cause: "H5: a static member that repeats its own join gets UNRELEASED_INSTANCE_ID."
   harm: stall

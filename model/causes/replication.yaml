@@ -1,7 +1,7 @@
 # README.md describes the format.
 
 harms:
-  stall: [replicas-catch-up, truncation-ends, watermark-reaches-end]
+  stall: [replicas-catch-up, truncation-ends, watermark-reaches-end, work-ends]
   divergence: [logs-match-by-epoch, follower-log-is-prefix, truncation-is-minimal]
   loss: [one-commit-per-offset, leader-has-committed, isr-has-committed, no-acked-record-lost, isr-logs-agree,
     watermark-monotonic, watermark-replicated, follower-watermark-bounded, latest-offset-monotonic, committed-not-truncated]
@@ -25,6 +25,11 @@ limits:
   trigger: [FutureReplaces + EpochLost]
   fix: moved_epoch=kept
 
+- cause: Before truncation on fetch, a follower truncates to its high watermark if a move has lost its leader's epoch (KAFKA-15608).
+  harm: loss
+  trigger: [Move < FutureReplaces + EpochLost < EpochEndUndefined < Cut]
+  fix: truncation=on-fetch
+
 - cause: The broker trusts a damaged leader-epoch-checkpoint.
   harm: loss
   trigger: [DamagedCheckpoint]
@@ -32,6 +37,10 @@ limits:
 - cause: Records in an old format have no leader epoch. Logs can diverge, and a follower can stay out of range.
   harm: loss
   trigger: [RecordWithoutEpoch]
+
+- cause: A broker with an old message format caches no epochs, so it truncates to its high watermark, as before KIP-101.
+  harm: loss
+  trigger: [OldFormatBroker + FollowNoEpoch + Cut]
 
 - cause: A follower that has a cached epoch stays out of range on a leader with an old message format, even without records.
   harm: stall

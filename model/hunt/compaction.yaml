@@ -11,6 +11,7 @@ large:
 - offsets=7:keys=2:producers=1:rolls=6:clock=5:retention=1
 - offsets=8:producers=1:plain=false:rolls=7:clock=4:retention=0
 - offsets=10:keys=3:deletable=2:producers=2:rolls=6:clock=8:retention=2
+- offsets=8:keys=3:deletable=2:pairs=true:rolls=7:clock=3:retention=1
 probes:
 - offsets=2:producers=1:idempotent=true:clock=2:expiry=2:crashes=true:replays=true
 - offsets=2:producers=1:losses=1:lagging=true:reader=read_committed
@@ -21,6 +22,14 @@ probes:
 - offsets=3:deletable=0:plain=false:producers=1:lagging=true:replicas=2:elects=true
 - offsets=3:keys=2:rolls=1:retention=0:map_least=1:map_most=1:replicas=2:follower_cleans=true
 - offsets=5:deletable=0:plain=false:producers=1:empty_transactions=true:rolls=3:retention=0:watch=true
+# The dirty ratio, and then the maximum lag, must make the log eligible. In larger bounds, a known limit comes first.
+- offsets=1:rolls=1:clock=3:dirty_percent=50:patience=1
+- offsets=2:rolls=2:clock=3:max_lag=1:dirty_percent=50:patience=1
+# A tombstone expires in a batch that also has a live value.
+- offsets=4:keys=3:deletable=2:pairs=true:rolls=3:retention=0:watch=true
+long_probes:
+# A tombstone expires while a consumer holds its value (KIP-534). The fixed variant needs three rounds for that.
+- offsets=3:keys=2:rolls=1:clock=2:map_least=1:map_most=1:grain=steps:aborts=true:reader=read_committed
 faults:
   a full offset map: ["map_least=1:map_most=1", "map_least=1:map_most=3"]
   a consumer: ["reader=read_committed:retention=2", "reader=read_uncommitted:retention=2"]

@@ -186,3 +186,11 @@
   configuration: replication/kafka-4.4/disk-away:unclean=2:epochs=4:fences=2:unfences=1:shrinks=1:writes=2,2,0,0:offsets=3:rule.moved_epoch=kept
   property: P2a
   path: 0/5/3/2/6/4/7/7/7/7/8/8/3/4/0/0/0/2/2/0/0/0/2/0/0
+- about: limit-a-broker-with-an-old-message
+  configuration: replication/proposal-kept/general:start.leader=B:writes=0,1,0,0:chosen=2:old_formats=A
+  property: P1c
+  path: 0/0/0/0/0/0/0/1/1/2/2
+- about: limit-before-truncation-on-fetch-a-follower
+  configuration: replication/2.2.0/general:start.leader=B:writes=0,1,0,0:chosen=2:moves=B
+  property: P1c
+  path: 0/0/0/0/0/0/0/1/0/0/0/2/1/2/2/2/0/1

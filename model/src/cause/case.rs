@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::trigger::Steps;
 use super::{Repair, repaired, trigger_of};
+use crate::engine::fair;
 use crate::engine::keys::{ANY_NAME, text};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::Indices;
@@ -28,7 +29,7 @@ const MOST_BUDGET: u8 = 6;
 pub(crate) struct Case {
     pub(crate) question: Question,
     pub(crate) custom: Custom,
-    /// The index of the violated property.
+    /// The index of the violated property, or [`fair::PROPERTY`].
     pub(crate) property: usize,
     pub(crate) path: Indices,
     /// True if a search has shown that no shorter path exists within these bounds.
@@ -38,7 +39,16 @@ pub(crate) struct Case {
 
 impl Case {
     pub(crate) fn property_id(&self) -> &'static str {
-        self.custom.subject.properties()[self.property].id
+        if self.is_stall() { fair::NAME } else { self.custom.subject.properties()[self.property].id }
+    }
+
+    pub(crate) fn statement(&self) -> &'static str {
+        if self.is_stall() { fair::STATEMENT } else { self.custom.subject.properties()[self.property].statement }
+    }
+
+    /// True if the fair run after the path misses a goal. No search can find such a violation.
+    pub(crate) fn is_stall(&self) -> bool {
+        self.property == fair::PROPERTY
     }
 
     /// The names of the events in the initial state, and then in each step up to the property's verdict.
@@ -107,6 +117,9 @@ impl<'a> Lab<'a> {
 
     /// The shortest violation, if a search finds one within `limits`.
     pub(crate) fn searched(&self, question: Question, property: usize, limits: &Limits) -> Option<Case> {
+        if property == fair::PROPERTY {
+            return None;
+        }
         let custom =
             self.registry.customize(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
         let space = custom.subject.state_space()?;
@@ -134,8 +147,14 @@ impl<'a> Lab<'a> {
     }
 
     /// Drops the steps and lowers the bounds that the violation does not need.
-    pub(crate) fn lowered(&self, mut case: Case) -> Case {
-        let same_cause = self.same_repair(&case);
+    pub(crate) fn lowered(&self, case: Case) -> Case {
+        self.lowered_while(case, &|_| true)
+    }
+
+    /// Like [`Self::lowered`], but takes only the smaller violations that pass `is_alike`.
+    pub(super) fn lowered_while(&self, mut case: Case, is_alike: &dyn Fn(&Case) -> bool) -> Case {
+        let same_repair = self.same_repair(&case);
+        let same_cause = |other: &Case| same_repair(other) && is_alike(other);
         if let Some(internal) = case.custom.subject.internal() {
             let script = internal.shortened(&case.script, case.property);
             case = self.case(case.question.clone(), case.property, &script).filter(&same_cause).unwrap_or(case);

@@ -1,6 +1,6 @@
 //! Finds the cause of a violation: the one change to the design that removes it, and the events that lead to it.
 //!
-//! A known cause is named only if its trigger is on the shrunk path. A finding also needs its own conditions to hold
+//! A known cause is named only if its trigger is on the path, both as it was found and after shrinking. A finding also needs its own conditions to hold
 //! there, and its fix to remove the violation.
 //!
 //! | module | subject |
@@ -178,6 +178,21 @@ impl Lab<'_> {
     pub(crate) fn cause(&self, case: &Case) -> Cause {
         let cause = self.single_cause(case);
         if cause.is_new() { Self::quick(self.registry).overlapping_bugs(case).unwrap_or(cause) } else { cause }
+    }
+
+    /// Shrinks and attributes a violation. Lower bounds can bring about a known cause that the violation did not have, as
+    /// when they remove a setting that a handler ignores. It is then shrunk only as far as that cause stays away.
+    pub(crate) fn lowered_with_cause(&self, found: &Case) -> (Cause, Case) {
+        let mut foreign = Vec::<Cause>::new();
+        loop {
+            let lowered = self.lowered_while(found.clone(), &|other| foreign.iter().all(|cause| !cause.fits(other)));
+            let cause = self.cause(&lowered);
+            if cause.fits(found) {
+                return (cause, lowered);
+            }
+            assert!(cause.fits(&lowered), "a cause fits the violation that it was named for");
+            foreign.push(cause);
+        }
     }
 
     /// In an old release, several known bugs can each lead to one violation, so that no single fix removes it. It then

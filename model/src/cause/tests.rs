@@ -1,7 +1,9 @@
 //! A typo in a limit or a finding must not widen or disable it silently.
 
 use super::limits::Limits;
-use super::{Lab, Repair, trigger_of};
+use super::{Case, Cause, Lab, Repair, trigger_of};
+use crate::engine::fair;
+use crate::engine::simulate::Random;
 use crate::findings::FINDINGS;
 use crate::registry::Registry;
 use crate::registry::custom::Question;
@@ -23,6 +25,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
     let own = registry.subjects().filter(|subject| subject.name().starts_with(&format!("{protocol}/")));
     let fullest = own.chain([&model]).max_by_key(|subject| subject.properties().len()).expect("a configuration");
     let mut properties: Vec<_> = fullest.properties().iter().map(|one| fullest.property_name(one.id)).collect();
+    properties.extend(model.internal().expect("it is built in").has_goals().then_some(fair::NAME));
     let mut listed: Vec<_> = harms.values().flatten().collect();
     properties.sort_unstable();
     listed.sort_unstable();
@@ -63,4 +66,46 @@ fn a_limit_explains_no_worse_harm_than_its_own() {
     assert!(harms_of("watermark-reaches-end").starts_with(&["stall"]) && harms_of("truncation-ends").contains(&"loss"));
     assert!(harms_of("no-acked-record-lost").iter().all(|harm| *harm == "loss"));
     assert_eq!(harms_of("one-leader-per-epoch"), [""; 0]);
+}
+
+fn case_of(lab: &Lab<'_>, name: &str, property: &str, path: &str) -> Case {
+    let subject = lab.registry.resolve(name).expect("a configuration");
+    let script = subject.internal().expect("it is built in").script(&path.parse().expect("a path"));
+    let property =
+        if property == fair::NAME { fair::PROPERTY } else { subject.find_property(property).expect("a property") };
+    lab.case(Question::parse(name).expect("a name"), property, &script).expect("a violation")
+}
+
+fn limit_of(cause: &Cause) -> &str {
+    cause.limit().map_or("", |limit| &limit.cause)
+}
+
+/// The log is eligible, and loses to another. After plain shrinking, it is not even eligible.
+#[test]
+fn shrinking_names_no_cause_that_the_found_violation_lacks() {
+    let name = "compaction/fixed/general:offsets=4:keys=3:rolls=3:clock=3:patience=1:dirty_percent=50:other=3";
+    let registry = Registry::shipped();
+    let lab = Lab::quick(&registry);
+    let found = case_of(&lab, name, "L7", "0/5/5/1/7/6/1/4/6/6/5/0/4/2/0/0/0");
+    assert!(limit_of(&lab.cause(&lab.lowered(found.clone()))).starts_with("The log is not dirty enough"));
+    assert!(limit_of(&lab.lowered_with_cause(&found).0).starts_with("A dirtier log"));
+}
+
+#[test]
+fn fair_runs_find_the_stall_of_the_high_watermark_and_name_it() {
+    let name = "replication/fixed/general:writes=1,0,0,0:crashes=0,1,0,0:restarts=false:fences=1:fenced=B:unfences=1";
+    let registry = Registry::shipped();
+    let (lab, subject) = (Lab::quick(&registry), registry.resolve(name).expect("a configuration"));
+    let runs = subject.internal().expect("it is built in").fair_runs(&mut Random::new(0, 0), 10_000, &lab.limits);
+    let (cause, _) = lab.lowered_with_cause(&case_of(&lab, name, fair::NAME, &runs.stalls[0].to_string()));
+    assert!(limit_of(&cause).starts_with("The high watermark waits"), "{cause:?}");
+}
+
+#[test]
+fn a_stuck_client_that_keeps_a_released_partition_is_a_known_stall() {
+    let name = "fencing/fixed/general:partitions=2:targets=2:give_ups=1:assign_step=true:outside=2:stuck=true";
+    let registry = Registry::shipped();
+    let lab = Lab::quick(&registry);
+    let (cause, _) = lab.lowered_with_cause(&case_of(&lab, name, fair::NAME, "0/0/4/1/0/0/0/5/1/2/1"));
+    assert!(limit_of(&cause).starts_with("H4"), "{cause:?}");
 }

@@ -160,6 +160,9 @@ impl Arguments {
 
 fn save(outcome: &Outcome, mut folder: OutputFolder<'_>, root: &Path, registry: &Registry) -> Result<(), CliError> {
     let written = outcome.entries.iter().try_for_each(|entry| {
+        if entry.case.is_stall() {
+            return Ok(print(format!("Not saved: {}, because only a hunt looks for endless work\n", entry.name()))?);
+        }
         let file = root.join(format!("{}.yaml", entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-")));
         // A loss that the settings permit is no failure of `check` either.
         let is_permitted = entry.cause.permitted().is_some() && !entry.is_new();

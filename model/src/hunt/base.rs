@@ -2,12 +2,13 @@
 //!
 //! The *base* is the design without the user's rules and mutant. It has a violation if the same steps violate the property
 //! there, or if a search in the violation's least bounds finds the same cause. The catalogue only supplies the name.
-//! A cause without a name is excused only by that search, and only if the user has changed a rule.
+//! The base never excuses a cause without a name, because it runs the same handlers and so has the same mistakes.
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
 use super::Hunt;
 use super::searches::internal;
+use super::stored::Stored;
 use crate::cause::{Case, Cause, Repair, repaired};
 use crate::check::causes::{name, shortest};
 use crate::findings::Finding;
@@ -33,7 +34,7 @@ pub(super) struct Base {
     changes: Vec<(String, String)>,
     /// Those of `changes` that fix a known cause of the base.
     fixes: Vec<(String, String)>,
-    is_fixed_variant: bool,
+    pub(super) is_fixed_variant: bool,
 }
 
 impl Base {
@@ -88,15 +89,14 @@ impl Hunt<'_> {
         let model = internal(&case.custom);
         let script = model.shortened(&model.script(&case.path), case.property);
         let short = self.beyond_base(&self.lab.case(case.question.clone(), case.property, &script)?)?;
-        let least = self.beyond_base(&self.lab.lowered(short))?;
-        let cause = self.lab.cause(&least);
-        (!self.base_has(&cause, &least)).then_some((cause, least))
+        let (cause, lowered) = self.lab.lowered_with_cause(&short);
+        let least = self.beyond_base(&lowered)?;
+        (cause.is_new() || !self.base_has(&cause, &least)).then_some((cause, least))
     }
 
-    pub(super) fn base_has(&self, cause: &Cause, case: &Case) -> bool {
-        // The base runs the same handlers, so it would also excuse a mistake in one of them.
-        if cause.is_new() && self.base.changes.is_empty() {
-            return false;
+    fn base_has(&self, cause: &Cause, case: &Case) -> bool {
+        if case.is_stall() {
+            return self.base_has_stored(cause, case);
         }
         let mut question = self.base.within(&case.question);
         // A fix changes the steps and the bounds that other causes need, so the base may have them in any bounds.
@@ -125,19 +125,25 @@ impl Hunt<'_> {
         }
     }
 
-    /// True if a stored path of the cause, or of the finding that it stands for, violates its property in the base.
+    /// True if a stored path of the cause, or of the finding that it stands for, shows that cause in the base.
     fn base_has_stored(&self, cause: &Cause, case: &Case) -> bool {
-        if cause.is_new() {
-            return false;
-        }
         let (own, finding) = (name(cause, case), cause.reported_finding().map(|finding| finding.name));
         let mut paths = self.stored.iter().filter(|stored| stored.about == own || finding == Some(&stored.about));
         // A permitted loss follows from the pins, which the base shares.
         cause.permitted().is_some()
             || paths.any(|stored| {
                 let question = Question { bounds: stored.bounds.0.clone(), ..self.base.within(&case.question) };
-                stored.case(&self.lab, question).is_some()
+                stored.case(&self.lab, question.clone()).is_some() || self.does_other_harm(stored, &question)
             })
+    }
+
+    /// True if a finding's path violates another of its properties, and its fix removes that violation. Without a later fix,
+    /// the same mistake can need more steps for its worst harm.
+    fn does_other_harm(&self, stored: &Stored, question: &Question) -> bool {
+        let (Some(finding), Some(script)) = (Finding::named(&stored.about), &stored.script) else { return false };
+        let properties = finding.properties.iter().filter_map(|id| self.design.subject.find_property(id).ok());
+        let mut cases = properties.filter_map(|property| self.lab.case(question.clone(), property, script));
+        cases.any(|case| !self.lab.survives(&case, &Repair::of(finding)))
     }
 
     /// True if the base claims to have the fix of this cause. A known limit without a fix is a record of what remains.

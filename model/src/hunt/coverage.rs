@@ -11,10 +11,11 @@ use serde_json::Value;
 use super::Hunt;
 use super::ladder::Ladder;
 use super::plan::Change;
-use super::searches::Searched;
+use super::searches::{Searched, internal};
 use crate::cause::Case;
 use crate::check::scope::{Unviolated, idleness};
 use crate::engine::events::Observed;
+use crate::engine::fair;
 use crate::engine::keys::text;
 use crate::engine::survey::{Facts, ones};
 use crate::registry::custom::Custom;
@@ -30,6 +31,7 @@ pub(super) struct Tally {
     has_evidence: bool,
     samples: u64,
     walks: u64,
+    pub(super) fair_runs: u64,
     /// The indices of the plan's faults that some search had.
     enabled: BTreeSet<usize>,
     /// The violations, preconditions and left conditions of all searches.
@@ -149,6 +151,8 @@ pub(crate) struct Coverage {
     pub(super) exhausted: BTreeMap<String, u64>,
     pub(super) sampled_configurations: u64,
     pub(super) walks: u64,
+    /// The number of states from which a fair run was judged.
+    pub(super) fair_runs: u64,
     /// The faults that no exhausted configuration had.
     pub(super) only_sampled: Vec<String>,
     pub(super) never_enabled: Vec<String>,
@@ -236,9 +240,10 @@ impl Coverage {
         let all = of_model.flat_map(|entry| &entry.subjects).map(|one| &**one).chain([subject]);
         let fullest = all.max_by_key(|one| one.properties().len()).unwrap_or(subject);
         let unchecked = fullest.properties().into_iter().filter(|property| !tally.checked.contains(property.id));
+        let goals = (internal(&hunt.design).has_goals() && tally.fair_runs == 0).then_some(fair::NAME);
         Self {
             never_varied: constant.collect(),
-            never_checked: unchecked.map(|property| fullest.property_name(property.id)).collect(),
+            never_checked: unchecked.map(|property| fullest.property_name(property.id)).chain(goals).collect(),
             stored_paths: tally.stored,
             sizes: sizes.collect(),
             possible: [kinds, kinds * kinds.saturating_sub(1) / 2 + repeatable],
@@ -246,6 +251,7 @@ impl Coverage {
             has_evidence: tally.has_evidence,
             sampled_configurations: tally.samples,
             walks: tally.walks,
+            fair_runs: tally.fair_runs,
             only_sampled,
             never_enabled: never,
             never_occurred: rest.absent(&|fault| fault.enabled),

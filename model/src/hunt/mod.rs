@@ -14,6 +14,7 @@
 //! | `triage` | one entry per cause |
 //! | `base` | the known causes that are new in the user's design |
 //! | `permitted` | the loss that a setting permits |
+//! | `stalls` | endless work |
 //! | `coverage` | what was exhausted, only sampled or never enabled |
 //! | `report` | the result as text, JSON, `JUnit` and Markdown |
 
@@ -25,6 +26,7 @@ mod plan;
 pub(crate) mod report;
 mod schedule;
 mod searches;
+mod stalls;
 pub(crate) mod stored;
 mod triage;
 
@@ -43,6 +45,7 @@ use self::stored::Stored;
 pub(crate) use self::triage::Entry;
 use self::triage::Found;
 use crate::cause::{Lab, Repair};
+use crate::engine::assertion::FailedAssertion;
 use crate::engine::limits::{Cut, Limits};
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question, QuestionError};
@@ -85,6 +88,7 @@ pub(crate) struct Outcome {
     pub(crate) seed: u64,
     /// Why the hunt ended before its time, if that is a problem.
     pub(crate) cut: Option<String>,
+    failed_assertion: Option<FailedAssertion>,
     fail_on: FailOn,
     unconditional: bool,
     /// True if the hunt ended at the cause of `--until`.
@@ -147,6 +151,7 @@ struct Work {
     spent: Duration,
     /// Why the hunt cannot go on.
     cut: Option<String>,
+    failed_assertion: Option<FailedAssertion>,
 }
 
 impl<'a> Hunt<'a> {
@@ -172,7 +177,8 @@ impl<'a> Hunt<'a> {
         let memory_bytes = options.limits.memory_bytes.filter(|_| options.effort.is_none());
         let limits = Limits { memory_bytes, ..options.limits.clone() };
         let ladder = Ladder::new(plan.sizes.len(), plan.faults.values().map(Vec::len).collect());
-        let work = Work { ladder, tally: Tally::new(&custom), spent: Duration::ZERO, cut: None };
+        let work =
+            Work { ladder, tally: Tally::new(&custom), spent: Duration::ZERO, cut: None, failed_assertion: None };
         Ok(Self {
             base: Base::new(registry, &question, &custom),
             stored: Stored::all(registry, custom.protocol),
@@ -233,6 +239,7 @@ impl<'a> Hunt<'a> {
             seconds: self.options.effort.map_or(start.elapsed(), |_| work.spent).as_secs_f64(),
             seed: self.options.seed,
             cut: work.cut.clone(),
+            failed_assertion: work.failed_assertion.clone(),
             effort: self.options.effort,
             has_found_wanted: self.has_found_wanted(),
         }
@@ -276,8 +283,14 @@ impl<'a> Hunt<'a> {
         self.wanted.iter().any(wanted)
     }
 
-    fn panicked(&self, configuration: &str) {
-        self.cut_short(format!("{} in {configuration}", Cut::Panicked));
+    /// `place` is reported if the steps are unknown.
+    fn panicked(&self, place: &str, failed: Option<FailedAssertion>) {
+        let failed = failed.filter(|failed| !failed.configuration.is_empty());
+        let place = failed.as_ref().map_or(place, |failed| &failed.configuration);
+        self.cut_short(format!("{} in {place}", Cut::Panicked));
+        if let Some(failed) = failed {
+            self.work().failed_assertion.get_or_insert(failed);
+        }
     }
 
     /// More time does not help the search, and the searches that name a cause would be cut short too.

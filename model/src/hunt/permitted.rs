@@ -39,7 +39,7 @@ impl Hunt<'_> {
         };
         Task::new(custom, self.sample_time(), search, move |_, case| {
             let permitted = case.filter(|case| self.lab.permitted(case).is_some());
-            let entry = permitted.and_then(|case| self.examine(case, &[], Care::Full));
+            let entry = permitted.and_then(|case| self.examine(&case, &[], Care::Full));
             if let Some(entry) = entry.filter(|entry| entry.cause.permitted() == Some(&permit.when)) {
                 self.work().tally.note_permitted(&entry.case.custom, &self.design, &permit.when);
                 self.record(entry);

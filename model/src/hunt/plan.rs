@@ -66,6 +66,7 @@ pub(super) struct Plan {
     pub(super) sizes: Vec<Change>,
     pub(super) large: Vec<Change>,
     pub(super) probes: Vec<Change>,
+    pub(super) long_probes: Vec<Change>,
     sized_by: Vec<String>,
     /// For a pinned `KEY=VALUE`, the change without which that value has no effect.
     raises: IndexMap<String, Change>,
@@ -222,7 +223,7 @@ mod tests {
                 assert!(bounds.iter().any(|known| known.name == *key), "{key}");
                 assert!(with.iter().all(|faults| sizes().any(|size| build(size.clone().with(faults)).is_ok())));
             }
-            for size in sizes().chain(&plan.probes) {
+            for size in sizes().chain(&plan.probes).chain(&plan.long_probes) {
                 assert_eq!(build(size.clone()).err().map(|error| error.to_string()), None, "{size:?}");
             }
             for fault in faults() {

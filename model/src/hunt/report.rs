@@ -7,9 +7,11 @@ use serde_json::{Value, json};
 
 use super::base::Regression;
 use super::coverage::{Coverage, Size, StoredPaths};
+use super::searches::internal;
 use super::{Entry, Outcome};
 use crate::cause::{Case, Cause};
 use crate::check::verdict::Answer;
+use crate::engine::fair::Stall;
 use crate::render::bug::kafka_bug;
 use crate::render::check::ci::code_block;
 use crate::render::check::table::grouped;
@@ -17,6 +19,7 @@ use crate::render::check::{assumptions, paragraph, scope, wrapped};
 
 pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
     let mut out = format!("{}\n", headline(outcome));
+    out.extend(outcome.failed_assertion.iter().map(ToString::to_string));
     for (number, entry) in (1..).zip(&outcome.entries) {
         let _ = write!(out, "\n{number}. {}", entry_text(entry, program));
     }
@@ -65,7 +68,7 @@ fn headline(outcome: &Outcome) -> String {
     format!("{}: {found} {length} seed {}.{problem}", outcome.design, outcome.seed)
 }
 
-fn title(Entry { cause, case, regression, is_in_base, came_later, .. }: &Entry) -> String {
+fn title(Entry { cause, case, regression, came_later, .. }: &Entry) -> String {
     let property = case.custom.subject.property_name(case.property_id());
     let title = match cause {
         _ if *came_later => {
@@ -75,7 +78,6 @@ fn title(Entry { cause, case, regression, is_in_base, came_later, .. }: &Entry) 
         Cause::FixedInKafka(bug, _) => format!("{}: {}", kafka_bug(bug), bug.title),
         Cause::Limit(limit) => limit.title(),
         Cause::Permitted(when) => format!("Permitted by the settings: {property} is violated {when}"),
-        _ if *is_in_base => format!("Also without your rules: {property} is violated"),
         Cause::Design(_) | Cause::Several | Cause::Unknown => format!("NEW: {property} is violated"),
     };
     if regression.is_some() && !cause.is_new() { format!("NEW in this design: {title}") } else { title }
@@ -84,7 +86,16 @@ fn title(Entry { cause, case, regression, is_in_base, came_later, .. }: &Entry) 
 fn details(Entry { cause, case, needs_fixes, regression, properties, .. }: &Entry, program: &str) -> String {
     let (subject, id, steps) = (&case.custom.subject, case.property_id(), case.path.steps());
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };
-    let mut sentences = vec![format!("{} fails in {steps} steps{length}.", subject.property_title(id))];
+    let stall = stall(case);
+    let mut sentences = vec![match &stall {
+        Some(Stall { goal, rounds, .. }) => format!(
+            "The faults stop after {steps} steps, but {rounds} rounds of a fair schedule miss the goal that {goal}."
+        ),
+        None => format!("{} fails in {steps} steps{length}.", subject.property_title(id)),
+    }];
+    if cause.is_new() && stall.is_none() {
+        sentences.push(format!("Its promise is \"{}\".", case.statement()));
+    }
     let story = subject.story(&case.path);
     if cause.limit().is_none() {
         sentences.extend(
@@ -94,9 +105,6 @@ fn details(Entry { cause, case, needs_fixes, regression, properties, .. }: &Entr
     sentences.extend(match cause {
         Cause::Several => Some("It disappears only if several rules change.".to_owned()),
         Cause::Permitted(_) => Some("The protocol does not promise the property there.".to_owned()),
-        Cause::Unknown if regression.is_none() && !case.custom.rules.is_empty() => {
-            Some("The fixed variant has it too.".to_owned())
-        }
         _ => cause.repair().map(|repair| format!("It disappears {repair}.")),
     });
     sentences.extend(regression.map(|regression| match regression {
@@ -111,15 +119,17 @@ fn details(Entry { cause, case, needs_fixes, regression, properties, .. }: &Entr
     let limit = cause.similar_limit(case);
     sentences.extend(limit.map(|limit| format!("That may only delay a known limit: {}", limit.cause)));
     sentences.extend(needs_fixes.then(|| "It was seen only after other causes were fixed.".to_owned()));
+    if let Some(stall) = stall {
+        let command = format!("  {program} show {} --path {}\n", subject.name(), case.path);
+        return paragraph(&sentences.join(" ")) + &numbered_steps(case) + &endless_steps(&stall) + &command;
+    }
     // A new cause has no page, so its own path must be visible.
     let mut own_steps = String::new();
     if (cause.is_new() || regression.is_some()) && !case.shortest {
         sentences.push(
             "The command prints a shortest violation, whose cause can differ from that of these steps.".to_owned(),
         );
-        for (number, step) in (1..).zip(subject.narrate(&case.path).expect("the hunt found this path")) {
-            let _ = writeln!(own_steps, "  {number:>4}  {step}");
-        }
+        own_steps = numbered_steps(case);
     }
     format!(
         "{}{own_steps}  {program} show {} --violates {}\n",
@@ -129,6 +139,24 @@ fn details(Entry { cause, case, needs_fixes, regression, properties, .. }: &Entr
     )
 }
 
+fn stall(case: &Case) -> Option<Stall> {
+    case.is_stall().then(|| internal(&case.custom).stall(&case.path))?
+}
+
+fn numbered_steps(case: &Case) -> String {
+    let mut out = String::new();
+    for (number, step) in (1..).zip(case.custom.subject.narrate(&case.path).expect("the hunt found this path")) {
+        let _ = writeln!(out, "  {number:>4}  {step}");
+    }
+    out
+}
+
+fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String {
+    let indented = |text: &str| text.lines().flat_map(|line| ["        ", line, "\n"]).collect::<String>();
+    let what = if repeated_steps.is_empty() { "no step is left." } else { "only these steps repeat:" };
+    format!("  In the end, {what}\n{}  The last state:\n{}", indented(&repeated_steps.join("\n")), indented(last_state))
+}
+
 fn coverage(outcome: &Outcome) -> String {
     let Coverage {
         sizes,
@@ -136,6 +164,7 @@ fn coverage(outcome: &Outcome) -> String {
         exhausted,
         sampled_configurations,
         walks,
+        fair_runs,
         only_sampled,
         never_enabled,
         never_occurred,
@@ -190,6 +219,9 @@ fn coverage(outcome: &Outcome) -> String {
             out += &wrapped("  In no exhausted configuration:", 4, only_sampled.iter().cloned());
         }
     }
+    if *fair_runs > 0 {
+        let _ = writeln!(out, "Endless work: sampled by {} fair runs without further faults.", grouped(*fair_runs));
+    }
     if !never_enabled.is_empty() {
         out += &wrapped("Never enabled:", 2, never_enabled.iter().cloned());
     }
@@ -221,6 +253,7 @@ pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
         "warnings": outcome.coverage.warnings,
         "cut": outcome.cut.is_some(),
         "cut_by": outcome.cut,
+        "failed_assertion": outcome.failed_assertion,
         "untested": conclusion.untested(&outcome.design),
         "seconds": outcome.seconds,
         "effort": outcome.effort.map(|effort| effort.as_secs()),
@@ -245,6 +278,9 @@ pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
         TestCaseStatus::success()
     };
     status.set_message(headline(outcome));
+    if let Some(failed) = &outcome.failed_assertion {
+        status.set_description(failed.to_string());
+    }
     let mut whole = TestCase::new("the run as a whole", status);
     whole.set_system_out(coverage(outcome));
     for warning in &outcome.coverage.warnings {
@@ -270,19 +306,20 @@ pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
 
 /// An entry, with the keys that a violation has in the report of `check`.
 fn verdict(entry: &Entry, fails: bool) -> Value {
-    let Case { custom, property, path, shortest, .. } = &entry.case;
-    let (subject, property) = (&custom.subject, custom.subject.properties()[*property]);
+    let Case { custom, path, shortest, .. } = &entry.case;
+    let (subject, id) = (&custom.subject, entry.case.property_id());
     json!({
         "configuration": subject.name(),
-        "property": property.id,
-        "name": subject.property_name(property.id),
-        "statement": property.statement,
+        "property": id,
+        "name": subject.property_name(id),
+        "statement": entry.case.statement(),
         "expected": Answer::Holds,
         "found": Answer::FailsIn(path.steps() as u64),
         "as_expected": !fails,
         "path": path.to_string(),
         "steps": subject.narrate(path).expect("the hunt found this path"),
         "shortest": shortest,
+        "stall": stall(&entry.case),
         "cause": entry.name(),
         "properties": entry.properties,
         "new": entry.is_new(),
@@ -298,9 +335,30 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cause::Lab;
+    use crate::cause::{Lab, Repair};
+    use crate::embedded::Model;
+    use crate::engine::fair;
+    use crate::hunt::stored::records;
     use crate::registry::Registry;
     use crate::registry::custom::Question;
+
+    /// The endless truncation of KAFKA-15608.
+    #[test]
+    fn a_stall_has_its_goal_and_its_loop_and_ends_with_the_fix() {
+        let registry = Registry::shipped();
+        let (lab, paths) = (Lab::quick(&registry), records(Model::named("replication").expect("a model")));
+        let stored = paths.iter().find(|path| path.about.starts_with("limit-a-move")).expect("a stored path");
+        let question = Question::parse(&stored.configuration).expect("a name");
+        let script =
+            internal(&registry.customize(&question).expect("valid")).script(&stored.path.parse().expect("a path"));
+        let case = lab.case(question, fair::PROPERTY, &script).expect("a stall");
+        assert!(!lab.survives(&case, [&Repair::rule("moved_epoch", "kept")]));
+        let entry = Entry::new(Cause::Unknown, case);
+        let text = entry_text(&entry, "fencepost-model");
+        let (head, repeated) = text.split_once("only these steps repeat").expect("a loop");
+        assert!(head.starts_with("NEW: work-ends") && repeated.contains("fetch from offset"), "{text}");
+        assert!(verdict(&entry, true)["stall"]["goal"].as_str().is_some_and(|goal| goal.starts_with("every running")));
+    }
 
     #[test]
     fn a_new_cause_lists_its_steps_unless_show_prints_them() {

@@ -14,6 +14,7 @@ use super::plan::Change;
 use super::searches::{Handler, Task};
 use super::stored::Misfit;
 use super::{Entry, Hunt};
+use crate::engine::assertion::FailedAssertion;
 use crate::engine::effort;
 use crate::engine::limits::Cut;
 use crate::engine::simulate::Random;
@@ -25,6 +26,8 @@ const AHEAD: usize = 16;
 const OPENING_SHARE: u32 = 3;
 /// The same for the bounds of the stored paths.
 const STORED_SHARE: u32 = 4;
+/// The fair runs add one part in this many to the other work.
+const FAIR_SHARE: u32 = 10;
 
 /// The kinds of task among which the work is shared.
 #[derive(Clone, Copy)]
@@ -35,6 +38,7 @@ enum Kind {
     Sampling,
     FollowingUp,
     Permitting,
+    Fair,
 }
 
 enum Draw<'h> {
@@ -45,8 +49,8 @@ enum Draw<'h> {
     Wait,
 }
 
-/// A search's handler and its cost. `None` if the model panicked.
-type Finished<'h> = Option<(Handler<'h>, Duration)>;
+/// A search's handler and its cost. The error is the model's panic.
+type Finished<'h> = std::thread::Result<(Handler<'h>, Duration)>;
 type Job<'h> = Box<dyn FnOnce() + Send + 'h>;
 
 struct Running<'h> {
@@ -61,7 +65,7 @@ struct Schedule<'h> {
     /// The work of all tasks together. Without `--effort`, it only sizes the shares.
     budget: Duration,
     /// The work of each [`Kind`]. A running task counts with what it has reserved.
-    spent: [Duration; 6],
+    spent: [Duration; 7],
     draws: u64,
     misfits: VecDeque<Misfit>,
     running: VecDeque<Running<'h>>,
@@ -72,9 +76,9 @@ struct Schedule<'h> {
 impl Hunt<'_> {
     pub(super) fn search(&self) {
         effort::set_prices(self.plan.prices());
-        let Ok((misfits, replaying)) = catch_unwind(AssertUnwindSafe(|| effort::measured(|| self.replay_stored())))
-        else {
-            return self.panicked("a stored counterexample");
+        let (misfits, replaying) = match catch_unwind(AssertUnwindSafe(|| effort::measured(|| self.replay_stored()))) {
+            Ok(replayed) => replayed,
+            Err(panic) => return self.panicked("a stored counterexample", Some(FailedAssertion::of(&*panic))),
         };
         let mut schedule = Schedule::new(self, misfits, replaying);
         let (jobs, queue) = mpsc::channel::<Job<'_>>();
@@ -140,11 +144,25 @@ impl<'h> Schedule<'h> {
 
     /// The work that is neither spent nor reserved.
     fn left(&self) -> Duration {
-        self.hunt.options.effort.map_or(Duration::MAX, |_| self.budget.saturating_sub(self.spent.iter().sum()))
+        self.hunt.options.effort.map_or(Duration::MAX, |_| self.budget.saturating_sub(self.searching()))
+    }
+
+    /// The work of all tasks but the fair runs.
+    fn searching(&self) -> Duration {
+        self.spent[..Kind::Fair as usize].iter().sum()
+    }
+
+    /// The fair runs come late, because a violated property says more about a mistake than a stall does.
+    fn is_fair_run_due(&self) -> bool {
+        let (has_begun, others) = match self.hunt.options.effort {
+            Some(effort) => (self.left().is_zero(), effort),
+            None => (!self.spent[Kind::Sampling as usize].is_zero(), self.searching()),
+        };
+        has_begun && self.spent[Kind::Fair as usize] < others / FAIR_SHARE && self.hunt.takes_fair_runs()
     }
 
     fn is_over(&self) -> bool {
-        self.left().is_zero()
+        self.left().is_zero() && !self.is_fair_run_due()
             || self.hunt.limits.stopped().is_some()
             || self.hunt.plan.large.is_empty() && self.hunt.work().ladder.is_done()
     }
@@ -159,7 +177,7 @@ impl<'h> Schedule<'h> {
                 Draw::Wait => return,
             };
             let (sender, result) = mpsc::channel();
-            let job = move || drop(sender.send(catch_unwind(AssertUnwindSafe(|| effort::measured(search))).ok()));
+            let job = move || drop(sender.send(catch_unwind(AssertUnwindSafe(|| effort::measured(search)))));
             jobs.send(Box::new(job)).expect("the queue outlives the schedule");
             self.spent[kind as usize] += reserved;
             self.running.push_back(Running { kind, configuration, reserved, result });
@@ -168,10 +186,13 @@ impl<'h> Schedule<'h> {
 
     fn finish(&mut self, task: &Running<'h>) {
         let cost = task.result.recv().expect("each job sends its result").and_then(|(handler, searching)| {
-            let ((), handling) = catch_unwind(AssertUnwindSafe(|| effort::measured(handler))).ok()?;
-            Some(searching + handling)
+            let ((), handling) = catch_unwind(AssertUnwindSafe(|| effort::measured(handler)))?;
+            Ok(searching + handling)
         });
-        let Some(cost) = cost else { return self.hunt.panicked(&task.configuration) };
+        let cost = match cost {
+            Ok(cost) => cost,
+            Err(panic) => return self.hunt.panicked(&task.configuration, Some(FailedAssertion::of(&*panic))),
+        };
         let spent = &mut self.spent[task.kind as usize];
         *spent = spent.saturating_sub(task.reserved) + cost;
     }
@@ -179,9 +200,12 @@ impl<'h> Schedule<'h> {
     fn draw(&mut self) -> (Kind, Draw<'h>) {
         self.draws += 1;
         let (hunt, mut random) = (self.hunt, Random::new(self.hunt.options.seed, self.draws));
-        let [stored, opening, exhausting, sampling, following, permitting] = self.spent;
+        let [stored, opening, exhausting, sampling, following, permitting, _] = self.spent;
         let drawn = |kind, task: Option<Task<'h>>| (kind, task.map_or(Draw::Blank, Draw::Task));
 
+        if self.is_fair_run_due() {
+            return drawn(Kind::Fair, hunt.seek_stalls(random));
+        }
         let share = (self.budget / STORED_SHARE).saturating_sub(stored);
         if !share.is_zero()
             && self.ends.is_none_or(|[end, _]| Instant::now() < end)

@@ -84,7 +84,9 @@ impl Hunt<'_> {
         let Counted { failed, applied, cut, .. } = searched.counted;
         self.work().tally.note(custom, Facts { failed, applied });
         match cut {
-            Some(Cut::Panicked) => self.panicked(custom.subject.name()),
+            Some(Cut::Panicked) => {
+                self.panicked(custom.subject.name(), internal(custom).failed_assertion(&self.limits));
+            }
             Some(Cut::Memory) => self.out_of_memory(),
             _ => {}
         }
@@ -175,7 +177,7 @@ impl Hunt<'_> {
             move |_: &Custom| effort::within(FOLLOW_UP_TIME, || self.lab.searched(question, property, &self.limits));
         Task::new(custom, FOLLOW_UP_TIME, search, move |_, case| {
             if let Some(case) = case {
-                self.triage(case, &fixes);
+                self.triage(&case, &fixes);
             }
         })
     }
@@ -188,7 +190,7 @@ impl Hunt<'_> {
         let mut cases = paths
             .iter()
             .filter_map(|(property, path)| self.lab.case(question.clone(), *property, &internal(custom).script(path)));
-        cases.any(|case| self.triage(case, fixes))
+        cases.any(|case| self.triage(&case, fixes))
     }
 }
 

@@ -25,6 +25,7 @@ const LIKELY_TIME: Duration = Duration::from_secs(3);
 const UNLIKELY_TIME: Duration = Duration::from_millis(150);
 /// The longest search in one of the plan's probes.
 const PROBE_TIME: Duration = Duration::from_millis(60);
+const LONG_PROBE_TIME: Duration = Duration::from_millis(200);
 
 /// The key that counts the brokers or members which start outside the ISR or the group.
 const OUTSIDE: &str = "outside";
@@ -159,7 +160,12 @@ impl Hunt<'_> {
                 let violated = (0..custom.subject.properties().len())
                     .filter(|property| *property != stored.property)
                     .filter(|property| internal(&custom).follow(script, *property).is_some());
-                others.extend(violated.filter_map(|property| self.lab.case(question.clone(), property, script)));
+                // In another design, a finding's path may reach only a milder harm of that finding.
+                let finding = Finding::named(&stored.about).filter(|_| case.is_none());
+                for other in violated.filter_map(|property| self.lab.case(question.clone(), property, script)) {
+                    let own = finding.filter(|finding| finding.properties.contains(&other.property_id()));
+                    others.push((other, own.map(|finding| finding.name)));
+                }
             } else {
                 self.work().tally.stored.skipped += 1;
             }
@@ -178,13 +184,15 @@ impl Hunt<'_> {
             }
         }
         // Most of these have a cause that a path of its own has already named.
-        others.into_iter().take_while(|_| goes_on()).for_each(|case| self.triage_stored(case, None));
+        others.into_iter().take_while(|_| goes_on()).for_each(|(case, about)| self.triage_stored(case, about));
         self.found().entries.iter_mut().for_each(|entry| entry.is_stored = true);
-        let probes = self.plan.probes.iter().take_while(|_| self.options.replays_stored && goes_on());
-        for (question, _) in probes.filter_map(|bounds| self.within(bounds.clone())) {
+        let short = self.plan.probes.iter().map(|bounds| (bounds, PROBE_TIME));
+        let probes = short.chain(self.plan.long_probes.iter().map(|bounds| (bounds, LONG_PROBE_TIME)));
+        for (bounds, time) in probes.take_while(|_| self.options.replays_stored && goes_on()) {
+            let Some((question, _)) = self.within(bounds.clone()) else { continue };
             let properties = !self.found().unrepairable(self.question.unconditional);
             let probe = Misfit { question, properties, is_likely: false };
-            let enter = (self.search_stored(&probe, PROBE_TIME).search)();
+            let enter = (self.search_stored(&probe, time).search)();
             enter();
         }
         let mut misfits: Vec<_> = misfits.into_values().collect();

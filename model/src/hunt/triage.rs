@@ -10,11 +10,12 @@ use std::time::Duration;
 use super::Hunt;
 use super::base::Regression;
 use super::plan::Change;
+use super::searches::internal;
 use crate::cause::{Case, Cause, Limit, Repair, harm_rank, repaired, trigger_of};
 use crate::check::causes::{bugs_of_model, name, repair_name};
-use crate::engine::effort;
 use crate::engine::events::Observed;
 use crate::engine::limits::Limits;
+use crate::engine::{effort, fair};
 use crate::findings::{FINDINGS, Finding};
 use crate::registry::UnknownName;
 use crate::registry::custom::{Custom, Question};
@@ -35,7 +36,6 @@ pub(super) enum Care {
 
 /// A cause, with the most harmful violation that was found for it.
 #[derive(Clone)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(crate) struct Entry {
     pub(crate) cause: Cause,
     pub(crate) case: Case,
@@ -44,8 +44,6 @@ pub(crate) struct Entry {
     pub(crate) regression: Option<Regression>,
     /// True if a stored path led to the violation.
     pub(crate) is_stored: bool,
-    /// True if the cause has no name, but the design has it without the user's rules too.
-    pub(crate) is_in_base: bool,
     /// In a report, true if the cause is a bug that came after the hunted release. The release is then not blamed for it.
     pub(crate) came_later: bool,
     /// In a report, the names of all properties that the cause was seen to violate. That of `case` comes first.
@@ -60,7 +58,6 @@ impl Entry {
             needs_fixes: false,
             regression: None,
             is_stored: false,
-            is_in_base: false,
             came_later: false,
             properties: Vec::new(),
         }
@@ -81,7 +78,7 @@ impl Entry {
     }
 
     pub(crate) fn is_new(&self) -> bool {
-        self.cause.is_new() && !self.is_in_base || self.regression.is_some()
+        self.cause.is_new() || self.regression.is_some()
     }
 
     /// The bounds that differ from the least ones.
@@ -134,6 +131,7 @@ fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
         .map(|finding| finding.name)
         .chain(repairs.iter().map(String::as_str))
         .chain(properties.iter().map(|property| custom.subject.property_name(property.id)))
+        .chain(internal(custom).has_goals().then_some(fair::NAME))
         .chain(["new"])
         .collect();
     if known.contains(&name) || name.starts_with("limit-") || name.starts_with("permitted-") {
@@ -147,6 +145,8 @@ fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
 fn harm(cause: &Cause, case: &Case) -> usize {
     let id = case.property_id();
     match cause {
+        // Only a property has a question file and a page.
+        _ if case.is_stall() => usize::MAX,
         Cause::Finding(finding) => finding.properties.iter().position(|own| *own == id).unwrap_or(usize::MAX - 1),
         Cause::Limit(Limit { fix: None, .. }) => 0,
         _ if cause.similar_limit(case).is_some() => usize::MAX,
@@ -221,7 +221,9 @@ impl Found {
         let name = name(guess, case);
         let known = self.entry(&name).is_some_and(|entry| entry.harm() <= (harm(guess, case), false));
         let certain = guess.repair().is_some_and(|repair| !self.hides_cause(&repair, &case.custom));
-        self.is_due(name, case) && !(known && certain)
+        // A violation to which no known cause fits is never skipped.
+        let is_unexplained = matches!(guess, Cause::Unknown) && self.entry(&name).is_none();
+        self.is_due(name, case) && !(known && certain) || is_unexplained
     }
 
     /// Counts a violation. Returns true at ever longer intervals.
@@ -254,7 +256,7 @@ impl Hunt<'_> {
         }
     }
 
-    /// Handles a violation on a stored path. `about` is the path's subject, if this is the path's own property.
+    /// Handles a violation on a stored path. `about` is the path's subject, if that is known to violate the property.
     pub(super) fn triage_stored(&self, case: Case, about: Option<&str>) {
         // Several repairs can stop a finding's path, so its own goes first.
         let fix = about.and_then(Finding::named).and_then(Repair::of);
@@ -276,28 +278,30 @@ impl Hunt<'_> {
         if about == Some(&guessed) {
             self.record(self.entry(guess, case, &[], Care::Brief));
         } else if self.found().entry(&guessed).is_none()
-            && (about.is_some() || self.found().is_due(format!("{guessed} on a stored path"), &case))
-            && let Some(entry) = self.examine(case, &[], Care::Brief)
+            && (about.is_some()
+                || matches!(guess, Cause::Unknown)
+                || self.found().is_due(format!("{guessed} on a stored path"), &case))
+            && let Some(entry) = self.examine(&case, &[], Care::Brief)
         {
             self.record(entry);
         }
     }
 
     /// Handles a violation that was found with the repairs in `applied`. Returns true if another known repair removes it.
-    pub(super) fn triage(&self, case: Case, applied: &[Repair]) -> bool {
-        let guess = self.guess(&case, applied);
-        let guessed = name(&guess, &case);
-        self.found().note(&guess, &case);
+    pub(super) fn triage(&self, case: &Case, applied: &[Repair]) -> bool {
+        let guess = self.guess(case, applied);
+        let guessed = name(&guess, case);
+        self.found().note(&guess, case);
         if !self.found().entry(&guessed).is_some_and(Entry::is_new)
-            && let Some(own) = self.beyond_base(&case)
-            && self.found().is_due(format!("{guessed} beyond the base"), &case)
+            && let Some(own) = self.beyond_base(case)
+            && self.found().is_due(format!("{guessed} beyond the base"), case)
             && let Some((cause, case)) = self.missing_in_base(&own)
-            && (!cause.is_new() || self.found().entry(&name(&cause, &case)).is_some_and(|entry| entry.is_in_base))
+            && !cause.is_new()
         {
             self.record_added(cause, case);
         }
         let mut repair = guess.repair();
-        if self.found().is_news(&guess, &case)
+        if self.found().is_news(&guess, case)
             && let Some(entry) = self.examine(case, applied, Care::Full)
         {
             repair = entry.cause.repair();
@@ -307,13 +311,19 @@ impl Hunt<'_> {
     }
 
     /// Shrinks and attributes a violation. Returns `None` if it adds nothing to the entries.
-    pub(super) fn examine(&self, case: Case, applied: &[Repair], care: Care) -> Option<Entry> {
+    pub(super) fn examine(&self, case: &Case, applied: &[Repair], care: Care) -> Option<Entry> {
         let is_known = |cause: &Cause, case: &Case| {
             self.found().entry(&name(cause, case)).is_some_and(|entry| entry.harm() <= (harm(cause, case), false))
         };
-        let lowered = self.lab.lowered(case);
-        let cause = self.lab.cause(&lowered);
+        let (cause, lowered) = self.lab.lowered_with_cause(case);
         self.found().note(&cause, &lowered);
+        // If the steps as they were found fail with the known cause's fix too, they have a second cause.
+        if let Some(fix) = cause.repair().filter(|fix| !cause.is_new() && !applied.contains(fix))
+            && let Some(rest) = self.lab.moved(case, repaired(&case.question, [&fix]))
+            && let Some(second) = self.examine(&rest, &[applied, &[fix]].concat(), care)
+        {
+            self.record(second);
+        }
         (!is_known(&cause, &lowered)).then(|| self.entry(cause, lowered, applied, care))
     }
 
@@ -350,8 +360,7 @@ impl Hunt<'_> {
             };
         }
         let regression = (!needs_fixes && self.is_claimed_fixed(&cause)).then_some(Regression::ClaimedFixed);
-        let is_in_base = cause.is_new() && self.base_has(&cause, &case);
-        Entry { needs_fixes, regression, is_in_base, ..Entry::new(cause, case) }
+        Entry { needs_fixes, regression, ..Entry::new(cause, case) }
     }
 
     /// Enters a violation that the base does not have.

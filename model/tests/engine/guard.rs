@@ -1,8 +1,10 @@
 //! A hunt can be repeated, and a hunt or a question notices what the user's change adds. `.ci/checks/recipe.py` tries every change.
 
+use std::collections::BTreeMap;
 use std::fs;
 
-use serde_json::json;
+use fencepost_fixtures::yaml;
+use serde_json::{Value, json};
 
 use crate::hunt::entry;
 use crate::program::Folder;
@@ -47,10 +49,46 @@ fn a_finding_is_new_only_if_the_base_lacks_it() {
 }
 
 #[test]
-fn the_base_excuses_an_unnamed_violation_only_if_a_rule_has_changed() {
-    let (folder, hunt) = (Folder::new(), "hunt consumer/leader-detects --effort 1 --fail-on new --until new");
-    expect(&folder, hunt, 1, &["NEW: "]);
-    expect(&folder, &format!("{hunt} --rule memory=until-restart"), 0, &["Also without your rules"]);
+fn an_unrelated_rule_does_not_excuse_an_unnamed_violation() {
+    for design in
+        ["consumer/leader-detects --rule memory=until-restart", "fencing/no-fencing --rule static-return=applied"]
+    {
+        expect(&Folder::new(), &format!("hunt {design} --effort 1 --fail-on new --until new"), 1, &["NEW: "]);
+    }
+}
+
+/// On the finding's path, Kafka 3.0 keeps the tombstone, so only `clean-keys-unique` fails there.
+#[test]
+fn a_fix_is_not_blamed_for_a_finding_that_the_release_shows_by_another_property() {
+    let hunt = "hunt compaction/3.0 --rule KIP-534=applied --effort 1 --fail-on new --until stale-abort-entry";
+    expect(&Folder::new(), hunt, 0, &["Known finding stale-abort-entry"]);
+}
+
+#[test]
+fn a_follower_with_an_old_format_is_a_known_limit_even_if_the_records_have_epochs() {
+    let check = "check replication/fixed/general:start.leader=B:writes=0,1,0,0:chosen=2:old_formats=A --format summary";
+    expect(&Folder::new(), check, 1, &["caches no epochs"]);
+}
+
+#[test]
+fn the_shortest_hunts_of_the_fixed_variants_pass_and_exercise_each_promise_of_the_kips() {
+    let designs: Value = yaml::from_str(include_str!("../../designs.yaml")).expect("it is valid");
+    let mut promises = BTreeMap::<_, Vec<_>>::new();
+    for kip in designs["kips"].as_object().expect("a map").values() {
+        for (name, properties) in kip["promises"].as_object().expect("a map") {
+            let model = name.split('/').next().expect("a model");
+            promises.entry(model).or_default().extend(properties.as_array().expect("a list"));
+        }
+    }
+    assert_eq!(promises.len(), 4);
+    for (model, properties) in promises {
+        let folder = Folder::new();
+        expect(&folder, &format!("hunt {model}/fixed --effort 1 --fail-on new --json r.json"), 0, &[]);
+        let coverage = folder.report()["coverage"].take();
+        let unchecked = coverage["never_checked"].as_array().expect("a list");
+        assert!(unchecked.iter().all(|name| !properties.contains(&name) && name != "work-ends"), "{unchecked:?}");
+        assert!(!coverage["never_varied"].to_string().contains("pairs="), "{model} has no batch of two");
+    }
 }
 
 /// The first needs leader epochs, and the second needs KIP-497.

@@ -1,0 +1,38 @@
+//! Looks for endless work in a fixed variant, with [fair runs](crate::engine::fair) from the states of random walks.
+
+use super::Hunt;
+use super::searches::{SAMPLE_STEPS, Task, internal};
+use crate::engine::fair;
+use crate::engine::simulate::Random;
+use crate::registry::custom::Custom;
+
+/// Most stalls need certain faults, but no rare order. So these walks are this many times fewer than a sample's.
+const FEWER: u16 = 20;
+
+impl Hunt<'_> {
+    /// Other variants have stalls whose causes are not recorded.
+    pub(super) fn takes_fair_runs(&self) -> bool {
+        self.base.is_fixed_variant && internal(&self.design).has_goals()
+    }
+
+    /// Returns `None` if the drawn bounds are invalid.
+    pub(super) fn seek_stalls(&self, mut random: Random) -> Option<Task<'_>> {
+        let (size, levels) = self.plan.draw(&mut random, None);
+        let (mut question, mut custom) = self.within(self.plan.combine(size, &levels))?;
+        // A known stall can hide a new one, but so can its fix.
+        let keeps_causes = random.choose(2) == Some(0);
+        let fixes = self.fixes(&|_, _| keeps_causes);
+        if !fixes.is_empty() {
+            (question, custom) = self.with_fixes(&question, &fixes);
+        }
+        let steps = SAMPLE_STEPS / usize::from(FEWER);
+        let search = move |custom: &Custom| internal(custom).fair_runs(&mut random, steps, &self.limits);
+        Some(Task::new(custom, 2 * self.sample_time() / FEWER.into(), search, move |custom, runs| {
+            self.work().tally.fair_runs += runs.decided;
+            for path in &runs.stalls {
+                let case = self.lab.case(question.clone(), fair::PROPERTY, &internal(custom).script(path));
+                self.triage(&case.expect("a fair run can be repeated"), &fixes);
+            }
+        }))
+    }
+}
