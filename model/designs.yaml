@@ -100,4 +100,4 @@ exported:
   # The example needs eligible leader replicas, which came after the fix.
   KAFKA-15583: ["last-replica-standing:start.records=0", 0/0/2/0/0/0/0]
   # In the example, KAFKA-7385 would stop the cleaner first, because the emptied marker is alone in its segment.
-  KAFKA-7467: ["general:offsets=4:producers=1:empty_transactions=true:rolls=3:clock=2:retention=0", 0/0/6/7/4/0/6/7/0/0/1]
+  KAFKA-7467: ["general:offsets=4:producers=1:empty_transactions=true:rolls=3:clock=2:retention=0", 0/0/6/7/4/0/6/7/4/0/1]

@@ -336,9 +336,8 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
 mod tests {
     use super::*;
     use crate::cause::{Lab, Repair};
-    use crate::embedded::Model;
+    use crate::embedded::{Model, records};
     use crate::engine::fair;
-    use crate::hunt::stored::records;
     use crate::registry::Registry;
     use crate::registry::custom::Question;
 

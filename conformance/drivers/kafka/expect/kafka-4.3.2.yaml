@@ -195,14 +195,6 @@
   step: '4'
   message: 'log: expected [0..0: 0 k=(null)], got [0..0 horizon 5050: 0 k=(null)]'
   reason: 'N1 and N3: Kafka stamps a tombstone in the first pass that keeps it, not in the first that finds it clean (docs/findings/early-stamp.md)'
-- trace: compaction/row/a7-an-emptied-marker-gone
-  step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1; recovery point after the refusals: expected 0, got 1; producer snapshots after the refusals: expected nothing, got 1; time index after the refusals: expected nothing, got 5000 ms at 0'
-  reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
-- trace: compaction/row/a7-an-emptied-marker-kept
-  step: '1'
-  message: 'segments after the refusals: expected 0, got 0 1; recovery point after the refusals: expected 0, got 1; producer snapshots after the refusals: expected nothing, got 1; time index after the refusals: expected nothing, got 5000 ms at 0'
-  reason: Kafka rolls a full segment before it looks at the producer, so that a refused append can leave a new segment (docs/compaction.md 3.4)
 - trace: compaction/row/b5-a-tombstone-without-a-horizon
   step: '4'
   message: 'log: expected [0..0: 0 k=(null)], got [0..0 horizon 5050: 0 k=(null)]'

@@ -40,9 +40,13 @@ impl TierFixes {
         self.bugs.has(bug)
     }
 
+    /// Tells a log which of the bugs are its own.
+    pub(super) fn configure(self, log: &mut Log) {
+        log.tier.iter_mut().for_each(|tier| tier.leaves_local_start = self.has(TierBug::LocalStartLeftBehind));
+    }
+
     /// Gives a log that was just loaded the start offsets that it has with the bugs.
     pub(super) fn after_loading(self, log: &mut Log) {
-        log.tier.iter_mut().for_each(|tier| tier.leaves_local_start = self.has(TierBug::LocalStartLeftBehind));
         if !log.is_tiered() {
             return;
         }

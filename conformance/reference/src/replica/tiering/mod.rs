@@ -242,6 +242,9 @@ impl RemoteTier {
     /// Gives the broker the tasks of its role (`RemoteLogManager#onLeadershipChange`). Call it for each broker after each step.
     pub fn settle(&mut self, broker: &mut Broker) -> Result<(), LogError> {
         let (id, remote) = (broker.setup().broker, &mut self.remote);
+        if let Ok(process) = broker.process() {
+            self.fixes.configure(&mut process.log);
+        }
         match broker.process() {
             Err(_) => drop(self.stop(id)),
             // A reassignment may have removed the replica.
