@@ -11,7 +11,7 @@ use super::annotation::{Annotated, Annotation};
 use super::bugs::{failing_with, fixes, is_own_trace};
 use super::cause::{Cause, Mismatch, Promise};
 use super::design::Played;
-use super::forms::{Form, adds_an_epoch, forms, play, symptom, with_fix};
+use super::forms::{Form, Source, adds_an_epoch, forms, play, symptom, with_fix};
 use super::observed::{Observed, Prediction, View};
 use super::presence::{Presence, Sign, decide};
 use super::recording::record_until;
@@ -55,6 +55,9 @@ impl<'a> Controls<'a> {
             let signed = |trace: &&'o Observed<'o>| Some((*trace, self.sign(form, trace)?));
             let has = |is_wanted: fn(Sign) -> bool| evidence.iter().flatten().any(|(_, sign)| is_wanted(*sign));
             let (has_failure, is_exercised) = (has(|sign| !sign.is_pass()), has(|sign| sign == Sign::AsFix));
+            if form.source == Source::Release && !has_failure {
+                continue;
+            }
             let (mut passes, mut others) = (passed.iter().filter_map(signed), suspects.iter().filter_map(signed));
             let mut signs = Vec::from_iter(others.next());
             if !signs.is_empty() {
@@ -96,12 +99,13 @@ impl<'a> Controls<'a> {
 
     /// True if the consumer's traces can show the bug in a leader's responses.
     pub(crate) fn has_leaders_part(&self) -> bool {
-        self.forms.iter().any(|form| form.is_mutant && form.protocol == Protocol::Consumer)
+        self.forms.iter().any(|form| form.source == Source::Mutant && form.protocol == Protocol::Consumer)
     }
 
+    /// The forms that can rule the bug out in this trace.
     fn forms_for(&self, trace: &Document) -> impl Iterator<Item = &Form> {
         let protocol = trace.header().protocol;
-        self.forms.iter().filter(move |form| form.protocol == protocol)
+        self.forms.iter().filter(move |form| form.protocol == protocol && form.source != Source::Release)
     }
 
     /// True if a design with the fix responds as the target did, so that even a failure is no sign of this bug.
@@ -158,7 +162,7 @@ impl<'a> Controls<'a> {
         let split = match (view.predict(trace, &form.buggy), view.predict(trace, &form.fixed)) {
             (Fails(at, failed), Agrees) => Split { at, failed, expects_bug: false },
             (Fails(at, failed), Fails(later, _)) if at < later => Split { at, failed, expects_bug: false },
-            (Agrees, Fails(at, failed)) if !form.is_mutant => Split { at, failed, expects_bug: true },
+            (Agrees, Fails(at, failed)) if form.source == Source::Undone => Split { at, failed, expects_bug: true },
             _ => return None,
         };
         let is_of_later_fix = form.first_fixed.as_ref().is_some_and(|design| match view.predict(trace, design) {
@@ -194,11 +198,11 @@ impl<'a> Controls<'a> {
     fn exercises(&self, form: &Form, split: &Split, trace: &Document, view: View<'_>) -> bool {
         if adds_an_epoch(self.fix) {
             let is_function = trace.header().decisive.is_none();
-            return form.is_mutant || is_function || is_own_trace(self.fix, trace.header().id.as_str());
+            return form.source == Source::Mutant || is_function || is_own_trace(self.fix, trace.header().id.as_str());
         }
-        if form.is_mutant {
+        if form.source == Source::Mutant {
             // A mutant is easier to catch than the bug itself, so it counts only where the old design cannot run.
-            return self.forms_for(trace).filter(|old| !old.is_mutant).all(|old| {
+            return self.forms_for(trace).filter(|old| old.source == Source::Undone).all(|old| {
                 let agrees = |design| matches!(view.predict(trace, design), Prediction::Agrees);
                 matches!(view.predict(trace, &old.buggy), Prediction::CannotRun)
                     || old.first_fixed.as_ref().is_some_and(|design| !agrees(design))

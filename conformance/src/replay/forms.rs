@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use fencepost_fixtures::Protocol::{self, Compaction, Consumer, Fencing, Replication};
 use fencepost_fixtures::open::{Document, corpus};
 use fencepost_fixtures::trace::{Body, Header, Trace};
+use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::{Design, Fix};
 
 use super::annotation::Annotated;
@@ -62,11 +63,20 @@ pub(super) struct Form {
     pub(super) fixed: Played,
     /// `buggy` with this fix alone, if undoing it has also undone the fixes that build on it.
     pub(super) first_fixed: Option<Played>,
-    /// True for one of [`MUTANTS`], and false for the design before the fix.
-    pub(super) is_mutant: bool,
+    pub(super) source: Source,
 }
 
-/// The forms of the bug in each of the `bases`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Source {
+    /// A design with the fix undone.
+    Undone,
+    /// One of [`MUTANTS`].
+    Mutant,
+    /// The last release with the bug, or its variant. It also lacks later fixes, so it cannot rule this bug out.
+    Release,
+}
+
+/// The forms of the bug in each of the `bases`, and in the last release that had it.
 pub(super) fn forms(protocol: Protocol, fix: &Fix, bases: impl Iterator<Item = Design>) -> Vec<Form> {
     let mut forms = Vec::new();
     for base in bases {
@@ -74,12 +84,20 @@ pub(super) fn forms(protocol: Protocol, fix: &Fix, bases: impl Iterator<Item = D
             || with_fix(protocol, &base, fix, true).unwrap_or_else(|| Played::new(protocol, base.clone(), None));
         if let Some(buggy) = with_fix(protocol, &base, fix, false) {
             let first_fixed = with_fix(protocol, &buggy.design, fix, true).filter(|it| it.design != fixed().design);
-            forms.push(Form { protocol, buggy, fixed: fixed(), first_fixed, is_mutant: false });
+            forms.push(Form { protocol, buggy, fixed: fixed(), first_fixed, source: Source::Undone });
         }
         for buggy in mutants(protocol, &fixed().design, fix) {
-            forms.push(Form { protocol, buggy, fixed: fixed(), first_fixed: None, is_mutant: true });
+            forms.push(Form { protocol, buggy, fixed: fixed(), first_fixed: None, source: Source::Mutant });
         }
     }
+    let is_affected = |line: &KafkaRelease| fix.bug.is_some_and(|bug| bug.affects(*line));
+    let last = KafkaRelease::lines().filter(is_affected).max().and_then(|line| Release(line).design(protocol));
+    let variant = last.as_ref().and_then(|last| family(protocol).design(last.variant));
+    forms.extend(last.into_iter().chain(variant).filter(|old| !old.has(fix)).filter_map(|old| {
+        let fixed = with_fix(protocol, &Release::baseline().design(protocol)?, fix, true)?;
+        let first_fixed = with_fix(protocol, &old, fix, true);
+        Some(Form { protocol, buggy: Played::new(protocol, old, None), fixed, first_fixed, source: Source::Release })
+    }));
     forms
 }
 

@@ -354,6 +354,6 @@ fn a_name_tests_the_tombstones_of_a_broker() {
     assert_contains(&report, "the difference is that of KAFKA-8522\n");
     assert_contains(&report, "KAFKA-4545 is undecided");
     test.broker.state().drops_tombstones = true;
-    assert_contains(&test.replay("KIP-534", 1), "the difference is that of KAFKA-4545\n");
+    assert_contains(&test.replay("KIP-534", 1), "KAFKA-4545 is present");
     assert_contains(&test.replay("KAFKA-8522", 1), "KAFKA-8522 is absent");
 }

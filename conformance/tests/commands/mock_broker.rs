@@ -267,7 +267,11 @@ impl State {
                 use m::list_offsets_response::{ListOffsetsPartitionResponse, ListOffsetsTopicResponse};
                 let topic = exchange.request::<m::ListOffsetsRequest>().topics.remove(0);
                 let error = self.epoch_error(exchange, &topic.name, topic.partitions[0].current_leader_epoch);
-                let end = ListOffsetsPartitionResponse::default().with_offset(self.end(&topic.name));
+                let is_earliest = topic.partitions[0].timestamp == -2;
+                let first = self.topics.get(topic.name.as_str()).and_then(|log| log.first()).filter(|_| is_earliest);
+                let (offset, epoch) =
+                    first.map_or((self.end(&topic.name), self.epoch(&topic.name)), |batch| (0, batch.epoch));
+                let end = ListOffsetsPartitionResponse::default().with_offset(offset).with_leader_epoch(epoch);
                 let partitions = vec![end.with_error_code(error)];
                 let topic = ListOffsetsTopicResponse::default().with_partitions(partitions);
                 exchange.respond(&m::ListOffsetsResponse::default().with_topics(vec![topic]))

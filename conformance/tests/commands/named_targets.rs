@@ -14,8 +14,8 @@ fn replay(arguments: &str, design: &'static str, hello: &Value, exit: i32) -> St
 fn every_kind_decides(name: &str, protocol: &str, right: &'static str, wrong: &[&'static str]) {
     for kinds in [&["function"][..], &["wire"], &["wire", "state"]] {
         let hello = json!({ "kinds": kinds, "protocols": [protocol] });
-        // No function truncates to the high watermark.
-        if kinds == ["function"] && name == "KIP-101" {
+        // No function truncates to the high watermark, or renews a horizon.
+        if kinds == ["function"] && matches!(name, "KIP-101" | "KIP-534") {
             assert_contains(&replay(name, right, &hello, 2), "could decide it");
             continue;
         }

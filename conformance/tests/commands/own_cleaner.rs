@@ -138,7 +138,7 @@ fn each_bug_of_kip_534_is_blamed_alone() {
     {
         let report = replay("KIP-534", traits, 1);
         assert!(
-            report.contains(&format!("that of {own}\n")) && !report.contains(&format!("that of {other}")),
+            report.contains(&format!("{own} is present")) && !report.contains(&format!("{other} is present")),
             "{report}"
         );
     }

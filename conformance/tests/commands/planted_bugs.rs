@@ -21,6 +21,9 @@ const PAIRS: [[&str; 2]; 6] = [
 /// The second bug's fix builds on that of the first, so a design with the first has both.
 const IMPLIED: [[&str; 2]; 1] = [["early-stamp", "length-of-the-round"]];
 
+/// The fix of `size-counted-twice` checks each deletion by size again, and hides these bugs. So they are planted with that one.
+const MISCOUNTS: [&str; 3] = ["KAFKA-15479", "KAFKA-17062", "KAFKA-20977"];
+
 /// Its fix changes the client's requests, which are a trace's inputs.
 const UNDECIDABLE: [&str; 1] = ["late-heartbeat-takes-the-revocation-with-it"];
 
@@ -50,12 +53,14 @@ fn only_the_planted_bug_is_present(model: &str) {
         let suspects: Vec<_> = all.iter().filter(|other| !other.traces.is_disjoint(&bug.traces)).collect();
         // Their other traces pass, which can only clear them. So a sample makes this test faster, and no easier.
         let played = &sample(&suspects) | &bug.traces;
-        let target = skipping_target(&bug.design, &json!({}), move |id, _| !played.contains(id));
+        let miscounts = MISCOUNTS.contains(&bug.name);
+        let design = bug.design.clone() + if miscounts { ":rule.counts_offsets_once=false" } else { "" };
+        let target = skipping_target(&design, &json!({}), move |id, _| !played.contains(id));
         let present = with_result("present", &suspects, &target);
         let is_right = |other: &&PlantedBug| {
             let pair = [bug.name, other.name];
             // The fixed variant has a few bugs before any is planted.
-            let is_in_base = !other.design.contains(':');
+            let is_in_base = !other.design.contains(':') || (miscounts && other.name == "size-counted-twice");
             other.name == bug.name
                 || is_in_base
                 || IMPLIED.contains(&pair)
@@ -107,7 +112,7 @@ fn operations_of(bug: &PlantedBug) -> &'static [&'static str] {
         ("controller", _) => &["control"],
         ("tiering", _) => &["tiering"],
         ("gaps", _) => &["gaps", "tiering"],
-        _ => &["deliver", "follow", "offset_for_leader_epoch", "list_offsets", "consume", "gaps", "tiering"],
+        _ => &["deliver", "follow", "offset_for_leader_epoch", "list_offsets", "consume", "copy", "gaps", "tiering"],
     }
 }
 
