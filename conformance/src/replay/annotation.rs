@@ -53,7 +53,7 @@ pub(crate) struct Annotation {
     pub(crate) is_by_contract: bool,
     /// What a play of `serve` shows of KIP-320, if it is deciding.
     pub(crate) sign: Option<Sign>,
-    /// The requests that the target has skipped without ending the trace.
+    /// The requests that the target has skipped. It may still have passed.
     pub(crate) skipped: Vec<Place>,
     /// The state that the target could not show in this trace, beyond what its `hello` says.
     pub(crate) unseen: BTreeSet<Unseen>,

@@ -385,6 +385,7 @@ impl<'a, V: Playable> Run<'a, V> {
         self.exception = exception_in(&mut reply.answered);
         self.operations += 1;
         if let Answered::Skipped(reason) = reply.answered {
+            self.skipped.push(at);
             return Ok(Stepped::Skipped(reason));
         }
         let (mut differences, mut mismatch) = (Vec::new(), None);
