@@ -340,11 +340,13 @@ fn a_group_without_its_member_is_called_empty() {
 fn a_name_tests_the_leader_epochs_of_a_broker() {
     let test = Test::new();
     assert_contains(&test.replay("KIP-101", 2), "it needs a driver with the protocol replication");
-    for (ignores_epochs, exit, line) in [(false, 0, "KAFKA-6361 is absent"), (true, 1, "KAFKA-6361 is present")] {
+    for (ignores_epochs, result) in [(false, "kept"), (true, "broken")] {
         test.broker.state().ignores_epochs = ignores_epochs;
-        // The mock has no lookup by time, which fails two of these traces without a diagnosis.
-        assert_contains(&test.replay(&format!("KIP-279 {MOVE_LEADER}"), 1), line);
-        assert_contains(&test.replay(&format!("KIP-320 {MOVE_LEADER}"), exit), "KAFKA-7747 was not tested");
+        // The mock has no lookup by time and no OFFSET_OUT_OF_RANGE, which fails other traces without a diagnosis.
+        assert_contains(&test.replay(&format!("KIP-279 {MOVE_LEADER}"), 1), &format!("KIP-279 is {result}"));
+        let report = test.replay(&format!("KIP-320 {MOVE_LEADER}"), 1);
+        assert_contains(&report, &format!("KIP-320 is {result}"));
+        assert_contains(&report, "KAFKA-7747 was not tested");
     }
 }
 

@@ -22,7 +22,7 @@ const PAIRS: [[&str; 2]; 6] = [
 const IMPLIED: [[&str; 2]; 1] = [["early-stamp", "length-of-the-round"]];
 
 /// The fix of `size-counted-twice` checks each deletion by size again, and hides these bugs. So they are planted with that one.
-const MISCOUNTS: [&str; 3] = ["KAFKA-15479", "KAFKA-17062", "KAFKA-20977"];
+const MISCOUNTS: [&str; 3] = ["KAFKA-17062", "KAFKA-20977", "PR-13561"];
 
 /// Its fix changes the client's requests, which are a trace's inputs.
 const UNDECIDABLE: [&str; 1] = ["late-heartbeat-takes-the-revocation-with-it"];
@@ -112,7 +112,17 @@ fn operations_of(bug: &PlantedBug) -> &'static [&'static str] {
         ("controller", _) => &["control"],
         ("tiering", _) => &["tiering"],
         ("gaps", _) => &["gaps", "tiering"],
-        _ => &["deliver", "follow", "offset_for_leader_epoch", "list_offsets", "consume", "copy", "gaps", "tiering"],
+        _ => &[
+            "deliver",
+            "follow",
+            "offset_for_leader_epoch",
+            "list_offsets",
+            "consume",
+            "await_records",
+            "copy",
+            "gaps",
+            "tiering",
+        ],
     }
 }
 
