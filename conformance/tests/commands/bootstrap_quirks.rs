@@ -340,10 +340,15 @@ fn a_group_without_its_member_is_called_empty() {
 fn a_name_tests_the_leader_epochs_of_a_broker() {
     let test = Test::new();
     assert_contains(&test.replay("KIP-101", 2), "it needs a driver with the protocol replication");
-    for (ignores_epochs, exit, line) in [(false, 0, "KAFKA-6361 is absent"), (true, 1, "KAFKA-6361 is present")] {
+    for (ignores_epochs, result) in [(false, "kept"), (true, "broken")] {
         test.broker.state().ignores_epochs = ignores_epochs;
-        assert_contains(&test.replay(&format!("KIP-279 {MOVE_LEADER}"), exit), line);
-        assert_contains(&test.replay(&format!("KIP-320 {MOVE_LEADER}"), exit), "KAFKA-7747 was not tested");
+        // The mock has no lookup by time and no OFFSET_OUT_OF_RANGE, which fails other traces without a diagnosis.
+        assert_contains(&test.replay(&format!("KIP-279 {MOVE_LEADER}"), 1), &format!("KIP-279 is {result}"));
+        // With several mistakes at once, it does not respond as a leader that lacks only KIP-320.
+        let (exit, line) = if ignores_epochs { (2, "KIP-320 is undecided") } else { (1, "KIP-320 is kept") };
+        let report = test.replay(&format!("KIP-320 {MOVE_LEADER}"), exit);
+        assert_contains(&report, line);
+        assert_contains(&report, "KAFKA-7747 was not tested");
     }
 }
 
@@ -354,6 +359,6 @@ fn a_name_tests_the_tombstones_of_a_broker() {
     assert_contains(&report, "the difference is that of KAFKA-8522\n");
     assert_contains(&report, "KAFKA-4545 is undecided");
     test.broker.state().drops_tombstones = true;
-    assert_contains(&test.replay("KIP-534", 1), "the difference is that of KAFKA-4545\n");
-    assert_contains(&test.replay("KAFKA-8522", 1), "KAFKA-8522 is absent");
+    assert_contains(&test.replay("KIP-534", 1), "KAFKA-4545 is present");
+    assert_contains(&test.replay("KAFKA-8522", 0), "KAFKA-8522 is absent");
 }
