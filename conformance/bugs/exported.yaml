@@ -3,14 +3,16 @@ id: replication/kip-279/leader-without-records-37b2d7d1/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
 variant: kip-279
+mutant: joins-below-epoch-start
 holds_for:
 - kip-101
 origin:
   counterexample:
     property: P1c
-    configuration: replication/kip-279/leader-without-records:rule.epoch_mark=first-append
+    configuration: replication/2.0.0/leader-without-records
     path: 0/0/0/0/0/0/0/0/0/1/1/1/1/1/1/1
-rests_on: []
+rests_on:
+- KAFKA-7415 in Kafka 2.0.0
 decisive: 15
 configure:
   brokers:
@@ -457,15 +459,15 @@ id: replication/kip-279/zombie-follower/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
 variant: kip-279
-holds_for:
-- kip-279
-- kip-320-below-ibp-2.0
+mutant: late-epoch-answer-used
+holds_for: []
 origin:
   counterexample:
     property: P1c
-    configuration: replication/kip-279/zombie-follower
+    configuration: replication/2.0.1/zombie-follower
     path: 0/1/0/1/0/1/4/1/0/0/0/0/0/0/1/0/0
-rests_on: []
+rests_on:
+- KIP-320 in Kafka 2.0.1
 decisive: 16
 configure:
   brokers:
@@ -687,8 +689,8 @@ steps:
       - B
       - C
       remote:
-        B: -1
-        C: -1
+        B: 0
+        C: 0
       epochs:
       - - 2
         - 0
@@ -732,8 +734,8 @@ steps:
       - B
       - C
       remote:
-        B: -1
-        C: -1
+        B: 0
+        C: 0
       epochs:
       - - 2
         - 0
@@ -805,7 +807,7 @@ steps:
       - C
       remote:
         B: 1
-        C: -1
+        C: 0
       epochs:
       - - 2
         - 0
@@ -959,9 +961,10 @@ holds_for: []
 origin:
   counterexample:
     property: P1c
-    configuration: replication/kip-320+answer-of-any-epoch/general:writes=1,0,0,0:chosen=3
+    configuration: replication/2.1.0/general:writes=1,0,0,0:chosen=3
     path: 0/0/1/0/1/0/1/1/1/0/0/0/0/0/1/1/1
-rests_on: []
+rests_on:
+- KAFKA-7786 in Kafka 2.1.0
 decisive: 16
 configure:
   brokers:
@@ -1267,7 +1270,9 @@ steps:
       leader_epoch: 2
       log: []
       high_watermark: 0
-      epochs: []
+      epochs:
+      - - 1
+        - 0
       partition_epoch: 2
       failed: false
 - at: A
@@ -1436,9 +1441,10 @@ holds_for: []
 origin:
   counterexample:
     property: C1
-    configuration: controller/kafka-4.4+directory-clears-elr/new-disk
+    configuration: controller/4.2.0/new-disk
     path: 0/3/0/0/1/0/0/0
-rests_on: []
+rests_on:
+- PR-20716 in Kafka 4.2.0
 decisive: 7
 configure:
   brokers:
@@ -1617,9 +1623,10 @@ holds_for:
 origin:
   counterexample:
     property: P1c
-    configuration: replication/kafka-4.0/general:writes=1,0,0,0:chosen=3
+    configuration: replication/4.0.0/general:writes=1,0,0,0:chosen=3
     path: 0/0/0/0/1/1/2/0/2/2/2/0/0/1/1/1
-rests_on: []
+rests_on:
+- KAFKA-18991 in Kafka 4.0.0
 decisive: 15
 configure:
   brokers:
@@ -2059,16 +2066,17 @@ holds_for: []
 origin:
   counterexample:
     property: S8
-    configuration: compaction/segment-mtime+tracker-per-group/many-passes-two-keys:retention=0
+    configuration: compaction/2.2.1/many-passes-two-keys:retention=0
     path: 0/2/6/5/6/4/5
-rests_on: []
+rests_on:
+- KAFKA-8351 in Kafka 2.2.1
 decisive: 8
 configure:
   now_ms: 5000
   delete_retention_ms: 0
   map_entries: 1
   index_interval_bytes: 0
-  transaction_protocol: 2
+  transaction_protocol: 1
   segment_bytes: 80
 setup: []
 start:
@@ -2084,16 +2092,6 @@ steps:
   answer:
     first: 0
     last: 0
-  refuse:
-  - do:
-      append:
-        producer: p
-        sequence: 2
-        transactional: true
-        records:
-        - key: k
-          value: late
-    error: OUT_OF_ORDER_SEQUENCE_NUMBER
 - do:
     roll: {}
 - do:
@@ -2106,20 +2104,9 @@ steps:
   state:
     producers:
       p:
-        epoch: 1
-        last_data: -1
-        last_sequence: -1
-  refuse:
-  - do:
-      append:
-        producer: p
         epoch: 0
-        sequence: 0
-        transactional: true
-        records:
-        - key: k
-          value: late
-    error: INVALID_PRODUCER_EPOCH
+        last_data: 0
+        last_sequence: 0
 - do:
     high_watermark: 2
 - do:
@@ -2166,15 +2153,8 @@ steps:
       - - 0
         - k
         - v
-    - first: 1
-      last: 1
-      producer: p
-      transactional: true
-      emptied_marker: true
-      records: []
     aborted: []
     first_dirty: 2
-  note: The expired marker keeps its header, as the last batch of its producer or of the round.
 - do:
     read:
       isolation: read_committed
@@ -2195,9 +2175,10 @@ holds_for: []
 origin:
   counterexample:
     property: P4d
-    configuration: replication/kip-320+latest-at-once/visible-end
+    configuration: replication/2.1.1/visible-end
     path: 0/0/0/0/0/0/0/1
-rests_on: []
+rests_on:
+- KIP-207 in Kafka 2.1.1
 decisive: 8
 configure:
   brokers:
@@ -2445,17 +2426,18 @@ holds_for: []
 origin:
   counterexample:
     property: L5
-    configuration: compaction/segment-mtime+emptied-marker-fails/general:offsets=3:producers=1:empty_transactions=true:rolls=3:clock=2:retention=0
-    path: 0/0/6/4/8/6/0/2/0/1
-rests_on: []
-decisive: 11
+    configuration: compaction/2.0.0/general:offsets=4:producers=1:empty_transactions=true:rolls=3:clock=2:retention=0
+    path: 0/0/6/7/4/0/6/7/4/0/1
+rests_on:
+- KAFKA-7467 in Kafka 2.0.0
+decisive: 13
 configure:
   now_ms: 5000
   delete_retention_ms: 0
   map_entries: 3
   index_interval_bytes: 0
-  transaction_protocol: 2
-  segment_bytes: 80
+  transaction_protocol: 1
+  segment_bytes: 151
 setup: []
 start:
   log: []
@@ -2471,31 +2453,7 @@ steps:
 - do:
     roll: {}
 - do:
-    end_transaction:
-      producer: p
-      result: abort
-  answer:
-    first: 1
-    last: 1
-  state:
-    producers:
-      p:
-        epoch: 1
-        last_data: -1
-        last_sequence: -1
-  refuse:
-  - do:
-      append:
-        producer: p
-        epoch: 0
-        sequence: 0
-        transactional: true
-        records:
-        - key: k
-          value: late
-    error: INVALID_PRODUCER_EPOCH
-- do:
-    high_watermark: 2
+    high_watermark: 1
 - do:
     clean: {}
   answer:
@@ -2511,16 +2469,21 @@ steps:
       - - 0
         - k
         - v
-    - first: 1
-      last: 1
-      producer: p
-      transactional: true
-      marker: abort
-      records: []
     aborted: []
     first_dirty: 1
 - do:
-    roll: {}
+    end_transaction:
+      producer: p
+      result: abort
+  answer:
+    first: 1
+    last: 1
+  state:
+    producers:
+      p:
+        epoch: 0
+        last_data: -1
+        last_sequence: -1
 - do:
     append:
       records:
@@ -2530,22 +2493,18 @@ steps:
     first: 2
     last: 2
 - do:
+    roll: {}
+- do:
     high_watermark: 3
 - do:
     clean: {}
   answer:
     from: 1
-    bound: 2
-    cleaned_to: 2
-    map_entries: 0
+    bound: 3
+    cleaned_to: 3
+    map_entries: 1
   state:
     log:
-    - first: 0
-      last: 0
-      records:
-      - - 0
-        - k
-        - v
     - first: 1
       last: 1
       producer: p
@@ -2559,10 +2518,25 @@ steps:
         - k
         - v2
     aborted: []
-    first_dirty: 2
+    first_dirty: 3
   note: The expired marker keeps its header, as the last batch of its producer or of the round.
 - do:
+    end_transaction:
+      producer: p
+      result: abort
+  answer:
+    first: 3
+    last: 3
+  state:
+    producers:
+      p:
+        epoch: 0
+        last_data: -1
+        last_sequence: -1
+- do:
     roll: {}
+- do:
+    high_watermark: 4
 - do:
     clean: {}
   state:
@@ -2579,11 +2553,17 @@ steps:
       - - 2
         - k
         - v2
+    - first: 3
+      last: 3
+      producer: p
+      transactional: true
+      marker: abort
+      records: []
     segments:
     - 0
     - 1
-    - 2
     - 3
+    - 4
     aborted: []
 ---
 schema: 0
@@ -2596,16 +2576,17 @@ holds_for: []
 origin:
   counterexample:
     property: L5
-    configuration: compaction/segment-mtime+empty-range-cleaned/deleted-records
+    configuration: compaction/2.5.0/deleted-records:clock=1:retention=2
     path: 0/0/4/4
-rests_on: []
+rests_on:
+- KAFKA-9826 in Kafka 2.5.0
 decisive: 4
 configure:
   now_ms: 5000
   delete_retention_ms: 100
   map_entries: 3
   index_interval_bytes: 0
-  transaction_protocol: 2
+  transaction_protocol: 1
   cleanup_policy:
   - compact
   - delete
@@ -2652,9 +2633,10 @@ holds_for: []
 origin:
   counterexample:
     property: P7d
-    configuration: consumer/kip-320+old-brokers-await/old-brokers
+    configuration: consumer/2.5.0/old-brokers
     path: 0/0/2
-rests_on: []
+rests_on:
+- KAFKA-9724 in Kafka 2.5.0
 decisive: 2
 configure:
   brokers:
@@ -2772,9 +2754,10 @@ holds_for: []
 origin:
   counterexample:
     property: T2
-    configuration: tiering/kafka-4.4+both-tiers-counted/size-of-tiers
-    path: 0/2/3/3
-rests_on: []
+    configuration: tiering/4.3.0/size-of-tiers
+    path: 0/3/4/3
+rests_on:
+- KAFKA-20732 in Kafka 4.3.0
 decisive: 16
 configure:
   brokers:
@@ -3172,9 +3155,10 @@ holds_for:
 origin:
   counterexample:
     property: L5
-    configuration: fencing/kafka-4.3/general:leaves=1:restarts=1:statics=a:max_size=2
+    configuration: fencing/4.3.1/general:leaves=1:restarts=1:statics=a:max_size=2
     path: 0/1/0/0/0/0/0/1/0
-rests_on: []
+rests_on:
+- KAFKA-20601 in Kafka 4.3.1
 decisive: 3
 configure:
   topics:
@@ -3357,9 +3341,10 @@ holds_for:
 origin:
   counterexample:
     property: L1
-    configuration: fencing/kafka-4.3/static-restart
+    configuration: fencing/4.3.1/static-restart
     path: 0/2/1/1/0/0/0/1/0/0/0
-rests_on: []
+rests_on:
+- KAFKA-20442 in Kafka 4.3.1
 decisive: 4
 configure:
   topics:
@@ -3538,9 +3523,10 @@ holds_for: []
 origin:
   counterexample:
     property: T2
-    configuration: tiering/kafka-4.4+last-upload-counted-twice/size-of-tiers
+    configuration: tiering/4.3.0/size-of-tiers
     path: 0/2
-rests_on: []
+rests_on:
+- KAFKA-20977 in Kafka 4.3.0
 decisive: 12
 configure:
   brokers:
@@ -3874,9 +3860,10 @@ holds_for: []
 origin:
   counterexample:
     property: T2
-    configuration: tiering/kafka-4.4+failed-copy-counted/size-of-failures
+    configuration: tiering/3.9.0/size-of-failures:rule.kafka_17062=present
     path: 0/0/0/0/0/0/0/1/1
-rests_on: []
+rests_on:
+- KAFKA-17062 in Kafka 3.8.0
 decisive: 9
 configure:
   brokers:
@@ -4125,15 +4112,16 @@ schema: 1
 id: replication/tiering/tier-checked-with-last-segment-sets-start/overlap/t5
 title: 'Counterexample to: an ISR member''s log start offset has passed the deleted records, so that a consumer can start there'
 protocol: replication
-variant: proposal-kept
+variant: kafka-4.4
 mutant: last-segment-sets-start
 holds_for: []
 origin:
   counterexample:
     property: T5
-    configuration: tiering/tier-checked+last-segment-sets-start/overlap
+    configuration: tiering/3.9.0/overlap:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16146=present
     path: 0/0/1/2/0/0/0/1/0/0/2/1/1/1/1/2/2/0/2
-rests_on: []
+rests_on:
+- KAFKA-16890 in Kafka 3.7.1
 decisive: 19
 configure:
   brokers:
@@ -4694,15 +4682,16 @@ schema: 1
 id: replication/tiering/tier-checked-with-overlap-never-expires/overlap/t10
 title: 'Counterexample to: once faults end and all remote segments have expired, the log start offset passes them'
 protocol: replication
-variant: proposal-kept
+variant: kafka-4.4
 mutant: overlap-never-expires
 holds_for: []
 origin:
   counterexample:
     property: T10
-    configuration: tiering/tier-checked+overlap-never-expires/overlap
+    configuration: tiering/3.9.0/overlap:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16511=present:rule.kafka_16146=present
     path: 0/0/1/2/0/0/0/1/0/0/2/1/1/1/2/0/0/0/2/2
-rests_on: []
+rests_on:
+- KAFKA-16511 in Kafka 3.7.0
 decisive: 20
 configure:
   brokers:
@@ -5328,15 +5317,16 @@ schema: 1
 id: replication/tiering/tier-checked-with-start-not-checkpointed/restart/t5
 title: 'Counterexample to: an ISR member''s log start offset has passed the deleted records, so that a consumer can start there'
 protocol: replication
-variant: proposal-kept
+variant: kafka-4.4
 mutant: start-not-checkpointed
 holds_for: []
 origin:
   counterexample:
     property: T5
-    configuration: tiering/tier-checked+start-not-checkpointed/restart
+    configuration: tiering/3.9.0/restart:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16146=present
     path: 0/1/2/3
-rests_on: []
+rests_on:
+- KAFKA-16146 in Kafka 3.7.1
 decisive: 16
 configure:
   brokers:
@@ -5746,318 +5736,20 @@ steps:
   error: OFFSET_OUT_OF_RANGE
 ---
 schema: 1
-id: replication/tiering/tier-checked-with-local-start-left-behind/bootstrap/t1
-title: 'Counterexample to: each ISR member could serve every committed record from its log start offset on'
-protocol: replication
-variant: proposal-kept
-mutant: local-start-left-behind
-holds_for: []
-origin:
-  counterexample:
-    property: T1
-    configuration: tiering/tier-checked+local-start-left-behind/bootstrap
-    path: 0/2/1/2/1
-rests_on: []
-decisive: 12
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
-setup: []
-start: {}
-steps:
-- at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 0
-        log_end: 0
-        high_watermark: 0
-        highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        open_transactions: []
-        remote_segments: []
-      B:
-        log_start: 0
-        local_start: 0
-        log_end: 0
-        high_watermark: 0
-        highest_remote_offset: -1
-        segments:
-        - 0
-        epochs: []
-        open_transactions: []
-        remote_segments: []
-- at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 0
-        log_end: 1
-        high_watermark: 1
-        highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        open_transactions: []
-        remote_segments: []
-- at: A
-  do:
-    tiering:
-      roll: {}
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 0
-        log_end: 1
-        high_watermark: 1
-        highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
-        open_transactions: []
-        remote_segments: []
-- at: A
-  do:
-    tiering:
-      start_task: {}
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 0
-        log_end: 1
-        high_watermark: 1
-        highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
-        open_transactions: []
-        remote_segments: []
-- at: A
-  do:
-    tiering:
-      start_copy: {}
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 0
-        log_end: 1
-        high_watermark: 1
-        highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
-        open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-      B:
-        log_start: 0
-        local_start: 0
-        log_end: 0
-        high_watermark: 0
-        highest_remote_offset: -1
-        segments:
-        - 0
-        epochs: []
-        open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-- at: A
-  do:
-    tiering:
-      finish_copy: {}
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 0
-        log_end: 1
-        high_watermark: 1
-        highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
-        open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-      B:
-        log_start: 0
-        local_start: 0
-        log_end: 0
-        high_watermark: 0
-        highest_remote_offset: -1
-        segments:
-        - 0
-        epochs: []
-        open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-- at: A
-  do:
-    tiering:
-      delete_local: 1
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 1
-        log_end: 1
-        high_watermark: 1
-        highest_remote_offset: 0
-        segments:
-        - 1
-        epochs:
-        - - 0
-          - 0
-        open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-- at: B
-  do:
-    tiering:
-      fetch: {}
-  state:
-    tiered storage:
-      B:
-        log_start: 0
-        local_start: 0
-        log_end: 1
-        high_watermark: 1
-        highest_remote_offset: -1
-        segments:
-        - 1
-        epochs:
-        - - 0
-          - 0
-        open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-- at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 1
-        isr:
-        - A
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 1
-        log_end: 1
-        high_watermark: 1
-        highest_remote_offset: 0
-        segments:
-        - 1
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
-        open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-- at: B
-  do:
-    tiering:
-      fetch: {}
-  state:
-    tiered storage:
-      B:
-        log_start: 0
-        local_start: 0
-        log_end: 1
-        high_watermark: 1
-        highest_remote_offset: -1
-        segments:
-        - 1
-        epochs:
-        - - 0
-          - 0
-        open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-- at: A
-  do:
-    tiering:
-      read: 0
-  answer:
-    records:
-    - - 0
-      - 0
-      - record-0e0
-- at: B
-  do:
-    tiering:
-      read: 0
-  error: OFFSET_OUT_OF_RANGE
----
-schema: 1
 id: replication/tiering/tier-checked-with-cursor-passes-epoch/unclean-truncation/t9
 title: 'Counterexample to: once faults end, the remote tier serves every closed segment of the leader below its last stable offset'
 protocol: replication
-variant: proposal-kept
+variant: kafka-4.4
 mutant: cursor-passes-epoch
 holds_for: []
 origin:
   counterexample:
     property: T9
-    configuration: tiering/tier-checked+cursor-passes-epoch/unclean-truncation
-    path: 0/1/5/0/0/0/0/1/0/0
-rests_on: []
-decisive: 19
+    configuration: tiering/3.9.0/unclean-truncation:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16511=present:rule.kafka_16146=present:rule.kafka_15695=present:rule.kafka_15241=present
+    path: 0/1/5/0/0/0/0/1/0
+rests_on:
+- KAFKA-15241 in Kafka 3.6.1
+decisive: 18
 configure:
   brokers:
   - A
@@ -6466,7 +6158,7 @@ steps:
         local_start: 0
         log_end: 1
         high_watermark: 1
-        highest_remote_offset: 0
+        highest_remote_offset: 1
         segments:
         - 0
         - 1
@@ -6492,7 +6184,7 @@ steps:
         local_start: 0
         log_end: 2
         high_watermark: 2
-        highest_remote_offset: 0
+        highest_remote_offset: 1
         segments:
         - 0
         - 1
@@ -6520,7 +6212,7 @@ steps:
         local_start: 0
         log_end: 2
         high_watermark: 2
-        highest_remote_offset: 0
+        highest_remote_offset: 1
         segments:
         - 0
         - 1
@@ -6580,34 +6272,6 @@ steps:
         segments:
         - 0
         - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
-        open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
-- at: A
-  do:
-    tiering:
-      start_task: {}
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 0
-        log_end: 2
-        high_watermark: 2
-        highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
         epochs:
         - - 0
           - 0
@@ -8516,15 +8180,16 @@ schema: 0
 id: replication/kip-279-with-equal-end-lags/general-f3a2b0b3/p7a
 title: 'Counterexample to: in a quiescent state, every live and unfenced replica is in the ISR and has reached the leader''s log end'
 protocol: replication
-variant: kip-279
+variant: kip-320
 mutant: equal-end-lags
 holds_for: []
 origin:
   counterexample:
     property: P7a
-    configuration: replication/kip-279+equal-end-lags/general:shrinks=1
+    configuration: replication/2.1.0/general:shrinks=1:rule.request_epoch=none:rule.kafka_7152=present
     path: 0/0/0/1/1/1/0/0
-rests_on: []
+rests_on:
+- KAFKA-7152 in Kafka 2.0.1
 decisive: 7
 configure:
   brokers:
