@@ -64,7 +64,8 @@ class Laws:
         rows = [row for key in ("bugs", "changes") for row in HISTORY[key] if row["protocol"] == model]
         rows += [feature for feature in HISTORY["features"] if model in feature.get("without", {})]
         points = {one for row in rows for one in [row["since"], *row.get("fixed", []), *row.get("backports", [])]}
-        oldest = re.search(r"starts with Kafka ([\d.]+)", self.run("model", "check", "--list", f"{model}/0.8/general").stderr)
+        refusal = self.run("model", "check", "--list", f"{model}/0.8/general").stderr
+        oldest = re.search(r"starts with Kafka ([\d.]+)", refusal)
         first = f"{oldest[1] if oldest else 0.8}.0"
         later = {one for one in [*points, *HISTORY["surveyed"]] if numbers(one) > numbers(first)}
         return self.chosen([first, *sorted(later, key=numbers)])
@@ -88,7 +89,8 @@ class Laws:
                 yield self.replay(f"show {name}", shown.stdout, "failed", *start, f"--rule={name}=applied")
             if "shown_by" in bug:
                 untraced = "".join(f":rule.{one['id']}=applied" for one in own if one["id"] in UNTRACED)
-                yield from self.searched(f"{model}/{release}/{bug['shown_by'][0]}{untraced}", bug["shown_by"][1], applied)
+                bounds, violated = bug["shown_by"]
+                yield from self.searched(f"{model}/{release}/{bounds}{untraced}", violated, applied)
 
     def searched(self, question: str, violated: str, applied: list[str]) -> Iterator[str]:
         """Another bug of the release can have a shorter counterexample, so only all fixes together must remove it."""
@@ -130,7 +132,8 @@ class Laws:
             for flag, key, value in self.dice.sample(all_edits := list(edits(model)), min(self.count, len(all_edits))):
                 section = "\nset:" if flag == "--set" else "\nrules:"
                 head, _, keys = printed.partition(section)
-                edited = head + section + re.sub(rf"(?m)^  (# )?{re.escape(key)}: .*", f"  {key}: {value}", keys, count=1)
+                line = rf"(?m)^  (# )?{re.escape(key)}: .*"
+                edited = head + section + re.sub(line, f"  {key}: {value}", keys, count=1)
                 if edited == printed:
                     continue
                 with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
@@ -146,7 +149,8 @@ def edits(model: str) -> Iterator[tuple[str, str, str]]:
     """Yields a flag, a key, and a value in YAML."""
     for flag, section in ("--set", "set"), ("--rule", "rules"):
         for key, schema in SCHEMAS[model][section]["properties"].items():
-            values = schema.get("enum") or {"boolean": [True, False], "integer": [1, 2]}.get(str(schema.get("type")), [])
+            samples: dict[str, list[int]] = {"boolean": [True, False], "integer": [1, 2]}
+            values = schema.get("enum") or samples.get(str(schema.get("type")), [])
             yield from ((flag, key, json.dumps(value)) for value in values)
 
 

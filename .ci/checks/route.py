@@ -128,7 +128,8 @@ class Route:
         own = header_of(trace)
         if not bug.is_finding:
             # The trace comes from a whole release, and the generated ones from the example's own configuration.
-            own["configuration"] = re.findall(r"^In (\S+):$", self.run("model", "show", bug.name).stdout, re.MULTILINE)[0]
+            shown = self.run("model", "show", bug.name).stdout
+            own["configuration"] = re.findall(r"^In (\S+):$", shown, re.MULTILINE)[0]
         mutant = re.search(r"\+[^/]+/", own["configuration"])
         from_empty_logs = re.sub(r":start\.records=\d+", "", own["configuration"])
 

@@ -5736,6 +5736,303 @@ steps:
   error: OFFSET_OUT_OF_RANGE
 ---
 schema: 1
+id: replication/tiering/tier-checked-with-local-start-left-behind/bootstrap/t1
+title: 'Counterexample to: each ISR member could serve every committed record from its log start offset on'
+protocol: replication
+variant: kafka-4.4
+mutant: local-start-left-behind
+holds_for: []
+origin:
+  counterexample:
+    property: T1
+    configuration: tiering/3.9.0/bootstrap:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16511=present:rule.kafka_16146=present:rule.kafka_15695=present:rule.kafka_15241=present
+    path: 0/2/1/2/1
+rests_on:
+- KAFKA-15695 in Kafka 3.6.1
+decisive: 12
+configure:
+  brokers:
+  - A
+  - B
+  min_isr: 1
+  tiered_storage:
+    enabled: true
+setup: []
+start: {}
+steps:
+- at: A
+  do:
+    tiering:
+      lead:
+        leader_epoch: 0
+        isr:
+        - A
+  state:
+    tiered storage:
+      A:
+        log_start: 0
+        local_start: 0
+        log_end: 0
+        high_watermark: 0
+        highest_remote_offset: -1
+        segments:
+        - 0
+        epochs:
+        - - 0
+          - 0
+        open_transactions: []
+        remote_segments: []
+      B:
+        log_start: 0
+        local_start: 0
+        log_end: 0
+        high_watermark: 0
+        highest_remote_offset: -1
+        segments:
+        - 0
+        epochs: []
+        open_transactions: []
+        remote_segments: []
+- at: A
+  do:
+    tiering:
+      append:
+        id: record-0e0
+  state:
+    tiered storage:
+      A:
+        log_start: 0
+        local_start: 0
+        log_end: 1
+        high_watermark: 1
+        highest_remote_offset: -1
+        segments:
+        - 0
+        epochs:
+        - - 0
+          - 0
+        open_transactions: []
+        remote_segments: []
+- at: A
+  do:
+    tiering:
+      roll: {}
+  state:
+    tiered storage:
+      A:
+        log_start: 0
+        local_start: 0
+        log_end: 1
+        high_watermark: 1
+        highest_remote_offset: -1
+        segments:
+        - 0
+        - 1
+        epochs:
+        - - 0
+          - 0
+        open_transactions: []
+        remote_segments: []
+- at: A
+  do:
+    tiering:
+      start_task: {}
+  state:
+    tiered storage:
+      A:
+        log_start: 0
+        local_start: 0
+        log_end: 1
+        high_watermark: 1
+        highest_remote_offset: -1
+        segments:
+        - 0
+        - 1
+        epochs:
+        - - 0
+          - 0
+        open_transactions: []
+        remote_segments: []
+- at: A
+  do:
+    tiering:
+      start_copy: {}
+  state:
+    tiered storage:
+      A:
+        log_start: 0
+        local_start: 0
+        log_end: 1
+        high_watermark: 1
+        highest_remote_offset: -1
+        segments:
+        - 0
+        - 1
+        epochs:
+        - - 0
+          - 0
+        open_transactions: []
+        remote_segments:
+        - - 0
+          - 0
+          - copying
+      B:
+        log_start: 0
+        local_start: 0
+        log_end: 0
+        high_watermark: 0
+        highest_remote_offset: -1
+        segments:
+        - 0
+        epochs: []
+        open_transactions: []
+        remote_segments:
+        - - 0
+          - 0
+          - copying
+- at: A
+  do:
+    tiering:
+      finish_copy: {}
+  state:
+    tiered storage:
+      A:
+        log_start: 0
+        local_start: 0
+        log_end: 1
+        high_watermark: 1
+        highest_remote_offset: 0
+        segments:
+        - 0
+        - 1
+        epochs:
+        - - 0
+          - 0
+        open_transactions: []
+        remote_segments:
+        - - 0
+          - 0
+          - copied
+      B:
+        log_start: 0
+        local_start: 0
+        log_end: 0
+        high_watermark: 0
+        highest_remote_offset: -1
+        segments:
+        - 0
+        epochs: []
+        open_transactions: []
+        remote_segments:
+        - - 0
+          - 0
+          - copied
+- at: A
+  do:
+    tiering:
+      delete_local: 1
+  state:
+    tiered storage:
+      A:
+        log_start: 0
+        local_start: 1
+        log_end: 1
+        high_watermark: 1
+        highest_remote_offset: 0
+        segments:
+        - 1
+        epochs:
+        - - 0
+          - 0
+        open_transactions: []
+        remote_segments:
+        - - 0
+          - 0
+          - copied
+- at: B
+  do:
+    tiering:
+      fetch:
+        download_fails: epochs
+  state:
+    tiered storage:
+      B:
+        log_start: 0
+        local_start: 0
+        log_end: 1
+        high_watermark: 1
+        highest_remote_offset: -1
+        segments:
+        - 1
+        epochs: []
+        open_transactions: []
+        remote_segments:
+        - - 0
+          - 0
+          - copied
+- at: A
+  do:
+    tiering:
+      lead:
+        leader_epoch: 1
+        isr:
+        - A
+  state:
+    tiered storage:
+      A:
+        log_start: 0
+        local_start: 1
+        log_end: 1
+        high_watermark: 1
+        highest_remote_offset: 0
+        segments:
+        - 1
+        epochs:
+        - - 0
+          - 0
+        - - 1
+          - 1
+        open_transactions: []
+        remote_segments:
+        - - 0
+          - 0
+          - copied
+- at: B
+  do:
+    tiering:
+      fetch: {}
+  state:
+    tiered storage:
+      B:
+        log_start: 0
+        local_start: 0
+        log_end: 1
+        high_watermark: 1
+        highest_remote_offset: -1
+        segments:
+        - 1
+        epochs: []
+        open_transactions: []
+        remote_segments:
+        - - 0
+          - 0
+          - copied
+- at: A
+  do:
+    tiering:
+      read: 0
+  answer:
+    records:
+    - - 0
+      - 0
+      - record-0e0
+- at: B
+  do:
+    tiering:
+      read: 0
+  error: OFFSET_OUT_OF_RANGE
+---
+schema: 1
 id: replication/tiering/tier-checked-with-cursor-passes-epoch/unclean-truncation/t9
 title: 'Counterexample to: once faults end, the remote tier serves every closed segment of the leader below its last stable offset'
 protocol: replication

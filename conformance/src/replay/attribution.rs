@@ -58,18 +58,18 @@ impl<'a> Controls<'a> {
             if form.source == Source::Release && !has_failure {
                 continue;
             }
-            let (mut passes, mut others) = (passed.iter().filter_map(signed), suspects.iter().filter_map(signed));
+            let (mut clean, mut others) = (passed.iter().filter_map(signed), suspects.iter().filter_map(signed));
             let mut signs = Vec::from_iter(others.next());
             if !signs.is_empty() {
                 // The bug is not absent, so it only remains to refute this form.
-                let mut rest = passes.chain(others);
+                let mut rest = clean.chain(others);
                 while signs.last().is_some_and(|(_, sign)| !sign.refutes_form())
                     && let Some(next) = rest.next()
                 {
                     signs.push(next);
                 }
             } else if !has_failure && !is_exercised {
-                signs.extend(passes.find(|(_, sign)| *sign == Sign::AsFix));
+                signs.extend(clean.find(|(_, sign)| *sign == Sign::AsFix));
             }
             if self.fits_another_bug(form, &signs) {
                 signs.retain(|(_, sign)| *sign != Sign::AsBug);

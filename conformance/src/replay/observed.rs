@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::consumer::CONSUMER;
-use fencepost_fixtures::open::{Document, Released as _};
+use fencepost_fixtures::open::{Document, Released};
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::variants::design::Design;
 
@@ -115,7 +115,7 @@ impl<'a> Observed<'a> {
     pub(super) fn view<'v>(&'v self, run: View<'v>) -> View<'v> {
         let hello = self.hello.get_or_init(|| {
             let mut hello = run.hello.clone();
-            hello.unseen.extend(self.annotation.unseen.iter().map(|part| part.widen()));
+            hello.unseen.extend(self.annotation.unseen.iter().map(Released::widen));
             hello
         });
         View { hello, ..run }

@@ -70,7 +70,8 @@ mod tests {
 
     #[test]
     fn a_bug_is_present_or_absent_only_with_proof() {
-        let table: [(&[&[Sign]], Presence, &[usize]); 15] = [
+        type Forms<'a> = &'a [&'a [Sign]];
+        let table: [(Forms<'_>, Presence, &[usize]); 15] = [
             (&[], Undecided, &[]),
             (&[&[]], Undecided, &[]),
             (&[&[AsBug, AsBug]], Present, &[0, 1]),

@@ -31,7 +31,7 @@ pub(crate) fn skipping_target(
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
     std::thread::spawn(move || {
-        listener.incoming().flatten().for_each(|stream| serve(&stream, &hello, settings, &skips))
+        listener.incoming().flatten().for_each(|stream| serve(&stream, &hello, settings, &skips));
     });
     format!("--target \"bash -c 'exec 3<>/dev/tcp/127.0.0.1/{port}; cat <&0 >&3 2>&- & exec cat <&3'\"")
 }

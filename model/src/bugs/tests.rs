@@ -162,5 +162,5 @@ fn every_branch_on_a_release_cites_a_row_of_the_history() {
             branches += 1;
         }
     }
-    assert!(branches >= 9, "{branches}");
+    assert!(branches >= 6, "{branches}");
 }

@@ -171,9 +171,8 @@ fn releases_and_findings_work_as_names() {
         ("'consumer/3.9/*'", "consumer/kip-320/late-fetch"),
         ("'*/kafka-4.4.0/*'", "consumer/kip-320/late-fetch"),
         ("'*/fixed/general'", "consumer/strict/general"),
-        // KAFKA-18991 was fixed in 3.9.1.
-        ("replication/3.9.0/skipped-epoch", "replication/kafka-4.0/skipped-epoch"),
-        ("replication/kafka-3.9.1/skipped-epoch", "replication/kafka-4.4/skipped-epoch"),
+        ("replication/3.9.0/skipped-epoch", "replication/3.9.0/skipped-epoch"),
+        ("replication/kafka-3.9.1/skipped-epoch", "replication/3.9.1/skipped-epoch"),
         ("lost-ack --set elr=true", "replication/kafka-4.4/skipped-epoch-then-failure:elr=true"),
     ] {
         expect(&folder, &format!("check --list {name}"), 0, &[listed]);

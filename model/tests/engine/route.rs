@@ -137,7 +137,10 @@ fn a_kip_is_a_rule_that_can_be_undone_or_applied() {
         ("compaction/segment-mtime/markers --rule kip534=applied", "compaction/kafka-3.9/markers"),
         ("fencing/4.4/general --rule KIP-1251=present", "commit_check=strict"),
         ("replication/4.4/wiped-replica --rule KIP-903=undone", "rule.kip_903=present"),
-        ("fencing/4.4/general --rule KAFKA-20601=undone", "fencing/kafka-4.3/general"),
+        (
+            "fencing/4.4/general --rule KAFKA-20601=undone",
+            "fencing/4.4.0/general:rule.full_group_takes_successor=false",
+        ),
     ] {
         expect(&folder, &format!("check --list {question}"), 0, &[result]);
     }

@@ -122,7 +122,7 @@ fn limits_end_show_explore_and_a_long_walk() {
 #[test]
 fn a_release_can_be_named_as_people_write_it() {
     for release in ["4.4", "4.4.0", "kafka-4.4.0"] {
-        expect(&Folder::new(), &format!("check fencing/{release}/fetch --list"), 0, &["fencing/kafka-4.4/fetch"]);
+        expect(&Folder::new(), &format!("check fencing/{release}/fetch --list"), 0, &["fencing/4.4.0/fetch"]);
     }
 }
 

@@ -164,7 +164,7 @@ fn kafka_4545_expiry_by_modification_time_removes_a_tombstone_before_a_consumer_
         driven.put("k", None);
         driven.partition.roll().expect("rolled");
         driven.clock(hour(99));
-        driven.put("large", Some(&"z".repeat(950)));
+        driven.put("large", Some(&"z".repeat(920)));
         driven.settle();
         driven.clock(hour(100) - 10);
         assert_eq!(driven.committed()[0], "0:k=v", "a reader at 99.9 h");
