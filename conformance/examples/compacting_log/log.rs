@@ -107,12 +107,16 @@ impl Log {
         self.merge_clean_segments();
     }
 
-    /// As in Kafka, the merged segment gets the modification time of its newest part.
+    /// Merges clean segments of the same hour. As in Kafka, the result gets the modification time of its newest part.
     fn merge_clean_segments(&mut self) {
-        while self.closed.get(1).is_some_and(|second| second.base < self.first_dirty) {
-            let second = self.closed.remove(1);
-            self.closed[0].modified_ms = second.modified_ms;
-            self.closed[0].records.extend(second.records);
-        }
+        const HOUR_MS: i64 = 3_600_000;
+        self.closed.dedup_by(|newer, older| {
+            let merges = newer.base < self.first_dirty && newer.modified_ms / HOUR_MS == older.modified_ms / HOUR_MS;
+            if merges {
+                older.modified_ms = newer.modified_ms;
+                older.records.append(&mut newer.records);
+            }
+            merges
+        });
     }
 }

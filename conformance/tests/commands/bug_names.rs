@@ -42,7 +42,8 @@ fn a_patch_release_passes_because_it_has_the_fix() {
         replay(&format!("{name} --variant 4.3.1"), 1);
         let output = replay(&format!("{name} --variant 4.3.2"), 0);
         assert!(
-            output.contains("4.3.2 ran as kafka-4.3 release=4.4") && !output.contains("has a known Kafka bug"),
+            output.contains("4.3.2 ran as kafka-4.3 assignor_raises_epoch=true")
+                && !output.contains("has a known Kafka bug"),
             "{output}"
         );
     }
@@ -105,11 +106,17 @@ fn a_bug_of_leader_epochs_is_judged_by_its_own_fix_alone() {
 }
 
 #[test]
+fn the_reference_plays_two_bugs_at_once() {
+    for name in ["KIP-903", "KIP-207"] {
+        replay(&format!("{name} --variant 4.4 --rule KIP-903=undone --rule KIP-207=undone"), 1);
+    }
+}
+
+#[test]
 fn the_reference_says_what_it_cannot_play() {
     for (arguments, reason) in [
         ("KIP-966 --variant 3.9.2", "was not tested"),
         ("KIP-279 --variant 0.10", "neither it nor its fix"),
-        ("KIP-903 --variant 4.4 --rule KIP-903=undone --rule KIP-207=undone", "one mutant at a time"),
         ("KIP-534 --rule first_log=overdue", "only the model has"),
         ("KIP-1251 --rule typo=1", "no rule `typo`"),
     ] {

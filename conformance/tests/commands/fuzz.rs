@@ -34,7 +34,7 @@ fn an_edited_trace_is_kept() {
 #[test]
 fn the_report_says_what_was_not_tested() {
     let fuzz = |variant| Sandbox::new().run(&format!("fencepost-conformance fuzz --count 1 --variant {variant}"), 0);
-    assert_contains(&fuzz("4.3.1"), "compaction (kafka-4.1): 1 agreed");
+    assert_contains(&fuzz("4.3.1"), "compaction (4.3.1): 1 agreed");
     assert_contains(&fuzz("no-fencing"), "compaction: not tested");
     assert_contains(&fuzz("no-fencing"), "compared with itself");
 }

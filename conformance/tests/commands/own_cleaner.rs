@@ -108,7 +108,7 @@ fn an_empty_response_equals_none_also_in_an_exact_comparison() {
 #[test]
 fn a_wrong_log_fails_for_its_own_mistake() {
     for (traits, promise) in [
-        ("idle", "is gone, because a later record has replaced it"),
+        ("idle", "a replaced value is not removed"),
         ("immortal", "is gone, because it has expired"),
         ("renews", "is gone, because it has expired"),
         ("early", "stays for delete.retention.ms"),
