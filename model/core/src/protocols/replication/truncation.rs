@@ -56,7 +56,7 @@ impl Handler<'_> {
                 // Mutant: both of these truncate to the lagging high watermark.
                 () if self.bugs.has(Mutant::NoEpochToHighWatermark) => (high, true),
                 () if self.bugs.has(Mutant::MinWithHighWatermark) => (reply.end.min(end).min(high), true),
-                _ => (reply.end.min(end), true),
+                () => (reply.end.min(end), true),
             };
         }
         let own = self.epoch_end_in(&epochs, end, reply.epoch);
