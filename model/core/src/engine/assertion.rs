@@ -1,7 +1,7 @@
 //! Finds the steps that lead to a failed assertion of a model.
 //!
-//! Code that takes one path runs under [`with_steps`], so its panic carries that path. A search knows no path when it
-//! panics, so [`find`] looks for the failure again.
+//! Code that takes one path runs under `with_steps`, so its panic carries that path. A search knows no path when it
+//! panics, so `find` looks for the failure again.
 
 use std::any::Any;
 use std::collections::VecDeque;

@@ -1,7 +1,7 @@
 //! Finds endless work: from a given state, the faults stop, a fair schedule runs, and the model's goals must be met.
 //!
 //! The searches judge progress only in quiescent states, which a retry loop never reaches. A *fair run* has rounds. In
-//! each, every message in flight arrives, and every routine timer fires. After each [`PERIOD`], the timeouts expire too.
+//! each, every message in flight arrives, and every routine timer fires. After each `PERIOD`, the timeouts expire too.
 
 use indexmap::IndexSet;
 
