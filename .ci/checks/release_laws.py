@@ -140,8 +140,11 @@ class Laws:
                     Path(file.name).write_text(edited)
                     by_file = self.run("model", "check", "--list", f"--config={file.name}")
                 by_flag = self.run("model", "check", "--list", name, flag, key + "=" + value.strip('"'))
+                # Two refusals agree, but they show nothing about the release.
+                if by_file.returncode == by_flag.returncode == 2:
+                    continue
                 is_same = (by_file.returncode, by_file.stdout) == (by_flag.returncode, by_flag.stdout)
-                is_named = by_file.returncode == 2 or f"{model}/{release}" in by_file.stdout
+                is_named = f"{model}/{release}" in by_file.stdout
                 yield "" if is_same and is_named else f"{name} {flag} {key}={value}:\n{by_flag.stdout}{by_file.stdout}"
 
 
