@@ -195,6 +195,8 @@ pub enum Mutation {
     RecordsRenumbered,
     /// A round copies only the dirty segments, so superseded records stay in the clean ones.
     CleanSegmentsSkipped,
+    /// Under transaction protocol 2, a marker needs a higher epoch even at the largest one (KAFKA-20090).
+    LargestEpochMarkerRejected,
 }
 
 impl Mutation {

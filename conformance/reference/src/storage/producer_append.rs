@@ -178,7 +178,10 @@ impl ProducerEntry {
             // The coordinator repeats a marker if it got no response.
             (TransactionProtocol::Two, None) => !bugs.has(Mutation::RepeatedMarkerRejected),
             // The marker belongs to the previous transaction, unless the epoch cannot rise any further.
-            (TransactionProtocol::Two, Some(_)) => epoch.0 == i16::MAX || bugs.has(Mutation::LateMarkerAccepted),
+            (TransactionProtocol::Two, Some(_)) => {
+                epoch.0 == i16::MAX && !bugs.has(Mutation::LargestEpochMarkerRejected)
+                    || bugs.has(Mutation::LateMarkerAccepted)
+            }
         };
         if epoch > self.epoch || (epoch == self.epoch && may_be_equal) {
             Ok(())

@@ -59,6 +59,7 @@ const CAUGHT_BY_TRACES: &[Mutation] = &[
     Mutation::CoordinatorEpochIgnored,
     Mutation::RecordsRenumbered,
     Mutation::CleanSegmentsSkipped,
+    Mutation::LargestEpochMarkerRejected,
 ];
 
 #[test]
