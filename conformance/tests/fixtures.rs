@@ -228,21 +228,15 @@ fn says(document: &Document, verdict: &Verdict) -> String {
     }
 }
 
-/// Replaces the file's `holds_for` by `passed`, unless it has the same variants. The rest of the text stays as it is.
+/// Replaces the file's `holds_for` by `passed`, unless it has the same variants.
 fn bless(file: &corpus::File, listed: &[String], passed: &[&str]) -> Result<(), Failed> {
     if listed.iter().map(String::as_str).collect::<BTreeSet<_>>() == passed.iter().copied().collect() {
         return Ok(());
     }
-    let (before, rest) = file.text.split_once("\nholds_for:").ok_or("it has no holds_for")?;
-    let old_list: usize = rest
-        .split_inclusive('\n')
-        .enumerate()
-        .take_while(|(at, line)| *at == 0 || line.starts_with("- "))
-        .map(|(_, line)| line.len())
-        .sum();
-    let list = if passed.is_empty() { " []".to_owned() } else { format!("\n- {}", passed.join("\n- ")) };
+    let mut trace = fencepost_fixtures::open::document(file.text)?;
+    trace.header_mut().holds_for = passed.iter().map(ToString::to_string).collect();
     let path = format!("{}/../fixtures/{}", env!("CARGO_MANIFEST_DIR"), file.path);
-    Ok(std::fs::write(path, format!("{before}\nholds_for:{list}\n{}", &rest[old_list..]))?)
+    Ok(std::fs::write(path, trace.to_yaml()?)?)
 }
 
 fn written_file(document: &Document) -> Option<&'static corpus::File> {

@@ -1,4 +1,4 @@
-//! One folder per protocol: how its states are compared (`mod.rs`), how reports word it (`phrases`), and how its traces
+//! One folder per protocol: how its states are compared (`mod.rs`), and how its traces
 //! run on the reference (`adapter`).
 
 pub(crate) mod adapter;
@@ -7,7 +7,6 @@ pub(crate) mod compaction;
 pub(crate) mod consumer;
 mod epochs;
 pub(crate) mod fencing;
-mod formatting;
 mod hex;
 pub(crate) mod playable;
 pub(crate) mod reference;

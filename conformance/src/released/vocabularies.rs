@@ -235,13 +235,30 @@ pub mod replication {
 pub mod consumer {
     /// Formats the parts of a consumer trace for reports.
     pub mod phrases {
-        use fencepost_fixtures::consumer::{Operation, Setup};
+        use fencepost_fixtures::consumer::{
+            Answer, BrokerState, Call, ConsumerState, Given, Message, Operation, Outcome, Setup, State,
+        };
         use fencepost_fixtures::open::Released as _;
 
         use crate::protocols::consumer::phrases as open;
-        pub use crate::protocols::consumer::phrases::{answer, broker, call, consumer, given, message, outcome, state};
 
         phrases! {
+            /// Formats the result of an operation, such as the records or the exception of a poll.
+            answer(answer: &Answer) -> String = answer;
+            /// Formats a broker's role, leader epoch, log, high watermark and epoch cache.
+            broker(state: &BrokerState) -> String = state;
+            /// Formats the call of a function trace.
+            call(call: &Call) -> String = call;
+            /// Formats the consumer's fetch state, position, leader and epoch history.
+            consumer(state: &ConsumerState) -> String = state;
+            /// Formats the state that a function call reads, one line per field that is present.
+            given(given: &Given) -> Vec<String> = given;
+            /// Formats a request or response with its receiver, as in `to A: fetch at 3, leader epoch 1`.
+            message(message: &Message) -> String = message;
+            /// Formats the result of a function call.
+            outcome(outcome: &Outcome) -> String = outcome;
+            /// Formats a state: one line for the consumer, and one per broker.
+            state(state: &State) -> Vec<String> = state;
             /// Formats an operation, as in `seek to offset 3, last epoch 1`.
             operation(operation: &Operation) -> String = &operation.widen();
             /// Formats a setup operation, as in `the consumer reads from A up to 3`.

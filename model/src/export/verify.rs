@@ -183,19 +183,24 @@ pub(super) fn compare(path: &Path, expected: &str, report: &mut Report) {
     if stored == expected {
         return;
     }
-    // An invalid file has a different exit code from an outdated trace.
-    if let Err(error) = open::document(&stored) {
-        report.broken.push(format!("{}: {error}", path.display()));
-        return;
-    }
-    let lines = stored.lines().zip(expected.lines()).take_while(|(stored, expected)| stored == expected).count();
-    let line = |text: &str| text.lines().nth(lines).unwrap_or("(its end)").trim().to_owned();
+    let read = match open::document(&stored) {
+        // Earlier releases wrote the same data in another layout.
+        Ok(read) if open::document(expected).is_ok_and(|made| made == read) => return,
+        Ok(read) => read.to_yaml().unwrap_or_default(),
+        // An invalid file has a different exit code from an outdated trace.
+        Err(error) => return report.broken.push(format!("{}: {error}", path.display())),
+    };
+    let data = |text: &str| text.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect::<Vec<_>>();
+    let (found, made) = (data(&read), data(expected));
+    let equal = found.iter().zip(&made).take_while(|(found, made)| found == made).count();
+    // A line number means something only if the file has today's layout.
+    let place = stored.lines().zip(1..).filter(|(line, _)| !line.starts_with('#')).nth(equal);
+    let place = place.filter(|_| data(&stored).starts_with(&found[..equal])).map(|(_, number)| format!(":{number}"));
+    let [found, made] = [&found, &made].map(|lines| lines.get(equal).map_or("(its end)", |line| line.trim()));
     report.faults.push(format!(
-        "{}:{}: found `{}`, but the model produces `{}`",
+        "{}{}: found `{found}`, but the model produces `{made}`",
         path.display(),
-        lines + 1,
-        line(&stored),
-        line(expected)
+        place.unwrap_or_default()
     ));
 }
 

@@ -1,12 +1,12 @@
 //! Replay support for compaction: the features that each operation needs, and the comparison of states.
 
 pub(crate) mod adapter;
-pub(crate) mod phrases;
 
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::compaction::{Append, Call, CleanupPolicy, Compaction, Configure, Operation, State};
+pub(crate) use fencepost_fixtures::open::phrases::compaction as phrases;
 use fencepost_fixtures::trace::{Behaviour, Function, Never, Step};
 use fencepost_reference::storage::record::Header;
 

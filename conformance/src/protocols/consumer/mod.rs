@@ -1,7 +1,6 @@
 //! Replay support for consumers: the features that each operation needs, message routing, and the comparison of states.
 
 pub(crate) mod adapter;
-pub(crate) mod phrases;
 
 use std::collections::BTreeSet;
 
@@ -9,6 +8,7 @@ use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::consumer::{
     BrokerState, CONSUMER, Configure, Consumer, ConsumerState, Message, Operation, Setup, State,
 };
+pub(crate) use fencepost_fixtures::open::phrases::consumer as phrases;
 
 use crate::protocols::playable::{Difference, MessageUse, Playable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};

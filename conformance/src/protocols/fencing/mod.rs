@@ -1,7 +1,6 @@
 //! Replay support for fencing: the features that each operation needs, and the comparison of states.
 
 pub(crate) mod adapter;
-pub(crate) mod phrases;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,6 +10,7 @@ use fencepost_fixtures::open::Shift as _;
 use fencepost_fixtures::open::fencing::{
     Call, Configure, Fencing, Heartbeat, MemberState, Operation, Outcome, Replication, State, Timer,
 };
+pub(crate) use fencepost_fixtures::open::phrases::fencing as phrases;
 use fencepost_fixtures::trace::{Behaviour, Function, Never};
 
 use crate::protocols::playable::{Difference, Playable, first_lacking, worded_by_phrases};

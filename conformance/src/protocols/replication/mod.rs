@@ -2,12 +2,12 @@
 //! states.
 
 pub(crate) mod adapter;
-pub(crate) mod phrases;
-mod tiering_phrases;
 
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::names::BrokerName;
+pub(crate) use fencepost_fixtures::open::phrases::replication as phrases;
+use fencepost_fixtures::open::phrases::tiering as tiering_phrases;
 use fencepost_fixtures::open::replication::{
     Answer, BrokerState, CONTROLLER, Call, Completion, Configure, Content, Message, Operation, Replication, Setup,
     State,
