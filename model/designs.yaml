@@ -9,11 +9,15 @@ overview:
     harm: logs diverge after two quick elections
     show: KIP-279
   - evidence: [replication/kip-279/fast-fail-over, P1c]
-    harm: a follower truncates to match a stale leader
+    harm: a leader serves a follower of another epoch
     show: KIP-320
   - evidence: [replication/kafka-4.4/skipped-epoch, P1c]
     harm: a leader trusts a follower's old position
     show: lost-ack
+  "Consumers: does a consumer notice that its records were truncated?":
+  - evidence: [consumer/no-epoch/lost-suffix, P5-ALO]
+    harm: a consumer skips records after a truncation
+    show: KAFKA-7747
   "Compaction: does every consumer see a deletion, and does the tombstone then go?":
   - evidence: [compaction/segment-mtime/late-first-round, S7]
     harm: a tombstone is removed too early
@@ -35,14 +39,25 @@ overview:
 kips:
   KIP-101:
     promises:
-      replication/high-watermark/lost-message: [no-acked-record-lost]
-      replication/high-watermark/power-failure-of-both: [follower-log-is-prefix]
+      replication/high-watermark/lost-message:
+        bounds: "{brokers} brokers, {writes} record and {epochs} elections"
+        properties:
+          no-acked-record-lost: the leader has every acknowledged record
+      replication/high-watermark/power-failure-of-both:
+        bounds: "{brokers} brokers, {crashes} crashes and {epochs} elections"
+        properties:
+          follower-log-is-prefix: a follower's log is a prefix
     reported:
       replication/lost-message: [high-watermark, kip-101]
       replication/power-failure-of-both: [high-watermark, kip-101]
   KIP-279:
     promises:
-      "replication/kip-101/fast-fail-over:start.records=1": [logs-match-by-epoch, follower-log-is-prefix, isr-has-committed]
+      "replication/kip-101/fast-fail-over:start.records=1":
+        bounds: "{brokers} brokers, {writes} new records and {epochs} elections"
+        properties:
+          logs-match-by-epoch: logs with the same epoch match
+          follower-log-is-prefix: a follower's log is a prefix
+          isr-has-committed: the ISR has every committed record
     alternatives:
       replication/fixed/disk-away: [future_replica=currents-offset]
       replication/fixed/epoch-that-the-current-replica-lost: [future_replica=asks-once]
@@ -54,8 +69,15 @@ kips:
       replication/middle-of-a-batch: [batch-base-after-cut, fixed]
   KIP-320:
     promises:
-      replication/kip-279/zombie-follower: [isr-has-committed]
-      consumer/no-epoch/lost-suffix: [no-record-skipped, truncation-reported]
+      replication/kip-279/zombie-follower:
+        bounds: "{brokers} brokers, {writes} records and {epochs} elections"
+        properties:
+          isr-has-committed: the ISR has every committed record
+      consumer/no-epoch/lost-suffix:
+        bounds: "a consumer, {brokers} brokers and {unclean} unclean election"
+        properties:
+          no-record-skipped: the consumer skips no record
+          truncation-reported: the consumer reports a truncation
     alternatives:
       replication/kip-279/expected-epoch: [request_epoch=current, request_epoch=expected]
       consumer/no-epoch/lost-suffix: [detection=validation, detection=leader]
@@ -72,8 +94,15 @@ kips:
       consumer/stored-no-policy: [kip-320, seek-to-nearest]
   KIP-534:
     promises:
-      compaction/segment-mtime/late-first-round-reader: [consumer-sees-deletion]
-      compaction/segment-mtime/rounds-recur-merged: [tombstone-removed, idle-log-drops-tombstones]
+      compaction/segment-mtime/late-first-round-reader:
+        bounds: "a consumer, {offsets} records, {keys} keys and {clock} points in time"
+        properties:
+          consumer-sees-deletion: a timely consumer sees each deletion
+      compaction/segment-mtime/rounds-recur-merged:
+        bounds: "{offsets} records in merged segments, {keys} keys and {clock} points in time"
+        properties:
+          tombstone-removed: cleaning removes an expired tombstone
+          idle-log-drops-tombstones: an idle log drops expired tombstones
     alternatives:
       compaction/segment-mtime/markers: [KIP-534=applied, tombstones=batch-header, tombstones=checkpoint-list, tombstones=record-header]
       compaction/kafka-4.4/idle: [worth=passed-horizon]
@@ -87,7 +116,11 @@ kips:
       compaction/altered-retention: [kafka-3.9, checkpoint-list, record-header]
   KIP-1251:
     promises:
-      fencing/kafka-4.2/two-members-two-targets: [owner-commit-accepted, no-zombie-commit]
+      fencing/kafka-4.2/two-members-two-targets:
+        bounds: "{members} members, {partitions} partitions, {targets} new targets and {commits} commit per member"
+        properties:
+          owner-commit-accepted: the owner's commit is accepted
+          no-zombie-commit: a former owner's commit is rejected
     alternatives:
       fencing/kafka-4.2/two-members-two-targets: [commit_check=assignment-epoch, commit_check=revocation-epoch]
       fencing/assignment-epoch-bumped/two-members-two-targets: [commit_check=revocation-epoch]

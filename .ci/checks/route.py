@@ -105,7 +105,7 @@ class Route:
     def problems_of_page(self, bug: Bug) -> Iterator[str]:
         file = self.pages / f"{bug.name.lower()}.html"
         page = file.read_text() if file.exists() else ""
-        if "Kafka errs at step" not in page:
+        if " is the bug." not in page:
             yield "it has no page that blames a step"
         elif bug.rule or not bug.is_finding:
             if "does not violate the property" not in page:

@@ -42,7 +42,7 @@ off:
   unclean: unclean elections
   damages: damaged epoch checkpoints
   old_formats: old message formats
-fixed: [offsets, flushed, batch]
+fixed: [offsets, flushed, batch, unnoticed, settles]
 permits:
   unclean:
     when: after an unclean election

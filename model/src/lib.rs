@@ -46,6 +46,7 @@ mod released;
 pub mod render;
 mod route;
 mod settings;
+mod story;
 
 use fencepost_core::drawing;
 #[doc(inline)]

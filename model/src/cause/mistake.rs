@@ -11,9 +11,11 @@ use crate::registry::custom::Question;
 use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, Subject};
 
+const KAFKAS_BUG: &str = "is the bug";
+
 pub(crate) struct Mistake {
     pub(crate) step: usize,
-    /// What happens at that step, as in "Kafka errs".
+    /// What happens at that step, as in "The guarantee ends".
     lead: &'static str,
     pub(crate) why: String,
     /// What the fix changes at that step, unless [`Self::why`] says that.
@@ -89,11 +91,11 @@ impl Mistake {
                         .take(story.frames.len())
                         .rposition(|events| events.iter().any(|one| one == event))
                 });
-                ("Kafka errs", marked.unwrap_or(step), finding.notes.mistake.map_or_else(observed, str::to_owned))
+                (KAFKAS_BUG, marked.unwrap_or(step), finding.notes.mistake.map_or_else(observed, str::to_owned))
             }
             Cause::FixedInKafka(bug, _) => {
                 let why = bug.mistake.as_ref().unwrap_or(&bug.title);
-                ("Kafka errs", step, format!("{} ({}).", why.trim_end_matches('.'), bug.label()))
+                (KAFKAS_BUG, step, format!("{} ({}).", why.trim_end_matches('.'), bug.label()))
             }
             Cause::Limit(limit) => {
                 let events = if fork.is_none() { case.as_ref().map(Case::events) } else { None };
@@ -132,7 +134,11 @@ impl Mistake {
 
     /// The words before [`Self::why`].
     pub(crate) fn heading(&self) -> String {
-        format!("{} at step {}.", self.lead, self.step)
+        if self.lead == KAFKAS_BUG {
+            format!("Step {} {KAFKAS_BUG}.", self.step)
+        } else {
+            format!("{} at step {}.", self.lead, self.step)
+        }
     }
 }
 

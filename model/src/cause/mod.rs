@@ -161,7 +161,7 @@ impl Cause {
             .is_some_and(|last| last < since && !(line.is_some() && last.shares_branch(since)))
     }
 
-    fn fits(&self, case: &Case) -> bool {
+    pub(crate) fn fits(&self, case: &Case) -> bool {
         match self {
             Self::Finding(finding) => case.fits(finding, &case.events()),
             Self::Limit(limit) => limit.trigger().is_on(&case.events()),

@@ -112,9 +112,15 @@ pub(crate) struct Causes {
 }
 
 impl Causes {
-    /// Starts from the shortest violation, and stops after a cause for which `goes_on` is false.
-    pub(crate) fn behind(first: Case, lab: &Lab<'_>, limits: &Limits, goes_on: &dyn Fn(&Cause, &Case) -> bool) -> Self {
-        let (own, property) = (first.question.clone(), first.property);
+    /// Starts from the shortest violation, and stops after a cause for which `goes_on` is false. `search` finds the
+    /// same property's violation under other rules.
+    pub(crate) fn behind(
+        first: Case,
+        lab: &Lab<'_>,
+        search: &dyn Fn(&Question) -> Result<Option<Case>, Cut>,
+        goes_on: &dyn Fn(&Cause, &Case) -> bool,
+    ) -> Self {
+        let own = first.question.clone();
         let (mut found, mut applied, mut next) = (Vec::new(), Vec::new(), Ok(Some(first)));
         while let Ok(Some(case)) = next {
             let cause = lab.cause(&case);
@@ -125,7 +131,7 @@ impl Causes {
             found.extend(is_own.then_some((cause, case)));
             next = repair.map_or(Ok(None), |repair| {
                 applied.push(repair);
-                shortest(lab, &repaired(&own, &applied), property, limits)
+                search(&repaired(&own, &applied))
             });
         }
         Self { found, cut: next.err() }

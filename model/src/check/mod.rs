@@ -6,17 +6,21 @@
 //! | [`spread`] | runs each search across several workers |
 //! | [`verdict`] | compares the results with the matrix |
 //! | `causes` | the causes that a question file expects |
+//! | `story` | the check of a question file with `steps` |
+//! | `idle_bounds` | the bounds that have no effect |
 //! | `scope` | what a run did and did not establish |
 //! | [`report`] | formats the table, the counterexamples and the totals |
 //! | [`progress`] | displays progress during the searches |
 
 pub(crate) mod causes;
+pub(crate) mod idle_bounds;
 pub(crate) mod outcome;
 pub(crate) mod own;
 pub mod plan;
 pub mod progress;
 pub(crate) mod scope;
 pub mod spread;
+pub(crate) mod story;
 pub mod verdict;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,7 +33,7 @@ use crate::engine::limits::{Cut, Limits, peak_bytes};
 use crate::engine::protocol::Tier;
 use crate::engine::runs::Shortest;
 use crate::matrix::{Matrix, MatrixError, Row};
-use crate::registry::{Registry, Subject, UnknownName, matches};
+use crate::registry::{Entry, Registry, Subject, UnknownName, matches};
 
 pub use crate::render::check::table as report;
 use outcome::{Outcome, Run};
@@ -38,6 +42,7 @@ use plan::{Decider, Engine, Item, Results, execute, execute_with};
 use progress::Watcher;
 use scope::Unviolated;
 use spread::Spread;
+use story::Telling;
 use verdict::{Dead, Report, judge};
 
 /// The default check collects coverage labels from this many states per configuration.
@@ -114,14 +119,7 @@ pub(crate) fn against(
     if options.bless && !unfiltered {
         return Err(CheckError::BlessFiltered);
     }
-    let matrices: Vec<Matrix> = registry
-        .protocols
-        .iter()
-        .map(|entry| {
-            let names = entry.subjects.iter().map(|subject| subject.name());
-            Ok::<_, MatrixError>(matrix_of(entry.name)?.with_later_rows(entry.name, names))
-        })
-        .collect::<Result<_, _>>()?;
+    let matrices = matrices(registry, matrix_of)?;
     if options.bless {
         registry.protocols.iter().try_for_each(|entry| Matrix::prepare_write(&options.matrix, entry.name))?;
     }
@@ -137,15 +135,10 @@ pub(crate) fn against(
             }
         }
     }
-    items.extend(own.iter().map(|OwnCheck { custom, .. }| Item {
-        subject: Arc::clone(&custom.subject),
-        protocol: custom.protocol,
-        row: None,
-        weight: u64::MAX,
-    }));
+    items.extend(own.iter().filter(|check| check.story.is_none()).map(OwnCheck::item));
     // Only the local search collects labels, so a distributed check cannot report unreached ones.
     let whole = unfiltered && options.spread.is_none();
-    let ((results, deciders), places) = match &options.spread {
+    let ((mut results, mut deciders), places) = match &options.spread {
         Some(spread) => {
             // Random walks cannot be split across workers, so each process takes them itself afterwards.
             items.sort_by_key(|item| item.subject.walks().is_some());
@@ -161,6 +154,13 @@ pub(crate) fn against(
         if let (Some(row), Some(counted)) = (&mut item.row, &results.counted) {
             decider.adapt(row, item.subject.as_ref(), counted);
         }
+    }
+    let mut tellings = BTreeMap::new();
+    for (item, result, telling) in own.iter().filter_map(|check| story::execute(check, options)) {
+        tellings.insert(items.len(), telling);
+        items.push(item);
+        results.push(result);
+        deciders.push(Decider::Story);
     }
     let mut report = judge(&items, &results);
     if let Some(spread) = &options.spread {
@@ -196,14 +196,25 @@ pub(crate) fn against(
         let first = runs.last().map_or(0, |run| run.verdicts.end);
         let panicked = item.subject.internal().filter(|_| results.cut() == Some(Cut::Panicked));
         let failed_assertion = panicked.and_then(|model| model.failed_assertion(&options.limits));
-        runs.push(Run { failed_assertion, ..run_of((item, results, decider), own, named, first, known, &mut report) });
+        let search = (item, results, decider, tellings.remove(&runs.len()));
+        runs.push(Run { failed_assertion, ..run_of(search, own, named, first, known, &mut report) });
     }
     Ok(Outcome { report, runs, not_run, assumptions: Vec::new() })
 }
 
+fn matrices(
+    registry: &Registry,
+    matrix_of: &dyn Fn(&str) -> Result<Matrix, MatrixError>,
+) -> Result<Vec<Matrix>, MatrixError> {
+    let complete = |entry: &Entry| {
+        Ok(matrix_of(entry.name)?.with_later_rows(entry.name, entry.subjects.iter().map(|one| one.name())))
+    };
+    registry.protocols.iter().map(complete).collect()
+}
+
 /// Describes a configuration whose verdicts start at the index `first`, and compares them with the user's expectations.
 fn run_of(
-    (item, results, decider): (&Item, &Results, Decider),
+    (item, results, decider, telling): (&Item, &Results, Decider, Option<Telling>),
     own: Option<&OwnCheck>,
     named: bool,
     first: usize,
@@ -219,11 +230,23 @@ fn run_of(
     }
     let mut warnings = Vec::new();
     if named && let Some(rest) = &unviolated {
-        warnings.extend(rest.warnings(&|_| true));
+        warnings.extend(rest.warnings(&|key| own.is_none_or(|own| own.story.is_none() || own.changes(key))));
+        // A story can be about work that is refused.
+        let idleness = item
+            .subject
+            .observed()
+            .and_then(|seen| seen.missing_work())
+            .filter(|_| telling.is_some() && counted.failed != 0);
+        warnings.retain(|warning| idleness.is_none_or(|idleness| !warning.starts_with(idleness)));
     }
     if let Some(own) = own {
         warnings.extend_from_slice(&own.custom.warnings);
         warnings.extend(own.judge(results, unviolated.as_ref(), &mut report.verdicts[verdicts.clone()]));
+        let ending = telling.as_ref().filter(|_| counted.cut.is_none());
+        if let Some(difference) = ending.and_then(|telling| telling.difference(own.expected.impossible)) {
+            report.verdicts[first].differences.insert(0, difference);
+            report.verdicts[first].as_expected = false;
+        }
     }
     // A distributed search also counts the depth that it is expanding and the next one, which are both incomplete.
     let open_levels = if decider == Decider::Workers { 2 } else { 0 };
@@ -242,7 +265,10 @@ fn run_of(
         bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
         file: own.and_then(|own| own.file.clone()),
         asked: own.and_then(|own| own.asked.clone()),
-        missing_evidence: own.and_then(|own| own.missing_evidence(results, registry)),
+        missing_evidence: own
+            .filter(|_| telling.as_ref().is_none_or(|one| one.impossible.is_none()))
+            .and_then(|own| own.missing_evidence(results, registry)),
+        telling,
         named,
         resolved: None,
         failed_assertion: None,

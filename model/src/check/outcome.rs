@@ -11,6 +11,7 @@ use serde_json::json;
 
 use super::plan::Decider;
 use super::scope::Unviolated;
+use super::story::Telling;
 use super::verdict::{Report, Verdict};
 use crate::cause::{Cause, known_cause};
 use crate::engine::assertion::FailedAssertion;
@@ -43,6 +44,7 @@ pub(crate) struct Run {
     pub(crate) file: Option<PathBuf>,
     /// See [`OwnCheck::asked`](super::own::OwnCheck::asked).
     pub(crate) asked: Option<String>,
+    pub(crate) telling: Option<Telling>,
     /// Why a user's own configuration tested nothing, and what to change.
     pub(crate) missing_evidence: Option<String>,
     /// True if the user asked for this very configuration. Only then does it have warnings and causes.
@@ -62,6 +64,11 @@ impl Run {
     /// What must follow the length of this property's counterexample.
     pub(crate) fn length_caveat(&self, id: &str) -> &'static str {
         if self.sampled.contains(&id) { PERHAPS_FEWER } else { "" }
+    }
+
+    /// What `show` and `explore` need to open it.
+    pub(crate) fn arguments(&self) -> &str {
+        self.telling.as_ref().map_or(self.subject.name(), |telling| &telling.arguments)
     }
 
     /// Its name, and its file if it has one.
@@ -105,8 +112,9 @@ impl Outcome {
         ledger.close()
     }
 
-    /// Finds the causes of the violations in the configurations that the user named.
-    pub(crate) fn attribute(&mut self, registry: &Registry) {
+    /// Finds the causes of the violations in the configurations that the user named. `is_shown` takes the names of a
+    /// configuration and a property.
+    pub(crate) fn attribute(&mut self, registry: &Registry, is_shown: &dyn Fn(&str, &str) -> bool) {
         let are_few = self.runs.len() <= FEW;
         for run in self.runs.iter_mut().filter(|run| run.named || are_few) {
             run.resolved = Question::parse(run.subject.name()).and_then(|question| registry.customize(&question)).ok();
@@ -116,6 +124,9 @@ impl Outcome {
             for verdict in &self.report.verdicts[run.verdicts.clone()] {
                 let Some(path) = verdict.path.as_ref().and_then(|path| path.parse().ok()) else { continue };
                 let index = run.subject.find_property(&verdict.property).expect("a violation names its property");
+                if !is_shown(run.subject.name(), run.property_name(&verdict.property)) {
+                    continue;
+                }
                 let cause = known_cause(registry, run.subject.as_ref(), index, &path);
                 run.causes.extend(cause.map(|cause| (run.subject.properties()[index].id, cause)));
             }
@@ -147,6 +158,10 @@ impl Outcome {
             }
             if let Some(asked) = &run.asked {
                 summary["asked"] = json!(asked);
+            }
+            if let Some(Telling { story, impossible, .. }) = &run.telling {
+                let impossible = impossible.as_ref().map(|one| json!({"step": one.step, "reason": one.text}));
+                summary["story"] = json!({"timing": story.timing.to_string(), "impossible": impossible});
             }
             if let Some(file) = &run.file {
                 summary["file"] = json!(file.display().to_string());

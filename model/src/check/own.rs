@@ -6,16 +6,17 @@ use std::fmt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use super::causes::{Causes, is_among, name};
+use super::causes::{Causes, is_among, name, shortest};
 use super::outcome::Outcome;
-use super::plan::Results;
+use super::plan::{Item, Results};
 use super::scope::{Standing, Unviolated, has_only_faults_to_test, idleness};
 use super::verdict::{Answer, Verdict};
 use crate::cause::{Case, Cause, Lab};
-use crate::engine::limits::Limits;
+use crate::engine::limits::{Cut, Limits};
 use crate::engine::program;
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question};
+use crate::story::{Story, is_given};
 
 pub(crate) struct OwnCheck {
     pub(crate) custom: Custom,
@@ -24,11 +25,16 @@ pub(crate) struct OwnCheck {
     pub(crate) file: Option<PathBuf>,
     /// The name that the user typed and the keys that differ from it, unless the result's heading says the same.
     pub(crate) asked: Option<String>,
+    pub(crate) story: Option<Story>,
+    /// For a file, its name and the flags, as another command takes them.
+    pub(crate) arguments: String,
 }
 
 #[derive(Clone, Default)]
 pub(crate) struct Expected {
     pub(crate) states: Option<u64>,
+    /// The number of the story's step that cannot happen.
+    pub(crate) impossible: Option<usize>,
     /// The result that the user expects for each property, keyed by the property's index.
     pub(crate) verdicts: BTreeMap<usize, ExpectedVerdict>,
     /// For an expected failure, the names of the only causes that it may have.
@@ -75,6 +81,33 @@ impl fmt::Display for ExpectedVerdict {
 }
 
 impl OwnCheck {
+    pub(super) fn item(&self) -> Item {
+        Item { subject: Arc::clone(&self.custom.subject), protocol: self.custom.protocol, row: None, weight: u64::MAX }
+    }
+
+    /// True if the user has given this bound another value than the configuration has.
+    pub(crate) fn changes(&self, key: &str) -> bool {
+        self.custom.subject.name().contains(&format!(":{key}="))
+            && self.story.as_ref().is_none_or(|story| is_given(&story.given, &self.custom, key))
+    }
+
+    /// The first violation of a property under other rules. A story keeps to its steps.
+    fn violation(
+        &self,
+        lab: &Lab<'_>,
+        question: &Question,
+        property: usize,
+        limits: &Limits,
+    ) -> Result<Option<Case>, Cut> {
+        let Some(story) = &self.story else { return shortest(lab, question, property, limits) };
+        let Ok(Custom { subject, .. }) = lab.registry.customize(question) else { return Ok(None) };
+        let played = story.play(subject.as_ref(), limits);
+        match played.violations.get(&property).zip(subject.internal()) {
+            Some((run, model)) => Ok(lab.case(question.clone(), property, &model.script(&run.path))),
+            None => played.counted.cut.map_or(Ok(None), Err),
+        }
+    }
+
     /// Sets the expected results in `verdicts` to the user's, because no matrix row supplied them. Returns the
     /// warnings.
     pub(super) fn judge(&self, results: &Results, rest: Option<&Unviolated>, verdicts: &mut [Verdict]) -> Vec<String> {
@@ -109,15 +142,17 @@ impl OwnCheck {
             let first = Question::parse(subject.name()).ok().zip(subject.internal());
             let first = first.and_then(|(question, internal)| lab.case(question, *property, &internal.script(&path)));
             let is_expected = |cause: &Cause, violation: &Case| is_among(names, cause, violation);
-            let problem = match first.map(|first| Causes::behind(first, &lab, limits, &is_expected)) {
+            let search = |question: &Question| self.violation(&lab, question, *property, limits);
+            let problem = match first.map(|first| Causes::behind(first, &lab, &search, &is_expected)) {
                 None => Some("this protocol cannot name causes".to_owned()),
                 Some(Causes { cut: Some(cut), .. }) => {
                     (outcome.report.cut, summary.found) = (true, Answer::Cut(cut));
                     Some(format!("the search for other causes was cut short ({cut})"))
                 }
-                Some(Causes { found, .. }) => {
-                    found.iter().find(|(cause, one)| !is_expected(cause, one)).map(other_cause)
-                }
+                Some(Causes { found, .. }) => found
+                    .iter()
+                    .find(|(cause, one)| !is_expected(cause, one))
+                    .map(|other| other_cause(other, self.story.is_some())),
             };
             if let Some(problem) = problem {
                 let (title, names) = (subject.property_title(id), names.join(" and "));
@@ -138,6 +173,11 @@ impl OwnCheck {
         }
         let subject = self.custom.subject.as_ref();
         let idleness = idleness(subject, counted).filter(|_| !has_only_faults_to_test(&self.custom, registry))?;
+        if self.story.is_some() {
+            return Some(format!(
+                "{idleness}. Add that work to `steps`, or `expect` the properties that the story is about."
+            ));
+        }
         let change = if subject.walks().is_some() { "Take more or longer walks, or set" } else { "Set" };
         Some(format!(
             "{idleness}. {change} bounds that allow that work, or `expect` the properties that the question is about; --print-config lists the keys."
@@ -170,11 +210,12 @@ impl OwnCheck {
     }
 }
 
-fn other_cause((cause, violation): &(Cause, Case)) -> String {
+fn other_cause((cause, violation): &(Cause, Case), needs_path: bool) -> String {
     let (subject, steps) = (&violation.custom.subject, violation.path.steps());
     let is_unknown = matches!(cause, Cause::Several | Cause::Unknown);
     let cause = if is_unknown { "an unknown cause".to_owned() } else { name(cause, violation) };
+    let path = if needs_path { format!(" --path {}", violation.path) } else { String::new() };
     let show =
         format!("{} show {} --violates {}", program(), subject.name(), subject.property_name(violation.property_id()));
-    format!("it fails in {steps} steps because of {cause}: {show}")
+    format!("it fails in {steps} steps because of {cause}: {show}{path}")
 }

@@ -95,6 +95,7 @@ pub(crate) enum Decider {
     Stateright,
     Walks,
     Workers,
+    Story,
 }
 
 impl Decider {

@@ -28,6 +28,8 @@ pub(super) struct Announcer {
     display: Display,
     reports: Reports,
     blessing: bool,
+    /// The configurations that a bug's name has selected. Without a row, they have no unexpected violation.
+    compared: Vec<String>,
     /// The start of a check that ends with a short summary.
     brief_since: Option<Instant>,
     waiting: Mutex<Vec<String>>,
@@ -36,7 +38,7 @@ pub(super) struct Announcer {
 }
 
 impl Announcer {
-    pub(super) fn new(reports: Reports, blessing: bool, is_brief: bool) -> Self {
+    pub(super) fn new(reports: Reports, blessing: bool, is_brief: bool, compared: Vec<String>) -> Self {
         let terminal = std::io::stderr().is_terminal();
         let display =
             if terminal { Display::Terminal(Bars::default()) } else { Display::Log(Periodic::since(Instant::now())) };
@@ -44,6 +46,7 @@ impl Announcer {
             display,
             reports,
             blessing,
+            compared,
             brief_since: is_brief.then(Instant::now),
             waiting: Mutex::default(),
             single: AtomicBool::new(false),
@@ -90,7 +93,10 @@ impl Announcer {
     fn announce(&self, item: &Item, property: usize, path: &Indices, is_sampled: bool) {
         let (subject, steps) = (&item.subject, path.steps() as u64);
         let property = subject.properties()[property];
-        let is_expected = item.row.as_ref().is_some_and(|row| row.fails.contains_key(property.id));
+        let is_expected = item.row.as_ref().map_or_else(
+            || self.compared.iter().any(|name| name == subject.name()),
+            |row| row.fails.contains_key(property.id),
+        );
         if self.blessing || is_expected && !self.single.load(Ordering::Relaxed) {
             return;
         }

@@ -10,6 +10,7 @@ use fencepost_fixtures::program::ledger::Conclusion;
 use indexmap::IndexSet;
 
 use super::announcer::Announcer;
+use super::expectations::with_causes;
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::named_bugs::NamedBugs;
 use super::overrides::Overrides;
@@ -31,6 +32,8 @@ use crate::matrix::Matrix;
 use crate::registry::custom::MAX_WALK_STEPS;
 use crate::registry::{Registry, Subject, matches};
 use crate::render::check::{summary, table};
+use crate::route::bugs_named;
+use crate::story::shipped;
 
 /// Arguments of `check`.
 #[derive(Debug, Args)]
@@ -46,7 +49,7 @@ Examples:
   fencepost-model check --all --bless --matrix expected            # record the results as expected")]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CheckArgs {
-    /// Configurations: a full name, a KIP, a Jira id, a finding, a prefix that ends at a `/`, or a glob with `*` and `?`
+    /// A KIP, a Jira id, a finding, a story or question file, a configuration, a prefix that ends at a `/`, or a glob with `*` and `?`
     #[arg(value_name = "GLOB", help_heading = None)]
     pub globs: Vec<String>,
     /// Also run the large configurations
@@ -59,31 +62,38 @@ pub struct CheckArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024), help_heading = "Limits")]
     pub threads: Option<u16>,
     /// Split each search across N workers in this process
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), conflicts_with_all = ["threads", "bless"], help_heading = "Advanced")]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), conflicts_with_all = ["threads", "bless"], help_heading = "Advanced", hide_short_help = true)]
     pub workers: Option<u16>,
     /// Split each search across the processes in FILE, one HOST:PORT per line; see docs/distributed.md
-    #[arg(long, value_name = "FILE", requires = "process", conflicts_with_all = ["threads", "bless"], help_heading = "Advanced")]
+    #[arg(long, value_name = "FILE", requires = "process", conflicts_with_all = ["threads", "bless"], help_heading = "Advanced", hide_short_help = true)]
     pub hosts: Option<PathBuf>,
     /// Index of this process in the hosts file, starting at 0
-    #[arg(long, value_name = "I", requires = "hosts", help_heading = "Advanced")]
+    #[arg(long, value_name = "I", requires = "hosts", help_heading = "Advanced", hide_short_help = true)]
     pub process: Option<usize>,
     /// How long to wait for the other processes at the start
-    #[arg(long, value_name = "SECONDS", requires = "hosts", default_value_t = 60, help_heading = "Advanced")]
+    #[arg(
+        long,
+        value_name = "SECONDS",
+        requires = "hosts",
+        default_value_t = 60,
+        help_heading = "Advanced",
+        hide_short_help = true
+    )]
     pub wait: u64,
     /// Use 128-bit state fingerprints instead of 64-bit ones; requires --workers or --hosts
-    #[arg(long, help_heading = "Advanced")]
+    #[arg(long, help_heading = "Advanced", hide_short_help = true)]
     pub exact: bool,
     /// Write the report as JSON to this file
     #[arg(long, visible_alias = "json", value_name = "FILE", help_heading = "Reports")]
     pub report: Option<PathBuf>,
     /// Record the results in the matrix as the expected verdicts
-    #[arg(long, help_heading = "Advanced")]
+    #[arg(long, help_heading = "Advanced", hide_short_help = true)]
     pub bless: bool,
     /// List the configurations without running them
     #[arg(long, help_heading = "Question")]
     pub list: bool,
     /// Directory of the matrix [default: model/matrix inside a checkout, otherwise the built-in matrix]
-    #[arg(long, value_name = "DIR", help_heading = "Advanced")]
+    #[arg(long, value_name = "DIR", help_heading = "Advanced", hide_short_help = true)]
     pub matrix: Option<PathBuf>,
 }
 
@@ -107,7 +117,7 @@ pub(super) struct Flags {
     #[arg(long, conflicts_with_all = ["list", "bless"], help_heading = "Question")]
     print_config: bool,
     /// Print the JSON Schema of question files
-    #[arg(long, exclusive = true, help_heading = "Advanced")]
+    #[arg(long, exclusive = true, help_heading = "Advanced", hide_short_help = true)]
     print_schema: bool,
     /// Take N random walks instead of visiting every state; 0 exhausts a configuration that is normally sampled
     #[arg(long, value_name = "N", help_heading = "Question")]
@@ -119,9 +129,9 @@ pub(super) struct Flags {
     #[arg(long, value_name = "N", requires = "walks", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..=MAX_WALK_STEPS), help_heading = "Question")]
     depth: u64,
     /// The search to use
-    #[arg(long, value_enum, default_value_t, conflicts_with_all = ["workers", "hosts"], help_heading = "Advanced")]
+    #[arg(long, value_enum, default_value_t, conflicts_with_all = ["workers", "hosts"], help_heading = "Advanced", hide_short_help = true)]
     engine: Engine,
-    /// Output format [default: summary on a terminal and for a KIP or a Jira id, otherwise table]
+    /// Output format [default: summary on a terminal and for a KIP, a Jira id or a story, otherwise table]
     #[arg(long, value_enum, help_heading = "Reports")]
     format: Option<Format>,
     /// In the summary, also list the bounds, the properties that hold, the faults that did not occur, and the paths
@@ -150,19 +160,25 @@ enum Format {
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
-        // A shell expands `--config *.yaml` into one value and further arguments.
-        let is_file = |argument: &mut String| !self.flags.overrides.files.is_empty() && is_question(argument, registry);
+        let is_file = |argument: &mut String| is_question(argument, registry);
         let files: Vec<_> = self.released.globs.extract_if(.., is_file).map(PathBuf::from).collect();
         self.flags.overrides.files.extend(files);
-        self.flags.bugs = NamedBugs::expand(&mut self.released.globs, self.flags.changes_question(), registry)?;
+        let Flags { verbose, alternatives, format, junit, markdown, overrides, .. } = &self.flags;
+        let has_report = self.released.report.is_some() || junit.is_some() || markdown.is_some();
+        let shows_more = *verbose || *alternatives || self.released.list || matches!(format, Some(Format::Table));
+        let is_brief = !has_report && !shows_more && overrides.files.is_empty();
+        self.flags.bugs =
+            NamedBugs::expand(&mut self.released.globs, self.flags.changes_question(), is_brief, registry)?;
         run(&self.released, &self.flags, registry)
     }
 }
 
-/// True for a YAML file, or for a folder whose name selects no configuration.
+/// True for a YAML file, a built-in story, or a folder whose name selects no configuration.
 fn is_question(argument: &str, registry: &Registry) -> bool {
-    let is_folder = Path::new(argument).is_dir() && registry.select(&registry.expand(argument)).is_err();
-    is_folder || config_file::is_yaml(Path::new(argument))
+    let is_folder = Path::new(argument).is_dir()
+        && registry.select(&registry.expand(argument)).is_err()
+        && bugs_named(argument, registry).is_empty();
+    is_folder || config_file::is_yaml(Path::new(argument)) || shipped(argument).is_some()
 }
 
 impl Flags {
@@ -252,7 +268,8 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
         alternatives: flags.alternatives,
         ..flags.bugs.judge(&mut outcome, registry)
     };
-    let printed = print(if flags.prints_summary() {
+    let are_stories = flags.format.is_none() && outcome.runs.iter().all(|run| run.telling.is_some());
+    let printed = print(if flags.prints_summary() || are_stories {
         summary::text(&outcome, &view, program())
     } else {
         table::of_outcome(&outcome, program())
@@ -280,8 +297,13 @@ fn check(
     }
     if flags.print_config {
         let [check] = own.as_slice() else { return Err(CliError::Usage("--print-config takes one configuration")) };
-        let expected = super::expectations::with_causes(check, registry, &args.limits.without_signals());
-        print(config_file::print(&check.custom, &expected))?;
+        print(match (&check.story, &check.file) {
+            (Some(_), Some(file)) if !flags.overrides.change_keys() && (file.is_file() || !file.exists()) => {
+                config_file::contents(file)?
+            }
+            (Some(story), _) => config_file::print_story(story, &check.custom, &check.expected),
+            _ => config_file::print(&check.custom, &with_causes(check, registry, &args.limits.without_signals())),
+        })?;
         return Ok(None);
     }
     if args.all && globs.is_empty() && !own.is_empty() {
@@ -289,7 +311,10 @@ fn check(
     }
     let is_spread = args.workers.is_some() || args.hosts.is_some();
     if is_spread || flags.engine != Engine::Auto {
-        for check in &own {
+        if own.iter().any(|check| check.story.is_some()) {
+            warn("a story has a search of its own, which runs on one thread");
+        }
+        for check in own.iter().filter(|check| check.story.is_none()) {
             check_engine(check.custom.subject.as_ref(), flags.engine, is_spread)?;
         }
     }
@@ -308,7 +333,8 @@ fn check(
         limits: args.limits.limits(),
         spread: spread(args)?,
     };
-    let watcher = Announcer::new(reports.clone(), args.bless, flags.prints_summary() && !flags.verbose);
+    let watcher =
+        Announcer::new(reports.clone(), args.bless, flags.prints_summary() && !flags.verbose, flags.bugs.compared());
     let reports = reports.clone();
     let watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
     let matrix = |protocol: &str| match directory {
@@ -318,7 +344,7 @@ fn check(
     let mut outcome = check::against(registry, &options, flags.engine, &own, &watcher, &matrix)?;
     // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
     drop(watchdog);
-    outcome.attribute(registry);
+    outcome.attribute(registry, &|configuration, property| flags.bugs.shows_cause(configuration, property));
     for check in &own {
         check.judge_causes(&mut outcome, registry, &options.limits);
     }

@@ -29,8 +29,9 @@ pub(super) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
             continue;
         }
         let has_name = |cause: &Cause| !cause.is_new() || is_asked && cause.repair().is_some();
-        let Causes { found, cut } = match shortest(&lab, &question, index, &limits) {
-            Ok(Some(first)) => Causes::behind(first, &lab, &limits, &|cause, _| has_name(cause)),
+        let search = |question: &Question| shortest(&lab, question, index, &limits);
+        let Causes { found, cut } = match search(&question) {
+            Ok(Some(first)) => Causes::behind(first, &lab, &search, &|cause, _| has_name(cause)),
             other => Causes { found: Vec::new(), cut: other.err() },
         };
         let title = subject.property_title(property.id);

@@ -9,6 +9,8 @@ use clap::builder::Resettable;
 
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
+use super::own_steps::OwnSteps;
+use super::scenario::{Request, Scenario};
 use super::selection::{self, Search, Selection, is_stored, without_stored_results};
 use super::{CliError, print, warn};
 use crate::engine::path::Indices;
@@ -18,6 +20,7 @@ use crate::explorer::proxy::View;
 use crate::explorer::{address, backend, http, server};
 use crate::registry::{Registry, RenderError};
 use crate::render::show;
+use crate::render::steps::{counted, first_violations};
 
 /// Arguments of `explore`.
 #[derive(Debug, Args)]
@@ -45,7 +48,7 @@ pub struct ExploreArgs {
 
 #[derive(Debug, Args)]
 #[command(mut_arg("config", |arg| arg.required_unless_present(Resettable::Reset).value_name("NAME")))]
-#[command(mut_arg("config", |arg| arg.help("A KIP, a Jira id, a finding, a trace id, a trace file, or a configuration")))]
+#[command(mut_arg("config", |arg| arg.help("A KIP, a Jira id, a finding, a story or question file, a trace id or file, or a configuration")))]
 #[command(after_help = "\
 Examples:
   fencepost-model explore
@@ -64,13 +67,16 @@ pub(super) struct Arguments {
     backend: Option<String>,
     #[command(flatten, next_help_heading = "Question")]
     overrides: Overrides,
+    #[command(flatten, next_help_heading = "Question")]
+    steps: OwnSteps,
     #[command(flatten, next_help_heading = "Limits")]
     limits: LimitArgs,
 }
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
-        if let Some(name) = &self.released.config
+        self.released.config.iter_mut().for_each(|name| self.overrides.take_file(name));
+        if let Some(name) = self.released.config.as_ref().filter(|name| !name.is_empty())
             && let [first, others @ ..] = &selection::modelled(name, selection::known(name, registry), registry)?[..]
         {
             selection::mention_others(name, others, "explore");
@@ -84,13 +90,28 @@ impl Arguments {
         }
         let args = &self.released;
         let mut view = None;
-        if args.config.is_some() || args.trace.is_some() || args.violates.is_some() || !self.overrides.is_empty() {
+        let scenario = self.scenario(registry)?;
+        if let Some(chosen @ Scenario { subject, path, property, title, notes, problem, .. }) = &scenario {
+            if let Some(message) = chosen.lacks(args.violates.as_deref()) {
+                warn(&message);
+                return Ok(1);
+            }
+            notes.iter().chain(problem).for_each(|note| warn(note));
+            view = Some(View {
+                subject: subject.clone(),
+                path: path.clone(),
+                property: property.map(str::to_owned),
+                title: title.clone(),
+            });
+        } else if args.config.is_some() || args.trace.is_some() || args.violates.is_some() || !self.overrides.is_empty()
+        {
             view = select(args, &self.overrides, &self.limits, registry)?;
             if view.is_none() {
                 return Ok(1);
             }
         }
-        let is_unchanged = args.violates.is_none() && args.trace.is_none() && self.overrides.is_empty();
+        let is_unchanged =
+            args.violates.is_none() && args.trace.is_none() && self.overrides.is_empty() && scenario.is_none();
         let example = args.config.as_deref().filter(|_| is_unchanged).and_then(selection::example);
         let historic = example.and_then(|example| Counterexample::historic(&example, registry));
         let own = match &mut view {
@@ -98,6 +119,7 @@ impl Arguments {
                 view.title = historic.as_ref().map(|page| page.title.clone());
                 Vec::new()
             }
+            Some(_) if scenario.is_some() => Vec::from_iter(scenario.and_then(|chosen| chosen.page(registry))),
             Some(view) => Vec::from_iter(page_of(view, registry)),
             None => Search::start(&self.limits).counterexamples(&without_stored_results(registry), registry)?,
         };
@@ -116,6 +138,17 @@ impl Arguments {
             .map_err(|source| address::ServeError::Bind { address, source })?;
         server::serve(&server, registry, view, own, Host::Processes { memory_mb: self.limits.memory_limit });
         Ok(0)
+    }
+
+    fn scenario(&self, registry: &Registry) -> Result<Option<Scenario>, CliError> {
+        let Self { released: ExploreArgs { config, trace, violates, .. }, steps, overrides, limits, .. } = self;
+        let name = match (config, trace) {
+            (_, None) => config.clone().unwrap_or_default(),
+            (None, Some(file)) if overrides.files.is_empty() => file.display().to_string(),
+            _ if steps.is_empty() => return Ok(None),
+            _ => return Err(CliError::Usage("--step and --path take either a configuration or a trace")),
+        };
+        Scenario::requested(Request { name: &name, violates: violates.as_deref(), steps, overrides, limits }, registry)
     }
 }
 
@@ -164,9 +197,14 @@ fn page_of(view: &mut View, registry: &Registry) -> Option<Counterexample> {
 /// Prints the URLs, and returns the one to open: the page with the slug `page`, or else Stateright's explorer.
 fn announce(address: SocketAddr, view: Option<&View>, page: Option<&str>) -> Result<String, CliError> {
     if let Some(View { subject, path, .. }) = view {
-        for claim in subject.violated(path).map_err(RenderError::Path)? {
+        let at_end = subject.violated(path).map_err(RenderError::Path)?;
+        let earlier = subject.story(path).as_ref().map(first_violations).unwrap_or_default();
+        for claim in subject.properties() {
+            let Some(steps) = at_end.contains(&claim).then(|| path.steps()).or(earlier.get(claim.id).copied()) else {
+                continue;
+            };
             let title = subject.property_title(claim.id);
-            print(format!("{title} \"{}\" is violated after {} steps.\n", claim.statement, path.steps()))?;
+            print(format!("{title} \"{}\" is violated after {}.\n", claim.statement, counted(steps)))?;
         }
     }
     let url = address::page(address, view.map_or(&Indices::default(), |view| &view.path));

@@ -8,6 +8,7 @@ use fencepost_fixtures::program::OutputFolder;
 
 use super::limits::LimitArgs;
 use super::overrides::Overrides;
+use super::scenario::Scenario;
 use super::selection::{Search, example, modelled, without_stored_results};
 use super::{CliError, print, warn};
 use crate::bugs::Known;
@@ -81,16 +82,25 @@ impl Arguments {
             }
         }
         let checks = self.overrides.checks(&names, None, registry)?;
-        checks.iter().filter_map(|check| check.custom.assumptions.as_deref()).for_each(warn);
-        let mut own: Vec<_> = checks.into_iter().map(|check| check.custom.subject).collect();
+        checks
+            .iter()
+            .flat_map(|check| check.custom.warnings.iter().chain(&check.custom.assumptions))
+            .for_each(|one| warn(one));
+        let mut own: Vec<_> =
+            checks.iter().filter(|check| check.story.is_none()).map(|check| check.custom.subject.clone()).collect();
         if self.globs.is_empty() && self.overrides.is_empty() {
             own = without_stored_results(registry);
-        } else if own.is_empty() && globs.is_empty() {
+        } else if checks.is_empty() && globs.is_empty() {
             return Err(CliError::Usage("--set, --rule and --unconditional need a configuration or a finding"));
         } else {
             stored.retain(|entry| selects(entry, &globs));
         }
         let mut entries = Search::start(&self.limits).counterexamples(&own, registry)?;
+        for (check, story) in checks.iter().filter_map(|check| Some((check, check.story.as_ref()?))) {
+            let scenario = Scenario::of_story(check, story, None, &self.limits)?;
+            scenario.problem.iter().for_each(|problem| warn(&format!("{}: {problem}", check.arguments)));
+            entries.extend(scenario.page(registry));
+        }
         entries.extend(stored);
         Ok(entries)
     }

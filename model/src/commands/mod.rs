@@ -20,6 +20,7 @@ mod overrides;
 mod own_steps;
 pub(crate) mod parser;
 mod reports;
+mod scenario;
 mod selection;
 pub(crate) mod show;
 pub(crate) mod simulate;

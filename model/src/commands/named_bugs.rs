@@ -20,12 +20,19 @@ pub(super) struct NamedBugs {
     kips: Vec<Comparison>,
     /// The other arguments.
     others: Vec<String>,
+    /// True if only the first table of each KIP is printed, and no report is written.
+    is_brief: bool,
 }
 
 impl NamedBugs {
     /// Replaces each bug's name by its configurations. If flags change the question, that is only the one with the bug.
-    pub(super) fn expand(arguments: &mut Vec<String>, is_changed: bool, registry: &Registry) -> Result<Self, CliError> {
-        let mut named = Self::default();
+    pub(super) fn expand(
+        arguments: &mut Vec<String>,
+        is_changed: bool,
+        is_brief: bool,
+        registry: &Registry,
+    ) -> Result<Self, CliError> {
+        let mut named = Self { is_brief, ..Self::default() };
         for argument in std::mem::take(arguments) {
             let mut bugs = modelled(&argument, bugs_named(&argument, registry), registry)?;
             if bugs.is_empty() || registry.finding(&argument).is_some() {
@@ -46,7 +53,8 @@ impl NamedBugs {
     fn add_comparisons(&mut self, kip: &str, registry: &Registry) -> Result<(), CliError> {
         let is_new = |new: &Comparison| self.kips.iter().all(|known| known.kip != new.kip);
         if let Some(comparison) = Comparison::of(kip, registry)?.filter(is_new) {
-            for name in comparison.configurations() {
+            let is_brief = self.is_brief;
+            for name in comparison.configurations().filter(|name| !is_brief || comparison.shows(name, None)) {
                 self.compare(name);
             }
             self.kips.push(comparison);
@@ -65,13 +73,28 @@ impl NamedBugs {
             Some(example) if is_changed => self.others.push(example.configuration),
             Some(example) => {
                 let [buggy, fixed] = example.pair(registry)?;
-                if self.compare(&buggy) {
+                if self.compare(&buggy) && !self.is_of_kip(&buggy) {
                     self.compare(&fixed);
                 }
                 self.examples.push((example, buggy));
             }
         }
         Ok(())
+    }
+
+    fn is_of_kip(&self, configuration: &str) -> bool {
+        self.kips.iter().flat_map(Comparison::configurations).any(|name| name == configuration)
+    }
+
+    /// False if nothing will print the cause of this property's violation.
+    pub(super) fn shows_cause(&self, configuration: &str, property: &str) -> bool {
+        let is_named_itself = !self.others.is_empty() || !self.is_of_kip(configuration);
+        !self.is_brief || is_named_itself || self.kips.iter().any(|kip| kip.shows(configuration, Some(property)))
+    }
+
+    /// The configurations whose violations are all expected, because they only fill a comparison.
+    pub(super) fn compared(&self) -> Vec<String> {
+        self.compared.clone()
     }
 
     /// Returns false if the configuration is already compared.

@@ -1,17 +1,21 @@
 //! The flags that change a configuration, shared by `check`, `show`, `explore` and `simulate`.
 
-use std::path::PathBuf;
+use std::cell::OnceCell;
+use std::path::{Path, PathBuf};
 
 use clap::{Arg, Args};
 
-use super::config_file::{ConfigFile, files_in};
+use super::config_file::{ConfigFile, files_in, is_question_file};
 use super::{CliError, warn};
+use crate::check::idle_bounds::{blocked_faults, without_effect};
 use crate::check::own::{Expected, OwnCheck};
 use crate::engine::keys::text;
 use crate::engine::protocol::Walks;
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question, key_and_value};
+use crate::render::scenario::quoted;
 use crate::route::question_named;
+use crate::story::Story;
 
 #[derive(Debug, Default, Args)]
 pub(super) struct Overrides {
@@ -27,6 +31,9 @@ pub(super) struct Overrides {
     /// Read the configuration from a YAML file, or from each one in a folder; --set and --rule override it
     #[arg(long = "config", value_name = "FILE")]
     pub(super) files: Vec<PathBuf>,
+    /// The name of the one configuration in `files`. A pipe can be read only once.
+    #[arg(skip)]
+    resolved: OnceCell<String>,
 }
 
 /// Lets `--config FILE` stand in for a required name, which is then empty.
@@ -50,33 +57,89 @@ impl Overrides {
         walks: Option<Walks>,
         registry: &Registry,
     ) -> Result<Vec<OwnCheck>, CliError> {
-        let customize = |mut question: Question| {
+        let changed = |mut question: Question| {
             question.bounds.extend_from_slice(&self.set);
             question.rules.extend_from_slice(&self.rule);
             question.walks = walks.or(question.walks);
             question.unconditional |= self.unconditional;
-            registry.customize(&question)
+            question
         };
         let mut checks = Vec::new();
         for name in names {
-            let custom = customize(question_named(name, registry)?)?;
+            let custom = registry.customize(&changed(question_named(name, registry)?))?;
             warn_of_conflicts(&[Question::parse(name)?.bounds, self.set.clone()].concat(), &custom);
             let is_renamed = name.split(':').next() != custom.subject.name().split(':').next();
             let asked = is_renamed.then(|| asked(name, &custom, registry));
-            checks.push(OwnCheck { custom, expected: Expected::default(), file: None, asked });
+            checks.push(OwnCheck {
+                custom,
+                expected: Expected::default(),
+                file: None,
+                asked,
+                story: None,
+                arguments: String::new(),
+            });
         }
         for path in self.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.iter().flatten() {
             let file = ConfigFile::read(path)?;
-            let custom = file.question(registry).and_then(customize).map_err(|error| CliError::in_file(path, error))?;
+            let built = file.question(registry).and_then(|question| file.build(changed(question), registry));
+            let (story, custom) = built.map_err(|error| CliError::in_file(path, error))?;
             let expected = file.expected(&custom, registry).map_err(|error| CliError::in_file(path, error))?;
             for warning in file.warnings(&custom) {
                 warn(&format!("{}: {warning}", path.display()));
             }
             warn_of_conflicts(&self.set, &custom);
-            let asked = Some(asked(&file.configuration, &custom, registry));
-            checks.push(OwnCheck { custom, expected, file: Some(path.clone()), asked });
+            let asked = story.is_none().then(|| asked(&file.configuration, &custom, registry));
+            checks.push(OwnCheck {
+                custom,
+                expected,
+                file: Some(path.clone()),
+                asked,
+                story,
+                arguments: self.with_file(path),
+            });
+        }
+        for check in &mut checks {
+            let idle = without_effect(&check.custom, &|key| check.changes(key));
+            check.custom.warnings.extend(idle);
         }
         Ok(checks)
+    }
+
+    fn with_file(&self, file: &Path) -> String {
+        let mut words = vec![quoted(&file.display().to_string())];
+        for (flag, pairs) in [("--set", &self.set), ("--rule", &self.rule)] {
+            words.extend(pairs.iter().map(|(key, value)| format!("{flag} {}", quoted(&format!("{key}={value}")))));
+        }
+        words.extend(self.unconditional.then(|| "--unconditional".to_owned()));
+        words.join(" ")
+    }
+
+    /// Treats a question file in place of a name like the value of `--config`.
+    pub(super) fn take_file(&mut self, name: &mut String) {
+        if is_question_file(name) {
+            self.files.push(std::mem::take(name).into());
+        }
+    }
+
+    /// The story in the one question file, if it has one.
+    pub(super) fn story(&self, given: &str, registry: &Registry) -> Result<Option<(OwnCheck, Story)>, CliError> {
+        if self.files.is_empty() || !given.is_empty() {
+            return Ok(None);
+        }
+        let mut check = self.only(given, registry)?;
+        self.resolved.get_or_init(|| check.custom.subject.name().to_owned());
+        Ok(check.story.take().map(|story| (check, story)))
+    }
+
+    /// The one configuration that `given` and the flags describe, after its warnings.
+    fn only(&self, given: &str, registry: &Registry) -> Result<OwnCheck, CliError> {
+        let names = Some(given).filter(|name| !name.is_empty());
+        let Ok([check]) = <[_; 1]>::try_from(self.checks(names.as_slice(), None, registry)?) else {
+            return Err(CliError::Usage("give exactly one configuration: a name, or --config FILE"));
+        };
+        let blocked = blocked_faults(&check.custom, &|key| check.changes(key));
+        check.custom.warnings.iter().chain(&blocked).chain(&check.custom.assumptions).for_each(|one| warn(one));
+        Ok(check)
     }
 
     /// The full name of the one configuration that `given` and the flags describe. Without flags it is `given`.
@@ -86,14 +149,12 @@ impl Overrides {
             custom.ok().and_then(|custom| custom.assumptions).inspect(|assumptions| warn(assumptions));
             return Ok(given.to_owned());
         }
-        let names = Some(given).filter(|name| !name.is_empty());
-        match self.checks(names.as_slice(), None, registry)?.as_slice() {
-            [check] => {
-                check.custom.warnings.iter().for_each(|warning| warn(warning));
-                check.custom.assumptions.as_deref().inspect(|assumptions| warn(assumptions));
-                Ok(check.custom.subject.name().to_owned())
-            }
-            _ => Err(CliError::Usage("give exactly one configuration: a name, or --config FILE")),
+        if let Some(name) = self.resolved.get() {
+            return Ok(name.clone());
+        }
+        match self.only(given, registry)? {
+            OwnCheck { story: None, custom, .. } => Ok(custom.subject.name().to_owned()),
+            _ => Err(CliError::Usage("this command cannot follow the `steps` of a story; use check, show or explore")),
         }
     }
 }

@@ -1,18 +1,24 @@
 //! The flags with which a user gives `show` a path: action indices from the explorer, and steps in words.
 
 use clap::Args;
+use serde_json::Value;
 
 use super::CliError;
+use crate::engine::keys::{About, text};
 use crate::engine::path::Indices;
-use crate::registry::{RenderError, Subject};
+use crate::registry::custom::Question;
+use crate::registry::{Registry, RenderError, Subject};
 use crate::render::scenario::{listed, next_actions};
+
+/// The most values that are tried for one bound.
+const MOST_OPTIONS: usize = 8;
 
 #[derive(Debug, Default, Args)]
 pub(super) struct OwnSteps {
     /// Take these actions, as the explorer's URL lists them; 0 is the initial state
     #[arg(long, value_name = "INDICES")]
     path: Option<Indices>,
-    /// Take the action with these words or this number, as in "elects B"; repeat it for each step after --path
+    /// Take the action with these words or this number, as in "elects B"; repeat it for each step after --path or a file
     #[arg(long = "step", value_name = "WORDS")]
     steps: Vec<String>,
 }
@@ -22,19 +28,28 @@ impl OwnSteps {
         self.path.is_none() && self.steps.is_empty()
     }
 
-    /// Takes the steps from the configuration's initial state.
-    pub(super) fn path_in(&self, subject: &dyn Subject) -> Result<Indices, CliError> {
-        let mut path = self.path.clone().unwrap_or_else(|| Indices(vec![0]));
+    pub(super) fn has_path(&self) -> bool {
+        self.path.is_some()
+    }
+
+    /// Takes the steps after `--path`, or else after `start`.
+    pub(super) fn after(
+        &self,
+        start: &Indices,
+        subject: &dyn Subject,
+        registry: &Registry,
+    ) -> Result<Indices, CliError> {
+        let mut path = self.path.as_ref().unwrap_or(start).clone();
         subject.violated(&path).map_err(RenderError::Path)?;
         for words in &self.steps {
-            path.0.push(choose(subject, &path, words)?);
+            path.0.push(choose(subject, &path, words, registry)?);
         }
         Ok(path)
     }
 }
 
 /// Returns the index of the one action after `path` that `words` describe.
-fn choose(subject: &dyn Subject, path: &Indices, words: &str) -> Result<usize, CliError> {
+fn choose(subject: &dyn Subject, path: &Indices, words: &str, registry: &Registry) -> Result<usize, CliError> {
     let (actions, step) = (next_actions(subject, path)?, path.steps() + 1);
     // The explorer and `show` word a delivery differently, and a user can copy from either.
     let wordings = |(index, action): &(usize, String)| {
@@ -44,7 +59,11 @@ fn choose(subject: &dyn Subject, path: &Indices, words: &str) -> Result<usize, C
         }
         all
     };
-    let (wanted, mut matching) = (normalized(words), actions.clone());
+    // Earlier releases called the compaction model's brokers logs.
+    let rename = |text: String, old: &str| {
+        if has_phrase(&text, old) { text.replace(old, &old.replace("log", "broker")) } else { text }
+    };
+    let (wanted, mut matching) = (["log a", "log b"].into_iter().fold(normalized(words), rename), actions.clone());
     if let Ok(number) = wanted.parse::<usize>() {
         matching.retain(|(index, _)| *index == number);
     } else {
@@ -60,7 +79,56 @@ fn choose(subject: &dyn Subject, path: &Indices, words: &str) -> Result<usize, C
         [] => format!("matches no action. These are possible:{}", listed(&actions)),
         _ => format!("matches {} actions. Add words, or give the number:{}", matching.len(), listed(&matching)),
     };
-    Err(CliError::invalid(format!("step {step}, \"{words}\", {problem}")))
+    let advice = || {
+        let bounds = allowing_bounds(subject, path, &wanted, registry)
+            .map(|flags| format!("\nIt needs other bounds: add{flags}"));
+        bounds.or_else(|| Some(format!("\nNote that {}.", subject.internal()?.obstacle(path, "", &[])?)))
+    };
+    let advice = if matching.is_empty() && wanted.parse::<usize>().is_err() { advice() } else { None };
+    Err(CliError::invalid(format!("step {step}, \"{words}\", {problem}{}", advice.unwrap_or_default())))
+}
+
+/// The flags for one or two bounds with which the same steps run, and an action with these words can follow.
+fn allowing_bounds(subject: &dyn Subject, path: &Indices, wanted: &str, registry: &Registry) -> Option<String> {
+    let (question, script) = (Question::parse(subject.name()).ok()?, subject.internal()?.script(path));
+    let keys = registry.customize(&question).ok()?.bounds;
+    let raised: Vec<_> =
+        keys.iter().flat_map(|key| wider(key).into_iter().map(|value| (key.name.clone(), value))).collect();
+    let singles = raised.iter().map(|one| vec![one.clone()]);
+    let pairs = (0..raised.len()).flat_map(|second| (0..second).map(move |first| [first, second]));
+    let pairs =
+        pairs.map(|both| both.map(|index| raised[index].clone()).to_vec()).filter(|both| both[0].0 != both[1].0);
+    singles.chain(pairs).find_map(|changes| {
+        let bounds = [&question.bounds[..], &changes].concat();
+        let other = registry.customize(&Question { bounds, ..question.clone() }).ok()?.subject;
+        let repeated = Some(other.internal()?.replayed(&script)).filter(|own| own.steps() == path.steps())?;
+        let actions = other.internal()?.next_actions(&repeated).ok()?;
+        actions.iter().find(|action| has_phrase(&format!("the {}", normalized(action)), wanted))?;
+        Some(changes.iter().flat_map(|(key, value)| [" --set ", key, "=", value]).collect())
+    })
+}
+
+/// The values of a key that allow a little more.
+fn wider(key: &About) -> Vec<String> {
+    let options = |schema: &Value| {
+        schema["enum"].as_array().into_iter().flatten().take(MOST_OPTIONS).cloned().collect::<Vec<_>>()
+    };
+    let raise = |value: &Value| Value::from(value.as_u64().unwrap_or(0) + 1);
+    let values: Vec<Value> = match &key.value {
+        // Another initial state would give the earlier steps another meaning.
+        _ if key.name.starts_with("start.") => Vec::new(),
+        Value::Array(counts) if counts.first().is_some_and(Value::is_u64) => (0..counts.len())
+            .map(|at| [&counts[..at], &[raise(&counts[at])], &counts[at + 1..]].concat().into())
+            .collect(),
+        Value::Array(members) => {
+            // Of a long list of positions, the named ones come last.
+            let all = key.schema["items"]["enum"].as_array().into_iter().flatten().rev().take(MOST_OPTIONS);
+            all.map(|new| members.iter().chain([new]).cloned().collect()).collect()
+        }
+        _ if key.schema["enum"].is_array() => options(&key.schema),
+        number => vec![raise(number)],
+    };
+    values.iter().filter(|value| **value != key.value).map(text).collect()
 }
 
 fn normalized(text: &str) -> String {

@@ -25,6 +25,8 @@ use crate::findings::Finding;
 use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, Subject, UnknownName};
 use crate::render::check::scope;
+use crate::render::edits::first_edit;
+use crate::render::scenario::main_violation;
 use crate::render::show;
 use crate::render::unmodelled::{mentions, without_steps};
 use crate::route::{Example, bugs_named};
@@ -90,7 +92,19 @@ impl Selection {
             .resolve(configuration.unwrap_or(&source.configuration))
             .map_err(|error| CliError::in_file(file, error))?;
         show::fits(file, subject.as_ref(), &source)?;
-        Ok(Self { subject, path: Some(source.path), property: source.property })
+        if file.exists()
+            && configuration.is_none()
+            && let Some(part) = first_edit(document, subject.as_ref(), &source.path)
+        {
+            warn(&format!(
+                "{0}: {part} was edited, or another version wrote it. This command follows only the path in `origin`. \
+                 To see the file's own steps, use `fencepost-conformance show {0}`",
+                file.display()
+            ));
+        }
+        let property =
+            source.property.or_else(|| main_violation(subject.as_ref(), &source.path, None).map(str::to_owned));
+        Ok(Self { subject, path: Some(source.path), property })
     }
 }
 
@@ -110,9 +124,6 @@ pub(super) fn configuration(
 ) -> Result<Arc<dyn Subject>, CliError> {
     let name =
         modelled(name, known(name, registry), registry)?.first().map_or_else(|| name.to_owned(), |bug| bug.name());
-    if let Some(document) = stored(&name, None, overrides, registry)? {
-        return Ok(Selection::of_trace(Path::new(&name), &document, None, registry)?.subject);
-    }
     let name = stored_steps(&name, registry).map_or(name, |(configuration, ..)| configuration);
     Ok(changed(&name, overrides, registry)?.1)
 }
@@ -187,9 +198,7 @@ pub(super) fn stored(
         id => corpus::find(id),
     };
     if document.is_some() && !overrides.is_empty() {
-        return Err(CliError::Usage(
-            "--set, --rule, --unconditional and --config need a configuration or a finding, not a trace",
-        ));
+        return Err(CliError::Usage("--config takes the place of a name, so it cannot be combined with a trace"));
     }
     if document.is_some() && violates.is_some() {
         warn("--violates is ignored, because the trace already has a path");

@@ -2,19 +2,22 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
+use std::sync::Arc;
 
 use clap::{Args, ValueEnum};
 
 use super::limits::LimitArgs;
 use super::overrides::{Overrides, optional_with_file};
 use super::own_steps::OwnSteps;
+use super::scenario::{Request, Scenario};
 use super::selection::{self, Search, Selection, is_stored};
 use super::{CliError, print, warn};
-use crate::cause::{Cause, Mistake, Told, known_cause, stored_cause};
+use crate::cause::{Cause, Mistake, Told};
 use crate::check::scope::Unviolated;
 use crate::engine::path::Indices;
 use crate::engine::program;
 use crate::engine::survey::Facts;
+use crate::explorer::catalogue::Counterexample;
 use crate::explorer::pages::{Mode, Pages};
 use crate::findings::{FINDINGS, Finding};
 use crate::matrix::{Matrix, Row};
@@ -24,9 +27,10 @@ use crate::render::bug::description;
 use crate::render::check::scope;
 use crate::render::scenario;
 use crate::render::show::{self, Format};
-use crate::render::steps::{self, Detail};
+use crate::render::steps::{self, Detail, paragraph};
 use crate::render::unmodelled::{mentions, without_steps};
-use crate::route::{Example, lead_named, why_untraced};
+use crate::route::{Example, cause_of, lead_named, why_untraced};
+use crate::story::stories_of;
 
 const NO_PICTURES: CliError = CliError::Usage("this configuration has no pictures");
 
@@ -56,6 +60,7 @@ pub struct ShowArgs {
     after_help = "\
 Examples:
   fencepost-model show KIP-279
+  fencepost-model show stories/kip-279 --rule KIP-279=applied
   fencepost-model show lost-ack
   fencepost-model show lost-ack --format svg > lost-ack.svg
   fencepost-model show replication/kafka-4.4/skipped-epoch
@@ -64,7 +69,7 @@ Examples:
   fencepost-model show late-commit.yaml --format mermaid"
 )]
 pub(super) struct Arguments {
-    /// A KIP, a Jira id, a finding, a trace id, a trace file, or a configuration
+    /// A KIP, a Jira id, a finding, a story or question file, a trace id or file, or a configuration
     #[arg(value_name = "NAME|FILE")]
     what: String,
     /// Show the shortest violation of this property; without it, a configuration's violations are listed
@@ -111,9 +116,12 @@ pub(super) fn run(args: &ShowArgs, registry: &Registry) -> Result<u8, CliError> 
 }
 
 impl Arguments {
-    pub(super) fn run(self, registry: &Registry) -> Result<u8, CliError> {
-        if !self.steps.is_empty() {
-            return self.show_own_steps(registry);
+    pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+        self.overrides.take_file(&mut self.what);
+        let Self { what, violates, steps, overrides, limits, .. } = &self;
+        let request = Request { name: what, violates: violates.as_deref(), steps, overrides, limits };
+        if let Some(scenario) = Scenario::requested(request, registry)? {
+            return self.show_scenario(&scenario, registry);
         }
         let mut bugs = selection::known(&self.what, registry);
         if bugs.is_empty() {
@@ -169,21 +177,28 @@ impl Arguments {
         {
             (subject, path) = (registry.resolve(configuration)?, Some(story.parse().map_err(RenderError::Path)?));
         }
-        let (subject, detail) = (subject.as_ref(), self.detail());
+        let (shared, subject, detail) = (&subject, subject.as_ref(), self.detail());
         let text = match (self.format, &path, property.as_deref()) {
             (_, None, Some(_)) => return Ok(1),
             (Output::Text, None, None) => violations(subject, &search, registry)?,
             (Output::Text, Some(path), property) => {
                 let mistake = property.and_then(|property| mistake(registry, subject, path, property, cause));
+                let stories = example.as_ref().map(|example| stories_of(example.bug)).unwrap_or_default();
+                let stories = stories.iter().map(|(name, title)| {
+                    format!("{}  {} show {name}\n", paragraph(&format!("The KIP's own story: {title}.")), program())
+                });
                 let title =
                     example.map(|Example { bug, .. }| format!("{}: {}\nIn {}:\n", bug.id, bug.title, subject.name()));
                 title.unwrap_or_default()
-                    + &steps::text(subject, path, property, detail, mistake.as_ref()).map_err(RenderError::Path)?
+                    + &steps::text(subject, path, property, detail, mistake.as_ref(), &[]).map_err(RenderError::Path)?
+                    + &stories.collect::<String>()
             }
             (Output::Mermaid, Some(path), _) => subject.mermaid(path).map_err(RenderError::Path)?,
             (Output::Svg, Some(path), property) => subject.story(path).ok_or(NO_PICTURES)?.svg(property),
             (Output::Html, Some(path), property) => {
-                Pages::new(Mode::Static, registry).scenario(subject, path, property).ok_or(NO_PICTURES)?
+                let property = scenario::main_violation(subject, path, property);
+                let historic = example.and_then(|example| Counterexample::historic(&example, registry));
+                page(&Scenario { property, ..Scenario::new(Arc::clone(shared), path.clone()) }, historic, registry)?
             }
             (Output::Yaml, Some(path), Some(property)) => match &example {
                 Some(example) => show::example_yaml(example, subject, path, registry)?,
@@ -203,29 +218,32 @@ impl Arguments {
         self.format != Output::Text || self.violates.is_some() || !self.overrides.is_empty()
     }
 
-    fn show_own_steps(&self, registry: &Registry) -> Result<u8, CliError> {
-        let subject = selection::configuration(&self.what, &self.overrides, registry)?;
-        let subject = subject.as_ref();
-        let path = &self.steps.path_in(subject)?;
+    fn show_scenario(&self, chosen: &Scenario, registry: &Registry) -> Result<u8, CliError> {
+        let Scenario { subject, path, property, title, headings, notes, problem } = chosen;
+        let (subject, property) = (subject.as_ref(), *property);
         let story = subject.story(path).ok_or(NO_PICTURES)?;
-        let index = self.violates.as_deref().map(|name| subject.find_property(name)).transpose()?;
-        let property = index.map(|index| subject.properties()[index].id);
-        if let Some(id) = property.filter(|id| story.verdict(id).is_none()) {
-            let results = scenario::results(subject, path).join("\n");
-            warn(&format!("these steps do not violate {}\n{results}", subject.property_title(id)));
+        // A trace of the first steps could be taken for the whole.
+        let refusal =
+            chosen.lacks(self.violates.as_deref()).or(problem.clone().filter(|_| self.format == Output::Yaml));
+        if let Some(refusal) = refusal {
+            warn(&refusal);
             return Ok(1);
         }
         print(match self.format {
             Output::Text => {
-                steps::text(subject, path, property, self.detail(), None).map_err(RenderError::Path)?
-                    + &scenario::ending(subject, path)?
+                let mistake = property.and_then(|property| mistake(registry, subject, path, property, None));
+                let mut text = title.as_ref().map(|title| format!("{title}\n")).unwrap_or_default();
+                text += &steps::text(subject, path, property, self.detail(), mistake.as_ref(), headings)
+                    .map_err(RenderError::Path)?;
+                text.extend(scenario::unviolated(subject, path).iter().chain(notes).map(|note| paragraph(note)));
+                if self.steps.is_empty() || problem.is_some() { text } else { text + &scenario::ending(subject, path)? }
             }
             Output::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
-            Output::Yaml => scenario::yaml(subject, path, property)?,
-            Output::Svg => story.svg(property),
-            Output::Html => Pages::new(Mode::Static, registry).scenario(subject, path, property).ok_or(NO_PICTURES)?,
+            Output::Yaml => scenario::yaml(subject, path, property, title.as_deref())?,
+            Output::Svg => story.with_lasting_violations().svg(property),
+            Output::Html => page(chosen, None, registry)?,
         })?;
-        Ok(0)
+        Ok(problem.as_deref().inspect(|problem| warn(problem)).is_some().into())
     }
 
     fn detail(&self) -> Detail {
@@ -242,6 +260,15 @@ impl Arguments {
     }
 }
 
+/// One file with the page that the gallery has for a violation, or else with the plain steps.
+fn page(chosen: &Scenario, historic: Option<Counterexample>, registry: &Registry) -> Result<String, CliError> {
+    let (pages, Scenario { subject, path, title, notes, problem, .. }) = (Pages::new(Mode::Alone, registry), chosen);
+    if let Some(entry) = historic.or_else(|| chosen.page(registry)) {
+        return Ok(pages.counterexample(&entry)?);
+    }
+    pages.scenario(subject.as_ref(), path, title.as_deref(), &[notes, problem.as_slice()].concat()).ok_or(NO_PICTURES)
+}
+
 /// Where the design errs on a path that violates `property`, as the path's page says it.
 fn mistake(
     registry: &Registry,
@@ -251,11 +278,7 @@ fn mistake(
     cause: Option<Cause>,
 ) -> Option<Mistake> {
     let story = subject.story(path).filter(|story| story.has_pictures() && story.verdict(property).is_some())?;
-    let cause = match registry.find(subject.name()) {
-        _ if cause.is_some() => cause,
-        Ok(_) => stored_cause(subject.name(), property),
-        Err(_) => known_cause(registry, subject, subject.find_property(property).ok()?, path),
-    };
+    let cause = cause.or_else(|| cause_of(registry, subject, path, property));
     Some(Mistake::of(registry, Told { subject, path, property, story: &story }, cause))
 }
 

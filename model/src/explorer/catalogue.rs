@@ -9,7 +9,7 @@ use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::history::history;
 use serde::Serialize;
 
-use crate::cause::{Cause, known_cause, stored_cause};
+use crate::cause::{Cause, stored_cause};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::protocol::Aim;
@@ -18,8 +18,8 @@ use crate::matrix::Matrix;
 use crate::registry::names::{Name, trace_id_prefix};
 use crate::registry::{Registry, RenderError, Subject, variant_of_release};
 use crate::render::bug::kafka_bug;
-use crate::render::show;
-use crate::route::Example;
+use crate::render::{scenario, show};
+use crate::route::{Example, cause_of};
 
 /// A section of the index.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -64,6 +64,9 @@ pub(crate) struct Counterexample {
     variant: String,
     property: &'static str,
     steps: Option<u64>,
+    /// The trace of steps that a user has chosen.
+    #[serde(skip)]
+    trace: Option<Result<String, RenderError>>,
 }
 
 /// All stored counterexamples, with the findings first and in order of harm. No trace is parsed and no search runs.
@@ -156,6 +159,7 @@ impl Counterexample {
             explanation: None,
             cause: finding.map(Cause::Finding),
             steps: None,
+            trace: None,
             path: None,
             configuration,
             property_id,
@@ -182,7 +186,7 @@ impl Counterexample {
 
     /// A violation of the property with this index in a user's own configuration.
     pub(crate) fn own(registry: &Registry, subject: &Arc<dyn Subject>, property: usize, path: Indices) -> Self {
-        let cause = known_cause(registry, subject.as_ref(), property, &path);
+        let cause = cause_of(registry, subject.as_ref(), &path, subject.properties()[property].id);
         let finding = cause.as_ref().and_then(Cause::finding);
         let id = subject.properties()[property].id;
         let name = format!("{} --violates {}", subject.name(), subject.property_name(id));
@@ -199,6 +203,25 @@ impl Counterexample {
         Self { explanation, cause, group: Group::Own, steps: Some(path.steps() as u64), path: Some(path), bug, ..one }
     }
 
+    /// Steps that a user has chosen, and that violate the property with this id.
+    pub(crate) fn of_steps(
+        registry: &Registry,
+        subject: &Arc<dyn Subject>,
+        path: &Indices,
+        id: &'static str,
+        title: Option<&str>,
+    ) -> Self {
+        let one = Self::own(registry, subject, subject.find_property(id).expect("the path violates it"), path.clone());
+        let bug = one.cause.as_ref().and_then(Cause::kafka_bug).map(|bug| format!("{}: {}", bug.id, bug.title));
+        Self {
+            name: format!("{} --path {path} --violates {}", scenario::quoted(subject.name()), one.property),
+            slug: trace_id_prefix(&format!("{}:{path}", one.slug)),
+            title: title.map(str::to_owned).or(bug).unwrap_or(one.title),
+            trace: Some(scenario::yaml(subject.as_ref(), path, Some(id), title)),
+            ..one
+        }
+    }
+
     /// The configuration and the path of a finding whose page does not show the shortest path.
     pub(super) fn story(&self) -> Option<(&'static str, &'static str)> {
         Finding::named(&self.name).filter(|finding| !finding.notes.story.is_empty()).map(Finding::story)
@@ -208,6 +231,10 @@ impl Counterexample {
     pub(super) fn told(&self, registry: &Registry) -> Result<(Arc<dyn Subject>, Indices), RenderError> {
         let Some((configuration, path)) = self.story() else { return Ok((Arc::clone(&self.subject), self.path()?)) };
         Ok((registry.resolve(configuration).map_err(|error| RenderError::Trace(error.to_string()))?, path.parse()?))
+    }
+
+    pub(super) fn is_chosen(&self) -> bool {
+        self.trace.is_some()
     }
 
     fn stored(&self) -> Option<Document> {
@@ -235,6 +262,9 @@ impl Counterexample {
 
     /// The trace that `show NAME --format yaml` prints.
     pub(crate) fn yaml(&self, path: &Indices, registry: &Registry) -> Result<String, RenderError> {
+        if let Some(trace) = &self.trace {
+            return trace.clone();
+        }
         if let Some(example) = history().bugs.iter().find(|bug| bug.id == self.name).and_then(Example::of) {
             return show::example_yaml(&example, self.subject.as_ref(), path, registry);
         }

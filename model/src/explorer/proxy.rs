@@ -70,7 +70,13 @@ impl View {
         }
         if let Some(parent) = route.strip_prefix(".states") {
             let mut states: Vec<Value> = serde_json::from_str(&body)?;
+            let choices = parent.trim_matches('/').parse().ok();
+            let choices =
+                choices.and_then(|path| scenario::next_actions(self.subject.as_ref(), &path).ok()).unwrap_or_default();
             for state in &mut states {
+                if let Some((_, words)) = choices.iter().find(|(index, _)| state["actionIndex"] == *index) {
+                    state["action"] = words.as_str().into();
+                }
                 let path = format!("{}/{}", parent.trim_end_matches('/'), state["actionIndex"]);
                 if let Ok(path) = path.trim_start_matches('/').parse() {
                     self.state(&path, state);

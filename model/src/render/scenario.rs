@@ -4,25 +4,47 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use fencepost_fixtures::trace::Origin;
+
+use super::steps::{counted, first_violations};
+use crate::cause::harm_rank;
 use crate::check::scope::{Standing, Unviolated};
 use crate::engine::path::Indices;
 use crate::engine::program;
 use crate::engine::protocol::{Aim, Goal};
 use crate::engine::survey::Facts;
-use crate::registry::names::trace_id_prefix;
+use crate::registry::names::{Name, trace_id_prefix};
 use crate::registry::{RenderError, Subject};
 
 /// The command that shows a path of this configuration, up to the path's indices.
 pub(crate) fn command(subject: &dyn Subject) -> String {
-    let is_plain = subject.name().chars().all(|c| c.is_ascii_alphanumeric() || "/.,:=+-_".contains(c));
-    let quote = if is_plain { "" } else { "'" };
-    format!("{} show {quote}{}{quote} --path ", program(), subject.name().replace('\'', r"'\''"))
+    format!("{} show {} --path ", program(), quoted(subject.name()))
+}
+
+/// An argument as a shell needs it.
+pub(crate) fn quoted(word: &str) -> String {
+    let is_plain = word.chars().all(|c| c.is_ascii_alphanumeric() || "/.,:=+-_".contains(c));
+    if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }
+}
+
+/// The id of `preferred` if a state of the path violates it, or else that of the most harmful property that one violates.
+pub(crate) fn main_violation(subject: &dyn Subject, path: &Indices, preferred: Option<&str>) -> Option<&'static str> {
+    let (story, protocol) = (subject.story(path)?, Name::of(subject.name()).protocol);
+    let violated = subject.properties().into_iter().map(|one| one.id).filter(|id| story.verdict(id).is_some());
+    violated.min_by_key(|id| (Some(*id) != preferred, harm_rank(protocol, id)))
 }
 
 /// The actions that can follow `path`, each with its index.
 pub(crate) fn next_actions(subject: &dyn Subject, path: &Indices) -> Result<Vec<(usize, String)>, RenderError> {
     let unlisted = || RenderError::Trace(format!("{} does not list its actions", subject.name()));
-    Ok(subject.internal().ok_or_else(unlisted)?.next_actions(path)?.into_iter().enumerate().collect())
+    let all = subject.internal().ok_or_else(unlisted)?.next_actions(path)?;
+    // Two messages can differ only in what their text leaves out, such as the connection that they belong to.
+    let distinct = |(index, action): (usize, &String)| {
+        let count = |some: &[String]| some.iter().filter(|other| *other == action).count();
+        let which = (count(&all) > 1).then(|| format!(" ({} of {})", count(&all[..=index]), count(&all)));
+        (index, format!("{action}{}", which.unwrap_or_default()))
+    };
+    Ok(all.iter().enumerate().map(distinct).collect())
 }
 
 /// Puts each action on a new line.
@@ -36,20 +58,21 @@ pub(crate) fn listed(actions: &[(usize, String)]) -> String {
 
 /// One sentence for each property that a state of the path violates, and for each event that switched properties off.
 pub(crate) fn results(subject: &dyn Subject, path: &Indices) -> Vec<String> {
+    let violated = subject.story(path).as_ref().map(first_violations).unwrap_or_default();
+    let sentences = violated.iter().map(|(id, step)| format!("Step {step} violates {}.", subject.property_title(id)));
+    sentences.chain(unviolated(subject, path)).collect()
+}
+
+/// Says if the path violates nothing, and which properties an event has switched off.
+pub(crate) fn unviolated(subject: &dyn Subject, path: &Indices) -> Vec<String> {
     let Some((story, internal)) = subject.story(path).zip(subject.internal()) else { return Vec::new() };
-    let (mut sentences, mut violated) = (Vec::new(), Vec::new());
-    for one in story.frames.iter().flat_map(|frame| &frame.violations) {
-        if !violated.contains(&one.id) {
-            violated.push(one.id);
-            sentences.push(format!("Step {} violates {}.", one.since, subject.property_title(one.id)));
-        }
-    }
+    let (mut sentences, violated) = (Vec::new(), first_violations(&story));
     if violated.is_empty() {
         sentences.push("This path violates no property.".to_owned());
     }
     let rest = Unviolated::new(subject, Facts { failed: 0, ..internal.facts_after(&internal.script(path)) }, false);
     let mut unchecked = BTreeMap::<_, Vec<_>>::new();
-    for property in subject.properties().iter().filter(|property| !violated.contains(&property.id)) {
+    for property in subject.properties().iter().filter(|property| !violated.contains_key(property.id)) {
         if let Standing::Conditional(when) | Standing::NotChecked(when) = rest.standing(property.id) {
             unchecked.entry(when).or_default().push(subject.property_name(property.id));
         }
@@ -60,34 +83,42 @@ pub(crate) fn results(subject: &dyn Subject, path: &Indices) -> Vec<String> {
     sentences
 }
 
-/// The text that follows the path's steps.
+/// How the path can continue.
 pub(crate) fn ending(subject: &dyn Subject, path: &Indices) -> Result<String, RenderError> {
     let next = match &next_actions(subject, path)?[..] {
         [] => "the bounds allow no further step.".to_owned(),
         actions => format!("the next --step can be:{}", listed(actions)),
     };
-    Ok(format!("\n{}\n\nAfter --path {path}, {next}\n", results(subject, path).join("\n")))
+    Ok(format!("\nAfter --path {path}, {next}\n"))
 }
 
-/// The path as a trace, whose id differs from that of any other path. If the last state violates a property, the trace is a
-/// counterexample, preferably to `property`.
-pub(crate) fn yaml(subject: &dyn Subject, path: &Indices, property: Option<&str>) -> Result<String, RenderError> {
+/// The path as a trace, whose id differs from that of any other path. It is a counterexample to `property`,
+/// which some state of the path must violate.
+pub(crate) fn yaml(
+    subject: &dyn Subject,
+    path: &Indices,
+    property: Option<&'static str>,
+    title: Option<&str>,
+) -> Result<String, RenderError> {
+    let violates = property.map(|id| format!(" that violates {}", subject.property_name(id))).unwrap_or_default();
     let name = format!("{}/scenario:{path}", trace_id_prefix(subject.name()));
     let plain = Goal {
         id: trace_id_prefix(&name).parse().map_err(RenderError::Trace)?,
-        title: format!("A scenario of {} steps", path.steps()),
+        title: title.map_or_else(|| format!("A scenario of {}{violates}", counted(path.steps())), str::to_owned),
         configuration: subject.name().to_owned(),
         aim: Aim::Label(vec!["scenario"]),
         rests_on: Vec::new(),
         twin: None,
     };
-    let violated = subject.violated(path)?.into_iter().min_by_key(|claim| Some(claim.id) != property);
+    let at_end = subject.violated(path)?.into_iter().find(|claim| Some(claim.id) == property);
     // A counterexample gets further steps that show its harm. They may not fit a path that went on after the violation.
-    let counterexample = violated.and_then(|claim| {
-        let title = format!("{} that violates {}", plain.title, subject.property_name(claim.id));
-        subject.any_trace(&Goal { title, aim: Aim::Violation(claim.id), ..plain.clone() }, path).ok()
-    });
-    let document = counterexample.map_or_else(|| subject.any_trace(&plain, path), Ok)?;
+    let with_harm =
+        at_end.and_then(|claim| subject.any_trace(&Goal { aim: Aim::Violation(claim.id), ..plain.clone() }, path).ok());
+    let mut document = with_harm.map_or_else(|| subject.any_trace(&plain, path), Ok)?;
+    if let Some(property) = property.map(str::to_owned) {
+        document.header_mut().origin =
+            Origin::Counterexample { property, configuration: plain.configuration, path: path.to_string() };
+    }
     if document.header().decisive == Some(0) {
         return Err(RenderError::Trace(
             "no step of this path reaches an implementation; take further steps".to_owned(),

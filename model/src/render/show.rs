@@ -3,7 +3,6 @@
 use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::Document;
-use fencepost_fixtures::Trace;
 use fencepost_fixtures::error::ReadError;
 use fencepost_fixtures::open::{self, OPEN_SCHEMA_VERSION};
 use fencepost_fixtures::reader::Reader;
@@ -110,7 +109,7 @@ pub struct Source {
     pub configuration: String,
     /// The path through the model, as action indices.
     pub path: Indices,
-    /// For a counterexample, the id of the property that its last state violates.
+    /// For a counterexample, the id of the property that its path violates.
     pub property: Option<String>,
 }
 
@@ -138,7 +137,7 @@ pub(crate) fn source_of(file: &Path, header: &Header) -> Result<Source, StoredEr
     Ok(Source { configuration: configuration.clone(), path, property })
 }
 
-/// Checks that a stored path is valid in `subject`, and that a counterexample still ends in its violation.
+/// Checks that a stored path is valid in `subject`, and that a counterexample still has its violation.
 pub fn fits(file: &Path, subject: &dyn Subject, source: &Source) -> Result<(), StoredError> {
     let configuration = || subject.name().to_owned();
     let violated = subject.violated(&source.path).map_err(|error| StoredError::Unfit {
@@ -146,19 +145,23 @@ pub fn fits(file: &Path, subject: &dyn Subject, source: &Source) -> Result<(), S
         configuration: configuration(),
         source: error,
     })?;
+    let is_earlier =
+        |property: &str| subject.story(&source.path).is_some_and(|story| story.verdict(property).is_some());
     match &source.property {
-        Some(property) if !violated.iter().any(|claim| claim.id == property) => Err(StoredError::NoViolation {
-            path: file.to_owned(),
-            configuration: configuration(),
-            property: property.clone(),
-        }),
+        Some(property) if !violated.iter().any(|claim| claim.id == property) && !is_earlier(property) => {
+            Err(StoredError::NoViolation {
+                path: file.to_owned(),
+                configuration: configuration(),
+                property: property.clone(),
+            })
+        }
         _ => Ok(()),
     }
 }
 
 /// A path as numbered steps with their changes. If it violates `property`, the text ends with the harm.
 pub fn text(subject: &dyn Subject, path: &Indices, property: Option<&str>) -> Result<String, PathError> {
-    steps::text(subject, path, property, Detail::Changes, None)
+    steps::text(subject, path, property, Detail::Changes, None, &[])
 }
 
 /// Returns any counterexample as a YAML trace, even one that `export` does not write. The trace id is derived from the
@@ -181,10 +184,7 @@ pub(crate) fn example_yaml(
     let lost = || RenderError::Trace(format!("the steps of {} do not show it in Kafka {release}", bug.id));
     let case = example.moved_to(release, path, registry).ok_or_else(lost)?;
     let mut trace = counterexample(subject.name(), case.custom.subject.as_ref(), &case.path, property)?;
-    let (open::Document::Fencing(Trace { header, .. })
-    | open::Document::Compaction(Trace { header, .. })
-    | open::Document::Replication(Trace { header, .. })
-    | open::Document::Consumer(Trace { header, .. })) = &mut trace;
+    let header = trace.header_mut();
     header.rests_on = vec![format!("{} in Kafka {release}", bug.id)];
     header.mutant = bug.traced_mutant().map(str::to_owned).or(header.mutant.take());
     trace.to_yaml().map_err(|error| RenderError::Trace(error.message))

@@ -2,8 +2,9 @@
 
 use std::fmt::Write;
 
+use indexmap::IndexMap;
+
 use crate::cause::Mistake;
-use crate::check::report::numbered;
 use crate::drawing::canvas::wrap;
 use crate::engine::path::{Indices, PathError};
 use crate::engine::story::Story;
@@ -19,19 +20,23 @@ pub(crate) enum Detail {
     Full,
 }
 
+/// Each of the `headings` follows its number of steps.
 pub(crate) fn text(
     subject: &dyn Subject,
     path: &Indices,
     property: Option<&str>,
     detail: Detail,
     mistake: Option<&Mistake>,
+    headings: &[(usize, String)],
 ) -> Result<String, PathError> {
     let (steps, violated, story) = (path.steps(), subject.violated(path)?, subject.story(path));
     let verdict = story.as_ref().zip(property).and_then(|(story, property)| story.verdict(property));
     let claim = violated.iter().find(|claim| property == Some(claim.id)).map(|claim| (claim.id, claim.statement));
     let mut text = match claim.or(verdict.map(|verdict| (verdict.id, verdict.statement))) {
-        Some((id, statement)) => format!("{} \"{statement}\" fails in {steps} steps:\n", subject.property_title(id)),
-        None => format!("{steps} steps of {}:\n", subject.name()),
+        Some((id, statement)) => {
+            format!("{} \"{statement}\" fails in {}:\n", subject.property_title(id), counted(steps))
+        }
+        None => format!("{} of {}:\n", counted(steps), subject.name()),
     };
     let mut lines = subject.narrate(path)?;
     match (&story, detail) {
@@ -47,15 +52,23 @@ pub(crate) fn text(
         }
         _ => {}
     }
-    text += &numbered(&lines);
-    let others: Vec<_> = violated
-        .iter()
-        .filter(|claim| property != Some(claim.id))
-        .map(|claim| subject.property_title(claim.id))
-        .collect();
+    for step in 0..=steps {
+        text.extend(
+            headings.iter().filter(|(before, _)| *before == step).flat_map(|(_, heading)| [heading.as_str(), "\n"]),
+        );
+        text.extend(lines.get(step).map(|line| format!("{:>4}  {}\n", step + 1, indented(line, 6).trim_start())));
+    }
+    let mut others =
+        story.as_ref().map_or_else(|| violated.iter().map(|claim| (claim.id, steps)).collect(), first_violations);
+    let also = if property.and_then(|id| others.shift_remove(id)).is_some() { " also" } else { "" };
+    let sentence = |group: &[(&str, usize)]| {
+        let titles: Vec<_> = group.iter().map(|(id, _)| subject.property_title(id)).collect();
+        let place = if group[0].1 == steps { "The last state".to_owned() } else { format!("Step {}", group[0].1) };
+        format!("{place}{also} violates {}.", titles.join(", "))
+    };
     if !others.is_empty() {
-        let also = if others.len() < violated.len() { " also" } else { "" };
-        text += &paragraph(&format!("The last state{also} violates {}.", others.join(", ")));
+        text +=
+            &paragraph(&Vec::from_iter(others).chunk_by(|a, b| a.1 == b.1).map(sentence).collect::<Vec<_>>().join(" "));
     }
     if let Some(story) = &story
         && let Some(violation) = verdict.or_else(|| story.violation(steps, property))
@@ -69,6 +82,19 @@ pub(crate) fn text(
         text += &paragraph(&harm);
     }
     Ok(text)
+}
+
+pub(crate) fn counted(steps: usize) -> String {
+    if steps == 1 { "1 step".to_owned() } else { format!("{steps} steps") }
+}
+
+/// The id of each property that the path violates, with the first step that does.
+pub(crate) fn first_violations(story: &Story) -> IndexMap<&'static str, usize> {
+    let mut first = IndexMap::new();
+    for violation in story.frames.iter().flat_map(|frame| &frame.violations) {
+        first.entry(violation.id).or_insert(violation.since);
+    }
+    first
 }
 
 fn with_changes(story: &Story, step: usize) -> String {
@@ -94,7 +120,7 @@ fn wrap_clauses(text: &str, columns: usize) -> Vec<String> {
     lines
 }
 
-fn paragraph(text: &str) -> String {
+pub(crate) fn paragraph(text: &str) -> String {
     format!("\n{}\n", wrap(text, COLUMNS).join("\n"))
 }
 

@@ -22,13 +22,22 @@ pub(crate) struct Designs {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Kip {
-    /// Configurations of the design before the KIP, each with the names of the properties that the KIP is about.
-    pub(super) promises: IndexMap<String, Vec<String>>,
+    /// Configurations of the design before the KIP, each with what it shows.
+    pub(super) promises: IndexMap<String, Wording>,
     /// Base configurations, each with the rules that its alternatives change.
     #[serde(default)]
     pub(super) alternatives: IndexMap<String, Vec<String>>,
     /// For each `PROTOCOL/BOUNDS`, the variants that the reports must have, because a release had them.
     pub(super) reported: IndexMap<String, Vec<String>>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Wording {
+    /// The main bounds in words. `{key}` stands for that bound's value, summed over the brokers.
+    pub(crate) bounds: String,
+    /// The name of each property that the KIP is about, with its row's label.
+    pub(crate) properties: IndexMap<String, String>,
 }
 
 /// A row of the overview.

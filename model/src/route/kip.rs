@@ -3,6 +3,7 @@
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::normalized;
 
+use super::designs::Wording;
 use super::{designs, in_release};
 use crate::registry::Registry;
 use crate::registry::custom::QuestionError;
@@ -21,7 +22,7 @@ pub(crate) struct Comparison {
 pub(crate) struct Promise {
     /// The design before the KIP, that design with the KIP, and the latest release.
     pub(crate) columns: [String; 3],
-    pub(crate) properties: &'static [String],
+    pub(crate) wording: &'static Wording,
 }
 
 impl Comparison {
@@ -33,10 +34,10 @@ impl Comparison {
             registry.resolve(&parts.join(":rule.")).map(|subject| subject.name().to_owned())
         };
         let mut all = Self { kip, promises: Vec::new(), alternatives: Vec::new(), reported: Vec::new() };
-        for (before, properties) in &plan.promises {
+        for (before, wording) in &plan.promises {
             let columns =
                 [with_rules(before, "")?, with_rules(before, &format!("{kip}=applied"))?, today(before, registry)?];
-            all.promises.push(Promise { columns, properties });
+            all.promises.push(Promise { columns, wording });
         }
         for (base, alternatives) in &plan.alternatives {
             let rules = [""].into_iter().chain(alternatives.iter().map(String::as_str));
@@ -48,6 +49,12 @@ impl Comparison {
             }
         }
         Ok(Some(all))
+    }
+
+    /// True if the KIP's first table has this configuration, and this property of it if one is given.
+    pub(crate) fn shows(&self, configuration: &str, property: Option<&str>) -> bool {
+        let has_row = |promise: &Promise| property.is_none_or(|name| promise.wording.properties.contains_key(name));
+        self.promises.iter().any(|promise| promise.columns.iter().any(|name| name == configuration) && has_row(promise))
     }
 
     pub(crate) fn configurations(&self) -> impl Iterator<Item = &String> {

@@ -12,17 +12,20 @@ mod kip;
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
+use fencepost_fixtures::variants::history::history;
 
 pub(crate) use self::designs::{Design, designs, releases_and_fix};
 pub(crate) use self::example::Example;
 pub(crate) use self::kip::{Comparison, Promise};
 use crate::bugs::Known;
+use crate::cause::{Cause, Lab, known_cause, stored_cause};
 use crate::engine::keys::text;
+use crate::engine::path::Indices;
 use crate::findings::FINDINGS;
-use crate::registry::Registry;
 use crate::registry::custom::{Question, QuestionError};
 use crate::registry::names::Name;
 use crate::registry::release::fixes;
+use crate::registry::{Registry, Subject};
 
 /// The bugs that a name selects. A program without Kafka's protocols knows none.
 pub(crate) fn bugs_named(name: &str, registry: &Registry) -> Vec<Known> {
@@ -59,6 +62,26 @@ pub(crate) fn question_named(name: &str, registry: &Registry) -> Result<Question
         None if bugs.is_empty() => Question::parse(name),
         None => Err(QuestionError::Invalid(format!("no model has a configuration that shows {base}"))),
     }
+}
+
+/// The known cause of a path's violation, however the user has arrived at that path. A bug's own steps have that bug.
+pub(crate) fn cause_of(registry: &Registry, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Cause> {
+    let (lab, index) = (Lab::quick(registry), subject.find_property(property).ok()?);
+    let case = lab.case(Question::parse(subject.name()).ok()?, index, &subject.internal()?.script(path))?;
+    let steps = (subject.name(), path.to_string());
+    let steps = (steps.0, steps.1.as_str());
+    let finding = FINDINGS.iter().find(|one| {
+        one.properties.contains(&property) && [(one.configuration, one.path), one.story()].contains(&steps)
+    });
+    let example = || {
+        let mut all = history().bugs.iter().filter(|bug| bug.protocol == case.custom.protocol).filter_map(Example::of);
+        let is_here =
+            |one: &Example| registry.resolve(&one.configuration).is_ok_and(|own| own.name() == subject.name());
+        all.find(|one| one.path.as_ref() == Some(path) && is_here(one) && !lab.survives(&case, [&one.fix]))
+            .map(|one| one.cause())
+    };
+    let stored = || stored_cause(subject.name(), property).filter(|cause| cause.fits(&case));
+    finding.map(Cause::Finding).or_else(example).or_else(stored).or_else(|| known_cause(registry, subject, index, path))
 }
 
 /// The release within the bounds of `configuration`, even if their name means other bounds for that release.

@@ -49,10 +49,7 @@ fn the_story_of_every_finding_ends_with_its_harm() {
         assert!(verdict.since == story.steps() && verdict.harm.is_some(), "{}", finding.name);
     }
     let text = run(0, &["show", "deleted-replica-elected"]);
-    assert!(
-        text.contains("6  the operator cancels the reassignment") && text.contains("Kafka errs at step 8."),
-        "{text}"
-    );
+    assert!(text.contains("6  the operator cancels the reassignment") && text.contains("Step 8 is the bug."), "{text}");
 }
 
 #[test]
@@ -61,7 +58,7 @@ fn a_question_is_explained_by_its_own_cause() {
         let text = run(0, &[&["show"], arguments].concat()).replace('\n', " ");
         assert!(text.contains(expected), "{text}");
     };
-    explained(&["minimum-raised", "--set", "brokers=2"], "Kafka errs at step 5. The controller accepts a smaller ISR");
+    explained(&["minimum-raised", "--set", "brokers=2"], "Step 5 is the bug. The controller accepts a smaller ISR");
     explained(&["controller/fixed+cancel-keeps-added/one-move", "--violates", "C4"], "The planted bug acts at step 3.");
     explained(&["controller/kafka-4.4/loss-and-cancellation", "--violates", "C9"], "A known finding shows at step 10.");
 }

@@ -33,5 +33,6 @@ mod scope;
 mod settings_files;
 mod show;
 mod starter;
+mod stories;
 mod toy;
 mod world;

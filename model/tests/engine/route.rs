@@ -56,7 +56,7 @@ fn a_bug_without_a_model_says_what_exists() {
 #[test]
 fn kip_279_names_the_epoch_and_the_follower_truncates() {
     let folder = Folder::new();
-    let text = words(&expect(&folder, "show KIP-279", 0, &["Kafka errs at step 9.", "epoch cache"]));
+    let text = words(&expect(&folder, "show KIP-279", 0, &["Step 9 is the bug.", "epoch cache"]));
     assert!(text.contains("epoch 0 ends at 2") && text.contains("B truncates its log to offset 1"), "{text}");
     assert!(!text.contains("last fetched epoch"), "Kafka 1.1 has no such field\n{text}");
     expect(&folder, "gallery --out g KIP-279", 0, &[]);

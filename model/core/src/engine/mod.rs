@@ -21,6 +21,8 @@ pub mod keys;
 pub mod limits;
 pub mod parity;
 pub mod path;
+#[doc(hidden)]
+pub mod plot;
 pub mod protocol;
 pub(crate) mod repeat;
 pub mod runs;

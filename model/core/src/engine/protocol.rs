@@ -20,6 +20,7 @@ use crate::engine::condition::Condition;
 use crate::engine::events::{Events, Fault};
 use crate::engine::fair::Fairness;
 use crate::engine::keys::Key;
+use crate::engine::plot::Verbs;
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
 
@@ -56,6 +57,9 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     /// The schedule and the goals with which a hunt looks for endless work.
     #[doc(hidden)]
     const FAIRNESS: Option<Fairness<Self>> = None;
+    /// The names of its steps in stories.
+    #[doc(hidden)]
+    const VERBS: Option<Verbs<Self>> = None;
 
     /// Returns the actors. An actor's id is its index in this list.
     ///

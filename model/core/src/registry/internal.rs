@@ -18,6 +18,7 @@ use crate::engine::fair::{self, Runs, Stall};
 use crate::engine::limits::Limits;
 use crate::engine::parity;
 use crate::engine::path::{Indices, PathError, walk};
+use crate::engine::plot::{self, Move, Played, Plot, Table};
 use crate::engine::protocol::{Configuration, Exported, Tier};
 use crate::engine::repeat::Repetition;
 use crate::engine::runs::Shortest;
@@ -42,6 +43,14 @@ pub trait Internal {
     }
     /// The actions that can follow a path, in the explorer's words and order.
     fn next_actions(&self, path: &Indices) -> Result<Vec<String>, PathError>;
+    /// The same actions in the words of a story, if the model has stories.
+    fn next_moves(&self, path: &Indices) -> Vec<Move>;
+    /// Why a story's event cannot follow a path, if the state shows that. Without a verb, any limit that it has reached.
+    fn obstacle(&self, path: &Indices, verb: &str, arguments: &[&str]) -> Option<String>;
+    /// Searches the runs that tell a story. `None` if the model has no stories.
+    fn play(&self, plot: &Plot<'_>, limits: &Limits) -> Option<Played>;
+    /// The path of a script, up to its first action that does not exist here.
+    fn replayed(&self, script: &Script) -> Indices;
     /// See `Registry::shortest_path`.
     fn shortest_path(&self, limits: &Limits, wanted: Wanted<'_>) -> Shortest;
     /// See `Script::follow`.
@@ -111,6 +120,34 @@ impl<P: Exported> Internal for Typed<P> {
         let (world, mut actions) = (self.world(), Vec::new());
         world.actions(&walk(&world, path)?[path.steps()].0, &mut actions);
         Ok(actions.iter().map(|action| world.format_action(action)).collect())
+    }
+
+    fn next_moves(&self, path: &Indices) -> Vec<Move> {
+        let Some(verbs) = P::VERBS else { return Vec::new() };
+        let (world, mut actions) = (self.world(), Vec::new());
+        let state = &walk(&world, path).expect("the path comes from this configuration")[path.steps()].0;
+        world.actions(state, &mut actions);
+        actions.iter().map(|action| (verbs.name)(&world, state, action)).collect()
+    }
+
+    fn obstacle(&self, path: &Indices, verb: &str, arguments: &[&str]) -> Option<String> {
+        (P::VERBS?.obstacle)(&self.0.protocol, &walk(&self.world(), path).ok()?[path.steps()].0, verb, arguments)
+    }
+
+    fn play(&self, plot: &Plot<'_>, limits: &Limits) -> Option<Played> {
+        // The constant condition keeps the table out of the other models' code.
+        if const { P::VERBS.is_some() } { Some(plot::play(&mut Table::new(self.world()), plot, limits)) } else { None }
+    }
+
+    fn replayed(&self, script: &Script) -> Indices {
+        let world = self.world();
+        let index = |(state, action): (_, Option<_>)| {
+            let mut enabled = Vec::new();
+            world.actions(&state, &mut enabled);
+            enabled.iter().position(|other| Some(*other) == action)
+        };
+        let states = Repetition::aligned(&world, &script.actions(&self.0.protocol));
+        Indices([0].into_iter().chain(states.into_iter().map_while(index)).collect())
     }
 
     fn shortest_path(&self, limits: &Limits, wanted: Wanted<'_>) -> Shortest {

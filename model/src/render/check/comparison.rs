@@ -16,7 +16,7 @@ use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
 
 /// The width of the column of properties.
-pub(super) const FIRST: usize = 35;
+const FIRST: usize = 35;
 
 /// Groups the runs by their protocol and bounds.
 pub(super) fn by_bounds<'a>(runs: impl IntoIterator<Item = &'a Run>) -> IndexMap<String, Vec<&'a Run>> {

@@ -11,6 +11,7 @@ use super::table::grouped;
 use crate::cause::{Cause, harm_rank};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::plan::Decider;
+use crate::check::story::Telling;
 use crate::check::verdict::{Answer, Verdict};
 use crate::engine::keys::{is_on, text};
 use crate::engine::limits::Cut;
@@ -68,7 +69,7 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
     let (subject, configuration) = (run.subject.as_ref(), &verdict.configuration);
     let mut out = String::new();
     for difference in &verdict.differences {
-        let _ = writeln!(out, "  {difference}");
+        out += &if run.telling.is_some() { paragraph(difference) } else { format!("  {difference}\n") };
     }
     match (verdict.found, &verdict.path) {
         (Answer::FailsIn(_), Some(path)) => {
@@ -86,7 +87,7 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
         // Give advice on a search that hit a limit only if it got beyond the initial state.
         (Answer::Cut(cut), _) if verdict.is_summary() && verdict.unique > 1 => {
             let _ = writeln!(out, "  {}", headline(run, verdict));
-            if cut != Cut::Panicked && verdict.simulated.is_none() {
+            if cut != Cut::Panicked && verdict.simulated.is_none() && run.telling.is_none() {
                 let _ =
                     writeln!(out, "  To sample deeper states: {program} check {configuration} --walks 10000 --seed 1");
             }
@@ -99,7 +100,7 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
 /// The commands that open and save a counterexample.
 pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
     let name = run.property_name(&verdict.property);
-    let mut arguments = format!("{} --violates {name}", verdict.configuration);
+    let mut arguments = format!("{} --violates {name}", run.arguments());
     let mut out = known_cause(run, verdict).unwrap_or_default();
     if run.sampled.contains(&verdict.property.as_str()) {
         out += "A random walk found these steps. The search was cut short before it had the shortest path.\n";
@@ -180,6 +181,7 @@ pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
             format!("all {states} reduced states (lean symbolic search)")
         }
         (_, None) if run.decider == Decider::Reduced => format!("all {states} reduced states (lean search)"),
+        (_, None) if run.telling.is_some() => format!("all {states} states of the story"),
         (_, None) => format!("all {states} states"),
     };
     let partly = run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
@@ -216,7 +218,16 @@ pub(super) fn caveats(outcome: &Outcome, run: &Run) -> String {
             &paragraph("A step that reads two actors violates a property, so --engine fencepost counts more states.");
     }
     out += &scope::warnings(&run.warnings);
-    if violations.is_empty() && run.decider != Decider::Reduced && adds_no_states(run, summary) {
+    if let Some(Telling { story, impossible, .. }) =
+        run.telling.as_ref().filter(|_| outcome.unexpected(run).next().is_none())
+    {
+        out.extend(impossible.iter().map(|one| paragraph(&format!("As expected: {}", one.text))));
+        out += &paragraph(story.scope());
+    }
+    if violations.is_empty()
+        && !matches!(run.decider, Decider::Reduced | Decider::Story)
+        && adds_no_states(run, summary)
+    {
         out += &paragraph("The state count equals that of the unchanged bounds. Another bound may block your change.");
     }
     out

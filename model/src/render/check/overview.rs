@@ -1,14 +1,11 @@
 //! The summary of the whole default check: the main bugs that Kafka has released, and what fixed them.
 
-use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use super::{COLUMNS, wrapped};
 use crate::check::outcome::{Outcome, Run};
-use crate::check::verdict::Verdict;
 use crate::drawing::canvas::wrap;
 use crate::embedded::MODELS;
-use crate::findings::{FINDINGS, Finding};
 use crate::registry::names::Name;
 use crate::route::{Design, designs, kafka_bugs_named, releases_and_fix};
 
@@ -42,13 +39,6 @@ pub(super) fn rest(outcome: &Outcome) -> String {
         MODELS.iter().filter(|one| !has_rows(one.name()) && outcome.runs.iter().any(|run| run.protocol == one.name()));
     let others: Vec<_> = others.map(|model| model.subject.to_owned()).collect();
     let also = if others.is_empty() { String::new() } else { wrapped("Also checked:", 2, others) };
-    let violations = || outcome.report.verdicts.iter().filter(|verdict| verdict.is_violation());
-    let shows = |finding: &Finding, one: &Verdict| {
-        finding.shows_in(&one.configuration) && finding.properties.contains(&one.property.as_str())
-    };
-    let findings = FINDINGS.iter().filter(|finding| violations().any(|one| shows(finding, one))).count();
-    let names = violations().map(|one| Name::of(&one.configuration));
-    let mutants = names.filter_map(|name| Some((name.protocol, name.mutant?))).collect::<BTreeSet<_>>().len();
     let is_partial = |run: &&Run| run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
     let (all, partial) = (outcome.runs.len(), outcome.runs.iter().filter(is_partial).count());
     let sampled = match outcome.runs.iter().filter(|run| run.subject.walks().is_some()).count() {
@@ -58,8 +48,5 @@ pub(super) fn rest(outcome: &Outcome) -> String {
     let limits = format!(
         "The models are small. In {partial} of {all} configurations, some properties were not checked after an event such as an unclean election{sampled}. --verbose has the details."
     );
-    format!(
-        "{also}This run reproduced {findings} findings in Kafka (see `findings`), and detected {mutants} planted bugs.\n{}\n\n",
-        wrap(&limits, COLUMNS).join("\n")
-    )
+    format!("{also}{}\n\n", wrap(&limits, COLUMNS).join("\n"))
 }

@@ -10,6 +10,8 @@ use crate::cause::{Cause, harm_rank};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::scope::Unviolated;
 use crate::check::verdict::{Answer, Verdict};
+use crate::drawing::canvas::wrap;
+use crate::engine::story::Story;
 use crate::render::bug::kafka_bug;
 
 /// A counterexample keeps at least this many of its last steps, even if the summary then exceeds its lines.
@@ -37,8 +39,8 @@ pub(super) fn text(outcome: &Outcome, run: &Run, program: &str, lines: usize, ve
             }
             _ => headline(run, verdict),
         };
-        let _ =
-            writeln!(head, "    {line}{}", cause(run, verdict).map(|cause| format!(": {cause}")).unwrap_or_default());
+        let line = line + &cause(run, verdict).map(|cause| format!(": {cause}")).unwrap_or_default();
+        let _ = writeln!(head, "    {}", wrap(&line, COLUMNS - 6).join("\n      "));
     }
     head += &if verbose { scope(outcome, run) } else { caveats(outcome, run) };
     match violations.into_iter().find(|verdict| !verdict.as_expected && verdict.path.is_some()) {
@@ -66,32 +68,47 @@ pub(super) fn cause(run: &Run, verdict: &Verdict) -> Option<String> {
     match (cause, cause.reported_finding()) {
         (_, Some(finding)) => Some(format!("finding {}", finding.name)),
         (Cause::FixedInKafka(bug, _), _) => Some(kafka_bug(bug)),
-        (Cause::Limit(_), _) => Some("a known limit".to_owned()),
+        (Cause::Limit(limit), _) => Some(format!("a known limit. {}", limit.cause)),
         (Cause::Permitted(_), _) => Some("permitted by the settings".to_owned()),
         _ => None,
     }
 }
 
-/// Formats a counterexample as one line per step, followed by a description of the violation.
+/// Formats a counterexample as its steps with their effects, followed by a description of the violation.
 fn counterexample(run: &Run, verdict: &Verdict, lines: usize) -> String {
     let path = verdict.path.as_ref().and_then(|path| path.parse().ok()).expect("a violation has a path");
     let (steps, harm) = match run.subject.story(&path) {
         Some(story) => {
-            let violation = story.violation(story.steps(), Some(&verdict.property));
+            let violation = story.verdict(&verdict.property);
             let harm = violation.filter(|violation| violation.harm.is_some());
             let harm = harm.map(|violation| paragraph(&story.explain(story.steps(), violation)));
-            (story.frames[1..].iter().map(|frame| frame.action.clone()).collect(), harm.unwrap_or_default())
+            ((1..=story.steps()).map(|step| with_effects(&story, step)).collect::<Vec<_>>(), harm.unwrap_or_default())
         }
         None => (run.subject.narrate(&path).expect("the search found this path"), String::new()),
     };
     let mut out = paragraph(&format!("{} \"{}\":", run.property_name(&verdict.property), verdict.statement));
     let room = lines.saturating_sub(2 + out.lines().count() + harm.lines().count()).max(LEAST_STEPS);
-    let hidden = if steps.len() > room + 1 { steps.len() - room } else { 0 };
+    let height = |from: usize| steps[from..].iter().map(|step| step.lines().count()).sum::<usize>();
+    let most = steps.len().saturating_sub(LEAST_STEPS);
+    let hidden = if height(0) > room + 1 { (1..most).find(|from| height(*from) <= room).unwrap_or(most) } else { 0 };
     if hidden > 0 {
         let _ = writeln!(out, "      ({hidden} earlier steps; --format table shows them)");
     }
     for (number, step) in (1..).zip(&steps).skip(hidden) {
-        let _ = writeln!(out, "{number:>4}  {:.1$}", step.lines().next().unwrap_or_default(), COLUMNS - 6);
+        let _ = writeln!(out, "{number:>4}  {}", step.replace('\n', "\n      "));
     }
     format!("\n{out}{harm}")
+}
+
+fn with_effects(story: &Story, step: usize) -> String {
+    let frame = &story.frames[step];
+    let action = format!("{:.1$}", frame.action.lines().next().unwrap_or_default(), COLUMNS - 6);
+    let effects = frame.scene.events.iter().map(|event| event.text.as_str()).collect::<Vec<_>>().join("; ");
+    if effects.is_empty() {
+        action
+    } else if action.len() + effects.len() + 11 <= COLUMNS {
+        format!("{action}  => {effects}")
+    } else {
+        format!("{action}\n  => {}", wrap(&effects, COLUMNS - 11).join("\n     "))
+    }
 }

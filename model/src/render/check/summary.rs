@@ -8,9 +8,10 @@ use fencepost_fixtures::variants::history::Bug;
 use indexmap::IndexMap;
 
 use super::explanation::headline;
-use super::table::{notices, totals};
+use super::table::{NOTABLE_COLLISIONS, notices, totals};
 use super::{COLUMNS, comparison, kip, overview, paragraph, single, wrapped};
 use crate::check::outcome::{FEW, Outcome, Run};
+use crate::check::progress::short;
 use crate::check::verdict::{Answer, Verdict};
 use crate::drawing::canvas::wrap;
 use crate::findings::FINDINGS;
@@ -48,7 +49,7 @@ pub(crate) fn text(outcome: &Outcome, view: &View, program: &str) -> String {
 
     let problems = problems(outcome, &[&compared[..], &many].concat(), program);
     let overview = overview::rows(outcome).filter(|_| !many.is_empty());
-    let end = totals(&outcome.report, &outcome.conclusion()) + &next_steps(outcome, view, overview.is_some(), program);
+    let end = result(outcome, view) + &next_steps(outcome, view, overview.is_some(), program);
     let room = LINES.saturating_sub(problems.lines().count() + end.lines().count()).max(LINES / 6);
     let protocols = |is_brief| -> String {
         many.chunk_by(|a, b| a.protocol == b.protocol).map(|runs| protocol(outcome, runs, is_brief)).collect()
@@ -68,6 +69,21 @@ pub(crate) fn text(outcome: &Outcome, view: &View, program: &str) -> String {
         let _ = writeln!(out, "{title}\n{}", paragraph(result));
     }
     out + &super::assumptions(&outcome.assumptions) + &end
+}
+
+/// The last word. A run that was cut short or tested nothing needs the details.
+fn result(outcome: &Outcome, view: &View) -> String {
+    let (report, conclusion) = (&outcome.report, outcome.conclusion());
+    let cost = format!("{} states in {:.1} s", short(report.unique), report.seconds);
+    let wrong = outcome.runs.iter().filter(|run| outcome.unexpected(run).next().is_some()).count();
+    match conclusion.exit_code() {
+        _ if view.verbose || report.expected_collisions >= NOTABLE_COLLISIONS => totals(report, &conclusion),
+        0 => format!("PASS  All as expected: {cost}.\n"),
+        1 if wrong > 0 => {
+            format!("FAIL  Unexpected results in {wrong} of {}: {cost}.\n", configurations(outcome.runs.len()))
+        }
+        _ => totals(report, &conclusion),
+    }
 }
 
 /// Cuts text to the screen's width and to `lines` lines.
@@ -256,14 +272,20 @@ fn next_steps(outcome: &Outcome, view: &View, has_overview: bool, program: &str)
     }
 }
 
-/// A finding that the check has run, or else its first expected violation.
+/// A story or a finding that the check has run, or else its first expected violation.
 fn to_show(outcome: &Outcome) -> Option<String> {
     let finding = FINDINGS.iter().find(|finding| outcome.runs.iter().any(|run| finding.shows_in(run.subject.name())));
     let first = |run: &Run| {
         let (verdict, _) = violations(outcome, run).find(|(verdict, _)| verdict.as_expected)?;
-        Some(format!("{} --violates {}", run.subject.name(), run.property_name(&verdict.property)))
+        Some(format!("{} --violates {}", run.arguments(), run.property_name(&verdict.property)))
     };
-    finding.map(|finding| finding.name.to_owned()).or_else(|| outcome.runs.iter().find_map(first))
+    let story = outcome
+        .runs
+        .iter()
+        .filter(|run| run.telling.is_some())
+        .min_by_key(|run| outcome.unexpected(run).next().is_none());
+    let name = story.map(Run::arguments).or(finding.map(|finding| finding.name));
+    name.map(str::to_owned).or_else(|| outcome.runs.iter().find_map(first))
 }
 
 fn configurations(count: usize) -> String {

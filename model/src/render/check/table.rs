@@ -15,7 +15,7 @@ use crate::check::verdict::{Answer, Place, Report, Verdict};
 const BAD: Style = AnsiColor::Red.on_default().bold();
 const HEAD: Style = Style::new().bold();
 /// Fewer expected fingerprint collisions than this are not worth a note. One search reaches it at 190 million states.
-const NOTABLE_COLLISIONS: f64 = 0.001;
+pub(super) const NOTABLE_COLLISIONS: f64 = 0.001;
 
 /// Formats a number with thousands separators, as in `128,883`.
 #[must_use]

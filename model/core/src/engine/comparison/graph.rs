@@ -50,13 +50,7 @@ impl Graph {
             }
         }
         let prospects = spread(&earlier, nodes.iter().map(|node| node.outcome.services).collect(), |a, b| a | b);
-        // A state is at rest if everything that it reaches leads back to it. The highest state that it reaches is then
-        // the same for all of those, so that state stands for the whole cycle.
-        let highest = spread(&earlier, (0..nodes.len()).collect(), usize::max);
-        let lowest_highest = spread(&earlier, highest.clone(), usize::min);
-        let stands_for_cycle = (0..nodes.len()).map(|state| highest[state] == state && lowest_highest[state] == state);
-        let is_at_rest = spread(&later, stands_for_cycle.collect(), |a, b| a | b);
-        Self { nodes, events, properties, prospects, is_at_rest }
+        Self { nodes, events, properties, prospects, is_at_rest: at_rest(&later) }
     }
 
     /// The number of states.
@@ -64,6 +58,22 @@ impl Graph {
     pub fn states(&self) -> usize {
         self.nodes.len()
     }
+}
+
+/// Given each state's successors, returns for each state if everything that it reaches leads back to it.
+pub(crate) fn at_rest(later: &[Vec<usize>]) -> Vec<bool> {
+    let mut earlier = vec![Vec::new(); later.len()];
+    for (from, successors) in later.iter().enumerate() {
+        for to in successors {
+            earlier[*to].push(from);
+        }
+    }
+    // The highest state that such a state reaches is the same for its whole cycle, so it stands for that cycle.
+    let highest = spread(&earlier, (0..later.len()).collect(), usize::max);
+    let escapes = (0..later.len()).map(|state| later[state].iter().any(|to| highest[*to] != highest[state]));
+    let escapes = spread(&earlier, escapes.collect(), |a, b| a | b);
+    let stands_for_cycle = (0..later.len()).map(|state| highest[state] == state && !escapes[state]);
+    spread(later, stands_for_cycle.collect(), |a, b| a | b)
 }
 
 /// Merges each state's value into those of its neighbours, until none changes.

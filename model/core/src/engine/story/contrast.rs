@@ -45,15 +45,15 @@ impl Story {
     pub fn contrast(&self, fixed: &Self, step: usize) -> Option<String> {
         let (own, other) = (&self.frames[step], &fixed.frames[step]);
         if other.is_skipped {
-            return Some(format!("Here {}, which cannot happen with the fix.", own.action));
+            return Some(format!("Here {}. With the fix, that cannot happen.", own.action));
         }
         let (events, others) = (&own.scene.events, &other.scene.events);
         let extra = events.iter().find(|event| !others.contains(event));
         let missing = others.iter().find(|event| !events.contains(event));
         match (extra, missing) {
-            (Some(extra), Some(missing)) => Some(format!("Here {}, but with the fix {}.", extra.text, missing.text)),
-            (Some(extra), None) => Some(format!("Here {}, which does not happen with the fix.", extra.text)),
-            (None, Some(missing)) => Some(format!("With the fix {}, which does not happen here.", missing.text)),
+            (Some(extra), Some(missing)) => Some(format!("Here {}. With the fix, {}.", extra.text, missing.text)),
+            (Some(extra), None) => Some(format!("Here {}. With the fix, that does not happen.", extra.text)),
+            (None, Some(missing)) => Some(format!("With the fix, this step has another effect: {}.", missing.text)),
             (None, None) => self
                 .other_state(fixed, step, Row::decided)
                 .or_else(|| self.other_message(fixed, step))
@@ -75,15 +75,19 @@ impl Story {
             let values =
                 row.value_names().chain(other.value_names()).map(|name| (name, row.value(name), other.value(name)));
             let (name, own, other) = cells.chain(values).find(|(_, own, other)| own != other)?;
-            let [own, other] = [own, other].map(|value| value.unwrap_or_else(|| "none".to_owned()));
-            Some(format!("Here {} has \"{name}: {own}\", but with the fix \"{other}\".", row.name))
+            let [own, other] = [own, other].map(|value| value.map(|value| format!("\"{name}: {value}\"")));
+            Some(match (own, other) {
+                (Some(own), Some(other)) => format!("Here {} has {own}. With the fix, it has {other}.", row.name),
+                (Some(own), None) => format!("Here {} has {own}. With the fix, it does not.", row.name),
+                (None, other) => format!("With the fix, {} also has {}.", row.name, other?),
+            })
         })
     }
 
     fn other_flight(&self, fixed: &Self, step: usize) -> Option<String> {
         self.in_flight(step).find_map(|(_, own)| {
             let (_, other) = fixed.in_flight(step).find(|(_, one)| one.sent == own.sent && one.text != own.text)?;
-            Some(format!("Here \"{}\" is in flight, but with the fix \"{}\".", own.text, other.text))
+            Some(format!("Here \"{}\" is in flight. With the fix, it is \"{}\".", own.text, other.text))
         })
     }
 
@@ -95,6 +99,6 @@ impl Story {
             if texts.is_empty() { "nothing".to_owned() } else { texts.join(" and ") }
         };
         let (own, other, sender) = (sent(self), sent(fixed), &self.lanes[self.frames[step].lane]);
-        (own != other).then(|| format!("Here {sender} sends {own}, but with the fix {other}."))
+        (own != other).then(|| format!("Here {sender} sends {own}. With the fix, it sends {other}."))
     }
 }

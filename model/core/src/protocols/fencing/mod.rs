@@ -103,6 +103,8 @@ pub struct Fencing {
     added: added::FencingRules,
     actors: Arc<[Actor]>,
     unconditional: bool,
+    /// A state is quiescent even if a member can still leave, return or restart.
+    settles: bool,
     events: Events<Self>,
 }
 
@@ -123,6 +125,7 @@ impl Fencing {
             added: added::FencingRules::implied_by(&setting.rules),
             actors,
             unconditional: false,
+            settles: false,
             events: Events::new(),
         }
     }

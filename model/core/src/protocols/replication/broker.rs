@@ -291,6 +291,7 @@ impl Handler<'_> {
             Timer::ShrinkIsr => self.lag_time_passes(),
             Timer::Checkpoint => self.broker.checkpoint = self.broker.high,
             Timer::Crash => self.crash(),
+            Timer::Start { .. } if self.broker.up => self.restart_unnoticed(),
             Timer::Start { keep } => self.start(keep, None),
             Timer::Stop => {
                 let high = self.broker.high;

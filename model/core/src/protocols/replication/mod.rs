@@ -206,6 +206,6 @@ impl Replication {
     #[doc(hidden)]
     #[must_use]
     pub fn has_details(&self) -> bool {
-        self.added.details != added::Details::default()
+        added::Details { settles: false, ..self.added.details } != added::Details::default()
     }
 }

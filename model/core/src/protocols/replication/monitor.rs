@@ -101,8 +101,8 @@ fn accepts_diverged_fetch(leader: &Broker, input: Input, output: &Effect) -> boo
 /// Counts the responses in a row that reject a follower's current position, for `truncation-ends`.
 fn count_rounds(rules: &Rules, before: &Broker, input: Input, after: &mut Broker) {
     let (old, new) = (before.entry, after.entry);
-    // A fetcher that starts afresh in a new leader epoch has no allowance yet.
-    if new.phase != Phase::Idle && new.epoch != old.epoch && new.rounds == 0 {
+    // A fetcher that starts afresh in a new leader epoch or after a restart has no allowance yet.
+    if new.phase != Phase::Idle && (new.epoch != old.epoch || after.crashes != before.crashes) && new.rounds == 0 {
         after.entry.rounds = rounds(&before.epochs);
     }
     let Input::Message(from, msg) = input else { return };

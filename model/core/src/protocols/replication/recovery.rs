@@ -3,13 +3,43 @@
 //! See Kafka's `LogManager`, `LogLoader` and `LeaderEpochFileCache`.
 
 use super::broker::{Broker, Handler};
-use super::controller::NOBODY;
+use super::controller::{Image, NOBODY};
 use super::labels::Label;
 use super::log::{MAX_BROKERS, Offset, UNDEFINED};
-use super::message::{Damage, Msg};
+use super::message::{Damage, Msg, Timer};
 use super::replica_state::{Entry, Parked, Remote, Role};
 
+impl Broker {
+    /// The timer with which a running follower restarts. It keeps its broker epoch, which is all that tells the response
+    /// to an earlier process's proposal apart, so none may be in flight.
+    pub(super) fn unnoticed_restart(&self) -> Option<Timer> {
+        (self.role == Role::Follower && !self.in_flight).then_some(Timer::Start { keep: self.log.end })
+    }
+}
+
 impl Handler<'_> {
+    /// A follower crashes, recovers and loads the same metadata again. The controller sees nothing, so the follower stays
+    /// in the ISR. KIP-101's first scenario assumes this, whereas a broker today registers again.
+    pub(super) fn restart_unnoticed(&mut self) {
+        let Broker { index, leader, leader_epoch, partition_epoch, fenced, inactive, broker_epochs, .. } = *self.broker;
+        self.crash();
+        self.recover(self.broker.log.end, None);
+        // A follower does not read the ISR.
+        self.apply(&Image {
+            index,
+            leader,
+            epoch: leader_epoch,
+            partition_epoch,
+            isr: 0,
+            elr: 0,
+            last_leader: NOBODY,
+            recovering: false,
+            fenced,
+            shutting: inactive & !fenced,
+            broker_epochs,
+        });
+    }
+
     /// Stops the broker and clears its volatile state.
     pub(super) fn crash(&mut self) {
         let broker = &mut *self.broker;
@@ -42,10 +72,15 @@ impl Handler<'_> {
 
     /// Restarts the broker from its disk and registers it. Records at and after `keep` were lost in the crash.
     pub(super) fn start(&mut self, keep: Offset, damage: Option<Damage>) {
+        self.recover(keep, damage);
+        self.broker.broker_epoch += 1;
+        self.send(self.controller(), Msg::register(self.broker.broker_epoch));
+    }
+
+    fn recover(&mut self, keep: Offset, damage: Option<Damage>) {
         self.mark(Label::Restarted);
         let broker = &mut *self.broker;
         broker.up = true;
-        broker.broker_epoch += 1;
         let lost = broker.log.iter().any(|(offset, _)| offset >= keep);
         // A log that is shorter than it was when it was closed gets recovered as after a crash.
         broker.clean &= !broker.log.cut(keep);
@@ -74,7 +109,6 @@ impl Handler<'_> {
         let trimmed = before != broker.epochs;
         broker.clean = false;
         broker.high = broker.checkpoint.clamp(broker.log.start, broker.log.end);
-        let register = Msg::register(broker.broker_epoch);
         if lost {
             self.mark(Label::Lost);
         }
@@ -84,7 +118,5 @@ impl Handler<'_> {
         if self.broker.high > 0 {
             self.mark(Label::HighLoaded);
         }
-        let controller = self.controller();
-        self.send(controller, register);
     }
 }

@@ -6,6 +6,7 @@ mod hashing;
 pub mod labels;
 mod reads;
 mod repeats;
+mod verbs;
 
 use std::borrow::Cow;
 use std::fmt;
@@ -22,6 +23,7 @@ use crate::engine::comparison::{Outcome, Role, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
 use crate::engine::fair::Fairness;
+use crate::engine::plot::Verbs;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
@@ -35,6 +37,7 @@ impl Protocol for Compaction {
 
     const NAME: &'static str = "compaction";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
     const FAIRNESS: Option<Fairness<Self>> = Some(properties::FAIRNESS);
 
     fn actors(&self) -> &[Actor] {

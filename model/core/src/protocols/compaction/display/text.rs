@@ -170,12 +170,12 @@ pub fn state(state: &WorldState<Compaction>, formatter: &mut fmt::Formatter<'_>)
     Ok(())
 }
 
-/// Returns `log a`, `log b` or `consumer`.
+/// Returns `broker A`, `broker B` or `consumer`.
 #[must_use]
 pub fn actor(protocol: &Compaction, id: u8) -> String {
     match protocol.part(id) {
-        Part::Broker(0) => "log a".to_owned(),
-        Part::Broker(_) => "log b".to_owned(),
+        Part::Broker(0) => "broker A".to_owned(),
+        Part::Broker(_) => "broker B".to_owned(),
         Part::Reader => "consumer".to_owned(),
     }
 }

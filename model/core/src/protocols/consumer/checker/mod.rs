@@ -4,6 +4,7 @@ pub(super) mod events;
 mod hashing;
 pub mod labels;
 mod reads;
+mod verbs;
 
 use std::fmt;
 
@@ -15,6 +16,7 @@ use super::{Consumer, client, cluster, display, properties};
 use crate::engine::comparison::{Outcome, Role, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
+use crate::engine::plot::Verbs;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -28,6 +30,7 @@ impl Protocol for Consumer {
 
     const NAME: &'static str = "consumer";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
 
     fn actors(&self) -> &[Actor] {
         &self.actors[..]

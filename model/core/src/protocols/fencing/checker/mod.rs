@@ -4,6 +4,7 @@ pub(super) mod events;
 mod hashing;
 pub mod labels;
 mod reads;
+mod verbs;
 
 use std::borrow::Cow;
 use std::fmt;
@@ -20,6 +21,7 @@ use crate::engine::comparison::{self, Outcome, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
 use crate::engine::fair::Fairness;
+use crate::engine::plot::Verbs;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -33,6 +35,7 @@ impl Protocol for Fencing {
 
     const NAME: &'static str = "fencing";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
     const FAIRNESS: Option<Fairness<Self>> = Some(properties::FAIRNESS);
 
     fn actors(&self) -> &[Actor] {

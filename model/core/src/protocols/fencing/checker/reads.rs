@@ -6,6 +6,7 @@ use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::ActorState;
 use crate::protocols::fencing::coordinator::Coordinator;
 use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
+use crate::protocols::fencing::properties::is_owed;
 
 /// What the properties read while a message is in flight.
 #[derive(PartialEq, Eq, Hash)]
@@ -35,12 +36,7 @@ impl Reads for Fencing {
     fn hints(&self) -> Hints<Self> {
         Hints {
             network_views_combine: true,
-            is_busy: |timer| {
-                !matches!(
-                    timer,
-                    Timer::Heartbeat | Timer::Commit(_) | Timer::Fetch(_) | Timer::Transaction(_) | Timer::Session(_)
-                )
-            },
+            is_busy: if self.settles { |timer| is_owed(*timer, true) } else { |timer| is_owed(*timer, false) },
             progress: |state| {
                 let ActorState::Broker(broker) = state else { return 0 };
                 let epochs = broker.now.members.iter().map(|member| u32::try_from(member.epoch).unwrap_or(0));

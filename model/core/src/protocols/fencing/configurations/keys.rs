@@ -20,7 +20,8 @@ const RELEASES: [(&str, Option<Release>); 5] = [
 ];
 
 impl Tunable for Fencing {
-    type Bounds = Bounds;
+    /// The flag is the key `settles`.
+    type Bounds = (Bounds, bool);
     type Mutant = Mutant;
     type Rules = AllRules<FencingRules, added::FencingRules>;
 
@@ -30,11 +31,11 @@ impl Tunable for Fencing {
         mutants()
     }
 
-    fn bounds(&self) -> Bounds {
-        self.setting.bounds
+    fn bounds(&self) -> Self::Bounds {
+        (self.setting.bounds, self.settles)
     }
 
-    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
+    fn keys((bounds, settles): &mut Self::Bounds) -> Vec<Key<'_>> {
         let Bounds { commits, leaves, statics, fail_overs, .. } = *bounds;
         vec![
             Key::number("members", &mut bounds.members, 1..=3, "Consumers in the group"),
@@ -86,10 +87,11 @@ impl Tunable for Fencing {
                 .fault(Event::JoinRejected, "a full group")
                 .needs(true, "more members than max_size"),
             Key::flag("grip", &mut bounds.grip, "Track which partitions a client has owned without a break"),
+            Key::flag("settles", settles, "Convergence is checked at rest, even if members can still leave or return"),
         ]
     }
 
-    fn validate(bounds: &Bounds, mutant: Mutant) -> Result<(), String> {
+    fn validate((bounds, _): &Self::Bounds, mutant: Mutant) -> Result<(), String> {
         let Bounds { members, targets, leaves, subscriptions, give_ups, .. } = *bounds;
         within("partitions + other_partitions", bounds.topics.count(), 1..=4)?;
         within("the number of member ids, members * (1 + restarts),", bounds.slots(), 1..=4)?;
@@ -120,7 +122,7 @@ impl Tunable for Fencing {
         )
     }
 
-    fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::with_added(Setting { rules: rules.released, mutant, bounds }, rules.added)
+    fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutant: Mutant, (bounds, settles): Self::Bounds) -> Self {
+        Self { settles, ..Self::with_added(Setting { rules: rules.released, mutant, bounds }, rules.added) }
     }
 }

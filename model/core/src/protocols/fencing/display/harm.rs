@@ -1,6 +1,6 @@
 //! States a violation of fencing's properties in terms of members, partitions and epochs.
 
-use super::scene::{OFFSETS, commit_in, committed, name, outcome};
+use super::scene::{OFFSETS, commit_in, committed, name, outcome, outcome_with_error};
 use super::text::{client, phase, plain};
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Harm, last_step, when};
@@ -264,18 +264,20 @@ fn wrong_outcome(protocol: &Fencing, walk: &Walk<Fencing>, commit: Commit) -> Op
     let (sender, what) = (name(protocol, commit.slot), protocol.setting.bounds.topics.name(partition));
     let (sent, outcome) = (when(walk, |state| state.network.contains(envelope)), outcome(protocol, state, envelope));
     let text = format!(
-        "The commit of {sender} for {what} (epoch {}, sent {sent}) is {outcome} if it arrives now, although {reason}.",
-        commit.epoch
+        "The commit of {sender} for {what} (epoch {}, sent {sent}) is {} if it arrives now, although {reason}.",
+        commit.epoch,
+        outcome_with_error(protocol, state, envelope)
     );
     let mut harm = Harm::new(text).mark(format!("commit #{}", commit.id), partition, outcome);
     harm.delivery = Some((index, outcome));
     Some(owner.into_iter().fold(harm, |harm, owner| harm.compare(name(protocol, owner), partition, "owner")))
 }
 
-/// The properties whose harmful commit the last step has delivered and the coordinator has accepted.
+/// The properties whose harmful commit the last step has delivered.
 pub(super) fn completed(protocol: &Fencing, walk: &Walk<Fencing>) -> Vec<(&'static str, Harm)> {
     let Some((before, Action::Deliver(envelope), _)) = last_step(walk) else { return Vec::new() };
     let (world, earlier) = (World::new(protocol.clone()), &walk[..walk.len() - 1]);
+    let is_accepted = commit_in(envelope).is_some() && outcome(protocol, before, envelope) == "accepted";
     let harm = |property: &'static str| {
         // A commit stays older than an assignment, even if the coordinator has forgotten that assignment's epoch.
         let mut states = earlier.iter().rev().take(if property == "S7" { earlier.len() } else { 1 });
@@ -286,18 +288,17 @@ pub(super) fn completed(protocol: &Fencing, walk: &Walk<Fencing>) -> Vec<(&'stat
         let [old, new] = [earlier, walk].map(|walk| committed(protocol, walk)[usize::from(partition)]);
         let replaced = if old != 0 && old != new { format!(" It overwrites commit #{old}.") } else { String::new() };
         let text = format!(
-            "Commit #{} of {sender} for {what} (epoch {}) was accepted, although {reason}.{replaced}",
-            commit.id, commit.epoch
+            "Commit #{} of {sender} for {what} (epoch {}) was {}, although {reason}.{replaced}",
+            commit.id,
+            commit.epoch,
+            outcome_with_error(protocol, before, envelope)
         );
-        let harm = Harm::new(text).mark(OFFSETS, partition, "stale commit");
+        let harm = Harm::new(text).mark(OFFSETS, partition, if is_accepted { "stale commit" } else { "not updated" });
         Some((
             property,
             owner.into_iter().fold(harm, |harm, owner| harm.compare(name(protocol, owner), partition, "owner")),
         ))
     };
-    let is_accepted = commit_in(envelope).is_some() && outcome(protocol, before, envelope) == "accepted";
-    if !is_accepted {
-        return Vec::new();
-    }
-    ["S3", "S3'", "S7", "S9", "S11"].into_iter().filter_map(harm).collect()
+    let properties: &[_] = if is_accepted { &["S3", "S3'", "S7", "S9", "S11"] } else { &["S4", "S4'"] };
+    properties.iter().copied().filter_map(harm).collect()
 }

@@ -8,6 +8,7 @@ use crate::engine::protocol::{Protocol, Walk};
 use crate::engine::scene::{Row, Scene, Status, last_step, when};
 use crate::engine::world::{Action, Envelope, WorldState};
 use crate::protocols::fencing::Fencing;
+use crate::protocols::fencing::actors::Input;
 use crate::protocols::fencing::actors::Role;
 use crate::protocols::fencing::consumer::{Consumer, Life};
 use crate::protocols::fencing::coordinator::{AWAY, Coordinator, Member};
@@ -77,7 +78,7 @@ pub(crate) fn scene(protocol: &Fencing, walk: &Walk<Fencing>) -> Scene {
         if let Action::Deliver(envelope) = action
             && let Some(commit) = commit_in(envelope)
         {
-            scene.note(format!("commit #{} is {}", commit.id, outcome(protocol, before, envelope)));
+            scene.note(format!("commit #{} is {}", commit.id, outcome_with_error(protocol, before, envelope)));
         }
     }
     scene
@@ -153,6 +154,14 @@ fn accepts(protocol: &Fencing, state: &WorldState<Fencing>, envelope: &Envelope<
 
 pub(super) fn outcome(protocol: &Fencing, state: &WorldState<Fencing>, envelope: &Envelope<Msg>) -> &'static str {
     if accepts(protocol, state, envelope) { "accepted" } else { "rejected" }
+}
+
+/// Like [`outcome`], as in "rejected with `STALE_MEMBER_EPOCH`".
+pub(super) fn outcome_with_error(protocol: &Fencing, state: &WorldState<Fencing>, envelope: &Envelope<Msg>) -> String {
+    let effect =
+        state.actors.broker.clone().step(&protocol.setting, protocol.added, Input::Message(envelope.src, envelope.msg));
+    let error = effect.sends.iter().find_map(|(_, response)| response.error());
+    error.map_or_else(|| outcome(protocol, state, envelope).to_owned(), |error| format!("rejected with {error}"))
 }
 
 fn membership(row: &mut Row, one: &Member) {

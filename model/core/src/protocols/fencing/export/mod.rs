@@ -139,7 +139,7 @@ impl Exporter for Fencing {
         } else {
             Setting { rules: fixed_rules(), mutant: Mutant::None, ..broken }
         };
-        (ORACLE, Self::new(setting))
+        (ORACLE, Self { settles: self.settles, ..Self::new(setting) })
     }
 
     fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {

@@ -14,6 +14,15 @@ use crate::protocols::fencing::fail_over::rules_of;
 use crate::protocols::fencing::message::Timer;
 use crate::protocols::fencing::partitions::Partitions;
 
+/// True for a timer that must fire before the group is quiescent. A session timeout depends on its member.
+pub(in crate::protocols::fencing) fn is_owed(timer: Timer, settles: bool) -> bool {
+    match timer {
+        Timer::Heartbeat | Timer::Commit(_) | Timer::Fetch(_) | Timer::Transaction(_) | Timer::Session(_) => false,
+        Timer::Leave(_) | Timer::Return | Timer::Restart => !settles,
+        _ => true,
+    }
+}
+
 /// True if a fault has left this member id without a client that can reconcile, and the timeout that would remove it is
 /// used up. It reads only the faults and the bounds, so a coordinator that wrongly keeps a member has no excuse.
 fn lost_cause(world: &World<Fencing>, state: &State, slot: u8) -> bool {
@@ -152,7 +161,7 @@ pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
     for (index, client) in clients(state) {
         busy |= client.life == Life::Outside;
         client.timers(setting, index, &mut |timer| {
-            busy |= !matches!(timer, Timer::Heartbeat | Timer::Commit(_) | Timer::Fetch(_) | Timer::Transaction(_));
+            busy |= is_owed(timer, world.protocol.settles);
         });
         busy |= client.waiting && client.life == Life::Active;
         busy |= client.open != 0 || client.transaction;

@@ -5,6 +5,7 @@ mod in_flight;
 mod progress;
 mod steps;
 
+pub(super) use self::convergence::is_owed;
 use self::convergence::{
     clients_are_members, converged, has_handed_over, has_rebalanced, has_rejoined, has_revoked, hopeless, is_judged,
     is_waiting, keeps_crashed, owners_get_through, revocations_end,

@@ -65,7 +65,9 @@ impl Eventful for Replication {
             (ActorState::Broker(old), ActorState::Broker(new)) => {
                 marks.add_if(new.log.end > 0, Event::Written);
                 marks.add_if(new.high > 0, Event::Committed);
-                marks.add_if(new.up && !old.up, Event::Restart);
+                let is_unnoticed = new.up && new.crashes > old.crashes;
+                marks.add_if(is_unnoticed, Event::Crash);
+                marks.add_if(new.up && !old.up || is_unnoticed, Event::Restart);
                 marks.add_if(!old.up && new.log.end < old.log.end, Event::LostRecords);
                 marks.add_if(timer == Some(Timer::ShrinkIsr) && new.pending != old.pending, Event::LagShrink);
             }

@@ -5,6 +5,7 @@ mod hashing;
 pub mod labels;
 mod lean;
 pub(super) mod reads;
+pub(super) mod verbs;
 
 use std::any::Any;
 use std::borrow::Cow;
@@ -24,6 +25,7 @@ use crate::engine::comparison::{Outcome, Role, Service, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
 use crate::engine::fair::Fairness;
+use crate::engine::plot::Verbs;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
 use crate::engine::world::{ActionOf, World, WorldState, index_of};
@@ -37,6 +39,7 @@ impl Protocol for Replication {
 
     const NAME: &'static str = "replication";
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
     const FAIRNESS: Option<Fairness<Self>> = Some(properties::FAIRNESS);
 
     fn actors(&self) -> &[Actor] {

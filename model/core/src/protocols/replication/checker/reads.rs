@@ -9,7 +9,7 @@ use crate::protocols::replication::controller::Image;
 use crate::protocols::replication::enabled::can_apply;
 use crate::protocols::replication::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record};
 use crate::protocols::replication::message::{Msg, Timer};
-use crate::protocols::replication::properties::{is_periodic, may_truncate};
+use crate::protocols::replication::properties::{is_owed, is_periodic, may_truncate};
 use crate::protocols::replication::replica_state::Role;
 
 /// What the properties read while a message is in flight.
@@ -114,7 +114,7 @@ impl Reads for Replication {
     fn hints(&self) -> Hints<Self> {
         Hints {
             network_views_combine: true,
-            is_busy: |timer| !is_periodic(*timer),
+            is_busy: if self.added.details.settles { |timer| is_owed(*timer) } else { |timer| !is_periodic(*timer) },
             progress,
             merge_entries: Some(merge_entries),
             lean: lean::applies(self).then_some(Lean { clear: lean::clear, unchecked: &["P6c"] }),

@@ -33,7 +33,7 @@ impl Tunable for Replication {
         (self.setting.bounds, self.added.details)
     }
 
-    fn keys((bounds, Details { split_fetches, resends }): &mut Self::Bounds) -> Vec<Key<'_>> {
+    fn keys((bounds, details): &mut Self::Bounds) -> Vec<Key<'_>> {
         let Bounds { fenced, stops, lossy, damages, moves, .. } = *bounds;
         let having = |budgets: &[u8]| -> u8 {
             (0..bounds.brokers).filter(|id| budgets[usize::from(*id)] > 0).map(|id| 1 << id).sum()
@@ -42,7 +42,7 @@ impl Tunable for Replication {
         let restarting = if bounds.restarts { crashing } else { 0 };
         // The controller also fences a broker that restarts.
         let deactivates = bounds.fences > 0 && fenced != 0 || restarting != 0 || bounds.shutdowns > 0;
-        vec![
+        let released = [
             Key::number(
                 "brokers",
                 &mut bounds.brokers,
@@ -128,14 +128,11 @@ impl Tunable for Replication {
             Key::number("outages", &mut bounds.outages, 0..=15, "Outages of the disk that a replica moves to")
                 .fault(Event::DiskOutage, "disk outages")
                 .needs(moves != 0, "moves"),
-            Key::flag("split_fetches", split_fetches, "A leader reads a fetch and records its position in two steps"),
-            Key::number("resends", resends, 0..=4, "AlterPartition requests that each broker resends after a timeout")
-                .fault(Event::Resend, "resent proposals")
-                .needs(true, "a leader that proposes an ISR change"),
-        ]
+        ];
+        released.into_iter().chain(added_keys(details)).collect()
     }
 
-    fn validate((bounds, _): &Self::Bounds, _: Self::Mutant) -> Result<(), String> {
+    fn validate((bounds, details): &Self::Bounds, _: Self::Mutant) -> Result<(), String> {
         let start = bounds.start;
         require(start.isr >> bounds.brokers == 0, "start.isr names a broker that does not exist")?;
         require(start.isr >> start.leader & 1 == 1, "start.isr must contain start.leader")?;
@@ -147,6 +144,7 @@ impl Tunable for Replication {
             ("pairs", bounds.pairs),
             ("old_formats", bounds.old_formats),
             ("moves", bounds.moves),
+            ("unnoticed", details.unnoticed),
         ];
         let budgets = [("writes", &bounds.writes[..]), ("crashes", &bounds.crashes), ("fails", &bounds.fails)];
         only_existing_brokers(BROKERS, bounds.brokers, &sets, &budgets)?;
@@ -188,4 +186,15 @@ impl Tunable for Replication {
         let planted = bugs.iter().copied().fold(self.added.planted, Bugs::with);
         Self::with_added(self.setting, Added { planted, ..self.added })
     }
+}
+
+fn added_keys(Details { split_fetches, resends, unnoticed, settles }: &mut Details) -> [Key<'_>; 4] {
+    [
+        Key::flag("split_fetches", split_fetches, "A leader reads a fetch and records its position in two steps"),
+        Key::number("resends", resends, 0..=4, "AlterPartition requests that each broker resends after a timeout")
+            .fault(Event::Resend, "resent proposals")
+            .needs(true, "a leader that proposes an ISR change"),
+        Key::set("unnoticed", unnoticed, BROKERS, "Followers that can restart before the controller notices a crash"),
+        Key::flag("settles", settles, "Convergence is checked at rest, even if further faults are allowed"),
+    ]
 }

@@ -11,17 +11,21 @@ use crate::engine::condition::Condition;
 use crate::engine::events::{Eventful, Events, Fault, Marks, Steps};
 use crate::engine::fair::Fairness;
 use crate::engine::path::States;
+use crate::engine::plot::Verbs;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
 use crate::engine::survey::{Hints, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 use crate::protocols::replication::checker::events::Event;
 use crate::protocols::replication::checker::reads::{View, merge_entries, progress};
+use crate::protocols::replication::checker::verbs::VERBS;
 use crate::protocols::replication::display::{harm, scene, text};
 use crate::protocols::replication::labels::Label;
 use crate::protocols::replication::leader::ReadFetch;
 use crate::protocols::replication::message::{Msg, Timer};
-use crate::protocols::replication::properties::{CLAIMS, CONDITIONS, FAIRNESS, Observed, is_periodic, step_violations};
+use crate::protocols::replication::properties::{
+    CLAIMS, CONDITIONS, FAIRNESS, Observed, is_owed, is_periodic, step_violations,
+};
 use crate::protocols::replication::step::Input;
 use crate::protocols::replication::{Done, Replication};
 
@@ -128,6 +132,10 @@ impl Protocol for Detailed {
 
     const NAME: &'static str = Replication::NAME;
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = Replication::PROPERTY_NAMES;
+    const VERBS: Option<Verbs<Self>> = Some(Verbs {
+        name: |world, state, action| (VERBS.name)(&world.protocol.whole, &whole(state), &plain(action)),
+        obstacle: |detailed, state, verb, arguments| (VERBS.obstacle)(detailed.model(), &whole(state), verb, arguments),
+    });
     const FAIRNESS: Option<Fairness<Self>> = Some(Fairness {
         rounds: FAIRNESS.rounds,
         is_routine: |timer| finished_by(timer).is_some() || (FAIRNESS.is_routine)(timer),
@@ -162,6 +170,8 @@ impl Protocol for Detailed {
         let extra = &packed.extras[usize::from(id)];
         let mut timers: Vec<_> = split_fetch::timers(&extra.fetches).chain(extra.channel.timer(self.model())).collect();
         self.model().timers(&packed.actors, id, &mut |timer| timers.push(timer));
+        let may_restart = timers.contains(&Timer::Crash) && self.model().added.details.unnoticed >> id & 1 == 1;
+        timers.extend(may_restart.then(|| packed.actors.all[usize::from(id)].unnoticed_restart()).flatten());
         timers.sort_unstable();
         timers.into_iter().for_each(each);
     }
@@ -350,7 +360,11 @@ impl Reads for Detailed {
     fn hints(&self) -> Hints<Self> {
         Hints {
             network_views_combine: true,
-            is_busy: |timer| finished_by(*timer).is_some() || !is_periodic(*timer),
+            is_busy: if self.model().added.details.settles {
+                |timer| finished_by(*timer).is_some() || is_owed(*timer)
+            } else {
+                |timer| finished_by(*timer).is_some() || !is_periodic(*timer)
+            },
             progress: |state| progress(&state.actor),
             merge_entries: Some(|to, from| merge_entries(&mut to.actor, &from.actor)),
             lean: None,

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `split_fetches` | A leader handles a follower's fetch in two steps ([`split_fetch`]). |
 //! | `resends` | A leader times out, and sends its `AlterPartition` request again ([`resend`]). |
+//! | `unnoticed` | A follower crashes and restarts in one step, within its session. |
 //!
 //! This model wraps [`Replication`], and has the same timers and messages. So a path can be repeated in either model.
 

@@ -49,7 +49,7 @@ pub(super) fn handle(handler: &mut Handler<'_>, fetches: &mut Vec<ReadFetch>, in
         },
         Input::Message(..) => handler.handle(input),
     }
-    if !handler.broker.up {
+    if !handler.broker.up || handler.broker.crashes > before.crashes {
         fetches.clear();
     } else if handler.has_discarded_followers(&before) {
         for fetch in fetches.iter_mut() {

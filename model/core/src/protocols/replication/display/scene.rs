@@ -75,6 +75,11 @@ pub(crate) fn scene_after(protocol: &Replication, walk: &Walk<Replication>, done
         {
             scene.action = Some(format!("the {}", protocol.describe_action(action)));
         }
+        if let Action::Timeout(id, Timer::Start { .. }) = *action
+            && before.actors.all[usize::from(id)].up
+        {
+            scene.note(format!("the controller does not notice that {} was down", broker(id)));
+        }
         events(&mut scene, done, before, action, after);
     }
     scene

@@ -136,6 +136,9 @@ fn image(image: &Image) -> String {
             let _ = write!(words, ", {name} {}", set(brokers));
         }
     }
+    for (id, epoch) in (0..).zip(image.broker_epochs).filter(|(_, epoch)| *epoch > 1) {
+        let _ = write!(words, ", broker epoch {}={epoch}", broker(id));
+    }
     if image.recovering {
         words += ", recovering";
     }

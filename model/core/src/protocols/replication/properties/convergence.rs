@@ -33,8 +33,14 @@ pub fn is_quiescent(world: &World<Replication>, state: &State) -> bool {
         return false;
     }
     let leads_back = |action| observable(exchange(world, state, action, &mut |_, _| {})) == observable(state.clone());
-    enabled(world, state, |timer| !is_periodic(timer)).is_empty()
-        && enabled(world, state, |timer| timer != Timer::Checkpoint).into_iter().all(leads_back)
+    let settles = world.protocol.added.details.settles;
+    enabled(world, state, |timer| if settles { is_owed(timer) } else { !is_periodic(timer) }).is_empty()
+        && enabled(world, state, |timer| is_periodic(timer) && timer != Timer::Checkpoint).into_iter().all(leads_back)
+}
+
+/// True for a timer that must fire before the system rests, even if no further fault or write occurs.
+pub(in crate::protocols::replication) fn is_owed(timer: Timer) -> bool {
+    matches!(timer, Timer::Apply(_) | Timer::DiskOnline)
 }
 
 /// True for a timer that recurs in Kafka without an outside event.

@@ -19,7 +19,7 @@ mod steps;
 
 pub use self::convergence::is_quiescent;
 use self::convergence::{all_is_committed, everybody_is_in_sync, has_records, is_led, live_followers, may_commit};
-pub(super) use self::convergence::{at_rest, is_periodic, steps_to_rest};
+pub(super) use self::convergence::{at_rest, is_owed, is_periodic, steps_to_rest};
 use self::logs::{
     committed_agree, committed_end, in_sync_agree, in_sync_is_complete, is_covered, latest_is_monotone,
     leader_is_complete, one_writer_per_epoch, pairs,

@@ -23,7 +23,7 @@ pub(crate) struct Added {
     pub(crate) details: Details,
 }
 
-/// The bounds that need the detailed model, unless they have their defaults.
+/// The bounds that [`Bounds`] cannot hold. All but `settles` need the detailed model, unless they have their defaults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[doc(hidden)]
 pub struct Details {
@@ -31,6 +31,10 @@ pub struct Details {
     pub(crate) split_fetches: bool,
     /// The `AlterPartition` requests that each broker can resend.
     pub(crate) resends: u8,
+    /// The followers that can restart before the controller notices, one bit each.
+    pub(crate) unnoticed: u8,
+    /// A state is quiescent even if the bounds allow further faults and writes.
+    pub(crate) settles: bool,
 }
 
 impl Added {

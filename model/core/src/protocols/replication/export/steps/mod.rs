@@ -190,6 +190,9 @@ impl<'a> Rendering<'a> {
         };
         let mut enabled = Vec::new();
         self.world.actions(&self.state, &mut enabled);
+        enabled.extend(
+            (0..self.brokers()).filter_map(|id| Some(Action::Timeout(id, self.broker(id).unnoticed_restart()?))),
+        );
         enabled.contains(&action).then_some(action)
     }
 

@@ -8,7 +8,7 @@ use fencepost_fixtures::replication::{
 use super::content::{broker_change, id_of, name, partition};
 use super::{NOTHING, Rendering};
 use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::rendering::parsed;
+use crate::protocols::rendering::{bare_step, parsed};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::controller::Image;
 use crate::protocols::replication::message::{Damage, Election as Chosen, Msg, Sent, Timer};
@@ -44,6 +44,7 @@ impl Rendering<'_> {
                 Timer::ShrinkIsr => Operation::ShrinkIsr(NOTHING),
                 Timer::Checkpoint => Operation::Checkpoint(NOTHING),
                 Timer::Crash => Operation::Crash(NOTHING),
+                Timer::Start { .. } if before.actors.all[usize::from(*id)].up => self.restart_unnoticed(*id),
                 Timer::Start { keep } => {
                     let broker = &before.actors.all[usize::from(*id)];
                     let lost = *keep < broker.log.end;
@@ -107,7 +108,7 @@ impl Rendering<'_> {
         let known = before.actors.all[usize::from(id)].index;
         let Some(mut last) = self.images.iter().find(|image| image.index == known).copied() else {
             // A broker without metadata, for example after a restart, receives a snapshot instead of the history.
-            return [vec![Record::Partition(partition(image))], self.broker_records(&self.images[0], image)].concat();
+            return self.snapshot(image);
         };
         let mut records = Vec::new();
         for next in self.images.iter().filter(|next| next.index > known && next.index <= image.index) {
@@ -115,6 +116,19 @@ impl Rendering<'_> {
             last = *next;
         }
         records
+    }
+
+    fn snapshot(&self, image: &Image) -> Vec<Record> {
+        [vec![Record::Partition(partition(image))], self.broker_records(&self.images[0], image)].concat()
+    }
+
+    /// Appends the crash and the start of a follower, and returns the operation that gives it its metadata again.
+    fn restart_unnoticed(&mut self, id: u8) -> Operation {
+        let start = Start { broker_epoch: Some(self.broker(id).broker_epoch.into()), ..Start::default() };
+        self.steps
+            .extend([Operation::Crash(NOTHING), Operation::Start(start)].map(|one| bare_step(Some(name(id)), one)));
+        let known = self.images.iter().find(|image| image.index == self.broker(id).index);
+        Operation::Metadata(self.snapshot(known.expect("a follower has applied metadata")))
     }
 
     fn broker_records(&self, before: &Image, after: &Image) -> Vec<Record> {

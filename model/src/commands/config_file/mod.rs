@@ -1,29 +1,32 @@
-//! The YAML file of `--config` and `--print-config`, and its JSON Schema.
+//! Reads question files.
 
-use std::collections::BTreeSet;
-use std::fmt::{self, Write};
+mod printing;
+mod schema;
+
+use std::collections::BTreeMap;
+use std::fmt;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+use fencepost_fixtures::program::printable;
 use fencepost_fixtures::variants::bug_names::is_id;
-use fencepost_fixtures::variants::design::{Fix, STATES, is_part_of};
 use fencepost_fixtures::variants::history::history;
 use fencepost_fixtures::yaml;
-use serde::de::{Error, MapAccess, Visitor};
+use serde::de::{Error, IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
+pub(super) use self::printing::{print, print_story};
+pub(super) use self::schema::schema;
 use super::CliError;
 use crate::check::causes;
 use crate::check::own::{Expected, ExpectedVerdict};
-use crate::embedded::Starter;
 use crate::engine::keys::{About, text};
 use crate::engine::protocol::Walks;
-use crate::registry::Registry;
-use crate::registry::custom::{Custom, MAX_WALK_STEPS, Question, QuestionError};
-use crate::registry::names::Name;
-use crate::registry::release::fixes;
+use crate::registry::custom::{Custom, Question, QuestionError};
+use crate::registry::{GENERAL, Registry};
 use crate::route::question_named;
+use crate::story::{Story, Timing, Written, shipped};
 
 const MAX_BYTES: u64 = 1 << 20;
 const VERDICTS: &str = "holds, holds unconditionally, not violated, not exercised, fails, or fails in N";
@@ -40,6 +43,14 @@ pub(super) struct ConfigFile {
     walks: Option<Walks>,
     unconditional: Option<bool>,
     expect: Option<Entries>,
+    title: Option<String>,
+    #[serde(default, deserialize_with = "even_if_empty")]
+    steps: Option<Written>,
+    timing: Option<Timing>,
+}
+
+fn even_if_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Written>, D::Error> {
+    Written::deserialize(deserializer).map(Some)
 }
 
 /// A mapping in the file's order. A repeated key is an error, so that no line is silently ignored.
@@ -109,13 +120,34 @@ pub(super) fn files_in(path: &Path) -> Result<Vec<PathBuf>, CliError> {
     Ok(files)
 }
 
+/// The contents of a file, or else of the built-in story with this name.
+pub(super) fn contents(path: &Path) -> Result<String, CliError> {
+    if let Some(text) = path.to_str().and_then(shipped).filter(|_| !path.exists()) {
+        return Ok(text.to_owned());
+    }
+    let mut text = String::new();
+    let read = std::fs::File::open(path).and_then(|file| file.take(MAX_BYTES + 1).read_to_string(&mut text));
+    if read.map_err(|source| CliError::File { path: path.to_owned(), source })? as u64 > MAX_BYTES {
+        return Err(CliError::invalid(format!("{}: the file is larger than 1 MiB", path.display())));
+    }
+    Ok(text)
+}
+
+/// True for a built-in story, and for a file that has a question's keys and not a trace's.
+pub(super) fn is_question_file(name: &str) -> bool {
+    let is_readable_twice = Path::new(name).is_file() || shipped(name).is_some();
+    let Some(Ok(text)) = is_readable_twice.then(|| contents(Path::new(name))) else { return false };
+    let text = text.trim_start_matches('\u{feff}');
+    let keys = yaml::from_str::<BTreeMap<String, IgnoredAny>>(text);
+    let has = |key: &str| {
+        keys.as_ref().map_or_else(|_| text.lines().any(|line| line.starts_with(key)), |all| all.contains_key(key))
+    };
+    has("configuration") || has("steps") && !has("schema") && !has("protocol")
+}
+
 impl ConfigFile {
     pub(super) fn read(path: &Path) -> Result<Self, CliError> {
-        let mut text = String::new();
-        let read = std::fs::File::open(path).and_then(|file| file.take(MAX_BYTES + 1).read_to_string(&mut text));
-        if read.map_err(|source| CliError::File { path: path.to_owned(), source })? as u64 > MAX_BYTES {
-            return Err(CliError::invalid(format!("{}: the file is larger than 1 MiB", path.display())));
-        }
+        let text = contents(path)?;
         yaml::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| {
             let place = error.place.map(|place| format!(":{}:{}", place.line, place.column)).unwrap_or_default();
             CliError::invalid(format!("{}{place}: {}", path.display(), error.message))
@@ -131,16 +163,40 @@ impl ConfigFile {
             )));
         }
         let mut question = question_named(name, registry)?;
+        if self.steps.is_some() && question.base.matches('/').count() == 1 {
+            question.base = format!("{}/{GENERAL}", question.base);
+        }
         let mut bounds = self.set.clone().unwrap_or_default().pairs;
         if self.printed_from.is_some() {
             let start = registry.customize(&question)?;
             bounds.retain(|(key, value)| !(brings_a_bug_back(key, value) && start.bound(key) == Some(json!(false))));
+            // A printed default must not replace a bound that the steps need.
+            let is_default = |key: &str, value: &str| {
+                start.bound(key).is_some_and(|own| text(&own) == value.trim_matches(['[', ']']))
+            };
+            bounds.retain(|(key, value)| self.steps.is_none() || !is_default(key, value));
         }
         question.bounds.extend(bounds);
         question.rules.extend(self.rules.clone().unwrap_or_default().pairs);
         question.walks = self.walks.or(question.walks);
         question.unconditional = self.unconditional.unwrap_or(question.unconditional);
         Ok(question)
+    }
+
+    /// Builds the file's question after the flags have changed it.
+    pub(super) fn build(
+        &self,
+        question: Question,
+        registry: &Registry,
+    ) -> Result<(Option<Story>, Custom), QuestionError> {
+        let Some(steps) = &self.steps else {
+            let needless = |_| Err(QuestionError::Invalid("`timing` needs `steps`".to_owned()));
+            return self.timing.map_or_else(|| Ok((None, registry.customize(&question)?)), needless);
+        };
+        let (mut story, custom) = Story::new(steps, question, registry)?;
+        (story.title, story.timing) =
+            (self.title.as_deref().map(|title| printable(title.trim())), self.timing.unwrap_or_default());
+        Ok((Some(story), custom))
     }
 
     /// Returns warnings for suspicious lines of the configuration file. Earlier releases accepted such lines, so they
@@ -180,6 +236,10 @@ impl ConfigFile {
             let invalid = |wanted| QuestionError::Invalid(format!("expect.{key}: `{value}` is not {wanted}"));
             if key == "states" {
                 expected.states = Some(value.parse().map_err(|_| invalid("a number"))?);
+                continue;
+            }
+            if key == "impossible" && self.steps.is_some() {
+                expected.impossible = Some(value.parse().map_err(|_| invalid("the number of a step"))?);
                 continue;
             }
             let start = value.to_ascii_lowercase().find(BECAUSE);
@@ -222,147 +282,4 @@ fn cause_names(list: &str) -> Vec<String> {
         names.push(tracker.map_or_else(|| word.to_owned(), |tracker| format!("{tracker} {word}")));
     }
     names
-}
-
-/// A configuration as a file, with every key explained.
-pub(super) fn print(custom: &Custom, expected: &Expected) -> String {
-    let subject = custom.subject.as_ref();
-    let base = subject.name().split(':').next().unwrap_or("");
-    let starter = Starter::of(custom);
-    let mut out = starter.map(|starter| starter.introduction(Name::of(base))).unwrap_or_default();
-    out.push_str("# PROTOCOL/VARIANT[+MUTANT]/BOUNDS. It supplies every key that is left out below.\n");
-    let switches = subject
-        .name()
-        .split(':')
-        .filter(|part| part.split_once('=').is_some_and(|(key, value)| brings_a_bug_back(key, value)));
-    let base = switches.fold(base.to_owned(), |name, switch| format!("{name}:{switch}"));
-    let _ = writeln!(out, "configuration: {base}");
-    out.push_str("# The values below come from this configuration. To check another one, print the file again.\n");
-    let _ = writeln!(out, "printed_from: {base}");
-    for (section, keys) in [("set", &custom.bounds), ("rules", &custom.rules)] {
-        if !keys.is_empty() {
-            let _ = writeln!(out, "\n{section}:");
-        }
-        for About { name, kafka_name, help, allowed, value, .. } in keys {
-            let kafka = kafka_name.map(|(name, _)| format!(" Kafka's name: {name}.")).unwrap_or_default();
-            // A rule's help is its doc comment, which can have several lines.
-            let help = help.replace('\n', " ");
-            let _ = writeln!(out, "  # {help}. Allowed: {allowed}.{kafka}");
-            // A printed value would stay when the user edits the rule that implies it.
-            let is_own = subject.name().contains(&format!(":rule.{name}="));
-            let whole = keys.iter().find(|whole| !is_own && is_part_of(name, &whole.name));
-            let _ = match whole {
-                Some(whole) => {
-                    writeln!(out, "  # It follows `{}`, unless you set it.\n  # {name}: {}", whole.name, flow(value))
-                }
-                None => writeln!(out, "  {name}: {}", flow(value)),
-            };
-        }
-    }
-    out.push_str("\n# Random walks instead of an exhaustive search, unless their number is 0.\n");
-    let Walks { number, seed, steps } = subject.walks().unwrap_or(Walks { seed: 0, number: 0, steps: 100 });
-    let _ = writeln!(out, "walks: {{number: {number}, seed: {seed}, steps: {steps}}}");
-    let unconditional = Question::parse(subject.name()).is_ok_and(|question| question.unconditional);
-    out.push_str("\n# Check every property in every state, even after an event that it excludes.\n");
-    out.push_str("# With false, a setting that permits a loss switches the property off, and the check passes.\n");
-    let _ = writeln!(out, "unconditional: {unconditional}\n\n# A property's verdict: {VERDICTS}.");
-    out.push_str("# `fails because CAUSE and CAUSE` accepts a failure only for those causes.\n");
-    out.push_str("# `states: N` pins the number of states. Any other violation fails the check.\nexpect:\n");
-    if let Some(states) = expected.states {
-        let _ = writeln!(out, "  states: {states}");
-    }
-    for (property, verdict) in &expected.verdicts {
-        let causes =
-            expected.causes.get(property).map(|names| format!("{BECAUSE}{}", names.join(" and "))).unwrap_or_default();
-        let _ = writeln!(out, "  {}: {verdict}{causes}", subject.property_name(subject.properties()[*property].id));
-    }
-    if expected.verdicts.is_empty()
-        && let Some(starter) = starter
-    {
-        let _ = writeln!(out, "  {}: {}", starter.property, ExpectedVerdict::Holds);
-    }
-    out
-}
-
-fn flow(value: &Value) -> String {
-    match value {
-        Value::Array(items) => format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", ")),
-        Value::String(word) if word.starts_with(char::is_alphabetic) && word != "off" => word.clone(),
-        other => other.to_string(),
-    }
-}
-
-/// The file's JSON Schema. The configuration's name selects the keys.
-pub(super) fn schema(registry: &Registry) -> Result<Value, CliError> {
-    let verdict = json!({"type": "string", "pattern": "^(holds|holds unconditionally|not violated|fails( in [0-9]+)?( because .+)?|not exercised)$"});
-    let count = json!({"type": "integer", "minimum": 0});
-    let steps = json!({"type": "integer", "minimum": 0, "maximum": MAX_WALK_STEPS});
-    let mapping = |keys: Map<String, Value>| json!({"type": ["object", "null"], "properties": keys, "additionalProperties": false});
-    let mut protocols = Vec::new();
-    for subject in registry.protocols.iter().filter_map(super::listings::with_all_properties) {
-        let custom = registry.customize(&Question::parse(subject.name())?)?;
-        let names =
-            subject.properties().into_iter().flat_map(|property| [property.id, subject.property_name(property.id)]);
-        let verdicts = names.map(|name| (name.to_owned(), json!({"$ref": "#/$defs/verdict"})));
-        let has_rule = |fix: &&Fix| fix.rules.iter().any(|(key, _)| custom.rules.iter().any(|rule| rule.name == *key));
-        let own = || fixes().iter().filter(|fix| fix.model == custom.protocol);
-        let mut rules = mapping(key_schemas(&custom.rules));
-        if let Some(names) =
-            name_pattern(fixes().iter().filter(has_rule).chain(own().filter(|fix| fix.planted().is_some())))
-        {
-            rules["patternProperties"] = json!({format!("^({names})$"): {"enum": STATES.map(|(word, _)| word)}});
-        }
-        let bugs = name_pattern(own()).map(|names| format!("|^({names})(:.+)?$")).unwrap_or_default();
-        protocols.push(json!({"title": custom.protocol, "properties": {
-            "configuration": {"pattern": format!("^{}/[^/]+/[^/]+${bugs}", Name::of(subject.name()).protocol)},
-            "set": mapping(key_schemas(&custom.bounds)),
-            "rules": rules,
-            "expect": mapping(verdicts.chain([("states".to_owned(), count.clone())]).collect()),
-        }}));
-    }
-    Ok(json!({
-        "$schema": "https://json-schema.org/draft/2020-12/schema",
-        "title": "A configuration for fencepost-model",
-        "type": "object",
-        "required": ["configuration"],
-        "additionalProperties": false,
-        "properties": {
-            "configuration": {"type": "string", "description": "PROTOCOL/VARIANT[+MUTANT]/BOUNDS, or a bug's name"},
-            "printed_from": {"type": "string", "description": "The configuration that the keys were printed from"},
-            "set": {"description": "Changed bounds"},
-            "rules": {"description": "Changed rules"},
-            "expect": {"description": "Expected verdicts, and the number of states"},
-            "unconditional": {"type": "boolean", "description": "Drop the conditions of the properties"},
-            "walks": {
-                "description": "Random walks instead of an exhaustive search",
-                "type": "object",
-                "properties": {"number": count, "seed": count, "steps": steps},
-                "required": ["number", "seed", "steps"],
-                "additionalProperties": false,
-            },
-        },
-        "anyOf": protocols,
-        "$defs": {"verdict": verdict},
-    }))
-}
-
-/// The alternatives of a regular expression for the bugs' names. An id also matches in lower case, and with any separator.
-fn name_pattern<'a>(bugs: impl Iterator<Item = &'a Fix>) -> Option<String> {
-    let names: BTreeSet<_> = bugs.flat_map(|fix| fix.aliases.iter().chain([&fix.name])).collect();
-    let pattern = |name: &&str| match name.split_once(['-', ' ']).filter(|_| is_id(name)) {
-        Some((tracker, number)) => format!("({tracker}|{})[-_ ]?{number}", tracker.to_lowercase()),
-        None => (*name).to_owned(),
-    };
-    names.into_iter().map(pattern).reduce(|all, one| format!("{all}|{one}"))
-}
-
-fn key_schemas(keys: &[About]) -> Map<String, Value> {
-    let mut schemas = Map::new();
-    for key in keys {
-        schemas.entry(&key.name).or_insert(key.schema.clone())["description"] = json!(key.help);
-        if let Some((name, _)) = key.kafka_name {
-            schemas.insert(name.to_owned(), json!({"description": format!("Kafka's name for {}", key.name)}));
-        }
-    }
-    schemas
 }

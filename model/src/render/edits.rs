@@ -1,0 +1,48 @@
+//! Notices that a trace file differs from what its path in the model produces. `show` and `explore` follow only that path.
+
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::trace::Origin;
+use fencepost_fixtures::yaml;
+use serde_json::Value;
+
+use crate::engine::path::Indices;
+use crate::engine::protocol::{Aim, Goal};
+use crate::registry::Subject;
+
+/// Names the first part of the trace that the model writes differently, as in "step 9".
+pub(crate) fn first_edit(trace: &Document, subject: &dyn Subject, path: &Indices) -> Option<String> {
+    let header = trace.header();
+    let written = |aim| {
+        let configuration = subject.name().to_owned();
+        let goal = Goal {
+            id: header.id.clone(),
+            title: header.title.clone(),
+            configuration,
+            aim,
+            rests_on: Vec::new(),
+            twin: None,
+        };
+        subject.any_trace(&goal, path).ok()
+    };
+    let usual = match &header.origin {
+        Origin::Simulation { seed, behaviour, .. } => subject.any_simulated(*seed, *behaviour, path.steps()).ok(),
+        Origin::Counterexample { property, .. } => {
+            let violated = subject.violated(path).ok()?.into_iter().find(|claim| claim.id == property);
+            violated.and_then(|claim| written(Aim::Violation(claim.id)))
+        }
+        _ => None,
+    };
+    let Some(expected) = usual.or_else(|| written(Aim::Label(vec!["scenario"]))) else {
+        return Some("the path".to_owned());
+    };
+    let [own, expected] = [trace, &expected].map(|one| yaml::from_str::<Value>(&one.to_yaml().ok()?).ok());
+    let (own, expected) = (own?, expected?);
+    // A bug's example names that bug's mutant, whereas its release has several.
+    let mutant = header.rests_on.iter().all(|source| !source.contains(" in Kafka ")).then_some("mutant");
+    let part =
+        ["variant", "configure", "setup", "start"].into_iter().chain(mutant).find(|key| own[key] != expected[key]);
+    let step = (own["steps"] != expected["steps"])
+        .then(|| (0..=usize::MAX).find(|at| own["steps"][at] != expected["steps"][at]))
+        .flatten();
+    part.map(|key| format!("`{key}`")).or(step.map(|at| format!("step {}", at + 1)))
+}

@@ -1,0 +1,17 @@
+# The steps of kip-534.yaml, with the fix.
+configuration: compaction/3.0
+rules: {KIP-534: applied}
+steps:
+- append: k
+- append: [k, tombstone]
+- tick
+- append: l
+- read
+- clean
+- append: l
+- clean
+- read
+expect:
+  consumer-sees-deletion: holds
+  deletion-visible-full-time: holds
+  delete-retention-honoured: holds

@@ -1,0 +1,128 @@
+//! Stories on the command line, and the explanation that the same steps get by every route.
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+const RACE: &str = "configuration: fencing/4.2\nsteps: [{commit: a}, {join: b}, {deliver: [a, commit]}]\n";
+
+fn with_file(text: &str) -> Folder {
+    let folder = Folder::new();
+    std::fs::write(folder.0.path().join("s.yaml"), text).expect("written");
+    folder
+}
+
+#[test]
+fn the_stories_of_the_kips_have_their_pinned_results_and_are_built_in() {
+    let (folder, stories) = (Folder::new(), concat!(env!("CARGO_MANIFEST_DIR"), "/stories"));
+    expect(&folder, &format!("check '{stories}'"), 0, &["kip-101.yaml", "kip-1251-fixed.yaml"]);
+    for file in std::fs::read_dir(stories).expect("a folder").map(|entry| entry.expect("an entry").path()) {
+        let name = file.file_stem().expect("a name").display();
+        let printed = expect(&folder, &format!("check stories/{name} --print-config"), 0, &[]);
+        assert_eq!(printed, std::fs::read_to_string(&file).expect("a file"));
+    }
+    for kip in [101, 279, 320, 534, 1251] {
+        expect(&folder, &format!("show KIP-{kip}"), 0, &[&format!("show stories/kip-{kip}\n")]);
+    }
+    expect(&folder, "check stories/kip-279 --rule KIP-279=applied", 1, &["expected \"fails\""]);
+}
+
+#[test]
+fn an_impossible_step_fails_unless_it_is_the_expected_one() {
+    let story = "configuration: replication/fixed\nsteps: [{produce: A}, {produce: B}]\n";
+    for (expected, code) in [("", 1), ("expect: {impossible: 1}", 1), ("expect: {impossible: 2}", 0)] {
+        let folder = with_file(&format!("{story}{expected}"));
+        expect(&folder, "show s.yaml", code, &["[1] produce: A", "B is not the leader"]);
+        expect(&folder, "check s.yaml --json r.json", code, &["cannot happen"]);
+        assert_eq!(folder.report()["verdicts"][0]["story"]["impossible"]["step"], 2);
+    }
+    let possible = with_file(&format!("{}expect: {{impossible: 2}}", story.replace('B', "A")));
+    expect(&possible, "check s.yaml", 1, &["every step happens"]);
+}
+
+#[test]
+fn only_a_whole_search_with_work_passes() {
+    let folder = with_file(RACE);
+    expect(&folder, "check s.yaml --rule KIP-1251=applied", 0, &["other races were not tried", "`timing: any`"]);
+    expect(&folder, "check s.yaml --rule KIP-1251=applied --state-limit 9", 4, &["CUT SHORT"]);
+    expect(&folder, "show s.yaml --state-limit 9", 4, &["not decided"]);
+    expect(&with_file("configuration: replication/fixed\nsteps: [{elect: B}]"), "check s.yaml", 2, &["NOTHING TESTED"]);
+}
+
+#[test]
+fn an_expected_cause_is_judged_within_the_story() {
+    for (cause, code) in [("KIP-1251", 0), ("zombie-commit", 1)] {
+        expect(
+            &with_file(&format!("{RACE}expect: {{owner-commit-accepted: fails because {cause}}}")),
+            "check s.yaml",
+            code,
+            &[],
+        );
+    }
+}
+
+#[test]
+fn a_story_its_trace_and_its_path_get_one_explanation() {
+    let folder = with_file(RACE);
+    expect(&folder, "show s.yaml --format yaml > t.yaml", 0, &[]);
+    let trace = read(&folder, "t.yaml");
+    let value = |key: &str| trace.lines().find_map(|line| line.trim().strip_prefix(key)).expect("a header");
+    for steps in ["s.yaml", "t.yaml", &format!("{} --path {}", value("configuration: "), value("path: "))] {
+        for format in ["text", "html"] {
+            let parts =
+                ["owner-commit-accepted", "Step 6 is the bug", "KIP-1251, fixed", "With the fix", "STALE_MEMBER_EPOCH"];
+            assert!(!expect(&folder, &format!("show {steps} --format {format}"), 0, &parts).contains("was edited"));
+        }
+    }
+    expect(&folder, "show t.yaml --rule KIP-1251=applied", 0, &["commit #1 is accepted"]);
+    expect(&folder, "show t.yaml --set commits=0", 1, &["Step 2 of the trace's path", "cannot happen"]);
+    expect(&folder, "show t.yaml --step 'b sends'", 0, &["   9  member b sends a heartbeat"]);
+    let edited = with_file(&trace.replace("\n  error: STALE_MEMBER_EPOCH", "\n  error: ILLEGAL_GENERATION"));
+    expect(&edited, "show s.yaml", 0, &["step 3 was edited"]);
+}
+
+#[test]
+fn a_refused_step_and_an_idle_bound_name_the_missing_bounds() {
+    let (folder, general) = (Folder::new(), "replication/fixed/general");
+    expect(&folder, &format!("show {general} --step 'elects B'"), 2, &["add --set chosen=1\n"]);
+    expect(&folder, &format!("show {general} --step 'fences B'"), 2, &["add --set fences=1 --set fenced=B\n"]);
+    for command in ["show", "simulate", "check"] {
+        expect(
+            &folder,
+            &format!("{command} {general} --set writes=1 --set fenced=A"),
+            0,
+            &["no effect without `fences`"],
+        );
+        expect(&folder, &format!("{command} {general} --set writes=1 --set fences=1"), 0, &["The key `fences`"]);
+    }
+}
+
+#[test]
+fn the_comments_of_a_trace_map_the_names_that_show_uses() {
+    let folder = Folder::new();
+    expect(&folder, "show KIP-279", 0, &["offset 1 = record B0 (epoch 1)"]);
+    expect(&folder, "show KIP-279 --format yaml", 0, &["r2 is B0", "[1, 1, r2]", "\n# 9. A receives from B: "]);
+    expect(&folder, "show KAFKA-4545", 0, &["advances to 2", "offset 1 = l=v1"]);
+    expect(
+        &folder,
+        "show KAFKA-4545 --format yaml",
+        0,
+        &["x and y are l and m", "4950 + 50 T", "clock_ms: 5050", "key: x"],
+    );
+}
+
+#[test]
+fn the_engines_agree_on_the_bounds_that_stories_use() {
+    let folder = Folder::new();
+    for name in [
+        "replication/high-watermark/general:writes=1:crashes=0,1:restarts=false:unnoticed=B:chosen=1:settles=true",
+        "replication/fixed/general:writes=1,0:fences=1:fenced=B:unfences=1:settles=true",
+        "fencing/fixed/general:leaves=1:returns=1:settles=true",
+    ] {
+        let [explicit, symbolic] = ["fencepost", "symbolic"].map(|engine| {
+            folder.run(&format!("check {name} --engine {engine} --json r.json"));
+            let summary = folder.report()["verdicts"][0].take();
+            (summary["unique"].as_u64().expect("a count"), summary["exercised"].clone())
+        });
+        assert_eq!(explicit, symbolic, "{name}");
+    }
+}
