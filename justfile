@@ -1,120 +1,150 @@
-# The project's commands by name. CI does not need `just`: each recipe is a command that can be typed.
+# Shortcuts for the project's commands. They need `just` 1.27 or later. Each recipe is a command that you can also type.
 
-# List the recipes.
+# With "$@", an argument keeps its spaces, quotes and wildcards.
+set positional-arguments
+
+[private]
 default:
     @just --list
 
-# Check the models: the main job. `just check --all` for every configuration.
+# Check the models, or one KIP: `just check KIP-279`.
 check *ARGS:
-    cargo run --release -p fencepost-model -- check {{ARGS}}
+    cargo run --release -p fencepost-model -- check "$@"
+
+# Browse the counterexamples, or open one: `just explore KIP-279`.
+explore *ARGS:
+    #!/usr/bin/env bash
+    # `just explore CONFIG PROPERTY` is short for `just explore CONFIG --violates PROPERTY`.
+    if [[ $# -ge 2 && $1 != -* && $2 != -* ]]; then set -- "$1" --violates "${@:2}"; fi
+    exec cargo run --release -p fencepost-model -- explore "$@"
+
+# Replay the traces on the reference, or on your `--target`.
+replay *ARGS:
+    cargo run --release -p fencepost-conformance -- replay "$@"
 
 # Run the tests.
 test:
     cargo test --release --workspace
 
-# Browse the counterexamples in Stateright's explorer, or open one configuration at a violation.
-explore CONFIG="" PROPERTY="S3":
-    cargo run --release -p fencepost-model -- explore {{ if CONFIG == "" { "" } else { CONFIG + " --violates " + quote(PROPERTY) } }}
+# Reproduce a finding from docs/findings, such as lost-ack.
+[group('bugs in Kafka')]
+finding NAME VERSION="":
+    bash conformance/drivers/kafka/finding {{NAME}} {{VERSION}}
 
 # Write the counterexamples as static pages.
+[group('bugs in Kafka')]
 gallery:
     cargo run --release -p fencepost-model -- gallery --out target/gallery
 
-# Count the mutants in Kafka's own code that the traces kill.
-strength:
-    conformance/drivers/kafka/strength/measure.py
+# Show a real broker accepting a late commit.
+[group('bugs in Kafka')]
+demo-zombie-commit:
+    conformance/drivers/kafka-broker/demo zombie-commit
 
-# Test the eight example consumers and rewrite docs/clients.md.
-clients:
-    conformance/clients/survey.py --real-cluster
+# Show a real broker's cleaner bringing a deleted key back.
+[group('bugs in Kafka')]
+demo-deleted-key:
+    conformance/drivers/kafka-broker/demo deleted-key
 
-# Regenerate the generated fixtures. Read the diff before it is committed.
-export *ARGS:
-    cargo run --release -p fencepost-model -- export {{ARGS}}
+# Show real consumers missing the deletion of a value that they read.
+[group('bugs in Kafka')]
+demo-missed-deletion:
+    conformance/drivers/kafka-broker/demo missed-deletion
 
-# Replay all fixtures on the reference, or on another target.
-replay *ARGS:
-    cargo run --release -p fencepost-conformance -- replay {{ARGS}}
+# Show three real brokers losing acknowledged records.
+[group('bugs in Kafka')]
+demo-lost-ack:
+    conformance/drivers/kafka-broker/demo lost-ack
 
-# Everything that CI runs.
-ci:
-    bash .ci/run
-
-# Format, lints and dependency policy.
-lint:
-    bash .ci/run format scripts lint deny
-
-# Run the items of the long suites that are most due.
-due MINUTES="45":
-    bash .ci/run due --minutes {{MINUTES}}
-
-# Run all long suites, which takes hours.
-nightly:
-    bash .ci/run nightly
-
-# Fuzz the readers of traces, record batches and index files (needs a nightly toolchain).
-fuzz SECONDS="60":
-    FUZZ_SECONDS={{SECONDS}} bash .ci/run fuzz
-
-# Compare the checker with Spin and Stateright (needs spin, gnuplot and a C compiler); see docs/internals/measurements.md.
-bench *ARGS="default models compaction printing spin threads plot":
-    cargo build --release --workspace --bins
-    python3 model/benches/compare.py {{ARGS}}
-
-# TLC and our checker on the same TLA+ modules, side by side (needs a JVM, TLA_JAR=tla2tools.jar, TLA_DIR=kafka-specification).
-bench-tla *CONFIGS:
-    cargo build --release -p fencepost-model
-    python3 model/benches/tla.py {{CONFIGS}}
-
-# The local search against the dataflow of several workers, interleaved.
-bench-spread *CONFIGS:
-    cargo build --release -p fencepost-model
-    python3 model/benches/spread.py {{CONFIGS}}
-
-# The class-level driver of Apache Kafka: build it, replay every fixture on it, and compare with its expectation list.
+# Replay the traces on Kafka's classes, against their expectation list.
+[group('drivers')]
 kafka VERSION="":
     bash conformance/drivers/kafka/replay {{VERSION}}
     bash conformance/drivers/kafka/replay-at {{VERSION}}
 
-# The traces of consumers on the newer of Kafka's two consumers; `kafka` has built its driver, and replayed them on the classic one.
+# Replay the consumer traces on Kafka's newer consumer.
+[group('drivers')]
 kafka-consumer VERSION="":
     bash conformance/drivers/kafka/replay-consumer {{VERSION}}
 
-# The same as `kafka` on every release with an expectation list.
+# Run `kafka` on every release with an expectation list.
+[group('drivers')]
 kafka-all: kafka (kafka "4.3.2") (kafka "4.3.1") (kafka "4.2.1") (kafka "4.1.2")
 
 # Build the driver with a real broker behind it, and run its tests.
+[group('drivers')]
 broker:
     mvn -q -B -f conformance/drivers/kafka-broker package
 
-# Stock consumers and transactional producers whose late commit is accepted (docs/findings), and their control.
-demo-zombie-commit:
-    conformance/drivers/kafka-broker/demo zombie-commit
-
-# Stock producers and consumers on a broker whose cleaner brings a deleted key back, and their control.
-demo-deleted-key:
-    conformance/drivers/kafka-broker/demo deleted-key
-
-# Stock consumers that are given a value and never told that it was deleted (N1, N3, N6), and their controls.
-demo-missed-deletion:
-    conformance/drivers/kafka-broker/demo missed-deletion
-
-# A stock producer and consumer on a cluster of three brokers that loses acknowledged records, and their control.
-demo-lost-ack:
-    conformance/drivers/kafka-broker/demo lost-ack
-
-# The driver in Python.
+# Test the example driver in Python.
+[group('drivers')]
 python:
     cargo run --release -p fencepost-conformance -- smoke --target 'python3 conformance/drivers/python/fencing_functions.py'
 
-# The driver of franz-go, in Go: check, test and build it, replay every fixture on it, and compare with its expectation list.
+# Replay the traces on franz-go, against its expectation list.
+[group('drivers')]
 franz-go:
     bash conformance/drivers/franz-go/replay
 
-# Reproduce a finding. NAME is the name of its page in docs/findings, such as lost-ack.
-finding NAME VERSION="":
-    bash conformance/drivers/kafka/finding {{NAME}} {{VERSION}}
+# Run the CI gates of every commit.
+[group('maintenance')]
+ci:
+    bash .ci/run
 
-# Write target/tables/matrix.md: every fixture on the reference by variant, on Kafka 4.1 to 4.4, and on franz-go.
+# Check the formatting, the lints and the dependencies.
+[group('maintenance')]
+lint:
+    bash .ci/run format scripts lint deny
+
+# Run the items of the long suites that are due.
+[group('maintenance')]
+due MINUTES="45":
+    bash .ci/run due --minutes {{MINUTES}}
+
+# Run all long suites, which takes hours.
+[group('maintenance')]
+nightly:
+    bash .ci/run nightly
+
+# Regenerate the traces. Read the diff before you commit it.
+[group('maintenance')]
+export *ARGS:
+    cargo run --release -p fencepost-model -- export "$@"
+
+# Fuzz the readers of traces, record batches and index files (needs a nightly toolchain).
+[group('maintenance')]
+fuzz SECONDS="60":
+    FUZZ_SECONDS={{SECONDS}} bash .ci/run fuzz
+
+# Compare the checker with Spin and Stateright (needs spin, gnuplot and a C compiler).
+[group('measurements')]
+bench *ARGS="default models compaction printing spin threads plot":
+    cargo build --release --workspace --bins
+    python3 model/benches/compare.py {{ARGS}}
+
+# Compare the checker with TLC (needs a JVM, TLA_JAR=tla2tools.jar and TLA_DIR=kafka-specification).
+[group('measurements')]
+bench-tla *CONFIGS:
+    cargo build --release -p fencepost-model
+    python3 model/benches/tla.py {{CONFIGS}}
+
+# Compare the local search with that of several workers.
+[group('measurements')]
+bench-spread *CONFIGS:
+    cargo build --release -p fencepost-model
+    python3 model/benches/spread.py {{CONFIGS}}
+
+# Count the mutants in Kafka's own code that the traces kill.
+[group('measurements')]
+strength:
+    conformance/drivers/kafka/strength/measure.py
+
+# Test the eight example consumers and rewrite docs/clients.md.
+[group('measurements')]
+clients:
+    conformance/clients/survey.py --real-cluster
+
+# Write every trace's result on every driver to target/tables/matrix.md.
+[group('measurements')]
 matrix: kafka-all franz-go
     python3 docs/matrix.py
