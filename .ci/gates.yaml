@@ -37,8 +37,8 @@
         python3 .ci/runner/test_runner.py
     workflows:
       guards: The GitHub workflows pass actionlint.
-      needs: [go]
-      run: go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+      needs: [actionlint]
+      run: actionlint
     deny:
       guards: The dependencies have permitted licences and sources.
       needs: [deny]
@@ -142,6 +142,10 @@
         python3 docs/tools/check_links.py
         python3 docs/tools/finding_pages.py
         python3 docs/tools/check_commands.py --bin-dir "$bin"
+    just:
+      guards: The users' recipes in the justfile work.
+      needs: [just, programs]
+      run: python3 .ci/checks/just_recipes.py
     python:
       guards: The example driver in Python passes.
       needs: [programs]

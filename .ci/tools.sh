@@ -2,7 +2,7 @@
 # The environment of every gate and item. For each NAME in its `needs`, the function need_NAME runs first.
 
 tools=${XDG_CACHE_HOME:-$HOME/.cache}/fencepost-ci
-export PATH=$PATH:$tools/bin:$tools/conda/bin
+export PATH=$PATH:$tools/bin
 export CARGO_TERM_COLOR=never INSTA_UPDATE=no NO_COLOR=1 PYTHONDONTWRITEBYTECODE=1
 drivers=conformance/drivers
 # The releases whose programs and files must keep working, the oldest first.
@@ -63,9 +63,26 @@ need_node_22() {
     micromamba create -q -y -p "$tools/node" -c conda-forge 'nodejs>=22' || lacks "Node.js 22"
 }
 
-need_deny() {
-  have cargo-deny || { have micromamba && micromamba create -q -y -p "$tools/conda" -c conda-forge cargo-deny; } ||
-    cargo install --locked --quiet --root "$tools" cargo-deny
+# from_conda NAME VERSION: installs a built program, which saves compiling it. Fails on a machine without micromamba.
+from_conda() {
+  have micromamba && micromamba create -q -y -p "$tools/$1" -c conda-forge "$1==$2" &&
+    mkdir -p "$tools/bin" && ln -sf "$tools/$1/bin/$1" "$tools/bin"
+}
+
+# rust_tool NAME VERSION: these tools do little work, so optimising them would cost more than it saves.
+rust_tool() {
+  have "$1" || from_conda "$1" "$2" ||
+    CARGO_PROFILE_DEV_DEBUG=false cargo install --debug --locked --quiet --root "$tools" "$1@$2"
+}
+
+need_deny() { rust_tool cargo-deny 0.19.0; }
+
+need_just() { rust_tool just 1.48.1; }
+
+need_actionlint() {
+  local version=1.7.12
+  have actionlint || from_conda actionlint "$version" ||
+    { need_go && GOBIN=$tools/bin go install "github.com/rhysd/actionlint/cmd/actionlint@v$version"; }
 }
 
 # The database is a public git repository, which not every network reaches.
@@ -89,5 +106,5 @@ need_nightly() { cargo +nightly --version || lacks "a nightly Rust toolchain"; }
 
 need_fuzzer() {
   need_nightly
-  have cargo-fuzz || cargo install --locked --quiet --root "$tools" cargo-fuzz
+  have cargo-fuzz || cargo install --locked --quiet --root "$tools" cargo-fuzz@0.13.2
 }

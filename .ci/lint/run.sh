@@ -32,7 +32,7 @@ lint_shell() {
 lint_javascript() {
   select_files '\.[cm]?js$' || return 0
   local home=target/javascript
-  npm install --silent --prefix "$home" eslint@9 @eslint/js@9 globals@17 typescript@5 @types/node@20
+  npm install --silent --prefix "$home" eslint@9.39.5 @eslint/js@9.39.5 globals@17.15.1 typescript@5.9.3 @types/node@20.19.43
   cat >"$home/eslint.config.cjs" <<'CONFIG'
 const { browser, node } = require("globals");
 module.exports = [require("@eslint/js").configs.recommended, { languageOptions: { globals: { ...browser, ...node } } }];

@@ -2,7 +2,7 @@
 
   .ci/run                     the gates of every commit; the first failure stops the run
   .ci/run lint release        these gates, suites, entries or items; all run, and each item's result is recorded
-  .ci/run due --minutes 45    the items that block a tag, then the others that are due, then the oldest
+  .ci/run due --minutes 45    the items that block a tag, then the others that have changed or never run
   .ci/run --status            how many items are current, changed, failed and never run; with names, each item
 
 A check whose tools are missing fails if it was named or CI is set, unless it is optional. `due` skips it.
@@ -143,6 +143,9 @@ def main() -> int:
     if options.list or options.status:
         print(listing(chosen) if options.list else record.status(chosen, each=bool(names)))
         return 0
+    if is_due and not (chosen := record.due(chosen)):
+        print("No item is due.")
+        return 0
 
     # A run must stop its scripts before it ends.
     signal.signal(signal.SIGPIPE, signal.SIG_IGN)
@@ -152,7 +155,7 @@ def main() -> int:
         run = Run(Shell(folder), items, is_strict=not is_due and bool(names or os.environ.get("CI")))
         try:
             if is_due:
-                tasks = [partial(run.check_if_it_fits, one, options.minutes or 45) for one in record.by_urgency(chosen)]
+                tasks = [partial(run.check_if_it_fits, one, options.minutes or 45) for one in chosen]
                 run.side_by_side(tasks, options.jobs)
             elif names:
                 run.side_by_side([partial(run.check, check) for check in chosen], options.jobs)

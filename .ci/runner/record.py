@@ -59,11 +59,11 @@ def state(item: Check, line: Line | None) -> str:
     return "current" if line.digest == digest else "changed"
 
 
-def by_urgency(items: list[Check]) -> list[Check]:
-    """The items that block a tag, then the others that are due, then the rest. Within each, the oldest come first."""
+def due(items: list[Check]) -> list[Check]:
+    """The items that block a tag, then the others that are not current. Within each, the oldest come first."""
     lines, first = read(), blocking(items)
-    oldest = sorted(items, key=lambda item: lines[item.name].time if item.name in lines else "")
-    return sorted(oldest, key=lambda item: (item not in first, state(item, lines.get(item.name)) == "current"))
+    waiting = [item for item in items if state(item, lines.get(item.name)) != "current"]
+    return sorted(waiting, key=lambda item: (item not in first, lines[item.name].time if item.name in lines else ""))
 
 
 def blocking(items: list[Check]) -> list[Check]:

@@ -62,12 +62,16 @@ class ScratchTest(unittest.TestCase):
         self.write({"broken": ""})
         self.assertEqual(self.expect("", 1, "FAILED: first"), ["first"])
 
-    def test_due_takes_what_blocks_a_tag_then_the_rotations_then_the_others(self):
+    def test_due_takes_what_blocks_a_tag_then_the_rotations(self):
         self.write({"b.txt": "false"})
         self.expect("file/a file/b file/c", 1)
         self.write({"c-more.txt": ""})
         self.expect("--status small", 0, "1 current, 1 changed, 1 failed, 1 never run")
-        self.assertEqual(self.expect("due turn small --minutes 5", 1), ["d", "b", "c", "turn", "a"])
+        self.assertEqual(self.expect("due turn small --minutes 5", 1), ["d", "b", "c", "turn"])
+
+    def test_due_runs_nothing_if_every_item_is_current(self):
+        self.expect("small turn", 0)
+        self.assertEqual(self.expect("due small turn", 0, "No item is due"), [])
 
     def test_by_default_every_file_is_an_input_except_prose_and_the_record(self):
         self.write({".ci/suites.yaml": "all: {tree: {guards: x, run: 'true'}}", ".gitignore": "target"})
@@ -86,6 +90,7 @@ class ScratchTest(unittest.TestCase):
 
     def test_due_takes_the_oldest_that_fits(self):
         self.expect("small", 0)
+        self.write({f"{name}.txt": ":" for name in "abcd"})
         text = re.sub(r"(/c \w+ passed) .*", r"\1 1 2001-01-01T00:00", self.record.read_text())
         self.record.write_text(re.sub(r"(/a \w+ passed) \d+", r"\1 400", text))
         self.assertEqual(self.expect("due small --minutes 5", 0), list("cbd"))

@@ -10,4 +10,4 @@ jobs:
     uses: ./.github/workflows/gates.yml
     with:
       # Includes the installation of tools when the cache is empty.
-      timeout-minutes: 60
+      timeout-minutes: 120

@@ -13,8 +13,7 @@ permissions:
   contents: read
 jobs:
   gates:
-    runs-on: ubuntu-latest
-    timeout-minutes: ${{ inputs.timeout-minutes }}
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6
         with:
@@ -24,30 +23,52 @@ jobs:
         with:
           distribution: temurin
           java-version: "17"
-          cache: maven
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
-          cache-dependency-path: conformance/drivers/franz-go/go.sum
+          cache: false
       - uses: actions/setup-node@v6
         with:
           node-version: "22"
-      - uses: actions/cache@v5
+      - run: echo "CACHE=$CACHE" >>"$GITHUB_ENV"
+        env:
+          CACHE: ${{ github.workflow }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', '.ci/tools.sh', '**/pom.xml', '**/go.sum') }}
+      - uses: actions/cache/restore@v5
+        id: cache
         with:
           path: |
             ~/.cargo/registry
             ~/.cache/fencepost-ci
+            ~/.cache/go-build
+            ~/.m2/repository
+            ~/go/pkg/mod
             target
-          key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', '.ci/tools.sh') }}
+          key: ${{ env.CACHE }}-complete
+          restore-keys: ${{ env.CACHE }}-
       - run: rustup toolchain install
       - run: rustup toolchain install nightly --profile minimal
         if: inputs.gates != ''
       # Ubuntu's default blocks the sandbox of Chromium, which the browser test uses.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash .ci/run ${{ inputs.gates }}
+        id: checks
+        # The limit is on this step, so that the cache and the results are still saved after it.
+        timeout-minutes: ${{ inputs.timeout-minutes }}
         env:
           # Incremental state would only enlarge the cache.
           CARGO_INCREMENTAL: "0"
+      # A cache cannot be replaced. A failed run has built only a part, so it saves that under a key of its own.
+      - uses: actions/cache/save@v5
+        if: ${{ !cancelled() && steps.checks.outcome != 'skipped' && steps.cache.outputs.cache-hit != 'true' }}
+        with:
+          path: |
+            ~/.cargo/registry
+            ~/.cache/fencepost-ci
+            ~/.cache/go-build
+            ~/.m2/repository
+            ~/go/pkg/mod
+            target
+          key: ${{ env.CACHE }}-${{ steps.checks.outcome == 'success' && 'complete' || github.run_id }}
       - uses: actions/upload-artifact@v7
         if: always() && inputs.gates != ''
         with:

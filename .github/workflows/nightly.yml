@@ -6,6 +6,7 @@ on:
 permissions:
   contents: read
 jobs:
+  # If every item has passed on these sources, this job ends at once, and nothing is committed.
   due:
     uses: ./.github/workflows/gates.yml
     with:

@@ -9,7 +9,7 @@ jobs:
   archive:
     # The programs need a glibc at least as new as that of the machine that built them.
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
         with:

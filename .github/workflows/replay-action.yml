@@ -9,7 +9,7 @@ permissions:
 jobs:
   example-driver:
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
       - run: rustup toolchain install
@@ -25,7 +25,7 @@ jobs:
           path: ${{ steps.fencepost.outputs.junit }}
   hunt:
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 60
     strategy:
       matrix:
         model: [fencing, classic]
