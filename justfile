@@ -5,7 +5,7 @@ set positional-arguments
 
 [private]
 default:
-    @just --list
+    @{{quote(just_executable())}} --list
 
 # Check the models, or one KIP: `just check KIP-279`.
 check *ARGS:

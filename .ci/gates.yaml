@@ -5,7 +5,7 @@
 #   run       a Bash script, which starts in the repository's root and stops at its first failure
 #   optional  a missing tool skips the gate, even in CI
 #
-# The first stage builds the programs that the second uses.
+# The first stage builds the programs that the second uses. If a gate runs only a sample, suites.yaml has the whole check.
 
 - tests:
     test:
@@ -73,9 +73,9 @@
       needs: [programs]
       run: python3 .ci/checks/lists.py "$FENCEPOST_CONFORMANCE"
     check:
-      guards: The README's check matches the matrix, with each engine.
+      guards: The README's check matches the matrix, and the other engines agree on its small configurations.
       needs: [programs]
-      run: python3 .ci/checks/engines.py "$FENCEPOST_MODEL"
+      run: python3 .ci/checks/engines.py "$FENCEPOST_MODEL" --states 10000
     check-action:
       guards: The script of the checker's GitHub Action passes and fails when it should.
       needs: [programs]
@@ -93,43 +93,50 @@
       needs: [programs]
       run: python3 .ci/checks/recipe.py --model "$FENCEPOST_MODEL" --sample
     audit:
-      guards: The searches' caches and hints are right.
+      guards: The searches' caches and hints are right in the first states of each default configuration.
       needs: [programs]
-      run: fencepost-model audit --states 10000
+      run: fencepost-model audit --states 500
     fixtures:
       guards: The generated traces match the models.
       needs: [programs]
       run: fencepost-model export --check
     agreement:
-      guards: The models and the reference agree on seeded random traces, also where two forms of a mutant can easily differ.
+      guards: The models and the reference agree on random traces of a sample of configurations, and where two forms of a mutant can easily differ.
       needs: [programs]
       run: |
-        python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
+        python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055 --every 11
         xargs python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 2 --count 20 --depth 60 <.ci/checks/mutant-corners.txt
         grep -v '^#' .ci/checks/rare-paths.txt | while read -ra export; do
           fencepost-model "${export[@]}" | fencepost-conformance replay -
         done
     questions:
-      guards: 70 seeded random questions get consistent answers.
+      guards: 16 seeded random questions get consistent answers.
       needs: [programs]
-      run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed 1 --count 70
+      run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed 1 --count 16
     proofs:
-      guards: The theorems hold, and match the models.
+      guards: The theorems about tombstones hold, and match the model.
       needs: [programs]
-      run: model/proofs/run --links
+      run: model/proofs/run --links tombstones
   brokers:
     bootstrap:
       guards: A Kafka cluster passes `replay --bootstrap`, also with TLS and SASL.
       needs: [java, programs]
       run: bash .ci/checks/bootstrap-kafka.sh
     stock-kafka:
-      guards: One Kafka 3.9 node with default settings passes by address.
+      guards: One Kafka 3.9 node with default settings passes a few traces by address.
       needs: [java, programs]
-      run: bash .ci/checks/stock-kafka.sh 3.9.1
+      run: |
+        conformance/brokers/with_broker.py kafka-3.9.1 -- bash -c 'fencepost-conformance replay --bootstrap "$BOOTSTRAP" "$@"' - \
+          --compatible-with 3.9.1 --jobs 32 --step-timeout 60 --start-timeout 180 --clean-timeout 180 \
+          'fencing/classic-group/transaction/*' 'consumer/transactions/*'
     kfake:
       guards: franz-go's fake broker gives its recorded results by address.
       needs: [go, programs]
       run: bash .ci/checks/bootstrap-kfake.sh
+    franz-go:
+      guards: franz-go matches its expectation list.
+      needs: [go, programs]
+      run: bash $drivers/franz-go/replay
     replica:
       guards: One running broker passes a few replication traces beside scripted peers.
       needs: [java, programs]
@@ -152,10 +159,6 @@
       run: |
         fencepost-conformance smoke --target "python3 $drivers/python/fencing_functions.py"
         fencepost-conformance replay --target "python3 $drivers/python/fencing_functions.py"
-    franz-go:
-      guards: franz-go matches its expectation list.
-      needs: [go, programs]
-      run: bash $drivers/franz-go/replay
     kafka:
       guards: The classes of the newest Kafka match their expectation lists, and the drivers' scripts pass their tests.
       needs: [java, programs]
@@ -166,20 +169,20 @@
         python3 $drivers/kafka-broker/test_survey.py
         python3 $drivers/kafka-releases/test_kips.py
         python3 $drivers/kafka/test_origins.py
-        python3 $drivers/kafka/fixes/test_commit.py
+        python3 $drivers/kafka/fixes/test_commit.py DataTest
     fuzz-kafka:
-      guards: Kafka's classes and the reference agree on 200 seeded sequences.
+      guards: Kafka's classes and the reference agree on 30 seeded sequences.
       needs: [java, programs]
-      run: bash .ci/checks/fuzz-kafka.sh
+      run: bash .ci/checks/fuzz-kafka.sh 30
     clients:
-      guards: Two consumer libraries give their documented results under `serve`.
-      needs: [java, programs]
-      run: conformance/clients/survey.py --check java librdkafka
+      guards: librdkafka gives its documented results under `serve`.
+      needs: [programs]
+      run: conformance/clients/survey.py --check librdkafka
     rebalances:
       guards: Wrong members fail `serve --group`, and two libraries give their documented results.
       needs: [java, programs]
       run: bash .ci/checks/rebalances.sh
     explorer:
-      guards: The explorer and the gallery work in Chromium.
+      guards: The explorer and a page of the gallery work in Chromium, and the gallery has no dead link.
       needs: [chromium, node, programs]
-      run: bash .ci/checks/explorer.sh
+      run: bash .ci/checks/explorer.sh --test-name-pattern='^(replication:|KIP-279:|lost-ack:|every link|the index)'

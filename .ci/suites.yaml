@@ -183,6 +183,45 @@ models:
     needs: [programs]
     run: python3 .ci/checks/rule_agreement.py --bin-dir "$bin"
 
+# Gates run samples of these checks.
+sweeps:
+  all-engines:
+    guards: All engines give the same counts, verdicts and paths on the default configurations.
+    needs: [programs]
+    run: python3 .ci/checks/engines.py "$FENCEPOST_MODEL"
+  all-agreement:
+    guards: The models and the reference agree on seeded random traces of every configuration.
+    needs: [programs]
+    run: python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
+  more-questions:
+    guards: 70 seeded random questions get consistent answers.
+    needs: [programs]
+    run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed 1 --count 70
+  all-proofs:
+    guards: All theorems hold, and match the models.
+    needs: [programs]
+    run: model/proofs/run --links
+  all-stock-kafka:
+    guards: One Kafka 3.9 node with default settings passes by address.
+    needs: [java, programs]
+    run: bash .ci/checks/stock-kafka.sh 3.9.1
+  all-commits:
+    guards: Git applies each of our patches and tests to Kafka's sources.
+    needs: [java]
+    run: python3 $drivers/kafka/fixes/test_commit.py
+  more-fuzz-kafka:
+    guards: Kafka's classes and the reference agree on 200 seeded sequences.
+    needs: [classes, programs]
+    run: bash .ci/checks/fuzz-kafka.sh
+  java-client:
+    guards: Kafka's own consumer gives its documented results under `serve`.
+    needs: [java, programs]
+    run: conformance/clients/survey.py --check java
+  all-pages:
+    guards: The explorer and the gallery work in Chromium, for every model and finding.
+    needs: [chromium, node, programs]
+    run: bash .ci/checks/explorer.sh
+
 demos:
   latest:
     guards: A demo gives its recorded results on the latest Kafka.

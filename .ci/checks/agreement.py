@@ -49,16 +49,17 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=secrets.randbits(32), help="default: a fresh one")
     parser.add_argument("--count", type=int, default=40)
     parser.add_argument("--depth", type=int, default=25)
+    parser.add_argument("--every", type=int, default=1, metavar="N", help="take only every Nth configuration")
     args = parser.parse_args()
     print(f"seed {args.seed}, {args.count} behaviours per configuration", flush=True)
     listing = subprocess.check_output([f"{args.bin_dir}/fencepost-model", "check", "--list", *args.globs], text=True)
-    names = [line.split()[1] for line in listing.splitlines()]
+    names = [line.split()[1] for line in listing.splitlines()[:: args.every]]
     excused: dict[str, str] = {}
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         problems = [found for found in pool.map(lambda name: problem(name, args, excused), names) if found]
     for found in problems:
         print(f"DISAGREE {found}")
-    stale = [] if args.globs else sorted(set(exceptions()) - set(excused.values()))
+    stale = [] if args.globs or args.every > 1 else sorted(set(exceptions()) - set(excused.values()))
     for pattern in stale:
         print(f"STALE {pattern}: no such configuration gave its error. Remove it from {WITHOUT_TRACES.name}.")
     print(f"{len(names)} configurations, {len(excused)} of them excused: {len(problems)} disagree")

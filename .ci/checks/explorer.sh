@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests the index, Stateright's explorer and the gallery in Chromium. Needs Linux, Node.js 20 and `chromium` on the PATH.
-# Leaves the gallery in target/gallery and screenshots in target/screenshots.
+# Leaves the gallery in target/gallery and screenshots in target/screenshots. The arguments are options for `node --test`.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 FENCEPOST_MODEL=$(realpath "${FENCEPOST_MODEL:-target/release/fencepost-model}")
@@ -10,4 +10,4 @@ export FENCEPOST_MODEL FENCEPOST_CONFORMANCE CHROMIUM NODE_PATH=$PWD/target/brow
 
 npm install --silent --no-audit --ignore-scripts --prefix target/browser playwright-core@1.66.1
 "$FENCEPOST_MODEL" gallery --out target/gallery
-node --test --test-concurrency=1 --test-reporter=spec model/tests/browser/*.test.cjs
+node --test --test-concurrency=1 --test-reporter=spec "$@" model/tests/browser/*.test.cjs

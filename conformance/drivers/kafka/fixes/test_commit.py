@@ -66,13 +66,6 @@ class CommitTest(unittest.TestCase):
                 for fix in select([name]):
                     self.assertIn(f"a proposal for review. {data_of(fix)['patch_review']}", body)
 
-    def test_every_bug_that_loses_records_has_a_test_and_names_its_method(self):
-        for name, keys in findings().items():
-            if (keys["kind"], keys["harm"]) == ("bug", "loss"):
-                with self.subTest(name):
-                    self.assertEqual(keys.get("patch_test"), gradle_command(*select([name])))
-                    self.assertRegex(keys["root_cause"], r"^[\w.]+#\w+")
-
     def test_a_finding_without_a_patch_offers_its_test(self):
         refused, test = self.fix("size-counted-twice"), self.fix("size-counted-twice", "--test-only")
         self.assertEqual((refused.returncode, refused.stdout, test.returncode), (2, "", 0))
@@ -108,6 +101,22 @@ class CommitTest(unittest.TestCase):
             self.assertEqual((result.returncode, result.stdout), (2, ""))
             self.assertIn(data_of(WITHDRAWN[0])["patch_withdrawn"], result.stderr)
 
+    def test_the_gradle_command_runs_exactly_the_added_tests(self):
+        for name in findings_by_fix():
+            selected = {word for word in gradle_command(name).split() if "Test." in word}
+            self.assertEqual(selected, set(map(".".join, added_methods(name))), name)
+
+
+class DataTest(unittest.TestCase):
+    """These tests read only our own files, so they download nothing."""
+
+    def test_every_bug_that_loses_records_has_a_test_and_names_its_method(self):
+        for name, keys in findings().items():
+            if (keys["kind"], keys["harm"]) == ("bug", "loss"):
+                with self.subTest(name):
+                    self.assertEqual(keys.get("patch_test"), gradle_command(*select([name])))
+                    self.assertRegex(keys["root_cause"], r"^[\w.]+#\w+")
+
     def test_each_finding_has_the_data_of_its_fix(self):
         for name, keys in findings().items():
             if fix := keys.get("patch"):
@@ -115,11 +124,6 @@ class CommitTest(unittest.TestCase):
                     self.assertEqual(keys.get("patch_test"), gradle_command(fix))
                     for key in ("patch_needs", "patch_upstream", "patch_withdrawn", "patch_review"):
                         self.assertEqual(keys.get(key), data_of(fix).get(key))
-
-    def test_the_gradle_command_runs_exactly_the_added_tests(self):
-        for name in findings_by_fix():
-            selected = {word for word in gradle_command(name).split() if "Test." in word}
-            self.assertEqual(selected, set(map(".".join, added_methods(name))), name)
 
 
 if __name__ == "__main__":
