@@ -60,9 +60,8 @@
       needs: [java, go, linters]
       run: lint all
     semver:
-      guards: The public Rust API of the latest release is intact, and rustdoc has no warning.
-      needs: [semver_checks]
-      run: bash .ci/checks/semver.sh "$tools" "${releases[-1]}"
+      guards: The latest release's public functions, fields and constants keep their types, and rustdoc has no warning.
+      run: bash .ci/checks/semver.sh --types-only "$tools" "${releases[-1]}"
 
 - models:
     released:

@@ -48,6 +48,10 @@ release:
     guards: The workspace compiles with the oldest supported Rust.
     needs: [oldest_rust]
     run: cargo "+$(oldest_rust)" check --workspace --locked --quiet --target-dir target/oldest-rust
+  latest-semver:
+    guards: The public Rust API of the latest release is intact.
+    needs: [semver_checks]
+    run: bash .ci/checks/semver.sh "$tools" "${releases[-1]}"
   older-semver:
     guards: The public Rust APIs of the older releases are intact.
     needs: [semver_checks]
