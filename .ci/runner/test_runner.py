@@ -124,7 +124,7 @@ class ScratchTest(unittest.TestCase):
         self.write({"installed": ""})
         self.expect("tool", 1)
         (self.root / "installed").unlink()
-        self.expect("due other", 0)
+        self.expect("due other", 2, "No item ran")
         self.expect("--status tool", 0, "1 failed")
 
     def test_a_filter_that_matches_no_test_is_no_pass(self):
