@@ -169,7 +169,9 @@ fn with_twin(id: &str, source: &str) -> Vec<Fixture> {
 
 /// Rejects the name of a bug that has no trace, and says what exists instead.
 pub(crate) fn require_traces(argument: &str) -> Result<(), String> {
-    if !names_bugs(argument) || !traces_of(argument).is_empty() {
+    // The index answers for most bugs, without reading a trace.
+    let is_indexed = |fix: &&Fix| INDEX.get(fix.name).is_some_and(|entry| !entry.traces.is_empty());
+    if !names_bugs(argument) || bugs_of(argument).iter().any(is_indexed) || !traces_of(argument).is_empty() {
         return Ok(());
     }
     let Some(bug) = bugs_named(argument).first().map(|bug| bug.replace(' ', "-")) else {

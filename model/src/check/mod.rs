@@ -231,12 +231,8 @@ fn run_of(
     let mut warnings = Vec::new();
     if named && let Some(rest) = &unviolated {
         warnings.extend(rest.warnings(&|key| own.is_none_or(|own| own.story.is_none() || own.changes(key))));
-        // A story can be about work that is refused.
-        let idleness = item
-            .subject
-            .observed()
-            .and_then(|seen| seen.missing_work())
-            .filter(|_| telling.is_some() && counted.failed != 0);
+        // A story can be about work that is refused. If it tests nothing, it lacks evidence.
+        let idleness = item.subject.observed().and_then(|seen| seen.missing_work()).filter(|_| telling.is_some());
         warnings.retain(|warning| idleness.is_none_or(|idleness| !warning.starts_with(idleness)));
     }
     if let Some(own) = own {

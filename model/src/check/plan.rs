@@ -155,6 +155,9 @@ pub(super) fn execute_with(
     whole: bool,
     watcher: &dyn Watcher,
 ) -> (Vec<Results>, Vec<Decider>) {
+    if items.is_empty() {
+        return (Vec::new(), Vec::new());
+    }
     let mut results = vec![<(Results, Decider)>::default(); items.len()];
     let mut jobs: Vec<_> = items.iter().zip(&mut results).enumerate().collect();
     jobs.sort_by_key(|(_, (item, _))| std::cmp::Reverse(item.weight));

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use fencepost_fixtures::yaml;
 
 use crate::embedded::{Model, Starter};
-use crate::registry::STARTERS;
+use crate::protocols::{LATEST_STARTER, THREE_BROKER_STARTER};
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
 
@@ -14,17 +14,16 @@ use crate::registry::names::Name;
 const MISSES: &str = include_str!("../../starters.yaml");
 const MISSES_PER_LINE: usize = 6;
 
-const LATEST: &str = STARTERS[1];
-const THREE_BROKERS: &str = STARTERS[2];
 /// No fenced broker returns in these bounds, so an unclean election has no candidate.
-const WITH_THREE_BROKERS: Starter = Starter { property: "isr-has-committed", unsafe_change: "--rule KIP-279=undone" };
+const WITH_THREE_BROKER_STARTER: Starter =
+    Starter { property: "isr-has-committed", unsafe_change: "--rule KIP-279=undone" };
 
 impl Starter {
     /// Returns `None` if the configuration has other bounds.
     pub(super) fn of(custom: &Custom) -> Option<&'static Self> {
         let question = Question::parse(custom.subject.name()).ok().filter(Question::has_starter_bounds)?;
-        if Name::of(&question.base).bounds == THREE_BROKERS {
-            return Some(&WITH_THREE_BROKERS);
+        if Name::of(&question.base).bounds == THREE_BROKER_STARTER {
+            return Some(&WITH_THREE_BROKER_STARTER);
         }
         Model::named(custom.protocol).map(|model| &model.starter)
     }
@@ -45,15 +44,15 @@ impl Starter {
         for line in misses.chunks(MISSES_PER_LINE) {
             let _ = writeln!(out, "#   {}", line.join(", "));
         }
-        if name.bounds == THREE_BROKERS {
+        if name.bounds == THREE_BROKER_STARTER {
             let _ = writeln!(
                 out,
                 "# These bounds avoid the finding lost-ack, because the first leader writes nothing. To see it, add\n\
                  #   --set writes=1,0,0 --set fences=0\n\
-                 # No replica joins the ISR, and no election can be unclean, so check the bounds `{LATEST}` too."
+                 # No replica joins the ISR, and no election can be unclean, so check the bounds `{LATEST_STARTER}` too."
             );
-        } else if misses_of(LATEST).len() < misses.len() {
-            let _ = writeln!(out, "# The bounds `{LATEST}` miss fewer.");
+        } else if misses_of(LATEST_STARTER).len() < misses.len() {
+            let _ = writeln!(out, "# The bounds `{LATEST_STARTER}` miss fewer.");
         }
         out + "\n"
     }

@@ -46,7 +46,7 @@ consumer:
     restart: {does: "The application restarts."}
     seek:
       takes: {to: 0..8 beginning end divergence divergence-offset stored stored-offset found nearest, epoch: =none 0..6}
-      does: The application seeks. A name that ends in `-offset` leaves the epoch out.
+      does: The application seeks. A name that ends in `-offset` leaves the epoch out, and `beginning` and `divergence` need an exception before them.
     find_offset: {does: "The application calls the proposed `findOffsets`."}
     fail: {takes: {broker: A B C}, does: "The consumer loses its connection to a broker."}
     follow: {takes: {broker: A B C}, when: routine, does: "A broker learns of the leader and copies its log. It is routine unless the leader is alone in the ISR."}

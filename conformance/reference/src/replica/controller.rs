@@ -162,10 +162,11 @@ impl Controller {
         broker: BrokerId,
         mark: impl Fn(&mut BrokerRecord),
     ) -> Result<Vec<MetadataRecord>, ErrorCode> {
+        let was_shutting_down = self.brokers.get(broker).is_some_and(|known| known.shutting_down);
         let mut records = self.commit(self.removal(broker).as_slice())?;
         if let Some(registration) = self.register_change(broker, mark) {
             records.insert(
-                if registration.shutting_down { 0 } else { records.len() },
+                if registration.shutting_down && !was_shutting_down { 0 } else { records.len() },
                 MetadataRecord::Broker(registration),
             );
         }

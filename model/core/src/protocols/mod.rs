@@ -44,4 +44,8 @@ pub const STARTER: &str = "starter";
 /// The names of all such bounds: the first and the latest of every model, and replication's for three brokers. Stored questions
 /// name their bounds, so changed bounds get a new name.
 #[doc(hidden)]
-pub const STARTERS: [&str; 3] = [STARTER, "starter-2", "starter-3-brokers"];
+pub const STARTERS: [&str; 3] = [STARTER, LATEST_STARTER, THREE_BROKER_STARTER];
+#[doc(hidden)]
+pub const LATEST_STARTER: &str = "starter-2";
+#[doc(hidden)]
+pub const THREE_BROKER_STARTER: &str = "starter-3-brokers";

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use super::tunable::Tunable;
-use super::{GENERAL, STARTERS};
+use super::{GENERAL, LATEST_STARTER, STARTER, STARTERS};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 
 /// Scenarios in the order of the report. The default value of `Mutant` means none.
@@ -58,8 +58,10 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
 
     /// Adds bounds with work and faults in which `kafka`, the variant of the latest release, violates nothing.
     pub(super) fn with_starters(mut self, kafka: &'static str, [first, latest]: [B; 2]) -> Self {
-        self.add(Tier::Full, STARTERS[0], first).about("work and faults, for stored question files").under(&[kafka]);
-        self.add(Tier::Full, STARTERS[1], latest).about("work and faults; start a question file here").under(&[kafka]);
+        self.add(Tier::Full, STARTER, first).about("work and faults, for stored question files").under(&[kafka]);
+        self.add(Tier::Full, LATEST_STARTER, latest)
+            .about("work and faults; start a question file here")
+            .under(&[kafka]);
         self
     }
 

@@ -286,9 +286,7 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     let bugs = bugs.filter(|bug| release.as_ref().is_none_or(|release| bug.is_modelled_in(release.version)));
     let bugs = bugs.filter_map(|bug| bug.mutant.as_deref()).map(find_mutant).collect::<Result<Vec<_>, _>>()?;
     let (kept, added): (Vec<_>, Vec<_>) = design.planted.iter().copied().partition(|bug| start.planted.contains(bug));
-    let idle = added.iter().filter(|bug| !release::has_effect(bug, &in_model));
-    warnings
-        .extend(idle.map(|bug| format!("undoing {} has an effect only in bounds with `{}`", bug.id, bug.only_with)));
+    warnings.extend(idle_fixes(&start, &design, &in_model));
 
     let full_name = |name: Name<'_>, bounds: &[About], start: &Design| {
         let mut full_name = name.to_string();
@@ -331,6 +329,19 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
         warnings,
         equivalent,
     })
+}
+
+/// A warning for each fix that the user has applied or undone, and that changes nothing within these bounds.
+fn idle_fixes(start: &Design, design: &Design, bounds: &[About]) -> Vec<String> {
+    let changes =
+        [("undoing", design, start), ("applying", start, design)].into_iter().flat_map(|(verb, with, without)| {
+            let idle = with
+                .planted
+                .iter()
+                .filter(move |bug| !without.planted.contains(bug) && !release::has_effect(bug, bounds));
+            idle.map(move |bug| format!("{verb} {} has an effect only in bounds with `{}`", bug.id, bug.only_with))
+        });
+    changes.collect()
 }
 
 /// The design's rules as typed values.

@@ -181,6 +181,9 @@ pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
             format!("all {states} reduced states (lean symbolic search)")
         }
         (_, None) if run.decider == Decider::Reduced => format!("all {states} reduced states (lean search)"),
+        (_, None) if run.telling.as_ref().is_some_and(|one| one.impossible.is_some()) => {
+            format!("the {states} states before the story gets stuck")
+        }
         (_, None) if run.telling.is_some() => format!("all {states} states of the story"),
         (_, None) => format!("all {states} states"),
     };

@@ -4,6 +4,7 @@ use crate::engine::plot::{BROKERS, Move, Verbs, first_reason, named, numeral};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::Part;
+use crate::protocols::compaction::broker::Role;
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::recovery::Moment;
 
@@ -11,12 +12,16 @@ pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle };
 const KEYS: [&str; 3] = ["k", "l", "m"];
 const PRODUCERS: [&str; 3] = ["plain", "p", "q"];
 
-fn name(world: &World<Compaction>, _: &WorldState<Compaction>, action: &ActionOf<Compaction>) -> Move {
+fn name(world: &World<Compaction>, state: &WorldState<Compaction>, action: &ActionOf<Compaction>) -> Move {
     let node = |id| match world.protocol.part(id) {
         Part::Broker(index) => BROKERS[usize::from(index)],
         Part::Reader => "consumer",
     };
     match *action {
+        // The model does not follow the first leader after it has resigned.
+        Action::Timeout(0, timer) if state.actors.broker.role == Role::Follower => {
+            local(node(0), timer).routine_if(false)
+        }
         Action::Timeout(id, timer) => local(node(id), timer),
         Action::Deliver(sent) | Action::Drop(sent) => {
             let (from, to) = (node(sent.src), node(sent.dst));

@@ -111,6 +111,7 @@ fn obstacle(_: &Consumer, state: &WorldState<Consumer>, verb: &str, arguments: &
             (true, "has reached a limit: the model has 8 offsets, and one transaction with one record"),
         ]),
         "follow" => first_reason(&[(is_elected, "is the leader"), (true, "has nothing to copy from a leader")]),
+        "recreate" => Some("cannot lead a new topic before the current leader has taken over".to_owned()),
         "lead" => Some("has no election to learn of".to_owned()),
         _ => None,
     };

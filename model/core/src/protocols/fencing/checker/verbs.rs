@@ -8,6 +8,7 @@ use crate::protocols::fencing::consumer::Life;
 use crate::protocols::fencing::coordinator::AWAY;
 use crate::protocols::fencing::message::{Msg, Timer};
 use crate::protocols::fencing::partitions::Partitions;
+use crate::protocols::fencing::producer::Stage;
 
 type State = WorldState<Fencing>;
 
@@ -58,7 +59,9 @@ fn name(world: &World<Fencing>, state: &State, action: &ActionOf<Fencing>) -> Mo
         Timer::Crash => with("crash", &[at]),
         Timer::Restart => with("restart", &[at]),
         Timer::Subscribe(topics) => with("subscribe", &[at, ["none", "t", "u", "both"][usize::from(topics)]]),
-        Timer::Fetch(index) => with("fetch", &[at, PARTITIONS[place(state, index)]]).routine(),
+        Timer::Fetch(index) => {
+            with("fetch", &[at, PARTITIONS[place(state, index)]]).routine_if(is_useful_fetch(world, state, action))
+        }
         Timer::Session(slot) => with("expire", &[member(slot), "session"]),
         Timer::Rebalance(slot) => with("expire", &[member(slot), "rebalance"]),
         Timer::Interval => with("interval", &[]).routine(),
@@ -67,6 +70,16 @@ fn name(world: &World<Fencing>, state: &State, action: &ActionOf<Fencing>) -> Mo
             with("fail_over", &[if other == state.actors.broker.now.other { "same" } else { "other" }])
         }
     }
+}
+
+/// True if the member waits for no other fetch, and this one would succeed now. Retries would only use up the budget.
+fn is_useful_fetch(world: &World<Fencing>, state: &State, action: &ActionOf<Fencing>) -> bool {
+    let is_own = |id: u8, msg: Msg| id == action.actor() && matches!(msg, Msg::Fetch(_) | Msg::FetchAnswer { .. });
+    let waits = state.network.iter().any(|sent| is_own(sent.src.max(sent.dst), sent.msg))
+        || state.actors.broker.held.iter().flat_map(|held| &held.answers).any(|(to, msg)| is_own(*to, *msg));
+    let after = world.peek(state, *action).expect("a listed action can be taken");
+    let mut requests = after.network.iter().filter(|sent| is_own(sent.src, sent.msg));
+    !waits && requests.all(|sent| world.protocol.accepting(&state.actors.broker.now, sent.msg).is_some())
 }
 
 /// The member that a target gives each partition to. An owner that stays is also called `same`.
@@ -101,9 +114,15 @@ fn message(msg: &Msg) -> &'static str {
 }
 
 fn obstacle(_: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> Option<String> {
+    let stage = state.actors.producer.stage;
     let of_group = first_reason(&[
         (verb == "target", "that is the current target; at the start, member a has every partition"),
-        (verb == "end_transaction", "no transaction is open, or it can only abort after a rejected commit"),
+        (
+            verb == "end_transaction" && stage == Stage::Adding,
+            "the model's producer first waits for the response to its commit",
+        ),
+        (verb == "end_transaction" && stage == Stage::Refused, "the producer can only abort after a rejected commit"),
+        (verb == "end_transaction", "no transaction is open"),
         (verb == "fail_over", "`set` must name the `other` release"),
         (verb == "replicate", "every record is replicated; writes wait only in a story with a fail-over"),
         (verb == "interval", "no assignment interval is running"),
@@ -119,8 +138,11 @@ fn obstacle(_: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> Optio
         (_, Life::Left) => "has left",
         (_, Life::Crashed) => "has crashed",
         (_, Life::Failed) => "has stopped after a fatal error",
-        ("time_out", _) => "waits for no such response; only some client rules wait for a commit's",
+        ("time_out", _) => {
+            "waits for no such response; a commit has a timeout only with the rule `client=listener` or `client=exclusion`"
+        }
         ("heartbeat" | "leave", _) if client.waiting => "waits for the response to a heartbeat",
+        ("txn_commit", _) if client.transaction => "has an open transaction, and the model allows one commit in each",
         _ if client.epoch <= 0 => "is still joining",
         ("commit" | "txn_commit" | "fetch", _) if client.owned.is_empty() => "owns no partition; `target` moves one",
         ("commit" | "txn_commit", _) => "does not own that partition, or waits for an earlier request",

@@ -144,6 +144,10 @@ fn obstacle(model: &Replication, state: &State, verb: &str, arguments: &[&str]) 
             (bounds.pairs & bit(id) != 0, "writes batches of only one size in the model"),
         ]),
         "restart" => first_reason(&[(broker.role != Role::Follower, "is not a follower; use `crash` and `start`")]),
+        "alter_log_dirs" => first_reason(&[
+            (broker.role == Role::None, "has no metadata for the partition"),
+            (true, "can move its replica only once in the model"),
+        ]),
         "expire" => Some("has no fetch that waits at a leader".to_owned()),
         "fail" => Some("has no request in flight".to_owned()),
         "poll" => Some("is not a follower, or waits for a response".to_owned()),

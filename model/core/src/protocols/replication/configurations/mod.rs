@@ -16,7 +16,7 @@ use super::log::MAX_BROKERS;
 use super::mutant::{self, Mutant};
 use super::rules::{KAFKA, rules};
 use crate::engine::protocol::{Catalogue, Configuration, Goal, Tier};
-use crate::protocols::STARTERS;
+use crate::protocols::THREE_BROKER_STARTER;
 use crate::protocols::scenario::{Scenario, Scenarios};
 use crate::protocols::tunable::AnyMutant;
 
@@ -95,7 +95,7 @@ impl Catalogue for Replication {
             mutant::scenarios,
         ];
         let mut list = List::of(ORACLE, &groups).with_general(GENERAL).with_starters(KAFKA, [STARTER, STARTER_2]);
-        list.add(Tier::Full, STARTERS[2], STARTER_3_BROKERS)
+        list.add(Tier::Full, THREE_BROKER_STARTER, STARTER_3_BROKERS)
             .about("a starter with three brokers and min.insync.replicas=2")
             .under(&[KAFKA]);
         let mut configurations = list.configurations(model);
