@@ -33,7 +33,7 @@ fn a_replica_list_that_no_controller_writes_is_rejected() {
     let id = "replication/reassignment/leader-forgets-removed-followers";
     let trace = sandbox.run(&format!("fencepost-conformance show {id} --format yaml"), 0);
     for (replicas, error) in [("[]", "at least one broker"), ("[A, A]", "none twice"), ("[B]", "A is the leader")] {
-        sandbox.write("a.yaml", &trace.replace("replicas:\n      - A", &format!("replicas: {replicas}")));
+        sandbox.write("a.yaml", &trace.replace("replicas: [A]", &format!("replicas: {replicas}")));
         assert_contains(&sandbox.run("fencepost-conformance replay a.yaml", 2), error);
     }
 }

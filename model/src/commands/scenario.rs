@@ -105,7 +105,7 @@ impl Scenario {
         }
         match story.impossible(subject.as_ref(), &played) {
             Some(impossible) if check.expected.impossible == Some(impossible.step) => {
-                scenario.notes.push(impossible.text)
+                scenario.notes.push(impossible.text);
             }
             Some(impossible) => scenario.problem = Some(impossible.text),
             None if run.starts.len() < story.lines().count() => {

@@ -15,15 +15,14 @@ const MISSES: &str = include_str!("../../starters.yaml");
 const MISSES_PER_LINE: usize = 6;
 
 /// No fenced broker returns in these bounds, so an unclean election has no candidate.
-const WITH_THREE_BROKER_STARTER: Starter =
-    Starter { property: "isr-has-committed", unsafe_change: "--rule KIP-279=undone" };
+const WITH_THREE_BROKERS: Starter = Starter { property: "isr-has-committed", unsafe_change: "--rule KIP-279=undone" };
 
 impl Starter {
     /// Returns `None` if the configuration has other bounds.
     pub(super) fn of(custom: &Custom) -> Option<&'static Self> {
         let question = Question::parse(custom.subject.name()).ok().filter(Question::has_starter_bounds)?;
         if Name::of(&question.base).bounds == THREE_BROKER_STARTER {
-            return Some(&WITH_THREE_BROKER_STARTER);
+            return Some(&WITH_THREE_BROKERS);
         }
         Model::named(custom.protocol).map(|model| &model.starter)
     }

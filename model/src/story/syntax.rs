@@ -161,8 +161,8 @@ impl Vocabulary {
             let located = |problem: &str| format!("step {number}, `{text:.80}`: {problem}");
             let (kind, before) = (self.kind(item).map_err(|problem| located(&problem))?, held.clone());
             match &kind {
-                Kind::Hold(hold) => held.push(hold.clone()),
-                Kind::Release(hold) => held.retain(|other| hold.as_ref().is_some_and(|hold| hold != other)),
+                Kind::Hold(new) => held.push(new.clone()),
+                Kind::Release(one) => held.retain(|other| one.as_ref().is_some_and(|one| one != other)),
                 Kind::Event(_) | Kind::Settle => {}
             }
             if matches!(kind, Kind::Release(_)) && held == before {

@@ -96,17 +96,28 @@ for (const name of [...STARTERS, "KIP-279"]) {
       [command, steps] = [await page.innerText("#command"), path.split("/").length - 2];
       await screenshot(page, `command-${model}`);
     });
-    assert.match(shell(command), new RegExp(`^${steps} steps of `));
+    assert.match(shell(command), new RegExp(`^${steps} steps of |fails in ${steps} steps:`));
     assert.match(shell("fencepost-conformance replay -", shell(`${command} --format yaml`)), /1 planned = 1 passed/);
     const file = `${process.cwd()}/target/screenshots/scenario-${model}.html`;
     fs.writeFileSync(file, shell(`${command} --format html`));
     await withPage(`file://${file}`, async (page) => {
       await screenshot(page, `scenario-${model}`);
+      await page.keyboard.press("End");
       await page.keyboard.press("ArrowLeft");
       assert.equal(await page.textContent(".frame.current h2"), `After step ${steps - 1}`);
     });
   });
 }
+
+test("replication: a story opens at its violation, and its page has the fix", async (t) => {
+  const { url, nextUrl } = await explore(t, "stories/kip-101");
+  await withPage(url, (page) => page.locator("svg .offending").first().waitFor());
+  await withPage(await nextUrl(), async (page) => {
+    assert.match(await page.innerText("#why"), /is the bug.*KAFKA-1211/s);
+    assert.equal(await page.innerText("#with-fix"), "With the fix");
+    await screenshot(page, "story");
+  });
+});
 
 test("a configuration is served at the root, and a complete search decides the other properties", async (t) => {
   const { url, nextUrl } = await explore(t, "consumer/kip-320/lost-suffix", "--violates", "P5-told", "--open");

@@ -3,7 +3,6 @@
 mod printing;
 mod schema;
 
-use std::collections::BTreeMap;
 use std::fmt;
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -12,6 +11,7 @@ use fencepost_fixtures::program::printable;
 use fencepost_fixtures::variants::bug_names::is_id;
 use fencepost_fixtures::variants::history::history;
 use fencepost_fixtures::yaml;
+use indexmap::IndexMap;
 use serde::de::{Error, IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::{Value, json};
@@ -138,7 +138,7 @@ pub(super) fn is_question_file(name: &str) -> bool {
     let is_readable_twice = Path::new(name).is_file() || shipped(name).is_some();
     let Some(Ok(text)) = is_readable_twice.then(|| contents(Path::new(name))) else { return false };
     let text = text.trim_start_matches('\u{feff}');
-    let keys = yaml::from_str::<BTreeMap<String, IgnoredAny>>(text);
+    let keys = yaml::from_str::<IndexMap<String, IgnoredAny>>(text);
     let has = |key: &str| {
         keys.as_ref().map_or_else(|_| text.lines().any(|line| line.starts_with(key)), |all| all.contains_key(key))
     };

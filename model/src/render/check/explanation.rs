@@ -69,7 +69,11 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
     let (subject, configuration) = (run.subject.as_ref(), &verdict.configuration);
     let mut out = String::new();
     for difference in &verdict.differences {
-        out += &if run.telling.is_some() { paragraph(difference) } else { format!("  {difference}\n") };
+        if run.telling.is_some() {
+            out += &paragraph(difference);
+        } else {
+            let _ = writeln!(out, "  {difference}");
+        }
     }
     match (verdict.found, &verdict.path) {
         (Answer::FailsIn(_), Some(path)) => {

@@ -114,14 +114,17 @@ fn message(msg: &Msg) -> &'static str {
 }
 
 fn obstacle(_: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> Option<String> {
-    let stage = state.actors.producer.stage;
+    let producer = state.actors.producer.stage;
     let of_group = first_reason(&[
         (verb == "target", "that is the current target; at the start, member a has every partition"),
         (
-            verb == "end_transaction" && stage == Stage::Adding,
+            verb == "end_transaction" && producer == Stage::Adding,
             "the model's producer first waits for the response to its commit",
         ),
-        (verb == "end_transaction" && stage == Stage::Refused, "the producer can only abort after a rejected commit"),
+        (
+            verb == "end_transaction" && producer == Stage::Refused,
+            "the producer can only abort after a rejected commit",
+        ),
         (verb == "end_transaction", "no transaction is open"),
         (verb == "fail_over", "`set` must name the `other` release"),
         (verb == "replicate", "every record is replicated; writes wait only in a story with a fail-over"),
