@@ -1,5 +1,7 @@
 //! `fuzz`: compares a target with the reference on random operations.
 
+mod promises;
+
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::atomic::Ordering;
@@ -43,15 +45,41 @@ pub(super) struct FuzzArgs {
     /// The seed of the first sequence; each further sequence uses the next number
     #[arg(long, value_name = "N", default_value_t = 0)]
     seed: u64,
-    /// Number of sequences per protocol
-    #[arg(long, value_name = "N", default_value_t = 1000, value_parser = clap::value_parser!(u64).range(1..))]
-    count: u64,
+    /// Number of sequences per protocol [default: 1000; with --promises, it depends on the protocol]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
+    count: Option<u64>,
     /// Plant this bug in the target; the reference supports that
     #[arg(long, value_name = "NAME")]
     mutant: Option<String>,
     /// The folder for the trace of a difference
     #[arg(long, value_name = "DIR", default_value = ".")]
     out: PathBuf,
+    /// Judge only the protocol's promises, so that the target need not respond exactly as Kafka does
+    #[arg(long, help_heading = "Promises")]
+    promises: bool,
+    /// Let this promise be broken or untested (repeatable)
+    #[arg(long, value_name = "PROMISE", value_delimiter = ',', requires = "promises", help_heading = "Promises")]
+    allow: Vec<String>,
+    /// Play this saved history instead of random ones
+    #[arg(long, value_name = "FILE", requires = "promises", conflicts_with_all = ["seed", "count"], help_heading = "Promises")]
+    repeat: Option<PathBuf>,
+}
+
+/// The default of `--count` for a comparison with the reference.
+const SEQUENCES: u64 = 1000;
+
+impl FuzzArgs {
+    fn selects(&self, subject: Subject) -> bool {
+        self.protocol.as_ref().is_none_or(|name| protocol_value(subject).matches(name, false))
+    }
+
+    fn seeds(&self, count: u64) -> impl Iterator<Item = u64> {
+        (0..count).map(|index| self.seed.wrapping_add(index))
+    }
+}
+
+fn unknown(kind: &str, name: &str, known: BTreeSet<&str>) -> String {
+    format!("unknown {kind} `{name}`; choose from {}", Vec::from_iter(known).join(", "))
 }
 
 /// The name `replication` selects only its controller.
@@ -84,7 +112,8 @@ fn needs(subject: Subject) -> (&'static [Feature], &'static str) {
 
 pub(super) fn run(arguments: &FuzzArgs) -> Conclusion {
     let mut ledger = Ledger::default();
-    if let Err(error) = fuzz(arguments, &mut ledger) {
+    let mode = if arguments.promises { promises::fuzz } else { fuzz };
+    if let Err(error) = mode(arguments, &mut ledger) {
         enter_error(&mut ledger, error);
     }
     if interruption_flag().load(Ordering::Relaxed) {
@@ -98,12 +127,7 @@ pub(super) fn run(arguments: &FuzzArgs) -> Conclusion {
 
 fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
     let mut protocols = Vec::from(Subject::ALL);
-    protocols.retain(|protocol| {
-        arguments.protocol.as_ref().is_none_or(|name| protocol_value(*protocol).matches(name, false))
-    });
-    let unknown = |kind, name: &str, known: BTreeSet<&str>| {
-        format!("unknown {kind} `{name}`; choose from {}", Vec::from_iter(known).join(", "))
-    };
+    protocols.retain(|protocol| arguments.selects(*protocol));
     let mut notes = Vec::new();
     let (name, traced) = (&arguments.variant, protocols.iter().map(|subject| subject.protocol()).collect::<Vec<_>>());
     protocols.retain(|subject| {
@@ -160,9 +184,9 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
     for protocol in protocols.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
         fuzzer.subject = protocol;
         fuzzer.design = design_of(protocol, name)?.name;
-        let bar = ProgressBar::new(arguments.count);
-        let seeds = (0..arguments.count).map(|index| arguments.seed.wrapping_add(index));
-        let campaign = fuzzer.run(&mut bar.wrap_iter(seeds));
+        let count = arguments.count.unwrap_or(SEQUENCES);
+        let bar = ProgressBar::new(count);
+        let campaign = fuzzer.run(&mut bar.wrap_iter(arguments.seeds(count)));
         bar.finish_and_clear();
         let campaign = campaign.map_err(|fault| fault.with_standard_error())?;
         report(arguments, protocol, name, campaign, ledger);

@@ -9,6 +9,7 @@ mod compaction;
 mod controller;
 mod dice;
 mod fencing;
+pub(crate) mod promises;
 mod round;
 mod tiering;
 mod workload;

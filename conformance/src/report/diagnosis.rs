@@ -48,6 +48,11 @@ impl BugResult {
 }
 
 impl KipResult {
+    /// A result that rests on no named bug.
+    pub(crate) fn new(name: &'static str, result: KipStatus, reason: impl Into<String>) -> Self {
+        Self { name, result, reason: reason.into(), bugs: Vec::new() }
+    }
+
     /// One present bug breaks the KIP, and it is kept only if all are absent.
     pub(crate) fn of_bugs(name: &'static str, bugs: Vec<BugResult>) -> Option<Self> {
         let worst_first = [
@@ -80,10 +85,10 @@ impl KipResult {
             (.., Some(id)) => (KipStatus::NotTested, format!("the consumer fails {id} in another way")),
             (.., None) => (KipStatus::NotTested, "no decided play has a truncation that needs it".to_owned()),
         };
-        Self { name: "KIP-320", result, reason, bugs: Vec::new() }
+        Self::new("KIP-320", result, reason)
     }
 
-    fn sentence(&self) -> String {
+    pub(crate) fn sentence(&self) -> String {
         let has_failures = self.bugs.iter().any(|bug| bug.result == Presence::Undecided && !bug.traces.is_empty());
         let result = match self.result {
             KipStatus::Kept => "kept",
