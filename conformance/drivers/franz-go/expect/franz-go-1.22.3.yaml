@@ -295,7 +295,7 @@
   message: 'answer: expected committed 4 behind a record of epoch 1, got committed 3 behind a record of epoch 1'
   reason: same cause as consumer/regression/librdkafka-4434-commit-after-a-marker
 - pinned:
-    count: 431
+    count: 437
     subjects_shown: true
     compared:
     - consumer/*
@@ -363,8 +363,8 @@
       741a5569 756f56b6 75f78952 7625e55b 77181a65 77275917 777af343 777ec9e3 779ce6c7 77a6cdfe
       785887f3 7871aa45 7942e182 79f77e86 7a4e7031 7b22ec44
       7c5c4643 7c6f64b8 7c83bfb4 7ddbdddb 7e3840ce 7e5d9b38 7e8c4d20 7f9e587f
-      802a7587 815acf12 81748474 81fa729e 82079268 821753e0 8229b21f 822a987f 82a6fe71 83c65c90
-      8463d2b6 855ac9de 855ca4bb 8595f389 85bed283 85ce63e2
+      802a7587 815acf12 81748474 81fa729e 82079268 821753e0 8229b21f 822a987f 82a6fe71 83bf7647 83c65c90
+      8463d2b6 84b48ead 855ac9de 855ca4bb 8595f389 85bed283 85ce63e2
       8abbeafc 8bae8706
       8c22efeb 8d11e285 8d676893 8d9f5ff1 8ded8df0 8ee2b48d 8f5b739b
       901ca494 905b9212 90f74fb4 92244adf 938352a7
@@ -372,7 +372,7 @@
       9824c339 98de2abf 99d24148 99d489b1 99f0f526 9ad04bde 9b35bac9 9bd8d72d 9bde25ea
       9c27b6a2 9c3dfc3e 9c527734 9cb4b05f 9cf53b10 9dbeee0b 9e34d519 9e53971f 9f8d6735 9f97a881
       a0cb4321 a1059bf1 a1a6f0ce a36eab5a a3c7f526
-      a41019a9 a4850774 a55a9b80 a57ffe49 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a7850c97 a79a4f88 a7ec7ff8
+      a41019a9 a4850774 a4e36051 a55a9b80 a57ffe49 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a7850c97 a79a4f88 a7ec7ff8
       a8aa9ac2 a951e250 a995161b aaaa9229 ab6af6ae abb78259
       accaf53e ae35f2a7 ae592ffb ae787345 aff6b83b
       b105f739 b1742b8a b1c32548 b3db4cfc b3dfb166
@@ -387,11 +387,11 @@
       d4863a05 d55a569d d66bddbd d672e86e d67eb939
       d804b307 d8b2edd7 d8cd2bf1 d924df2b da2ae7b6 dae6eafb db489834 dbeba7c4
       dd3b6273 de9fb445 dff697cc
-      e086c49a e13539f3 e1dd727f e3e210a2
+      e04ed44d e086c49a e13539f3 e1dd727f e3e210a2
       e4213f43 e45360f9 e47e97ac e4862874 e64d69ab
       e8323aef e8cf4b9d e97b83bb e9bed50d e9cd4773 eb4bd27f
       ec18a7df ecad71b6 ede189aa ee057a4d ee2b5e51 ee5039ad eea17166
       f0272608 f075a53f f1c158e2 f23371b1 f261a10c f2a42a55 f2ad8929 f3bf3c66
-      f57e26f2 f59ae20d f648f9f6 f7ab1b68
-      f8791bdc f94680ad fb23df71
+      f57e26f2 f59ae20d f648f9f6 f69a881e f7ab1b68
+      f8791bdc f88b5c23 f94680ad fb23df71
       fc110f3d fc905347 fcc0c46b fde5032a fdfc41cc fe92f96d ff19da0d ffabfeee ffd6f037

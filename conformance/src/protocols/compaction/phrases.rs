@@ -21,10 +21,10 @@ fn joined<T>(items: impl IntoIterator<Item = T>, separator: &str, word: impl Fn(
     formatting::joined(items.into_iter().map(word), separator, "nothing")
 }
 
-/// Formats `k=v`, `k=(null)` or `(no key)=v`. Names cannot contain parentheses, so these are unambiguous.
+/// Formats `k=v`, `k=(null)`, `k=(empty)` or `(no key)=v`. Names cannot contain parentheses, so these are unambiguous.
 fn pair(key: Option<&RecordName>, value: Option<&RecordName>) -> String {
-    let key = key.map_or("(no key)", RecordName::as_str);
-    let value = value.map_or("(null)", RecordName::as_str);
+    let [key, value] = [key.map_or("(no key)", RecordName::as_str), value.map_or("(null)", RecordName::as_str)]
+        .map(|text| if text.is_empty() { "(empty)" } else { text });
     format!("{key}={value}")
 }
 
