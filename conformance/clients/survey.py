@@ -53,6 +53,12 @@ SCENARIOS = {
     "compacted/empty-batch": "Compacted: an empty batch",
     "compacted/empty-marker": "Compacted: an empty marker",
     "compacted/marker-at-the-end": "A marker at the end",
+    "tombstones/before-a-cleaning": "Tombstones: before a cleaning",
+    "tombstones/with-a-horizon": "Tombstones: with a delete horizon",
+    "tombstones/expired": "Tombstones: expired, and their horizon remains",
+    "tombstones/at-both-ends": "Tombstones: the first and the last record",
+    "tombstones/in-transactions": "Tombstones: in transactions, and markers with a horizon",
+    "tombstones/empty-value": "Tombstones: beside an empty value",
 }
 # The topics of DemoTruncation: the scenario that each repeats, and the offset at which its replicas diverge.
 REAL_CASES = {"running": (TRUNCATION, 3), "restarted": (RESTART, 2)}
@@ -74,8 +80,8 @@ def executable(client: str) -> str:
 
 
 def run_scripted(client: str) -> dict[str, str]:
-    command = [str(DRIVERS / "fencepost-conformance"), "serve", "--format=json", "--", executable(client)]
-    run = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+    command = [str(DRIVERS / "fencepost-conformance"), "serve", "--tombstones", "--format=json"]
+    run = subprocess.run([*command, "--", executable(client)], stdout=subprocess.PIPE, text=True, check=False)
     if run.returncode not in (0, 1):
         sys.exit(f"{run.stdout}\nserve could not test {client}")
     report = json.loads(run.stdout)
@@ -127,7 +133,8 @@ def render(scripted: Outcomes, real: Outcomes) -> str:
     rows = [["Scenario and reset policy", *CLIENTS], ["---"] * (len(CLIENTS) + 1)]
     for trace, title in SCENARIOS.items():
         cells = [cell(scripted[client][trace], real.get(client, {}).get(trace)) for client in CLIENTS]
-        rows.append([f"[{title}](../fixtures/written/consumer/{trace}.yaml)", *cells])
+        file = next(HERE.parents[1].glob(f"fixtures/written*/consumer/{trace}.yaml")).relative_to(HERE.parents[1])
+        rows.append([f"[{title}](../{file})", *cells])
     return Template((HERE / "page.template").read_text(encoding="utf-8")).substitute(
         table="\n".join(f"| {' | '.join(row)} |" for row in rows),
         versions=", ".join(pinned(*pin) for pin in CLIENTS.values()),

@@ -17,7 +17,7 @@ async def main() -> None:
         consumer.assign([aiokafka.TopicPartition(environ["TOPIC"], 0)])
         try:
             async for record in consumer:
-                print("read", record.offset, record.value.decode(), flush=True)
+                print("read", record.offset, "null" if record.value is None else record.value.decode(), flush=True)
                 await consumer.commit()
         except aiokafka.errors.KafkaError as error:
             print("error", error, flush=True)

@@ -19,7 +19,7 @@ def main() -> None:
         while True:
             if batch := consumer.poll(timeout_ms=200).get(partition):
                 for record in batch:
-                    print("read", record.offset, record.value.decode(), flush=True)
+                    print("read", record.offset, "null" if record.value is None else record.value.decode(), flush=True)
                 consumer.commit()
     # An empty control batch raises RuntimeError.
     except (kafka.errors.KafkaError, RuntimeError) as error:

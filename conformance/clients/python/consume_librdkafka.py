@@ -21,7 +21,8 @@ def main() -> None:
             if record.error():
                 print("error", record.error(), flush=True)
             else:
-                print("read", record.offset(), (record.value() or b"").decode(), flush=True)
+                value = record.value()
+                print("read", record.offset(), "null" if value is None else value.decode(), flush=True)
                 consumer.commit(message=record, asynchronous=False)
 
 

@@ -13,7 +13,7 @@ MAX_POLL_MS = int(environ.get("MAX_POLL_MS", "300000"))
 READ_COMMITTED = environ.get("ISOLATION") != "read_uncommitted"
 TOPIC_ID = b"fencepost-topic1"
 EARLIEST, LATEST = -2, -1
-CONTROL_BIT = 0x20
+CONTROL_BIT, HORIZON_BIT = 0x20, 0x40
 
 OFFSET_OUT_OF_RANGE, ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID, REBALANCE_IN_PROGRESS = 1, 22, 25, 27
 MEMBER_ID_REQUIRED, FENCED_MEMBER_EPOCH = 79, 110
@@ -57,6 +57,7 @@ class StoredBatch:
     records: Batch
     is_control: bool
     is_aborted: bool
+    has_horizon: bool = False
 
     def data(self) -> Batch:
         return [] if self.is_control or self.is_aborted else self.records
@@ -139,15 +140,16 @@ def batches(partition: int, data: Response, aborted: list[tuple[int, int]]) -> l
     found = []
     while base_offset := data.read(8):
         base, batch, records = int.from_bytes(base_offset, "big"), Response(data.read(data.take("i"))), []
-        epoch, is_control = batch.take("i"), bool(batch.take("5xh") & CONTROL_BIT)
+        epoch, attributes = batch.take("i"), batch.take("5xh")
+        is_control, has_horizon = bool(attributes & CONTROL_BIT), bool(attributes & HORIZON_BIT)
         end, producer = Position(base + batch.take("i") + 1, epoch), batch.take("16xq")
         for _ in range(batch.take("6xi")):
             record = Response(batch.read(batch.varint())[1:])
             _timestamp, delta, _key = record.varint(), record.varint(), record.read(max(record.varint(), 0))
-            value = record.read(record.varint()).decode()
+            value = "null" if (size := record.varint()) < 0 else record.read(size).decode()
             records.append(Record(partition, base + delta, epoch, "marker" if is_control else value))
         begun = [(owner, first) for owner, first in aborted if owner == producer and first < end.offset]
-        found.append(StoredBatch(base, end, records, is_control, bool(begun)))
+        found.append(StoredBatch(base, end, records, is_control, bool(begun), has_horizon))
         if is_control:
             aborted = [transaction for transaction in aborted if transaction not in begun]
     return found

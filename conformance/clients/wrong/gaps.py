@@ -1,5 +1,7 @@
 """Members and consumers that mishandle a log as compaction and transactions leave it."""
 
+from dataclasses import replace
+
 from consumer_wire import Batch, Position, Record, StoredBatch
 from flaws import STALL, TOO_LOW
 from member import Member
@@ -120,3 +122,41 @@ class ReaderDeliversMarkers(Reader):
 
     def unpack(self, batch: StoredBatch) -> Batch:
         return batch.records
+
+
+class ReaderDropsTombstones(Reader):
+    """Takes a record without a value for no record."""
+
+    case = "truncation", "tombstones/before-a-cleaning", "records skipped silently"
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        return [record for record in batch.data() if record.value != "null"]
+
+
+class ReaderTakesEmptyForNull(Reader):
+    """Makes the application delete a key whose value is empty."""
+
+    case = "truncation", "tombstones/empty-value", WRONG
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        return [replace(record, value=record.value or "null") for record in batch.data()]
+
+
+class ReaderRejectsAHorizon(Reader):
+    """Reports the attribute of a delete horizon as corrupt."""
+
+    case = "truncation", "tombstones/expired", "false alarm"
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        if batch.has_horizon:
+            self.give_up("a batch has an unknown attribute")
+        return batch.data()
+
+
+class ReaderDeliversCleanedMarkers(Reader):
+    """Recognises a marker by the exact value of its attributes, which a delete horizon changes."""
+
+    case = "truncation", "tombstones/in-transactions", WRONG
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        return batch.records if batch.has_horizon else batch.data()

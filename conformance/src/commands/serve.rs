@@ -23,10 +23,14 @@ use crate::report::diagnosis::KipResult;
 use crate::report::{Assessment, Subjects};
 use crate::scenarios;
 use crate::serve::group::Plan;
-use crate::serve::{self, DEFAULT_TRACES, FIXED_VARIANT, Options, PLAIN_TRUNCATION, Served, TARGET_NAME};
+use crate::serve::{
+    self, DEFAULT_TRACES, FIXED_VARIANT, Options, PLAIN_TRUNCATION, Served, TARGET_NAME, TOMBSTONE_TRACES,
+};
 
 /// A scenario mostly waits, so this may exceed the number of cores.
 const DEFAULT_JOBS: u8 = 6;
+const NO_TOMBSTONES: &str =
+    "Tombstones and delete horizons: not tested. Print a null value as `null`, and add --tombstones.";
 
 /// Test an unmodified consumer against truncated logs and rebalances
 ///
@@ -72,6 +76,9 @@ pub(super) struct ServeArgs {
     /// Fail a record that is repeated below the client's own commit; use this unless the program seeks back
     #[arg(long, requires = "group")]
     no_seeks: bool,
+    /// Also serve tombstones, empty values and delete horizons; the program must print a tombstone's VALUE as `null`
+    #[arg(long, requires = "command", conflicts_with = "group")]
+    tombstones: bool,
     /// Accept the known bugs of this release's Java client
     #[arg(long, value_name = "RELEASE", default_value_t = Release::baseline())]
     compatible_with: Release,
@@ -101,6 +108,7 @@ impl ServeArgs {
         Options {
             command: &self.command,
             variant,
+            prints_tombstones: self.tombstones,
             port: self.port.unwrap_or(0),
             start_timeout: self.start_timeout,
             step_timeout: self.step_timeout,
@@ -129,9 +137,11 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     let release = arguments.compatible_with;
     let name = if arguments.strict { FIXED_VARIANT.to_owned() } else { release.to_string() };
     Choice::new(Some(&name), &[]).design(Protocol::Consumer).map_err(|why| vec![why])?;
+    let defaults: Vec<_> =
+        DEFAULT_TRACES.into_iter().chain(arguments.tombstones.then_some(TOMBSTONE_TRACES)).map(str::to_owned).collect();
     let names = match (arguments.traces.as_slice(), arguments.command.as_slice()) {
         ([], []) => vec![PLAIN_TRUNCATION.to_owned()],
-        ([], _) => DEFAULT_TRACES.map(str::to_owned).into(),
+        ([], _) => defaults.clone(),
         (names, _) => names.to_vec(),
     };
     let mut subjects = Subjects::default();
@@ -148,13 +158,16 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     let options = arguments.options(&name, &cancelled);
     let bar = if options.command.is_empty() { ProgressBar::hidden() } else { ProgressBar::new(traces.len() as u64) };
     bar.tick();
-    let served = serve::run(&traces, &options, &|| bar.inc(1));
+    let mut served = serve::run(&traces, &options, &|| bar.inc(1));
     bar.finish_and_clear();
+    if names == defaults && !arguments.tombstones {
+        served.notes.push(NO_TOMBSTONES.to_owned());
+    }
     for fixture in &fixtures {
         subjects.add_trace(fixture);
     }
     subjects.diagnosis.kips.push(KipResult::of_plays(&served.annotations));
-    Ok(outcome(served, subjects, names != DEFAULT_TRACES))
+    Ok(outcome(served, subjects, names != defaults))
 }
 
 fn outcome(Served { run, annotations, outcomes, notes, .. }: Served, subjects: Subjects, filtered: bool) -> Outcome {

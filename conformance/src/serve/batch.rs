@@ -7,7 +7,8 @@
 //! ```
 //!
 //! A client must continue after a batch's last offset, which its header keeps. The bytes of a cleaned batch come from
-//! the reference's cleaner.
+//! the reference's cleaner. It gives a tombstone, or a marker without data, a delete horizon (KIP-534). That sets a bit
+//! of the attributes and replaces the base timestamp, so the records' timestamp deltas become negative.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -27,9 +28,23 @@ use fencepost_reference::storage::record::Record as StoredRecord;
 use fencepost_reference::storage::retention::{LastRecord, Pass};
 use fencepost_reference::storage::rules::Rules;
 
-/// The times of two cleaning rounds. The first gives a marker its delete horizon, and the second removes it.
-const ROUNDS: [Millis; 2] = [Millis(0), DELETE_RETENTION];
-const DELETE_RETENTION: Millis = Millis(1);
+/// The times of two cleaning rounds. The first sets a delete horizon, and the second reaches it. The records are much
+/// older, so their timestamp deltas need more than 32 bits.
+const ROUNDS: [Millis; 2] = [Millis(CLEANED_MS), Millis(CLEANED_MS + DELETE_RETENTION.0)];
+const CLEANED_MS: i64 = 1_700_000_000_000;
+const DELETE_RETENTION: Millis = Millis(86_400_000);
+
+/// A record's id is what a program prints for its value. This one is served as a tombstone.
+pub(super) const NULL: &str = "null";
+
+fn is_tombstone(record: &Record) -> bool {
+    matches!(&record.entry, Entry::Value(value) if value == NULL)
+}
+
+/// True for a tombstone or an empty value, which only a program for `--tombstones` can print.
+pub(super) fn is_blank(record: &Record) -> bool {
+    matches!(&record.entry, Entry::Value(value) if value == NULL || value.is_empty())
+}
 
 #[derive(Clone, Debug)]
 pub(super) struct Batch {
@@ -39,11 +54,13 @@ pub(super) struct Batch {
     pub(super) removed: BTreeSet<i64>,
     /// True for the batch that holds a producer's state. The cleaner keeps its header even if it has no records.
     pub(super) is_last_of_producer: bool,
+    /// True if the cleaner has given the batch a delete horizon, even if it has removed nothing.
+    pub(super) has_horizon: bool,
 }
 
 impl Batch {
     pub(super) fn whole(written: Vec<Record>) -> Self {
-        Self { written, removed: BTreeSet::new(), is_last_of_producer: false }
+        Self { written, removed: BTreeSet::new(), is_last_of_producer: false, has_horizon: false }
     }
 
     pub(super) fn offsets(&self) -> Range<i64> {
@@ -56,6 +73,10 @@ impl Batch {
 
     pub(super) fn is_marker(&self) -> bool {
         matches!(self.written[0].entry, Entry::Marker { .. })
+    }
+
+    fn is_left(&self) -> bool {
+        self.is_last_of_producer || self.records().next().is_some()
     }
 
     pub(super) fn lacks_its_tail(&self) -> bool {
@@ -80,32 +101,38 @@ impl Batch {
             (header.producer_id, header.producer_epoch) = (ProducerId(id), ProducerEpoch(0));
             header.base_sequence = if self.is_marker() { Sequence::NONE } else { Sequence(0) };
         }
+        // The cleaner would remove a record without a key.
+        let has_keys = !self.removed.is_empty() || self.written.iter().any(is_blank);
         let stored = self.written.iter().map(|record| {
             let (offset, timestamp) = (record.offset, Millis(record.timestamp()));
-            // The cleaner would remove a record without a key.
-            let key = (!self.removed.is_empty()).then(|| key_of(offset.0));
             match &record.entry {
-                Entry::Value(value) => StoredRecord::new(offset, timestamp, key.as_deref(), Some(value.as_bytes())),
+                Entry::Value(value) => {
+                    let has_empty_key = value.is_empty() && !self.removed.contains(&offset.0);
+                    let key = has_keys.then(|| if has_empty_key { Vec::new() } else { key_of(offset.0) });
+                    StoredRecord::new(offset, timestamp, key.as_deref(), (value != NULL).then_some(value.as_bytes()))
+                }
                 Entry::Marker { committed } => {
                     Marker { commit: *committed, coordinator_epoch: 0 }.record(offset, timestamp)
                 }
             }
         });
         let bytes = BatchBuilder::new(header).records(stored).build()?;
-        if self.removed.is_empty() { Ok(bytes) } else { self.clean(bytes, &header) }
+        if self.removed.is_empty() && !self.has_horizon { Ok(bytes) } else { self.clean(bytes, &header) }
     }
 
-    /// Runs the cleaner, whose offset map has a newer record for the key of each removed one.
+    /// Runs the cleaner, whose offset map has a newer record for the key of each removed one that has not expired.
     fn clean(&self, mut bytes: Vec<u8>, header: &BatchHeader) -> Result<Vec<u8>, BatchError> {
         let beyond = Offset(i64::MAX);
-        let mut map = ExactOffsetMap::new(self.removed.len());
-        for offset in &self.removed {
-            map.put(&key_of(*offset), beyond);
+        let mut map = ExactOffsetMap::new(self.written.len());
+        let has_expired = !self.records().any(|record| self.is_marker() || is_tombstone(record));
+        let removed = self.written.iter().filter(|record| self.removed.contains(&record.offset.0));
+        for record in removed.filter(|record| !(has_expired && is_tombstone(record))) {
+            map.put(&key_of(record.offset.0), beyond);
         }
         let last_data_offset = (!self.is_marker()).then(|| Offset(self.offsets().end - 1));
         let state = (header.producer_id, LastRecord { last_data_offset, producer_epoch: header.producer_epoch });
         let producers = self.is_last_of_producer.then_some(state).into_iter().collect();
-        for now in ROUNDS {
+        for &now in &ROUNDS[..=usize::from(has_expired)] {
             let pass = Pass {
                 rules: Rules::kafka_4_4(),
                 now,
@@ -159,10 +186,8 @@ impl Response {
         let readable_end = fetched.records.last().map_or(fetch.offset, |last| last.offset.next());
         let withheld = log.iter().map(|record| record.offset).find(|offset| *offset >= readable_end);
         let last_stable = withheld.map_or(fetched.high_watermark, |offset| offset.min(fetched.high_watermark));
-        let is_wanted = |batch: &&Batch| {
-            let is_left = batch.is_last_of_producer || batch.records().next().is_some();
-            is_left && (fetch.offset.0 + 1..=last_stable.0).contains(&batch.offsets().end)
-        };
+        let is_wanted =
+            |batch: &&Batch| batch.is_left() && (fetch.offset.0 + 1..=last_stable.0).contains(&batch.offsets().end);
         let wanted: Vec<Batch> = batches.iter().filter(is_wanted).cloned().collect();
         let segment =
             if fetched.preferred.is_none() { wanted.split_inclusive(Batch::lacks_its_tail).next() } else { None };
@@ -188,7 +213,7 @@ pub(super) fn stuck_at(offset: i64) -> String {
 /// The batches of a trace's `log`, in which a missing offset stands for a record that the cleaner has removed.
 ///
 /// `appended` has the batches that the trace's producers wrote. One that lacks records is served as the cleaner leaves
-/// it. Every other record is a batch of its own.
+/// it. One with a tombstone or an empty value stays together too. Every other record is a batch of its own.
 pub(super) fn of_trace(log: &[Record], appended: &[Vec<Record>]) -> Vec<Batch> {
     let is_missing = |record: &Record| {
         let next = log.iter().position(|stored| stored.offset >= record.offset);
@@ -201,17 +226,34 @@ pub(super) fn of_trace(log: &[Record], appended: &[Vec<Record>]) -> Vec<Batch> {
     for (index, written) in appended.iter().enumerate().rev() {
         let removed: BTreeSet<i64> = written.iter().filter(|it| is_missing(it)).map(|it| it.offset.0).collect();
         let fits = |record| (log.contains(record) || is_missing(record)) && !is_covered(&batches, record);
-        if !removed.is_empty() && written.iter().all(fits) {
+        if (!removed.is_empty() || written.iter().any(is_blank)) && written.iter().all(fits) {
             // The last data batch holds the producer's state. So does its marker, if that has outlived its horizon.
             let producer = &written[0].producer;
             let mut later = appended[index + 1..].iter().flatten().filter(|record| record.producer == *producer);
             let is_last_of_producer = producer.is_some()
                 && later.all(|record| matches!(record.entry, Entry::Marker { .. }) && log.contains(record));
-            batches.push(Batch { written: written.clone(), removed, is_last_of_producer });
+            batches.push(Batch { written: written.clone(), removed, is_last_of_producer, has_horizon: false });
         }
     }
     let others: Vec<_> = log.iter().filter(|record| !is_covered(&batches, record)).collect();
     batches.extend(others.into_iter().map(|record| Batch::whole(vec![record.clone()])));
     batches.sort_by_key(|batch| batch.offsets().start);
+    if appended.iter().flatten().any(is_blank) {
+        set_horizons(&mut batches);
+    }
     batches
+}
+
+/// The cleaner has got as far as the last batch from which it has removed a record.
+fn set_horizons(batches: &mut [Batch]) {
+    let cleaned = batches.iter().rposition(|batch| !batch.removed.is_empty()).map_or(0, |last| last + 1);
+    let mut with_data = BTreeSet::new();
+    for batch in batches[..cleaned].iter_mut().filter(|batch| batch.is_left()) {
+        if batch.is_marker() {
+            batch.has_horizon = !with_data.remove(&batch.producer());
+        } else {
+            batch.has_horizon = batch.written.iter().any(is_tombstone);
+            with_data.insert(batch.producer());
+        }
+    }
 }

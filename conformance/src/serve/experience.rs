@@ -12,6 +12,7 @@ use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::client::rules::Rules;
 use fencepost_reference::replica::message::OffsetSpec;
 
+use super::batch::NULL;
 use super::exchange::Exchange;
 use super::outcome::{Offsets, Outcome};
 use super::phase::{Phase, log_end};
@@ -151,13 +152,27 @@ impl Experience {
         (Some(Offset(last.offset)) < self.position && !self.printed.contains(last)).then_some(last.offset)
     }
 
+    /// Describes the first tombstone or empty value that the application printed as something else.
+    pub(super) fn misread(&self) -> Option<String> {
+        self.printed.iter().filter(|read| !self.sent.contains(read)).find_map(|Read { offset, value }| {
+            let sent = match self.sent.iter().rfind(|sent| sent.offset == *offset)?.value.as_str() {
+                NULL => "a tombstone, which must be printed as `null`",
+                "" => "an empty value, which deletes nothing",
+                _ => return None,
+            };
+            let printed = if value.is_empty() { "an empty value".to_owned() } else { format!("`{value}`") };
+            Some(format!("printed {printed} for offset {offset}, but that is {sent}"))
+        })
+    }
+
     pub(super) fn next_offset(&self) -> Option<i64> {
         self.printed.last().map(|last| last.offset.saturating_add(1)).or(self.start.map(|start| start.0))
     }
 
-    /// A scenario ends at the last record or the first error. What follows an error is the application's choice.
+    /// A scenario ends at the last record, a misread one or the first error. What follows an error is the application's choice.
     pub(super) fn is_over(&self) -> bool {
         self.error.is_some()
+            || self.misread().is_some()
             || self.printed.last().is_some_and(|last| last.value == LAST_VALUE)
             || self.printed.len() > self.sent.len() + SURPLUS_LIMIT
     }

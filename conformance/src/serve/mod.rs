@@ -76,12 +76,16 @@ pub(crate) const DEFAULT_TRACES: [&str; 21] = [
     "consumer/compacted/empty-marker",
     "consumer/compacted/marker-at-the-end",
 ];
+/// `--tombstones` adds these to the default.
+pub(crate) const TOMBSTONE_TRACES: &str = "consumer/tombstones/*";
 
 pub(crate) struct Options<'a> {
     /// The program and its arguments. If it is empty, the user starts the client.
     pub(crate) command: &'a [String],
     /// The release or the consumer variant whose bugs the program may share.
     pub(crate) variant: &'a str,
+    /// True if the program can print a tombstone and an empty value.
+    pub(crate) prints_tombstones: bool,
     pub(crate) port: u16,
     pub(crate) start_timeout: Duration,
     pub(crate) step_timeout: Duration,
@@ -138,6 +142,9 @@ pub(crate) fn run(traces: &[&Document], options: &Options<'_>, on_played: &dyn F
     for (index, trace) in traces.iter().enumerate() {
         let begin = Instant::now();
         let judgement = match Script::of(trace) {
+            Ok(script) if !options.prints_tombstones && script.has_blanks() => {
+                Verdict::Inconclusive("not tested: a tombstone or an empty value needs --tombstones".to_owned()).into()
+            }
             Ok(script) => serve(&script, options),
             Err(reason) => Verdict::Inconclusive(format!("cannot be played: {reason}")).into(),
         };

@@ -86,7 +86,11 @@ pub(super) fn play(
         _ => cluster.resumed_without_epoch.map(|offset| format!("committed offset {offset} without its leader epoch")),
     };
     let outcome = experience.outcome(cluster.phase.real_leader());
-    let cause = if outcome == Outcome::WrongCommitEpoch { experience.wrong_commit.clone() } else { cause };
+    let cause = if outcome == Outcome::WrongCommitEpoch {
+        experience.wrong_commit.clone()
+    } else {
+        experience.misread().or(cause)
+    };
     Ok(Play {
         outcome,
         is_decisive,

@@ -16,6 +16,7 @@ use fencepost_reference::client::names::{BrokerId, LeaderEpoch, Offset};
 use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::client::rules::Rules;
 
+use super::batch::is_blank;
 use super::phase::{Leader, Phase, Replica, Start, log_end};
 use crate::protocols::consumer::adapter::{change_broker, convert};
 
@@ -132,9 +133,17 @@ impl Script {
         }
     }
 
+    /// True if a log has or once had a tombstone or an empty value.
+    pub(super) fn has_blanks(&self) -> bool {
+        self.records().chain(self.appended.iter().flatten()).any(is_blank)
+    }
+
     pub(super) fn has_transactions(&self) -> bool {
-        let replicas = self.phases.iter().flat_map(|phase| &phase.replicas);
-        replicas.flat_map(|replica| replica.broker.view().log).any(|record| record.producer.is_some())
+        self.records().any(|record| record.producer.is_some())
+    }
+
+    fn records(&self) -> impl Iterator<Item = &Record> {
+        self.phases.iter().flat_map(|phase| &phase.replicas).flat_map(|replica| replica.broker.view().log)
     }
 }
 

@@ -8,6 +8,7 @@ use fencepost_reference::client::message::{Fetch, Question};
 use fencepost_reference::client::names::{LeaderEpoch, Offset};
 use fencepost_reference::client::rules::Rules;
 use fencepost_reference::client::slip::Slip;
+use fencepost_reference::storage::batch::RecordBatch;
 use fencepost_reference::storage::batch_reader::BatchReader;
 
 use super::outcome::Outcome;
@@ -144,6 +145,29 @@ fn a_cleaned_batch_keeps_its_last_offset_and_ends_the_response() {
     assert_eq!(served_batches("compacted/empty-batch", 0), [(0, vec![0]), (2, vec![])]);
     assert_eq!(served_batches("compacted/empty-marker", 1), [(3, vec![])]);
     assert_eq!(served_batches("compacted/empty-marker", 4), [(4, vec![4])]);
+}
+
+/// The base offsets of the batches with a delete horizon, and the offsets of the tombstones.
+fn horizons_and_tombstones(id: &str) -> [Vec<i64>; 2] {
+    let script = script(id).unwrap();
+    let (mut horizons, mut tombstones) = (Vec::new(), Vec::new());
+    let batches = batch::of_trace(script.phases[0].real_leader().view().log, &script.appended);
+    for batch in batches.iter().filter(|batch| batch.records().next().is_some()) {
+        let bytes = batch.encode(batch.producer().map(|_| 1)).unwrap();
+        // The attributes end at byte 22 of the header.
+        horizons.extend((bytes[22] & 0x40 != 0).then_some(batch.offsets().start));
+        let records = RecordBatch::new(&bytes).unwrap().records().unwrap();
+        tombstones.extend(records.iter().filter(|record| record.value.is_none()).map(|record| record.offset.0));
+    }
+    [horizons, tombstones]
+}
+
+#[test]
+fn only_a_cleaned_tombstone_or_a_marker_without_data_has_a_delete_horizon() {
+    assert_eq!(horizons_and_tombstones("tombstones/before-a-cleaning"), [vec![], vec![3, 5]]);
+    assert_eq!(horizons_and_tombstones("tombstones/with-a-horizon"), [vec![1, 2], vec![1, 4]]);
+    assert_eq!(horizons_and_tombstones("tombstones/expired"), [vec![1, 4], vec![]]);
+    assert_eq!(horizons_and_tombstones("tombstones/in-transactions"), [vec![2, 4, 5], vec![6, 9]]);
 }
 
 #[test]

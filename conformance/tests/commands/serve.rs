@@ -31,6 +31,14 @@ fn a_client_without_epochs_passes_the_controls_and_skips_records_after_a_truncat
     assert_eq!(report.matches("   FAIL   ").count(), 5, "only the two reset policies share a cause: {report}");
     assert_contains(&report, "KIP-320 is broken: the consumer misses the truncation in ");
     assert_contains(&report, "21 planned = 12 passed + 6 failed + 3 inconclusive");
+    assert_contains(&report, "Tombstones and delete horizons: not tested");
+}
+
+#[test]
+fn tombstones_are_served_only_on_request() {
+    assert_contains(&serve(&format!("'consumer/tombstones/*' -- {CONSUMER}"), 2), "needs --tombstones");
+    let report = serve(&format!("--tombstones consumer/tombstones/before-a-cleaning -- {CONSUMER}"), 1);
+    assert_contains(&report, "printed an empty value for offset 3, but that is a tombstone");
 }
 
 #[test]

@@ -40,7 +40,11 @@ func main() {
 			fmt.Println("error", err)
 		}
 		for _, record := range polled.Records() {
-			fmt.Printf("read %d %s\n", record.Offset, record.Value)
+			value := "null"
+			if record.Value != nil {
+				value = string(record.Value)
+			}
+			fmt.Printf("read %d %s\n", record.Offset, value)
 		}
 		if err := client.CommitUncommittedOffsets(ctx); err != nil {
 			log.Print(err)

@@ -29,7 +29,11 @@ func main() {
 		if record, err := reader.ReadMessage(context.Background()); err != nil {
 			fmt.Println("error", err)
 		} else {
-			fmt.Printf("read %d %s\n", record.Offset, record.Value)
+			value := "null"
+			if record.Value != nil {
+				value = string(record.Value)
+			}
+			fmt.Printf("read %d %s\n", record.Offset, value)
 		}
 	}
 }

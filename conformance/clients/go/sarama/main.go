@@ -18,7 +18,11 @@ func (printer) Cleanup(sarama.ConsumerGroupSession) error { return nil }
 
 func (printer) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama.ConsumerGroupClaim) error {
 	for record := range claim.Messages() {
-		fmt.Printf("read %d %s\n", record.Offset, record.Value)
+		value := "null"
+		if record.Value != nil {
+			value = string(record.Value)
+		}
+		fmt.Printf("read %d %s\n", record.Offset, value)
 		session.MarkMessage(record, "")
 	}
 	return nil

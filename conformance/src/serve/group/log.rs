@@ -88,12 +88,12 @@ impl Log {
             self.aborted.extend(base..self.end());
         }
         let is_last_of_producer = (idempotent || transaction.is_some()) && !is_cleaned;
-        self.batches.push(Batch { written, removed, is_last_of_producer });
+        self.batches.push(Batch { removed, is_last_of_producer, ..Batch::whole(written) });
         if let Some(transaction) = transaction {
             let removed = is_cleaned.then(|| self.end()).into_iter().collect();
             let marker = Entry::Marker { committed: transaction != Transaction::Abort };
             let written = self.write(vec![marker], producer.as_deref());
-            self.batches.push(Batch { written, removed, is_last_of_producer: is_cleaned });
+            self.batches.push(Batch { removed, is_last_of_producer: is_cleaned, ..Batch::whole(written) });
         }
     }
 
