@@ -9,7 +9,7 @@ use fencepost_fixtures::variants::design::Fix;
 
 use super::annotation::{Annotated, Annotation};
 use super::bugs::{failing_with, fixes, is_own_trace};
-use super::cause::{Cause, Mismatch, Promise};
+use super::cause::{Cause, Mismatch};
 use super::design::Played;
 use super::forms::{Form, Source, adds_an_epoch, forms, play, symptom, with_fix};
 use super::observed::{Observed, Prediction, View};
@@ -118,9 +118,8 @@ impl<'a> Controls<'a> {
 
     /// `None` if the trace is not deciding for this form.
     fn sign(&self, form: &Form, trace: &Observed<'_>) -> Option<Sign> {
-        // Another broken promise can hide the bug. But a tombstone that goes late has shown its whole life.
-        let is_late = trace.annotation.promise() == Some(Promise::TombstoneRemovedInTime);
-        if !trace.is_pass() && !is_late && self.lacks_symptom(trace.annotation) {
+        // Another broken promise can hide the bug.
+        if !trace.is_pass() && self.lacks_symptom(trace.annotation) {
             return Some(Sign::Unclear);
         }
         let view = trace.view(self.view);

@@ -57,7 +57,6 @@ pub(crate) enum Promise {
     RetentionHonoured,
     KeyStaysDeleted,
     TombstoneRemoved,
-    TombstoneRemovedInTime,
     ValueRemoved,
 }
 
@@ -70,7 +69,6 @@ impl Promise {
             Self::RetentionHonoured => "a tombstone or a marker is removed before delete.retention.ms has passed",
             Self::KeyStaysDeleted => "a deleted key has its value again",
             Self::TombstoneRemoved => "an expired tombstone is not removed",
-            Self::TombstoneRemovedInTime => "an expired tombstone is removed up to a second late",
             Self::ValueRemoved => "a replaced value is not removed",
         }
     }

@@ -14,7 +14,7 @@ mod likeness;
 pub(crate) mod observed;
 pub(crate) mod presence;
 pub(crate) mod reason;
-mod recording;
+pub(crate) mod recording;
 pub(crate) mod relay;
 pub mod replayer;
 pub mod runner;

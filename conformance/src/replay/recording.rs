@@ -19,7 +19,7 @@ use crate::targets::{
 /// The trace with the responses of `variant`, or `None` if the variant cannot run it.
 ///
 /// The result ends before the first input that the variant has no use for, such as a message that it never sent.
-pub(super) fn record(document: &Document, variant: &str) -> Option<Document> {
+pub(crate) fn record(document: &Document, variant: &str) -> Option<Document> {
     record_with(document, variant, None)
 }
 

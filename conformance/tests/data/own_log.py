@@ -1,8 +1,8 @@
 """A driver for a log whose cleaner is unlike Kafka's. It has no batches, offset map or counters.
 
 Each argument adds a trait. These are correct: `eager` also cleans the active segment, `lazy` works in every third
-cleaning, `slow` removes one record per cleaning, `late` keeps a tombstone at its horizon, and `keeps-aborted` never
-removes an aborted record. All others are bugs.
+cleaning, `slow` removes one record per cleaning, `late` keeps a tombstone at its horizon, `whole-seconds` rounds a
+horizon up, and `keeps-aborted` never removes an aborted record. All others are bugs.
 """
 
 import json
@@ -12,6 +12,8 @@ from typing import Any
 
 TRAITS = set(sys.argv[1:])
 HELLO = {"protocol_version": 0, "name": "own log", "version": "1", "protocols": ["compaction"], "kinds": ["wire"]}
+ROUNDING_MS = 1000 if "whole-seconds" in TRAITS else 2000 if "two-seconds" in TRAITS else 1
+FEATURES = ["transactions", "restart", "isolated_look_up"]
 Json = dict[str, Any]
 
 
@@ -30,9 +32,10 @@ class Record:
 
 class Log:
     def __init__(self, settings: Json) -> None:
-        if {"min_compaction_lag_ms", "cleanup_policy"} & set(settings):
+        if "cleanup_policy" in settings:
             raise NotImplementedError
         self.now, self.retention = settings["now_ms"], settings["delete_retention_ms"]
+        self.lag = settings.get("min_compaction_lag_ms", 0)
         self.records: list[Record] = []
         self.end = self.rolled = self.replicated = self.cleanings = 0
 
@@ -64,6 +67,26 @@ class Log:
     def clock_ms(self, now: int) -> None:
         self.now = now
 
+    def alter(self, settings: Json) -> None:
+        if set(settings) - {"delete_retention_ms", "min_compaction_lag_ms"}:
+            raise NotImplementedError
+        if "ignores-alter" not in TRAITS:
+            self.retention = settings.get("delete_retention_ms", self.retention)
+            self.lag = settings.get("min_compaction_lag_ms", self.lag)
+
+    def crash(self, crash: Json) -> None:
+        if "loses_from" in crash:
+            raise NotImplementedError
+        self.restart(crash)
+
+    def restart(self, _: Json) -> None:
+        self.replicated = 0
+        if "reuses-offsets" in TRAITS:
+            self.end = self.records[-1].offset + 1 if self.records else 0
+        for it in self.records:
+            if it.horizon is not None and "restart-expires" in TRAITS:
+                it.horizon = 0
+
     def stable(self) -> int:
         return min([self.replicated, *(it.offset for it in self.records if it.decided_at >= self.replicated)])
 
@@ -90,7 +113,8 @@ class Log:
         if "idle" in TRAITS or ("lazy" in TRAITS and self.cleanings % 3):
             return
         closed = self.end if "eager" in TRAITS else self.rolled
-        bound = min(closed, self.end if "open-replaces" in TRAITS else self.stable())
+        young = [it.offset for it in self.records if self.lag and it.time > self.now - self.lag]
+        bound = min(closed, self.end if "open-replaces" in TRAITS else self.stable(), *young)
         cleanable = [it for it in self.records if it.offset < bound]
         latest = {it.key: it for it in cleanable if not it.is_aborted or "aborted-replaces" in TRAITS}
         for it in cleanable:
@@ -100,12 +124,17 @@ class Log:
                     return
 
     def expires(self, record: Record) -> bool:
-        if record.value is not None or "immortal" in TRAITS:
+        is_tombstone = not record.value if "empty-deletes" in TRAITS else record.value is None
+        if not is_tombstone or "immortal" in TRAITS:
             return False
         if "at-once" in TRAITS:
             return True
         if record.horizon is None:
             record.horizon = (record.time if "by-record-time" in TRAITS else self.now) + self.retention
+            record.horizon += -record.horizon % ROUNDING_MS
+        if shares := {"oldest-horizon", "newest-horizon"} & TRAITS:
+            horizons = [it.horizon for it in self.records if it.horizon is not None]
+            record.horizon = min(horizons) if "oldest-horizon" in shares else max(horizons)
         has_expired = self.now >= record.horizon + ("late" in TRAITS) - ("early" in TRAITS)
         if "renews" in TRAITS:
             record.horizon = self.now + self.retention
@@ -120,7 +149,7 @@ def main() -> None:
             if command["cmd"] == "bye":
                 return
             if command["cmd"] == "hello":
-                response["hello"] = HELLO | {"features": ["transactions", "isolated_look_up"], "unseen": ["cleaner"]}
+                response["hello"] = HELLO | {"features": FEATURES, "unseen": ["cleaner"]}
             elif command["cmd"] == "reset":
                 log, response["ok"] = Log(command["configure"]), {}
             else:

@@ -11,6 +11,7 @@ use fencepost_fixtures::open::compaction::{
     TransactionResult,
 };
 
+use super::retention::Retention;
 use crate::protocols::compaction::phrases;
 use crate::replay::cause::Promise;
 
@@ -21,11 +22,14 @@ struct Entry {
     record: LogRecord,
     batch: Range<i64>,
     producer: Option<ProducerName>,
+    /// The batch's producer epoch and first sequence number, if the trace states them.
+    header: (Option<i16>, Option<i32>),
     is_transactional: bool,
     timestamp_ms: i64,
     appended_ms: i64,
-    /// The earliest time from which a tombstone's retention can count.
-    retained_from_ms: Option<i64>,
+    /// True once a cleaning could reach it. Like Kafka, a log need not protect it again if the lag rises.
+    has_passed_lag: bool,
+    retention: Retention,
     /// True if removing it was allowed at some time since it was last read.
     may_be_gone: bool,
     is_gone: bool,
@@ -40,6 +44,10 @@ impl Entry {
         self.record.2.is_none()
     }
 
+    fn is_within_lag(&self, now_ms: i64, lag_ms: i64) -> bool {
+        !self.has_passed_lag && lag_ms > 0 && now_ms.saturating_sub(self.timestamp_ms.min(self.appended_ms)) < lag_ms
+    }
+
     fn breach(&self, promise: Promise, why: &str) -> Breach {
         (promise, format!("{} {why}", phrases::record(&self.record)))
     }
@@ -49,28 +57,9 @@ struct Marker {
     offset: i64,
     producer: ProducerName,
     result: TransactionResult,
-    retained_from_ms: Option<i64>,
+    retention: Retention,
     /// True if the last state had it.
     is_shown: bool,
-}
-
-/// The extremes of a setting so far. After a change, a cleaner may still work with an earlier value.
-#[derive(Clone, Copy)]
-pub(super) struct Setting {
-    lowest: i64,
-    pub(super) highest: i64,
-}
-
-impl Setting {
-    fn new(value: i64) -> Self {
-        Self { lowest: value, highest: value }
-    }
-
-    fn alter(&mut self, value: Option<i64>) {
-        if let Some(value) = value {
-            *self = Self { lowest: self.lowest.min(value), highest: self.highest.max(value) };
-        }
-    }
 }
 
 pub(super) struct Contract {
@@ -82,8 +71,8 @@ pub(super) struct Contract {
     high_watermark: i64,
     /// The highest high watermark so far. A restart lowers the high watermark, but its records stay replicated.
     replicated: i64,
-    pub(super) retention_ms: Setting,
-    pub(super) lag_ms: Setting,
+    pub(super) retention_ms: i64,
+    pub(super) lag_ms: i64,
     pub(super) is_compacted: bool,
     has_append_times: bool,
 }
@@ -98,8 +87,8 @@ impl Contract {
             end: 0,
             high_watermark: 0,
             replicated: 0,
-            retention_ms: Setting::new(configure.delete_retention_ms),
-            lag_ms: Setting::new(configure.min_compaction_lag_ms.unwrap_or(0)),
+            retention_ms: configure.delete_retention_ms,
+            lag_ms: configure.min_compaction_lag_ms.unwrap_or(0),
             is_compacted: configure.cleanup_policy.as_ref().is_none_or(|it| it.contains(&CleanupPolicy::Compact)),
             has_append_times: configure.timestamp_type == Some(TimestampType::LogAppendTime),
         }
@@ -112,12 +101,12 @@ impl Contract {
             (Operation::Append(append), Some(first)) => self.append(append, first),
             (Operation::EndTransaction(end), Some(offset)) => {
                 let (producer, result) = (end.producer.clone(), end.result);
-                self.markers.push(Marker { offset, producer, result, retained_from_ms: None, is_shown: false });
+                self.markers.push(Marker { offset, producer, result, retention: Retention::NEW, is_shown: false });
                 self.end = offset.saturating_add(1);
             }
             (Operation::HighWatermark(offset), _) => self.high_watermark = self.end.min(*offset),
             (Operation::ClockMs(now_ms), _) => self.now_ms = *now_ms,
-            (Operation::Clean(_), _) if self.is_compacted => self.start_retentions(),
+            (Operation::Clean(_), _) if self.is_compacted => self.note_cleaning(),
             (Operation::DeleteRecords(offset), _) => self.start = self.start.max(*offset),
             (Operation::Truncate(offset), _) => self.truncate(*offset),
             (Operation::Crash(Crash { loses_from: Some(offset), .. }), _) => {
@@ -126,8 +115,8 @@ impl Contract {
             }
             (Operation::Crash(_) | Operation::Restart(_), _) => self.high_watermark = self.start,
             (Operation::Alter(alter), _) => {
-                self.retention_ms.alter(alter.delete_retention_ms);
-                self.lag_ms.alter(alter.min_compaction_lag_ms);
+                self.retention_ms = alter.delete_retention_ms.unwrap_or(self.retention_ms);
+                self.lag_ms = alter.min_compaction_lag_ms.unwrap_or(self.lag_ms);
                 if let Some(policy) = &alter.cleanup_policy {
                     self.is_compacted = policy.contains(&CleanupPolicy::Compact);
                 }
@@ -144,10 +133,12 @@ impl Contract {
             record: LogRecord(offset, record.key.clone(), record.value.clone()),
             batch: first..self.end,
             producer: append.producer.clone(),
+            header: (append.epoch, append.sequence),
             is_transactional: append.transactional,
             timestamp_ms: record.timestamp_ms.filter(|_| !self.has_append_times).unwrap_or(self.now_ms),
             appended_ms: self.now_ms,
-            retained_from_ms: None,
+            has_passed_lag: false,
+            retention: Retention::NEW,
             may_be_gone: false,
             is_gone: false,
         }));
@@ -167,12 +158,14 @@ impl Contract {
         }
     }
 
-    fn start_retentions(&mut self) {
-        let records = self.entries.iter_mut().map(|it| (it.record.0, &mut it.retained_from_ms));
-        let markers = self.markers.iter_mut().map(|it| (it.offset, &mut it.retained_from_ms));
-        for (_, from_ms) in records.chain(markers).filter(|(offset, _)| *offset < self.replicated) {
-            // The clock can also go back.
-            *from_ms = Some(from_ms.map_or(self.now_ms, |earlier| earlier.min(self.now_ms)));
+    fn note_cleaning(&mut self) {
+        for entry in self.entries.iter_mut().filter(|entry| entry.offset() < self.replicated) {
+            entry.has_passed_lag = !entry.is_within_lag(self.now_ms, self.lag_ms);
+        }
+        let records = self.entries.iter_mut().map(|it| (it.record.0, &mut it.retention));
+        let markers = self.markers.iter_mut().map(|it| (it.offset, &mut it.retention));
+        for (offset, retention) in records.chain(markers) {
+            retention.note_cleaning(self.now_ms, self.retention_ms, offset < self.replicated);
         }
     }
 
@@ -186,25 +179,20 @@ impl Contract {
 
     /// The promise that keeps the record in the log now.
     fn protection(&self, entry: &Entry, stable: i64) -> Option<(Promise, &'static str)> {
-        let age_ms = self.now_ms.saturating_sub(entry.timestamp_ms.min(entry.appended_ms));
         if !self.is_compacted {
             Some((Promise::RecordKept, "stays, because the topic is not compacted"))
-        } else if self.lag_ms.lowest > 0 && age_ms < self.lag_ms.lowest {
+        } else if entry.is_within_lag(self.now_ms, self.lag_ms) {
             Some((Promise::RecordKept, "stays for min.compaction.lag.ms"))
         } else if entry.record.1.is_none() || self.is_aborted(entry) || self.successors(entry, stable).next().is_some()
         {
             None
         } else if !entry.is_tombstone() || entry.offset() >= stable {
             Some((Promise::RecordKept, "stays, because no committed record has replaced it"))
-        } else if self.has_expired(entry.retained_from_ms) {
+        } else if entry.retention.may_be_over(self.now_ms, self.retention_ms) {
             None
         } else {
             Some((Promise::RetentionHonoured, "stays for delete.retention.ms after its cleaning"))
         }
-    }
-
-    fn has_expired(&self, from_ms: Option<i64>) -> bool {
-        from_ms.is_some_and(|from_ms| self.now_ms >= from_ms.saturating_add(self.retention_ms.lowest))
     }
 
     /// The later committed records of the same key.
@@ -293,7 +281,7 @@ impl Contract {
             return Err(value.breach(Promise::KeyStaysDeleted, "is gone, because its tombstone is"));
         }
         let index = self.entries.partition_point(|entry| entry.offset() < tombstone.offset());
-        self.entries[index].retained_from_ms = None;
+        self.entries[index].retention.postpone();
         Ok(())
     }
 
@@ -302,15 +290,17 @@ impl Contract {
         let data = log.iter().filter(|it| it.transactional && it.records.iter().any(|record| record.0 >= self.start));
         let needed: Vec<_> =
             data.filter_map(|it| Some(self.marker_after(it.first, it.producer.as_ref())?.offset)).collect();
-        for index in 0..self.markers.len() {
-            let Marker { offset, result, retained_from_ms, is_shown: was_shown, .. } = self.markers[index];
-            let is_shown = log.iter().any(|batch| batch.first == offset && batch.marker == Some(result));
-            let retained_from_ms = retained_from_ms.filter(|_| !needed.contains(&offset));
-            if was_shown && !is_shown && offset >= self.start && !self.has_expired(retained_from_ms) {
+        for marker in &mut self.markers {
+            let Marker { offset, result, is_shown: was_shown, .. } = *marker;
+            marker.is_shown = log.iter().any(|batch| batch.first == offset && batch.marker == Some(result));
+            if needed.contains(&offset) {
+                marker.retention.postpone();
+            }
+            let may_go = offset < self.start || marker.retention.may_be_over(self.now_ms, self.retention_ms);
+            if was_shown && !marker.is_shown && !may_go {
                 let expected = format!("the marker at {offset} stays for delete.retention.ms after its data is gone");
                 return Err((Promise::RetentionHonoured, expected));
             }
-            (self.markers[index].is_shown, self.markers[index].retained_from_ms) = (is_shown, retained_from_ms);
         }
         Ok(())
     }
@@ -362,6 +352,28 @@ impl Contract {
 
     pub(super) fn records(&self) -> impl Iterator<Item = &LogRecord> {
         self.entries.iter().map(|entry| &entry.record)
+    }
+
+    /// The longest retention that a remaining tombstone can have got.
+    pub(super) fn longest_retention_ms(&self) -> i64 {
+        let left = self.entries.iter().filter(|entry| !entry.is_gone && entry.is_tombstone());
+        left.map(|entry| entry.retention.longest_ms).fold(self.retention_ms, i64::max)
+    }
+
+    pub(super) fn has_tombstones_of_different_ages(&self) -> bool {
+        let times = self.entries.iter().filter(|entry| entry.is_tombstone()).map(|entry| entry.appended_ms);
+        times.clone().min() != times.max()
+    }
+
+    /// True if `answer` has the offsets of an earlier batch with the same producer, epoch and sequence numbers.
+    pub(super) fn is_retry(&self, append: &Append, answer: &Answer) -> bool {
+        let mut own = self.entries.iter().filter(|entry| entry.producer == append.producer);
+        own.any(|entry| {
+            entry.header == (append.epoch, append.sequence)
+                && append.sequence.is_some()
+                && entry.batch.clone().count() == append.records.len()
+                && (answer.first, answer.last) == (Some(entry.batch.start), Some(entry.batch.end - 1))
+        })
     }
 
     pub(super) fn latest_time_ms(&self) -> i64 {

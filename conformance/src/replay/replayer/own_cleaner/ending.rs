@@ -1,10 +1,10 @@
 //! The cleanings that follow a trace, by which a cleaner must have removed what it may.
 //!
 //! ```text
-//! cleanings              2 cleanings          cleanings
-//! |----------------------|--------------------|----------------------|
-//! now                    now + retention - 1  now + retention + 1
-//! horizons are set       they do not move     tombstones are removed
+//! cleanings              2 cleanings          cleanings                cleanings
+//! |----------------------|--------------------|------------------------|----------------------------|
+//! now                    now + retention - 1  now + retention + 1      a second later
+//! horizons are set       they do not move     tombstones are removed   also with a rounded horizon
 //! ```
 
 use fencepost_fixtures::names::RecordName;
@@ -12,7 +12,7 @@ use fencepost_fixtures::open::compaction::{Append, EndTransaction, NewRecord, No
 
 use super::super::End;
 use super::Play;
-use crate::replay::cause::{Mismatch, Promise};
+use crate::replay::cause::Promise;
 use crate::targets::Place;
 
 /// The cleanings that a log gets before its tombstones expire, and again afterwards. Each record of the trace adds one,
@@ -20,8 +20,8 @@ use crate::targets::Place;
 const CLEANINGS: usize = 10;
 /// A log may have rounded a horizon up by this much.
 const ROUNDING_MS: i64 = 1000;
-/// The most cleanings that are spent on finding that out.
-const ROUNDING_CLEANINGS: i64 = 25;
+/// The most steps in which the clock passes that time.
+const ROUNDING_STEPS: i64 = 25;
 /// The clock is not set beyond the year 9999, where a log's own arithmetic may overflow.
 const LATEST_MS: i64 = 253_402_300_799_000;
 
@@ -37,7 +37,8 @@ impl Play<'_, '_> {
                 coordinator_epoch,
             }))?;
         }
-        let (write, cleanings) = (self.filler(), CLEANINGS + self.contract.records().count());
+        let key = self.unused_key();
+        let (write, cleanings) = (filler(key.clone(), "v".parse().ok()), CLEANINGS + self.contract.records().count());
         // The second write replaces the first, so that every log has something to remove.
         self.clean_after(&write)?;
         self.clean_after(&write)?;
@@ -51,35 +52,34 @@ impl Play<'_, '_> {
         if self.clean_up_to(end, &write, cleanings)? {
             return Ok(());
         }
-        let horizon_ms = self.contract.now_ms.saturating_add(self.contract.retention_ms.highest);
+        // New tombstones must neither delay the old ones nor go with them.
+        let write = if self.contract.has_tombstones_of_different_ages() { filler(key, None) } else { write };
+        let horizon_ms = self.contract.now_ms.saturating_add(self.contract.longest_retention_ms());
         self.advance(horizon_ms.saturating_sub(1))?;
         self.clean_up_to(end, &write, 2)?;
         self.advance(horizon_ms.saturating_add(1))?;
         self.clean_up_to(end, &write, cleanings)?;
         let Some(breach) = self.contract.leftover(end) else { return Ok(()) };
         let doing = format!("clean {cleanings} times, wait for delete.retention.ms, and clean {cleanings} times again");
-        let mut wrong = self.breach(doing, breach, "a consumer still reads it".to_owned());
-        if let End::Wrong(_, cause) = &mut wrong
-            && cause.mismatch == Mismatch::Promise(Promise::TombstoneRemoved)
-        {
-            match self.is_only_late(end, &write) {
-                Ok(true) => cause.mismatch = Mismatch::Promise(Promise::TombstoneRemovedInTime),
-                Err(broken @ End::Broken(_)) => return Err(broken),
-                Ok(false) | Err(_) => {}
-            }
+        let may_be_rounded = breach.0 == Promise::TombstoneRemoved;
+        // Expectation lists store the step of this failure, so it does not count the cleanings that follow.
+        let wrong = self.breach(doing, breach, "a consumer still reads it".to_owned());
+        if may_be_rounded {
+            self.pass_rounded_horizons(end, &write, cleanings)?;
         }
-        Err(wrong)
+        if self.contract.leftover(end).is_none() { Ok(()) } else { Err(wrong) }
     }
 
-    /// Tells a rounded horizon from one that each cleaning renews, by cleanings that are less than the retention apart.
-    fn is_only_late(&mut self, end: i64, write: &Operation) -> Result<bool, End> {
-        let step_ms = self.contract.retention_ms.highest.saturating_sub(1).clamp(1, ROUNDING_MS);
-        let until_ms = self.contract.now_ms + ROUNDING_MS.min(step_ms * ROUNDING_CLEANINGS);
+    /// The cleanings are less than the retention apart, so a horizon that each of them renews is never reached.
+    /// A retention of a few milliseconds is too short for that.
+    fn pass_rounded_horizons(&mut self, end: i64, write: &Operation, cleanings: usize) -> Result<(), End> {
+        let step_ms = self.contract.retention_ms.saturating_sub(1).clamp(ROUNDING_MS / ROUNDING_STEPS, ROUNDING_MS);
+        let until_ms = self.contract.now_ms + ROUNDING_MS;
         while self.contract.now_ms < until_ms && self.contract.leftover(end).is_some() {
             self.advance(until_ms.min(self.contract.now_ms + step_ms))?;
             self.clean_after(write)?;
         }
-        Ok(self.contract.leftover(end).is_none())
+        self.clean_up_to(end, write, cleanings).map(drop)
     }
 
     /// Returns true as soon as nothing below `end` is left to remove.
@@ -98,8 +98,8 @@ impl Play<'_, '_> {
         self.extra(write)?;
         self.extra(&Operation::Roll(NoFields {}))?;
         self.extra(&Operation::HighWatermark(self.contract.end))?;
-        if self.contract.lag_ms.highest > 0 {
-            self.advance(self.contract.now_ms.saturating_add(self.contract.lag_ms.highest).saturating_add(1))?;
+        if self.contract.lag_ms > 0 {
+            self.advance(self.contract.now_ms.saturating_add(self.contract.lag_ms).saturating_add(1))?;
         }
         self.extra(&Operation::Clean(NoFields {}))?;
         self.look_ups.clone().iter().try_for_each(|look_up| self.perform(look_up))
@@ -117,21 +117,24 @@ impl Play<'_, '_> {
         self.perform(operation)
     }
 
-    /// A write of an unused key, which is short enough for the smallest `segment.bytes`.
-    fn filler(&self) -> Operation {
-        let name = |text: &str| text.parse::<RecordName>().ok();
-        let mut keys = (0..=self.contract.records().count()).map(|number| name(&number.to_string()));
-        let key = keys.find(|key| self.contract.records().all(|record| record.1 != *key)).flatten();
-        Operation::Append(Append {
-            records: vec![NewRecord { key, value: name("v"), timestamp_ms: None }],
-            producer: None,
-            epoch: None,
-            sequence: None,
-            transactional: false,
-            horizon_ms: None,
-            compression: None,
-            verification: None,
-            padding_kib: None,
-        })
+    /// The key is short enough for the smallest `segment.bytes`.
+    fn unused_key(&self) -> Option<RecordName> {
+        let mut keys =
+            (0..=self.contract.records().count()).map(|number| number.to_string().parse::<RecordName>().ok());
+        keys.find(|key| self.contract.records().all(|record| record.1 != *key)).flatten()
     }
+}
+
+fn filler(key: Option<RecordName>, value: Option<RecordName>) -> Operation {
+    Operation::Append(Append {
+        records: vec![NewRecord { key, value, timestamp_ms: None }],
+        producer: None,
+        epoch: None,
+        sequence: None,
+        transactional: false,
+        horizon_ms: None,
+        compression: None,
+        verification: None,
+        padding_kib: None,
+    })
 }

@@ -5,6 +5,7 @@
 
 mod contract;
 mod ending;
+mod retention;
 
 use fencepost_fixtures::open::compaction::{Answer, Compaction, Configure, Crash, Isolation, Operation, Read, State};
 use fencepost_fixtures::trace::{Behaviour, Step, Trace};
@@ -222,6 +223,14 @@ impl Play<'_, '_> {
         got: &Answered<Compaction>,
     ) -> Result<(), End> {
         if expected == *got {
+            return Ok(());
+        }
+        // Kafka recognises retries of five batches, and after a restart of one. Another log may remember more.
+        if let (Operation::Append(append), Answered::Error(error), Answered::Answer(answer)) =
+            (operation, &expected, got)
+            && error == "OUT_OF_ORDER_SEQUENCE_NUMBER"
+            && self.contract.is_retry(append, answer)
+        {
             return Ok(());
         }
         let may_differ = match operation {
