@@ -45,7 +45,8 @@ pub(super) struct FuzzArgs {
     /// The seed of the first sequence; each further sequence uses the next number
     #[arg(long, value_name = "N", default_value_t = 0)]
     seed: u64,
-    /// Number of sequences per protocol [default: 1000; with --promises, it depends on the protocol]
+    /// Number of seeds per protocol [default: 1000, or 200 for a log with its own cleaner; with --promises, it depends
+    /// on the protocol]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
     count: Option<u64>,
     /// Plant this bug in the target; the reference supports that
@@ -67,6 +68,7 @@ pub(super) struct FuzzArgs {
 
 /// The default of `--count` for a comparison with the reference.
 const SEQUENCES: u64 = 1000;
+const OWN_CLEANER_SEEDS: u64 = 200;
 
 impl FuzzArgs {
     fn selects(&self, subject: Subject) -> bool {
@@ -164,6 +166,13 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
         .extract_if(.., |subject| !needs(*subject).0.iter().all(|feature| hello.features.contains(feature)))
         .map(|subject| format!("{subject}: not tested, because the target lacks the feature {}", needs(subject).1))
         .collect();
+    if protocols.is_empty() && arguments.selects(Subject::Controller) && hello.features.contains(&Feature::Convergence)
+    {
+        let _ = target.bye();
+        drop(target);
+        print("The target has replicas but no controller, so it is judged as with --promises.\n")?;
+        return promises::fuzz(arguments, ledger);
+    }
     if protocols.is_empty() {
         let lacks_protocol = || format!("{} does not have {}", hello.title(), wanted.protocol());
         return Err(lacking.into_iter().next().unwrap_or_else(lacks_protocol));
@@ -184,7 +193,7 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
     for protocol in protocols.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
         fuzzer.subject = protocol;
         fuzzer.design = design_of(protocol, name)?.name;
-        let count = arguments.count.unwrap_or(SEQUENCES);
+        let count = arguments.count.unwrap_or(if fuzzer.has_own_cleaner() { OWN_CLEANER_SEEDS } else { SEQUENCES });
         let bar = ProgressBar::new(count);
         let campaign = fuzzer.run(&mut bar.wrap_iter(arguments.seeds(count)));
         bar.finish_and_clear();

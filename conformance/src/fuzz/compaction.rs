@@ -22,8 +22,6 @@ const POLICIES: [&[&str]; 3] = [&["compact"], &["compact", "delete"], &["delete"
 
 pub(super) struct Log {
     now_ms: i64,
-    /// The cleanup policies that the target supports.
-    policies: &'static [&'static [&'static str]],
     policy: &'static [&'static str],
     in_transaction: BTreeSet<&'static str>,
     segment_bytes: usize,
@@ -49,14 +47,20 @@ impl Workload for Log {
         let transaction_protocol = dice.pick(&[2, 1]);
         let mut configure = json!({
             "now_ms": START_MS,
-            "cleanup_policy": policy,
             "delete_retention_ms": dice.pick(&[LIMIT_MS, 0]),
             "map_entries": dice.pick(&[100, 3, 2, 1]),
             "index_interval_bytes": dice.pick(&[0, 0, 100]),
             "transaction_protocol": transaction_protocol,
         });
-        for limit in ["min_compaction_lag_ms", "retention_ms", "producer_expiration_ms"] {
-            if dice.one_in(5) {
+        if can_delete {
+            configure["cleanup_policy"] = json!(policy);
+        }
+        let can_expire = features.contains(&Feature::ProducerExpiration);
+        for (limit, is_supported) in
+            [("min_compaction_lag_ms", true), ("retention_ms", can_delete), ("producer_expiration_ms", can_expire)]
+        {
+            // The die is cast in any case, so that a seed's other choices do not depend on the features.
+            if dice.one_in(5) && is_supported {
                 configure[limit] = json!(LIMIT_MS);
             }
         }
@@ -70,10 +74,8 @@ impl Workload for Log {
             // A marker and a batch with two records fit, but a batch with three does not.
             configure["max_message_bytes"] = json!(80);
         }
-        let policies = if can_delete { &POLICIES[..] } else { &POLICIES[..1] };
         let log = Self {
             now_ms: START_MS,
-            policies,
             policy,
             in_transaction: BTreeSet::new(),
             segment_bytes,
@@ -145,8 +147,9 @@ impl Workload for Log {
             95..97 => json!({ "expire_producers": {} }),
             97 if self.round == Round::Idle => json!({ "lose_checkpoint": {} }),
             97 => json!({ "alter": { "delete_retention_ms": dice.pick(&[LIMIT_MS / 2, 2 * LIMIT_MS]) } }),
+            _ if !self.features.contains(&Feature::SegmentDeletion) => return Vec::new(),
             _ => {
-                self.policy = dice.pick(self.policies);
+                self.policy = dice.pick(&POLICIES);
                 json!({ "alter": { "cleanup_policy": self.policy } })
             }
         }]

@@ -81,7 +81,7 @@ fn the_references_mutants_fail_if_they_harm_a_client() {
     assert_eq!(harmful.into_iter().chain(harmless).filter(passes).collect::<Vec<_>>(), harmless);
 }
 
-const CORRECT: [&str; 6] = ["eager", "lazy", "slow", "late", "keeps-aborted", "slow late eager"];
+const CORRECT: [&str; 6] = ["eager", "lazy", "slow", "late", "keeps-aborted", "slow late eager whole-seconds"];
 
 #[test]
 fn a_correct_log_passes_with_any_schedule() {
@@ -121,6 +121,45 @@ fn a_wrong_log_fails_for_its_own_mistake() {
     ] {
         assert_contains(&replay(SAMPLE, traits, 1), promise);
     }
+}
+
+#[test]
+fn a_wrong_log_fails_later_in_the_life_of_a_tombstone() {
+    replay("'compaction/lifetime/*'", "lazy whole-seconds", 0);
+    for (traits, trace, expected) in [
+        ("oldest-horizon", "tombstones-of-two-ages", "6 b=(null) stays for delete.retention.ms"),
+        ("newest-horizon", "new-tombstone-beside-an-expired-one", "is gone, because it has expired"),
+        ("two-seconds", "cleaning-just-after-a-full-hour", "is gone, because it has expired"),
+        ("restart-expires", "horizon-survives-a-restart", "1 a=(null) stays for delete.retention.ms"),
+        ("reuses-offsets", "log-end-after-an-expired-tombstone", "offsets 2 to 2"),
+        ("ignores-alter", "retention-is-raised", "2 a=(null) stays for delete.retention.ms"),
+        ("ignores-alter", "retention-is-lowered", "2 a=(null) is gone"),
+        ("ignores-alter", "lag-is-raised", "0 a=v stays for min.compaction.lag.ms"),
+        ("ignores-alter", "lag-is-lowered", "0 a=v is gone"),
+        ("empty-deletes", "empty-value-never-expires", "1 a=(empty) stays"),
+    ] {
+        assert_contains(&replay(&format!("compaction/lifetime/{trace}"), traits, 1), expected);
+    }
+}
+
+#[test]
+fn fuzz_needs_no_feature_that_the_log_lacks_and_saves_a_trace_of_its_mistake() {
+    let sandbox = Sandbox::new();
+    let run = |command: &str, traits: &str, exit| {
+        let target = format!("--target \"python3 '$CRATE/tests/data/own_log.py' {traits}\"");
+        sandbox.run(&format!("fencepost-conformance {command} {target}"), exit)
+    };
+    assert_contains(&run("fuzz --seed 8 --count 1", "", 0), "2 agreed");
+    assert_contains(&run("fuzz", "empty-deletes", 1), "=(empty) stays");
+    run("replay fuzz-*.yaml", "empty-deletes", 1);
+    run("replay fuzz-*.yaml", "", 0);
+}
+
+#[test]
+fn a_trace_with_an_empty_value_has_format_version_1() {
+    let show = "fencepost-conformance show compaction/black-box/empty-key-and-value --format yaml";
+    let replay = format!("{show} | sed 's/^schema: 1/schema: 0/' | fencepost-conformance replay -");
+    assert_contains(&Sandbox::new().run(&replay, 2), "write `schema: 1`");
 }
 
 #[test]
