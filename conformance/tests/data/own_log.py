@@ -135,7 +135,7 @@ class Log:
         if shares := {"oldest-horizon", "newest-horizon"} & TRAITS:
             horizons = [it.horizon for it in self.records if it.horizon is not None]
             record.horizon = min(horizons) if "oldest-horizon" in shares else max(horizons)
-        has_expired = self.now >= record.horizon + ("late" in TRAITS) - ("early" in TRAITS)
+        has_expired: bool = self.now >= record.horizon + ("late" in TRAITS) - ("early" in TRAITS)
         if "renews" in TRAITS:
             record.horizon = self.now + self.retention
         return has_expired

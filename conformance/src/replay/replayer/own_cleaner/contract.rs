@@ -18,6 +18,7 @@ use crate::replay::cause::Promise;
 /// A broken promise, and what the client should have seen.
 pub(super) type Breach = (Promise, String);
 
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Entry {
     record: LogRecord,
     batch: Range<i64>,
