@@ -110,7 +110,7 @@ for (const name of [...STARTERS, "KIP-279"]) {
 }
 
 test("replication: a story opens at its violation, and its page has the fix", async (t) => {
-  const { url, nextUrl } = await explore(t, "stories/kip-101");
+  const { url, nextUrl } = await explore(t, "stories/kip-101", "--open");
   await withPage(url, (page) => page.locator("svg .offending").first().waitFor());
   await withPage(await nextUrl(), async (page) => {
     assert.match(await page.innerText("#why"), /is the bug.*KAFKA-1211/s);
