@@ -312,7 +312,7 @@ targets:
     run: $drivers/kafka-broker/replay
   all-replica:
     guards: One running broker passes the replication traces beside scripted peers.
-    each: [all, old, fixes, convergence, toy]
+    each: [all, old, fixes, convergence, toy, compression]
     rotates: true
     needs: [kafka, programs]
     run: python3 .ci/checks/kafka_replica.py {}

@@ -71,8 +71,16 @@ def toy() -> None:
     program = shlex.join([sys.executable, "-B", f"{DRIVERS}/kafka-replica/toy_node.py"])
     converge(f"{program} right", "AB", "passed", "*")
     converge(f"{program} no-empty-epoch", "A", "failed", "clean/leader-0-follower-01-hw-0")
-    for flaw in ("idle", "copies-again", "offset-only"):
+    converge(f"{program} halting", "AB", "passed", "longer/*")
+    converge(f"{program} wrong-checksum", "A", "failed", "clean/leader-002-follower-01-hw-1")
+    for flaw in ("idle", "copies-again", "offset-only", "consumer", "other-id", "epoch-too-high"):
         converge(f"{program} {flaw}", "B", "failed", "clean/leader-002-follower-01-hw-1")
+
+
+def compression() -> None:
+    program = shlex.join([sys.executable, "-B", f"{DRIVERS}/kafka-replica/kafka_node.py"])
+    for codec in ("gzip", "snappy", "lz4", "zstd"):
+        converge(f"{program} --set compression.type={codec}", "A", "passed", "longer/*")
 
 
 def short() -> None:
@@ -82,7 +90,7 @@ def short() -> None:
     verdicts = {trace["id"]: trace["verdict"] for trace in replay(VERSION, "B", *expected)}
     if verdicts != expected:
         sys.exit(f"unexpected verdicts: {verdicts}")
-    converge(VERSION, "AB", "passed", "longer/*", "*/leader-0-follower-01-*")
+    converge(VERSION, "AB", "passed", "longer/*", "*/leader-0-follower-01-*", "unclean/leader-returns")
 
 
 def variant() -> None:
@@ -122,7 +130,7 @@ def fixes() -> None:
 
 
 CHECKS: dict[str, Callable[[], None]] = {"short": short, "all": every_trace, "old": old_release, "fixes": fixes}
-CHECKS |= {"convergence": lambda: converge(VERSION, "AB", "passed", "*"), "toy": toy}
+CHECKS |= {"convergence": lambda: converge(VERSION, "AB", "passed", "*"), "toy": toy, "compression": compression}
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)

@@ -72,7 +72,7 @@ class Broker:
     def __init__(self, class_path: str, folder: Path, archive: Path) -> None:
         self.class_path, self.folder, self.archive = class_path, folder, archive
         self.data, self.log_file = folder / "data", folder / "broker.log"
-        self.controller = Controller()
+        self.settings, self.controller = SETTINGS, Controller()
         self.peers = {node: Peer() for node in PEERS}
         self.controller.ports = {node: peer.port for node, peer in self.peers.items()}
         self.controller.ports[PROBE_FOLLOWER] = self.peers[PEERS[0]].port
@@ -99,7 +99,7 @@ class Broker:
         addresses = f"listeners=PLAINTEXT://{HOST}:0\n"
         addresses += f"controller.quorum.voters={CONTROLLER}@{HOST}:{self.controller.port}"
         properties = self.folder / "server.properties"
-        properties.write_text(f"{SETTINGS}{addresses}\nlog.dirs={self.data}\n")
+        properties.write_text(f"{self.settings}{addresses}\nlog.dirs={self.data}\n")
         levels = {"defaultLogLevel": "warn", "log.state.change.logger": "info", "log.kafka.cluster.Partition": "info"}
         command = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms128m", "-Xmx512m"]
         command += ["-cp", self.class_path, *self.archive_options()]

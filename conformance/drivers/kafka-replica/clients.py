@@ -6,6 +6,7 @@ from typing import Protocol
 
 import records
 from broker import FOREVER_MS
+from fetch_sessions import FINAL, FollowerSession
 from vocabulary import NOT_YET_LEADER, TIMESTAMPS, error_name, wait_for
 from wire import Client, Json
 
@@ -54,6 +55,7 @@ class Clients:
             part |= {"LogStartOffset": 0, "PartitionMaxBytes": 1 << 20}
             body["ReplicaState"] = {"ReplicaId": replica, "ReplicaEpoch": fields.get("broker_epoch", 1)}
             body |= {"MinBytes": 1, "MaxWaitMs": max_wait_ms}
+            body = fields["session"].request(body) if "session" in fields else body
         elif kind == "consume":
             # From version 11 on, a follower serves the request too.
             api, version = "Fetch", 12 if fields.get("from_follower") else 10
@@ -90,6 +92,12 @@ class Clients:
         """Wait for the response."""
         body = pending.connection.response()
         self.broker.idle_connections.append(pending.connection)
+        if "session" in pending.fields:
+            pending.fields["session"].receive(body)
+            if body.get("ErrorCode"):
+                return {"error": error_name(body["ErrorCode"])}
+            if not any(topic["Partitions"] for topic in body["Responses"]):
+                return {"records": []}
         [topic] = body.get("Responses") or body["Topics"]
         [part] = topic.get("Partitions") or topic["PartitionResponses"]
         if part["ErrorCode"]:
@@ -110,6 +118,13 @@ class Clients:
         if pending.kind == "consume":
             return reply | {"records": [record for record in found if record.offset >= pending.fields["offset"]]}
         return reply | {"records": found, "log_start": part.get("LogStartOffset", 0)}
+
+    def close(self, session: FollowerSession, replica: int) -> None:
+        """A broker has room for only so many sessions."""
+        if session.id:
+            connection, body = self.broker.connect(), {"SessionId": session.id, "SessionEpoch": FINAL}
+            connection.call("Fetch", self.versions["Fetch"], body | {"ReplicaId": replica})
+            self.broker.idle_connections.append(connection)
 
     def offset(self, timestamp: str) -> int | None:
         """Return where the log starts or ends, or None if the broker has no such log."""

@@ -14,7 +14,7 @@ import zipfile
 
 from broker import Broker, temporary_broker
 from run import Run, TooSlow
-from vocabulary import Broken, Skipped
+from vocabulary import Broken, Refused, Skipped
 from wire import Json
 
 FEATURES = ["restart", "power_loss", "checkpoint_damage", "checkpoint_on_demand", "segment_deletion"]
@@ -100,7 +100,7 @@ class Session:
             return self.reset(command) if command["cmd"] == "reset" else self.step(command)
         except Skipped as reason:
             return {"skipped": str(reason)}
-        except (Broken, OSError, subprocess.TimeoutExpired) as failure:
+        except (Broken, Refused, OSError, subprocess.TimeoutExpired) as failure:
             self.run = None
             self.broker.kill()
             return {"broken": str(failure)}

@@ -1,5 +1,9 @@
-"""The program that `converge` needs, for Apache Kafka: it starts one broker, and sets a partition's leader."""
+"""The program that `converge` needs, for Apache Kafka: it starts one broker, and sets a partition's leader.
 
+The arguments `--set KEY=VALUE` add a setting.
+"""
+
+import itertools
 import json
 import os
 import signal
@@ -32,4 +36,5 @@ def serve(broker: Broker) -> None:
 if __name__ == "__main__":
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(2))
     with temporary_broker(os.environ["FENCEPOST_KAFKA_JARS"]) as kafka:
+        kafka.settings += "".join(f"{value}\n" for flag, value in itertools.pairwise(sys.argv) if flag == "--set")
         serve(kafka)

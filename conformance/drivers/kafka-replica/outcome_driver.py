@@ -13,11 +13,12 @@ import uuid
 
 import wire
 from clients import Clients
+from fetch_sessions import LeaderSessions
 from node import Node
 from peers import ScriptedReplica
 from records import Record
 from scripted_follower import ScriptedFollower
-from scripted_leader import ScriptedLeader, now_ms
+from scripted_leader import Progress, ScriptedLeader, now_ms
 from vocabulary import BROKER, PEERS, Broken, Refused, Skipped
 from wire import Json, Request
 
@@ -41,6 +42,8 @@ class OutcomeRun:
         self.clients = Clients(node, f"fencepost-{topic_id.hex}", topic_id.bytes, node.versions)
         self.leader = ScriptedLeader(self.clients.topic, topic_id.bytes, name, changed)
         self.partition_epoch, self.was_read = -1, False
+        # The broker's log end, according to its last fetch.
+        self.fetched_end = 0
 
     def perform(self, at: str, operation: Json, is_setup: bool) -> Json:
         if self.was_read:
@@ -73,6 +76,7 @@ class OutcomeRun:
         if at != self.name:
             return
         self.partition_epoch += 1
+        self.leader.term = (record["leader"], record["leader_epoch"])
         state: Json = {"topic": self.leader.topic, "topic_id": str(uuid.UUID(bytes=self.leader.topic_id))}
         state |= {"replicas": list(self.replicas), "isr": [self.ids[member] for member in record["isr"]]}
         state |= {"leader": self.ids[record["leader"]], "leader_epoch": record["leader_epoch"]}
@@ -90,41 +94,36 @@ class OutcomeRun:
 
     def replicate(self, leader: str, follower: str, must_converge: bool = False) -> int:
         """Return the offset below which the follower has kept its log."""
-        replica = self.replicas[self.ids[follower]]
+        replica, source = self.replicas[self.ids[follower]], self.replicas[self.ids[leader]]
         if leader == self.name:
             scripted = ScriptedFollower(replica, self.ids[follower], self.clients)
-            scripted.replicate(self.rounds)
+            scripted.replicate(self.rounds, source.log)
             return scripted.kept_below
-        if follower != self.name:
-            raise Skipped("replication between two other brokers")
-        end, progress = replica.log_end(), self.leader.replicate(self.rounds)
-        if must_converge and not progress.has_converged():
-            raise Refused("REQUEST_TIMED_OUT")
-        replica.log = list(self.replicas[self.ids[leader]].log)
-        # A follower fetches from its log end, so each truncation shows in its next fetch.
-        return end if progress.lowest_fetch is None else min(end, progress.lowest_fetch)
+        if follower == self.name:
+            self.leader.replicate(progress := Progress(leader, self.rounds, [replica.log_end()]))
+            if must_converge and not progress.has_converged():
+                raise Refused("REQUEST_TIMED_OUT")
+            # A follower fetches from its log end, so each truncation shows in its next fetch.
+            kept_below, self.fetched_end = min(progress.log_ends), progress.log_ends[-1]
+        else:
+            kept_below = sum(own == other for own, other in zip(replica.log, source.log, strict=False))
+            source.raise_high_watermark({follower: source.log_end()})
+        replica.log, replica.high_watermark = list(source.log), source.high_watermark
+        return kept_below
 
     def read_log(self, record: Json) -> list[Record]:
         """Only a leader must serve its whole log, so the broker becomes one, and an empty follower copies it."""
         self.was_read, peer, epoch = True, record["leader"], record["leader_epoch"] + 1
         self.apply(self.name, {"leader": self.name, "leader_epoch": epoch, "isr": [self.name, peer]})
-        log: list[Record] = []
-        # Without a last fetched epoch, a bug in the broker's own check for divergence cannot change the result.
-        fetch = {"offset": 0, "last_fetched_epoch": -1, "current_leader_epoch": epoch, "max_wait_ms": 0}
-        while True:
-            reply = self.clients.call_leader("fetch", fetch, self.ids[peer])
-            if "error" in reply:
-                raise Refused(reply["error"])
-            if not (found := [it for it in reply.get("records", []) if it.offset >= fetch["offset"]]):
-                return log
-            log += found
-            fetch["offset"] = log[-1].offset + 1
+        reader = ScriptedFollower(ScriptedReplica(peer, 1, leader_epoch=epoch), self.ids[peer], self.clients)
+        return reader.read_all(self.fetched_end)
 
 
 class Session:
     def __init__(self, program: str) -> None:
         self.changed = threading.Condition()
         self.run: OutcomeRun | None = None
+        self.fetch_sessions = {peer: LeaderSessions() for peer in OTHERS}
         self.node = Node(program, {peer: wire.listen(functools.partial(self.receive, peer)) for peer in OTHERS})
 
     def receive(self, peer: int, request: Request) -> None:
@@ -135,7 +134,7 @@ class Session:
             self.changed.wait_for(lambda: self.run)
         assert self.run
         replica = self.run.replicas.get(peer)
-        self.run.leader.handle(request, replica if replica and replica.leader_epoch >= 0 else None)
+        self.run.leader.handle(request, replica, self.fetch_sessions[peer])
 
     def handle(self, command: Json) -> Json:
         if command["cmd"] == "hello":

@@ -11,9 +11,11 @@ import time
 from dataclasses import dataclass
 
 import records
+from clients import CLIENT
+from fetch_sessions import LeaderSessions
 from peers import ScriptedReplica
 from records import Record
-from vocabulary import CODES, TIMESTAMPS
+from vocabulary import BROKER, CODES, TIMESTAMPS
 from wire import Json, Request
 
 # Only a follower that has given up is silent for this long.
@@ -24,8 +26,10 @@ SILENCE_SECONDS = float(os.environ.get("FENCEPOST_SILENCE_SECONDS", 15))
 class Progress:
     """One replication step."""
 
+    leader: str
     rounds_left: int
-    lowest_fetch: int | None = None
+    # The follower's log end before the step, and then the offset of each of its fetches.
+    log_ends: list[int]
     # The second fetch at the log end shows that the follower has applied the high watermark.
     fetches_at_end: int = 0
 
@@ -42,75 +46,103 @@ class ScriptedLeader:
         # The offset of each record's batch, by the record's id.
         self.batch_of: dict[str, int] = {}
         self.progress: Progress | None = None
-        self.reported_high_watermark = 0
+        self.reported_high_watermarks: dict[str, int] = {}
+        # The leader and the epoch that the running broker was last given.
+        self.term = ("", -1)
 
-    def replicate(self, rounds: int) -> Progress:
+    def replicate(self, progress: Progress) -> None:
         """Serve the follower until it has caught up, has used its rounds, or falls silent."""
         with self.changed:
-            progress = self.progress = Progress(rounds)
+            self.progress = progress
             self.changed.notify_all()
             while not progress.is_over() and self.changed.wait(SILENCE_SECONDS):
                 pass
             self.progress = None
-        return progress
 
-    def handle(self, request: Request, replica: ScriptedReplica | None) -> None:
+    def handle(self, request: Request, replica: ScriptedReplica | None, sessions: LeaderSessions) -> None:
+        def answer(topic: Json, asked: Json) -> Json:
+            index = asked.get("Partition", asked.get("PartitionIndex"))
+            part = {"Partition": index, "PartitionIndex": index}
+            is_ours = self.topic_id == topic.get("TopicId") or self.topic in (topic.get("Topic"), topic.get("Name"))
+            if not is_ours or replica is None:
+                return part
+            error = "UNKNOWN_TOPIC_OR_PARTITION" if index else self.rejection(request, asked, replica)
+            if progress:
+                progress.rounds_left -= 1
+                self.changed.notify_all()
+            if error:
+                return part | {"ErrorCode": CODES[error], "HighWatermark": -1}
+            return part | self.answer(request, asked, replica, progress)
+
         with self.changed:
-            progress = None if self.progress is None or self.progress.is_over() else self.progress
-            topics = []
-            for topic in request.body["Topics"]:
-                is_ours = self.topic_id == topic.get("TopicId") or self.topic in (topic.get("Topic"), topic.get("Name"))
-                parts = [
-                    self.answer(request.api, asked, replica, progress) if is_ours and replica else idle(asked)
-                    for asked in topic["Partitions"]
-                ]
-                topics.append(topic | {"Partitions": parts})
-            if progress is None or replica is None:
+            step = self.progress
+            progress = step if step and replica and step.leader == replica.name and not step.is_over() else None
+            if request.api == "Fetch":
+                response = sessions.respond(request.body, answer)
+            else:
+                topics = request.body["Topics"]
+                response = {"Topics": [it | {"Partitions": [answer(it, p) for p in it["Partitions"]]} for it in topics]}
+            if progress is None:
                 self.changed.wait(request.body.get("MaxWaitMs", 0) / 1000)
-        request.respond({"Responses": topics, "Topics": topics})
+        request.respond(response)
 
-    def answer(self, api: str, asked: Json, replica: ScriptedReplica, progress: Progress | None) -> Json:
-        if progress:
-            progress.rounds_left -= 1
-            self.changed.notify_all()
-            if 0 <= asked.get("CurrentLeaderEpoch", -1) < replica.leader_epoch:
-                return {"ErrorCode": CODES["FENCED_LEADER_EPOCH"]}
-        if api == "OffsetForLeaderEpoch":
+    def rejection(self, request: Request, asked: Json, replica: ScriptedReplica) -> str | None:
+        """Kafka's checks in `Partition#getLocalLog` and `Partition#followerReplicaOrThrow`."""
+        epoch = asked.get("CurrentLeaderEpoch", -1)
+        if epoch not in (-1, replica.leader_epoch):
+            return "FENCED_LEADER_EPOCH" if epoch < replica.leader_epoch else "UNKNOWN_LEADER_EPOCH"
+        if self.term != (replica.name, replica.leader_epoch):
+            return "NOT_LEADER_OR_FOLLOWER"
+        if request.api == "Fetch" and sender(request) >= 0 and sender(request) != BROKER:
+            return "NOT_LEADER_OR_FOLLOWER" if epoch == -1 else "UNKNOWN_LEADER_EPOCH"
+        return None
+
+    def answer(self, request: Request, asked: Json, replica: ScriptedReplica, progress: Progress | None) -> Json:
+        if request.api == "OffsetForLeaderEpoch":
             if not 0 <= asked["LeaderEpoch"] <= replica.leader_epoch:
                 return {"LeaderEpoch": -1, "EndOffset": -1}
             epoch, end = replica.end_of(asked["LeaderEpoch"])
             return {"LeaderEpoch": epoch, "EndOffset": end}
-        if api == "ListOffsets":
-            return {"Offset": replica.log_end() if asked["Timestamp"] == TIMESTAMPS["latest"] else 0}
-        return self.fetch(asked["FetchOffset"], asked.get("LastFetchedEpoch", -1), replica, progress)
+        if request.api == "ListOffsets":
+            latest = replica.high_watermark if sender(request) == CLIENT else replica.log_end()
+            return {"Offset": latest if asked["Timestamp"] == TIMESTAMPS["latest"] else 0}
+        return self.fetch(request, asked, replica, progress)
 
-    def fetch(self, offset: int, last_epoch: int, replica: ScriptedReplica, progress: Progress | None) -> Json:
-        if progress and (progress.lowest_fetch is None or offset < progress.lowest_fetch):
-            progress.lowest_fetch = offset
+    def fetch(self, request: Request, asked: Json, replica: ScriptedReplica, progress: Progress | None) -> Json:
+        offset, last_epoch = asked["FetchOffset"], asked.get("LastFetchedEpoch", -1)
+        if progress:
+            progress.log_ends.append(offset)
         part: Json = {"LogStartOffset": 0, "Records": b""}
-        if diverging := replica.serve({"offset": offset, "last_fetched_epoch": last_epoch}).get("diverging"):
-            part["DivergingEpoch"] = {"Epoch": diverging["epoch"], "EndOffset": diverging["end_offset"]}
-        elif not 0 <= offset <= replica.log_end():
+        diverging = replica.serve({"offset": offset, "last_fetched_epoch": last_epoch}).get("diverging")
+        if last_epoch > replica.leader_epoch or offset < 0 or (offset > replica.log_end() and not diverging):
             part["ErrorCode"] = CODES["OFFSET_OUT_OF_RANGE"]
+        elif diverging:
+            part["DivergingEpoch"] = {"Epoch": diverging["epoch"], "EndOffset": diverging["end_offset"]}
         elif progress and not progress.is_over():
-            replica.raise_high_watermark({self.follower: offset})
-            self.reported_high_watermark = replica.high_watermark
+            # A consumer's fetch is no progress, and gets only committed records.
+            is_follower = sender(request) == BROKER
+            replica.raise_high_watermark({self.follower: offset} if is_follower else {})
+            self.reported_high_watermarks[replica.name] = replica.high_watermark
             progress.fetches_at_end += offset == replica.log_end()
-            part["Records"] = self.batches(replica.log, offset)
-        return part | dict.fromkeys(("HighWatermark", "LastStableOffset"), self.reported_high_watermark)
+            limit = min(asked["PartitionMaxBytes"], request.body.get("MaxBytes", asked["PartitionMaxBytes"]))
+            part["Records"] = self.read(replica.log[: None if is_follower else replica.high_watermark], offset, limit)
+        reported = self.reported_high_watermarks.get(replica.name, 0)
+        return part | {"HighWatermark": reported, "LastStableOffset": reported}
 
-    def batches(self, log: list[Record], offset: int) -> bytes:
+    def read(self, log: list[Record], offset: int, limit: int) -> bytes:
+        """As in Kafka, the limit in bytes can cut any batch but the first."""
         groups = (list(group) for _, group in itertools.groupby(log, lambda it: self.batch_of.get(it.value, it.offset)))
-        return b"".join(
+        batches = [
             records.batch(group[0].offset, group[0].epoch, [it.value.encode() for it in group], now_ms())
             for group in groups
             if group[-1].offset >= offset
-        )
+        ]
+        return b"".join(batches)[: max(limit, len(batches[0]))] if batches else b""
 
 
-def idle(asked: Json) -> Json:
-    """Another topic's partition has no news."""
-    return dict.fromkeys(("Partition", "PartitionIndex"), asked.get("Partition", asked.get("PartitionIndex")))
+def sender(request: Request) -> int:
+    """From version 15 on, a Fetch request has the replica id in a tagged field."""
+    return int(request.body.get("ReplicaState", request.body).get("ReplicaId", CLIENT))
 
 
 def now_ms() -> int:

@@ -1,6 +1,7 @@
 """A broker in memory, which tests `converge`. Unlike Kafka 4, it truncates with OffsetsForLeaderEpoch.
 
-Its argument is `right`, or a flaw: `idle`, `copies-again`, `offset-only` or `no-empty-epoch`.
+Its argument is `right`, or `halting` for legal responses that are empty or end inside a batch. The flaws are `idle`,
+`copies-again`, `offset-only`, `no-empty-epoch`, `consumer`, `other-id`, `epoch-too-high` and `wrong-checksum`.
 """
 
 import json
@@ -18,6 +19,7 @@ from wire import Json
 class Partition:
     state: Json
     log: list[records.Record] = field(default_factory=list)
+    fetches: int = 0
 
     def end_of(self, epoch: int) -> tuple[int, int]:
         return max(((it.epoch, it.offset + 1) for it in self.log if it.epoch <= epoch), default=(epoch, 0))
@@ -29,23 +31,32 @@ class Partition:
             return {}
         if api == "Fetch":
             wanted = self.log[asked["FetchOffset"] :]
-            return {"Records": b"".join(records.batch(at, epoch, [value.encode()], 0) for at, epoch, value in wanted)}
+            batches = [records.batch(at, epoch, [value.encode()], 0) for at, epoch, value in wanted]
+            self.fetches += 1
+            if FLAW == "halting":
+                batches = [] if self.fetches % 2 else batches[:1] + [it[:-3] for it in batches[1:2]]
+            if FLAW == "wrong-checksum":
+                batches = [it[:17] + bytes(4) + it[21:] for it in batches]
+            return {"Records": b"".join(batches)}
         is_unknown = FLAW == "no-empty-epoch" and all(it.epoch < asked["LeaderEpoch"] for it in self.log)
         epoch, end = (-1, -1) if is_unknown else self.end_of(asked["LeaderEpoch"])
         return {"LeaderEpoch": epoch, "EndOffset": end}
 
     def follow(self, state: Json, leader: wire.Client) -> None:
-        is_checked = False
+        is_checked, own_id = False, {"consumer": -1, "other-id": 7}.get(FLAW, 1)
         while not (FLAW == "idle" and self.log and not is_checked):
             is_checked |= not self.log
             asked = {"FetchOffset": len(self.log)} if is_checked else {"LeaderEpoch": self.log[-1].epoch}
-            topic = {"Topic": state["topic"], "Partitions": [asked | {"CurrentLeaderEpoch": state["leader_epoch"]}]}
+            asked["CurrentLeaderEpoch"] = state["leader_epoch"] + (FLAW == "epoch-too-high")
+            topic = {"Topic": state["topic"], "Partitions": [asked | {"PartitionMaxBytes": 200}]}
             api, version = ("Fetch", 11) if is_checked else ("OffsetForLeaderEpoch", 2)
-            reply = leader.call(api, version, {"Topics": [topic], "MaxWaitMs": 500})
+            reply = leader.call(api, version, {"ReplicaId": own_id, "Topics": [topic], "MaxWaitMs": 500})
             [part] = reply["Responses" if is_checked else "Topics"][0]["Partitions"]
             with LOCK:
                 if self.state is not state or state["topic"] not in PARTITIONS:
                     return
+                if part["ErrorCode"]:
+                    continue
                 if is_checked:
                     self.log += records.read_records(part["Records"])
                     continue
