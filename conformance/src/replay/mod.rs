@@ -21,5 +21,6 @@ pub mod runner;
 pub mod selection;
 pub mod smoke;
 pub(crate) mod standard;
+mod third_replica;
 
 pub(crate) use crate::pattern;

@@ -17,6 +17,7 @@ use fencepost_fixtures::{Protocol, TraceId};
 use crate::replay::annotation::{Annotated, Annotation, Annotations};
 use crate::replay::document::replay_annotated;
 use crate::replay::replayer::{Counts, Failure, Replay, Verdict};
+use crate::replay::third_replica::ThirdReplica;
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, FaultKind, Hello, Settings, v0};
 
@@ -228,6 +229,7 @@ pub(crate) fn run_with_stream(
         timeouts: AtomicUsize::new(0),
         streamed_failures: AtomicUsize::new(0),
         gave_up: OnceLock::new(),
+        third_replica: ThirdReplica::default(),
         results: Mutex::new(traces.iter().map(|trace| TraceResult::not_run(trace)).collect()),
     };
     let first = Mutex::new(Some((first, hello.clone())));
@@ -267,6 +269,7 @@ struct Shared<'a> {
     timeouts: AtomicUsize,
     streamed_failures: AtomicUsize,
     gave_up: OnceLock<Fault>,
+    third_replica: ThirdReplica,
     results: Mutex<Vec<TraceResult>>,
 }
 
@@ -301,13 +304,15 @@ impl Shared<'_> {
             let replay = match started.take().or_else(|| lock(first).take()).map_or_else(|| self.start(), Ok) {
                 Ok((mut implementation, hello)) => {
                     let settings = Settings { variant: self.options.variant, slip: None, only: self.options.only };
+                    let (declined, has_died) =
+                        self.third_replica.decline(&trace, &hello, implementation.as_mut(), settings);
                     let Annotated { replay, mut annotation } =
-                        (self.judge)(&trace, &hello, implementation.as_mut(), settings);
+                        declined.unwrap_or_else(|| (self.judge)(&trace, &hello, implementation.as_mut(), settings));
                     annotation.complete(&trace, &replay.verdict, &hello);
                     if annotation != Annotation::default() {
                         lock(&self.annotations).insert(trace.header().id.clone(), annotation);
                     }
-                    if !matches!(replay.verdict, Verdict::Broken(_)) {
+                    if !has_died && !matches!(replay.verdict, Verdict::Broken(_)) {
                         started = Some((implementation, hello));
                     }
                     replay
