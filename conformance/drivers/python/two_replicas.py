@@ -1,4 +1,4 @@
-"""A driver for the traces in replication/convergence (docs/testing-leader-epochs.md). Replace `Replica` with yours."""
+"""A driver for the outcome of replication (docs/testing-leader-epochs.md). Replace `Replica` with yours."""
 
 import json
 import sys
@@ -6,7 +6,7 @@ from typing import Any
 
 Json = dict[str, Any]
 HELLO: Json = {"protocol_version": 0, "name": "two replicas", "version": "1", "protocols": ["replication"]}
-HELLO |= {"kinds": ["wire"], "features": ["cluster", "convergence"]}
+HELLO |= {"kinds": ["wire"], "features": ["cluster", "convergence", "high_watermarks"]}
 
 
 class Replica:
@@ -47,6 +47,12 @@ class Replica:
         self.high_watermark = leader.high_watermark
 
 
+def snapshot(follower: Replica, leader: Replica) -> Json:
+    """Only the feature `high_watermarks` needs this."""
+    marks = {"high_watermark": follower.high_watermark, "leader_high_watermark": leader.high_watermark}
+    return {"records": list(follower.log), **marks}
+
+
 def perform(replicas: dict[str, Replica], rounds: int, name: str, operation: Json) -> Json:
     match operation:
         case {"at": str(at), "do": inner}:  # A setup operation names its own broker.
@@ -58,16 +64,20 @@ def perform(replicas: dict[str, Replica], rounds: int, name: str, operation: Jso
         case {"produce": {"records": ids}}:
             replicas[name].append(ids)
             replicas[name].commit()
-        case {"replicate": {"from": leader, "to": [name]}}:
+        case {"replicate": {"from": source, "to": [name]}}:
             for _ in range(rounds):
-                replicas[name].fetch(name, replicas[leader])
+                replicas[name].fetch(name, replicas[source])
         case {"follow": record}:
-            follower = replicas[name]
-            follower.kept_below = len(follower.log)
+            follower, leader = replicas[name], replicas[record["leader"]]
+            follower.kept_below, snapshots = len(follower.log), [snapshot(follower, leader)]
             follower.apply(record)
             for _ in range(rounds):
                 follower.fetch(name, replicas[record["leader"]])
-            return {"ok": {"answer": {"records": follower.log, "kept_below": follower.kept_below}}}
+                if (state := snapshot(follower, leader)) == snapshots[-1]:
+                    break
+                snapshots.append(state)
+            answer = {"records": follower.log, "kept_below": follower.kept_below, "snapshots": snapshots}
+            return {"ok": {"answer": answer}}
         case _:
             return {"skipped": "this driver has only four operations"}
     return {"ok": {}}

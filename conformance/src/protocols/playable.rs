@@ -55,6 +55,15 @@ pub trait Playable: Terms {
         Some(answer.clone())
     }
 
+    /// Judges the part of a response that has more than one right value. Returns the harm in words, and the details.
+    fn broken_rule(
+        _step: &Step<Self>,
+        _got: &Self::Answer,
+        _has: &BTreeSet<Feature>,
+    ) -> Option<(&'static str, Difference)> {
+        None
+    }
+
     fn state_at(state: &Self::State, _is_driven: &dyn Fn(&BrokerName) -> bool) -> Self::State {
         state.clone()
     }

@@ -41,6 +41,8 @@ pub(crate) enum Mismatch {
     Promise(Promise),
     /// A follower's log after `follow`, and the [`digest`] of its wrong values.
     Outcome(Harm, u64),
+    /// The harm from [`Playable::broken_rule`].
+    Rule(&'static str),
     /// The kinds of outcome of a client under `serve`.
     Client {
         expected: &'static str,
@@ -86,8 +88,17 @@ pub(crate) enum Harm {
 }
 
 impl Harm {
-    /// `None` unless both are responses to `follow`.
-    fn of(expected: &Value, got: &Value) -> Option<Self> {
+    pub(crate) fn headline(self) -> &'static str {
+        match self {
+            Self::KeptDivergent => "the follower kept a divergent record",
+            Self::RemovedCommon => "the follower removed a common record",
+            Self::WrongCopy => "the follower's records are not the leader's",
+            Self::NotCaughtUp => "the follower did not catch up",
+        }
+    }
+
+    /// Compares two different responses. `None` unless both are responses to `follow`.
+    pub(crate) fn of(expected: &Value, got: &Value) -> Option<Self> {
         let is_prefix = expected["records"].as_array()?.starts_with(got["records"].as_array()?);
         Some(match got["kept_below"].as_i64()?.cmp(&expected["kept_below"].as_i64()?) {
             Ordering::Greater => Self::KeptDivergent,
@@ -146,14 +157,14 @@ impl Cause {
 
     /// The cause without its names and numbers.
     fn kind(&self) -> Self {
-        use Mismatch::{Client, Completes, Error, Outcome, Promise, Response, Sends, State};
+        use Mismatch::{Client, Completes, Error, Outcome, Promise, Response, Rule, Sends, State};
         let mut kind = self.clone();
         match &mut kind.mismatch {
             Response(changes) | Sends(changes) | Completes(changes) | State(changes) => {
                 *changes = changes.iter().map(|change| Change { values: 0, ..change.clone() }).collect();
             }
             Outcome(_, values) => *values = 0,
-            Error { .. } | Promise(_) | Client { .. } => {}
+            Error { .. } | Promise(_) | Rule(_) | Client { .. } => {}
         }
         kind
     }
@@ -172,10 +183,8 @@ impl Cause {
     pub(crate) fn headline(&self) -> Option<&'static str> {
         match self.mismatch {
             Mismatch::Promise(promise) => Some(promise.breach()),
-            Mismatch::Outcome(Harm::KeptDivergent, _) => Some("the follower kept a divergent record"),
-            Mismatch::Outcome(Harm::RemovedCommon, _) => Some("the follower removed a common record"),
-            Mismatch::Outcome(Harm::WrongCopy, _) => Some("the follower's records are not the leader's"),
-            Mismatch::Outcome(Harm::NotCaughtUp, _) => Some("the follower did not catch up"),
+            Mismatch::Outcome(harm, _) => Some(harm.headline()),
+            Mismatch::Rule(harm) => Some(harm),
             _ => None,
         }
     }

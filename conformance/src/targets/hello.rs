@@ -46,6 +46,8 @@ released::extend_feature! {
     TieredStorage,
     /// A follower can replicate in one step, which is judged by its log and its lowest truncation.
     Convergence,
+    /// The response to `follow` has `snapshots`, which show the high watermarks of the follower and its leader.
+    HighWatermarks,
     /// The target can vary the headers and timestamps of a log's records, and checks that they never change.
     VariedRecords,
     /// The group coordinator's clock can advance by a given time.

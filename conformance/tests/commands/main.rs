@@ -23,6 +23,7 @@ mod planted_bugs;
 mod red_runs;
 mod reference_driver;
 mod releases;
+mod replica_histories;
 mod reports;
 mod sandbox;
 mod schema;

@@ -12,6 +12,7 @@ use super::{FuzzArgs, design_of, mutants, unknown};
 use crate::commands::output::{cannot_write, enter_error, print, print_or_enter};
 use crate::commands::target::launcher;
 use crate::fuzz::Subject;
+use crate::fuzz::promises::replicas::Replicas;
 use crate::fuzz::promises::{Example, Judge, Promise, Stage, Tally, file};
 use crate::report::diagnosis::KipResult;
 use crate::report::{printable_lines, printable_path};
@@ -22,6 +23,7 @@ use crate::targets::{Feature, Settings};
 fn modes() -> Vec<Mode> {
     vec![
         // Mode::of::<Coordinator>(Subject::Fencing, &[]),
+        Mode::of::<Replicas>(Subject::Controller, &[Feature::Convergence, Feature::Cluster]),
     ]
 }
 

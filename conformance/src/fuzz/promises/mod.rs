@@ -4,6 +4,7 @@
 //! is a history, it runs on any implementation, and shrinking is deletion. Each protocol has a [`Judge`].
 
 pub(crate) mod file;
+pub(crate) mod replicas;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -4,6 +4,7 @@
 pub(crate) mod adapter;
 pub(crate) mod phrases;
 mod tiering_phrases;
+pub(crate) mod watermarks;
 
 use std::collections::BTreeSet;
 
@@ -13,7 +14,7 @@ use fencepost_fixtures::open::replication::{
     State,
 };
 use fencepost_fixtures::open::tiering::TieringOperation;
-use fencepost_fixtures::trace::{Behaviour, Function};
+use fencepost_fixtures::trace::{Behaviour, Function, Step};
 
 use crate::protocols::playable::{Difference, MessageUse, Playable, differ, first_lacking, worded_by_phrases};
 use crate::targets::{Feature, Unseen};
@@ -111,11 +112,23 @@ impl Playable for Replication {
     }
 
     fn visible_answer(answer: &Answer, has: &BTreeSet<Feature>) -> Option<Answer> {
-        let mut visible = answer.clone();
+        let mut visible = Answer { snapshots: None, ..answer.clone() };
         if !has.contains(&Feature::TruncationEffects) {
             visible.truncated_below_high_watermark = None;
         }
         (visible != Answer::default()).then_some(visible)
+    }
+
+    fn broken_rule(step: &Step<Self>, got: &Answer, has: &BTreeSet<Feature>) -> Option<(&'static str, Difference)> {
+        let (Operation::Follow(follow), true) = (&step.operation, has.contains(&Feature::HighWatermarks)) else {
+            return None;
+        };
+        let (expected, is_in_sync) = (step.answer.as_ref()?, follow.isr.contains(step.at.as_ref()?));
+        let leader = expected.records.as_deref()?;
+        let (rule, difference) = watermarks::judge(got.snapshots.as_deref().unwrap_or_default(), leader, is_in_sync)?;
+        // Only a recording of the release in `--compatible-with` has snapshots, and the target may share its bug.
+        let recorded = expected.snapshots.as_deref().and_then(|own| watermarks::judge(own, leader, is_in_sync));
+        recorded.is_none_or(|(own, _)| own != rule).then_some((rule, difference))
     }
 
     fn state_at(state: &State, is_driven: &dyn Fn(&BrokerName) -> bool) -> State {

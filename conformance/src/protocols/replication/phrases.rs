@@ -29,7 +29,7 @@ fn map<T: Display>(brokers: &BTreeMap<BrokerName, T>) -> String {
 }
 
 /// Formats records as `OFFSET:ID/eEPOCH`, as in `0:r0/e1 1:r1/e1`.
-fn log(records: &[LogRecord]) -> String {
+pub(super) fn log(records: &[LogRecord]) -> String {
     let records = records.iter().map(|LogRecord(offset, epoch, id)| format!("{offset}:{id}/e{epoch}"));
     joined(records, " ", "empty")
 }
@@ -238,6 +238,7 @@ pub(crate) fn answer(answer: &Answer) -> String {
         truncated_below_high_watermark,
         metadata,
         kept_below,
+        snapshots: _,
     } = answer;
     let below = truncated_below_high_watermark.as_deref().map(|cuts| {
         let cuts = cuts.iter().map(|TruncatedBelow { to, high_watermark }| format!("to {to} below {high_watermark}"));

@@ -44,6 +44,11 @@ pub(super) fn compare_wire<V: Playable>(
         Some(Mismatch::of_results::<V, _>(expected, result_of(got)))
     } else if sends_differ {
         Some(Mismatch::Sends(changes::<V>(&only_in(&step.sends, &reply.sends), &only_in(&reply.sends, &step.sends))))
+    } else if let Answered::Answer(got) = &reply.answered
+        && let Some((harm, difference)) = V::broken_rule(step, got, has)
+    {
+        differences.push(difference);
+        Some(Mismatch::Rule(harm))
     } else {
         (!differences.is_empty()).then(|| Mismatch::Completes(changes::<V>(&step.completes, &reply.completes)))
     }

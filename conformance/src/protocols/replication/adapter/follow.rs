@@ -1,6 +1,6 @@
 //! The operation `follow`: a follower applies a leader epoch and replicates, and only the outcome is reported.
 
-use fencepost_fixtures::open::replication::{Answer, Follow, Replication};
+use fencepost_fixtures::open::replication::{Answer, Follow, FollowSnapshot, Replication};
 use fencepost_reference::replica::effects::Input;
 use fencepost_reference::replica::names::{BrokerId, Node};
 
@@ -12,6 +12,7 @@ impl Cluster {
     pub(super) fn follow(&mut self, follower: BrokerId, follow: &Follow) -> Result<Reply<Replication>, Fault> {
         let rounds = self.rounds.ok_or_else(|| Fault::broken("`follow` needs `convergence_rounds` in `configure`"))?;
         let leader = self.names.id(&follow.leader)?;
+        let mut snapshots = Vec::from_iter(self.snapshot(follower, leader)?);
         self.apply_metadata(follower, &[follow.record()])?;
         self.forget_what_is_in_flight()?;
         let (mut lowest, mut requests) = (self.log_end(follower)?, Vec::new());
@@ -30,6 +31,7 @@ impl Cluster {
             }
             for response in responses {
                 requests.extend(self.relay(response)?);
+                snapshots.extend(self.snapshot(follower, leader)?);
                 lowest = lowest.min(self.log_end(follower)?);
             }
             if has_nothing_new {
@@ -37,9 +39,19 @@ impl Cluster {
             }
         }
         self.forget_what_is_in_flight()?;
+        let last = self.snapshot(follower, leader)?;
+        let records = last.as_ref().map(|last| last.records.clone());
+        snapshots.extend(last);
+        let answer = Answer { records, kept_below: Some(lowest), snapshots: Some(snapshots), ..Answer::default() };
+        Ok(Reply::new(Answered::Answer(answer)))
+    }
+
+    /// `None` if the follower is down.
+    fn snapshot(&mut self, follower: BrokerId, leader: BrokerId) -> Result<Option<FollowSnapshot>, Fault> {
+        let leader_high_watermark = self.broker(leader)?.log().map_or(0, |log| log.high_watermark().0);
         let seen = self.broker(follower)?.observe().map_err(|error| Fault::broken(error.to_string()))?;
-        let records = seen.map(|seen| self.names.told_replica(&seen)).transpose()?.map(|state| state.log);
-        Ok(Reply::new(Answered::Answer(Answer { records, kept_below: Some(lowest), ..Answer::default() })))
+        let state = seen.map(|seen| self.names.told_replica(&seen)).transpose()?;
+        Ok(state.map(|it| FollowSnapshot { records: it.log, high_watermark: it.high_watermark, leader_high_watermark }))
     }
 
     fn log_end(&mut self, id: BrokerId) -> Result<i64, Fault> {

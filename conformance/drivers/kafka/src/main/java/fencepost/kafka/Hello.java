@@ -32,6 +32,7 @@ final class Hello {
         features.add("max_timestamp_look_up");
         features.add("reassignments");
         features.add("classic_groups");
+        features.add("high_watermarks");
         features.add("log_gaps");
         features.add("convergence");
         List.of("varied_records", "group_clock", "waiting_fetches", "controller_checks").forEach(features::add);

@@ -326,18 +326,27 @@ public final class ReplicationTrace implements Trace {
         Broker broker = follower.broker();
         Place leader = place(record.get("leader").asText());
         LongSummaryStatistics ends = new LongSummaryStatistics();
-        Runnable noteEnd = () -> ends.accept(broker.log().map(UnifiedLog::logEndOffset).orElse(0L));
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        ArrayNode snapshots = answer.putArray("snapshots");
+        Runnable noteState = () -> {
+            ends.accept(broker.log().map(UnifiedLog::logEndOffset).orElse(0L));
+            snapshots.addObject()
+                .put("high_watermark", broker.log().map(UnifiedLog::highWatermark).orElse(0L))
+                .put("leader_high_watermark", leader.broker().log().map(UnifiedLog::highWatermark).orElse(0L))
+                .set("records", ReplicaView.of(broker, names).get("log"));
+        };
+        noteState.run();
         ArrayNode records = JsonNodeFactory.instance.arrayNode().add(record);
         controller.adopt(records);
         broker.metadata(records);
-        noteEnd.run();
+        noteState.run();
         int rounds = configure.get("convergence_rounds").asInt();
-        while (rounds > 0 && fetchOnce(follower, leader, noteEnd)) {
+        while (rounds > 0 && fetchOnce(follower, leader, noteState)) {
             rounds--;
         }
         leader.served().forget();
         broker.takeTruncationsBelow();
-        ObjectNode answer = JsonNodeFactory.instance.objectNode().put("kept_below", ends.getMin());
+        answer.put("kept_below", ends.getMin());
         return Reply.of(answer.set("records", ReplicaView.of(broker, names).get("log")));
     }
 

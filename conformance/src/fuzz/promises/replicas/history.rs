@@ -1,0 +1,86 @@
+//! The steps of a history of three replicas, and their random choice.
+
+use std::collections::BTreeSet;
+
+use fencepost_fixtures::names::BrokerName;
+use proptest::strategy::{Strategy, ValueTree};
+use proptest::test_runner::{Config, RngSeed, TestRunner};
+use serde::{Deserialize, Serialize};
+
+use crate::fuzz::dice::{Limits, Roll};
+
+/// The numbers of steps. Only a long history fills an epoch file, or needs many truncations in a row.
+const LENGTHS: [usize; 6] = [15, 30, 30, 45, 60, LONGEST];
+const LONGEST: usize = 120;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, strum::Display)]
+pub(crate) enum Replica {
+    A,
+    B,
+    C,
+}
+
+impl Replica {
+    pub(super) const ALL: [Self; 3] = [Self::A, Self::B, Self::C];
+
+    pub(super) fn name(self) -> BrokerName {
+        self.to_string().parse().expect("a valid name")
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub(crate) enum Step {
+    /// Starts the next leader epoch. Only its leader learns of it.
+    Elect {
+        leader: Replica,
+        /// These followers stay out of the ISR, even if they have every committed record.
+        #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+        without: BTreeSet<Replica>,
+    },
+    /// The leader appends one batch of this many records.
+    Produce(u8),
+    /// This replica learns of the current leader, and catches up.
+    Follow(Replica),
+}
+
+impl Step {
+    /// The same step with one record, or with the largest ISR.
+    pub(super) fn plain(&self) -> Self {
+        match *self {
+            Self::Elect { leader, .. } => Self::Elect { leader, without: BTreeSet::new() },
+            Self::Produce(_) => Self::Produce(1),
+            Self::Follow(follower) => Self::Follow(follower),
+        }
+    }
+}
+
+/// Each history has its own mix of steps, because an even mix rarely lets the logs drift far apart.
+pub(super) fn generate(seed: u64) -> Vec<Step> {
+    let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
+    let strategy = proptest::collection::vec(proptest::arbitrary::any::<Roll>(), LONGEST + 1);
+    let rolls = strategy.new_tree(&mut runner).expect("the strategy rejects nothing").current();
+    let mut limits = Limits::default();
+    let mut dice = limits.dice(&rolls[0]);
+    let (length, mut leader, shrinks_isr) = (dice.pick(&LENGTHS), dice.pick(&Replica::ALL), dice.one_in(2));
+    let (elections, writes, follows) = (dice.pick(&[4, 8]), dice.pick(&[4, 8]), dice.pick(&[1, 4, 8, 12]));
+    let (largest_batch, fills_epochs) = (dice.pick(&[1, 1, 3, 6]), dice.one_in(3));
+    let followers = |leader| Vec::from_iter(Replica::ALL.into_iter().filter(|it| *it != leader));
+    let mut steps = vec![Step::Elect { leader, without: BTreeSet::new() }];
+    for roll in &rolls[1..=length] {
+        let mut dice = limits.dice(roll);
+        let must_write = fills_epochs && matches!(steps.last(), Some(Step::Elect { .. }));
+        let choice = if must_write { elections } else { dice.below(elections + writes + follows) };
+        steps.push(if choice < elections {
+            leader = dice.pick(&Replica::ALL);
+            let without = followers(leader).into_iter().filter(|_| shrinks_isr && dice.one_in(3)).collect();
+            Step::Elect { leader, without }
+        } else if choice < elections + writes {
+            Step::Produce(dice.pick(&[1, 1, 2, 3, 4, 7][..largest_batch]))
+        } else {
+            Step::Follow(dice.pick(&followers(leader)))
+        });
+    }
+    steps.extend(followers(leader).into_iter().map(Step::Follow));
+    steps
+}

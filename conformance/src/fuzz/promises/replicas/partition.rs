@@ -1,0 +1,125 @@
+//! What the three logs must be after each step. It copies whole logs, and so shares no rule with any way to truncate.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fencepost_fixtures::names::RecordName;
+use fencepost_fixtures::open::replication::{Acks, Follow, LogRecord, Produce};
+
+use super::history::Replica;
+
+#[derive(Default)]
+pub(super) struct Partition {
+    logs: BTreeMap<Replica, Vec<LogRecord>>,
+    /// The leader and its epoch.
+    term: Option<(Replica, i32)>,
+    isr: BTreeSet<Replica>,
+    written: usize,
+    /// The records that two replicas have had.
+    copied: BTreeSet<RecordName>,
+    /// The epochs in each log, with the empty ones.
+    epochs: BTreeMap<Replica, BTreeSet<i32>>,
+    /// The epoch in which a follower last caught up.
+    copied_epoch: Option<i32>,
+    /// The records that a whole ISR has had.
+    committed: BTreeSet<RecordName>,
+    /// How many records each leader has given each follower, since that leader last was a follower itself.
+    positions: BTreeMap<(Replica, Replica), usize>,
+    /// The cause of Kafka's `lost-ack`: a leader was elected again without learning of the epochs in between, in which
+    /// an in-sync follower had truncated below its last position.
+    pub(super) has_stale_position: bool,
+    pub(super) has_unclean_election: bool,
+}
+
+impl Partition {
+    pub(super) fn leader(&self) -> Option<Replica> {
+        self.term.map(|(leader, _)| leader)
+    }
+
+    pub(super) fn log(&self, replica: Replica) -> &[LogRecord] {
+        self.logs.get(&replica).map_or(&[], Vec::as_slice)
+    }
+
+    fn common(&self, one: Replica, other: Replica) -> usize {
+        self.log(one).iter().zip(self.log(other)).take_while(|(one, other)| one == other).count()
+    }
+
+    /// The records of `replica` that `other` lacks.
+    pub(super) fn only_at(&self, replica: Replica, other: Replica) -> &[LogRecord] {
+        &self.log(replica)[self.common(replica, other)..]
+    }
+
+    pub(super) fn has_copied(&self, records: &[LogRecord]) -> bool {
+        records.iter().any(|record| self.copied.contains(&record.2))
+    }
+
+    pub(super) fn has_committed(&self, records: &[LogRecord]) -> bool {
+        records.iter().any(|record| self.committed.contains(&record.2))
+    }
+
+    /// True if the replica has the leader's committed records, and no others.
+    pub(super) fn may_be_in_sync(&self, replica: Replica) -> bool {
+        self.leader().is_none_or(|leader| {
+            !self.has_committed(self.only_at(leader, replica)) && !self.has_committed(self.only_at(replica, leader))
+        })
+    }
+
+    /// True if the replica lacks an entry of a majority. Raft also writes one for each epoch.
+    pub(super) fn is_in_minority(&self, replica: Replica) -> bool {
+        self.leader().is_some_and(|leader| self.has_copied(self.only_at(leader, replica)))
+            || self.copied_epoch.is_some_and(|epoch| self.epochs.get(&replica).is_none_or(|own| !own.contains(&epoch)))
+    }
+
+    pub(super) fn record(&self) -> Option<Follow> {
+        let (leader, epoch) = self.term?;
+        let isr = self.isr.iter().map(|member| member.name()).collect();
+        Some(Follow { leader: leader.name(), leader_epoch: epoch, isr, partition_epoch: epoch })
+    }
+
+    /// As in Kafka, the leader of an unclean election is alone in the ISR.
+    pub(super) fn elect(&mut self, leader: Replica, without: &BTreeSet<Replica>) {
+        let is_clean = self.may_be_in_sync(leader);
+        let joins = |replica: &Replica| is_clean && self.may_be_in_sync(*replica) && !without.contains(replica);
+        self.isr = Replica::ALL.into_iter().filter(joins).chain([leader]).collect();
+        let epoch = self.term.map_or(0, |(_, epoch)| epoch + 1);
+        self.term = Some((leader, epoch));
+        self.epochs.entry(leader).or_default().insert(epoch);
+        self.has_unclean_election |= !is_clean;
+        self.has_stale_position |= self.isr.iter().any(|&member| {
+            self.positions.get(&(leader, member)).is_some_and(|position| *position > self.common(leader, member))
+        });
+        self.commit(leader);
+    }
+
+    /// `None` if there is no leader or no record.
+    pub(super) fn produce(&mut self, count: u8) -> Option<Produce> {
+        let (leader, epoch) = self.term.filter(|_| count > 0)?;
+        let id = format!("w{}", self.written).parse().expect("a valid name");
+        let name = |number| format!("{leader}{number}").to_lowercase().parse().expect("a valid name");
+        let records: Vec<RecordName> = (self.written..).take(count.into()).map(name).collect();
+        self.written += records.len();
+        let log = self.logs.entry(leader).or_default();
+        let offsets = log.last().map_or(0, |last| last.0 + 1)..;
+        log.extend(offsets.zip(&records).map(|(offset, name)| LogRecord(offset, epoch, name.clone())));
+        self.commit(leader);
+        Some(Produce { id, records, acks: Acks::Leader })
+    }
+
+    pub(super) fn follow(&mut self, follower: Replica, leader: Replica) {
+        let log = self.log(leader).to_vec();
+        self.copied.extend(log[self.common(follower, leader)..].iter().map(|record| record.2.clone()));
+        self.positions.retain(|(former, _), _| *former != follower);
+        self.positions.insert((leader, follower), log.len());
+        self.logs.insert(follower, log);
+        self.epochs.insert(follower, self.epochs[&leader].clone());
+        self.copied_epoch = self.term.map(|(_, epoch)| epoch);
+        self.commit(leader);
+    }
+
+    /// No implementation that waits for the ISR can commit sooner.
+    fn commit(&mut self, leader: Replica) {
+        let end = self.isr.iter().map(|member| self.common(leader, *member)).min().unwrap_or_default();
+        let names = self.log(leader)[..end].iter().rev().map(|record| record.2.clone());
+        let new: Vec<_> = names.take_while(|name| !self.committed.contains(name)).collect();
+        self.committed.extend(new);
+    }
+}

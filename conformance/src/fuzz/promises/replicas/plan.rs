@@ -1,0 +1,101 @@
+//! Turns a history into operations, and says what each `follow` must return and which promises it tests.
+
+use std::num::NonZeroU16;
+
+use fencepost_fixtures::open::replication::{Answer, Configure, Follow, Operation};
+use serde_json::json;
+
+use super::history::{Replica, Step};
+use super::partition::Partition;
+use super::{CATCHES_UP, COMMITTED, COMMON, DIVERGENT, MAJORITY, THIRD, UNCOMMITTED_KEPT, UNKNOWN_EPOCH};
+use crate::fuzz::promises::Stage;
+use crate::protocols::replication::watermarks::common_end;
+
+/// The requests that a follower may send, besides two for each record and each election of the history.
+const SPARE_ROUNDS: usize = 20;
+
+pub(super) struct Request {
+    pub(super) at: Replica,
+    pub(super) operation: Operation,
+    /// Only `follow` is judged.
+    pub(super) expected: Option<Expected>,
+}
+
+pub(super) struct Expected {
+    pub(super) answer: Answer,
+    pub(super) is_in_sync: bool,
+    /// The promise that a divergent record would break, if the follower has one.
+    pub(super) removal: Option<&'static str>,
+    /// The promise that a wrong or incomplete copy would break.
+    pub(super) copy: &'static str,
+    /// The promises and situations that the step tests.
+    pub(super) tests: Vec<&'static str>,
+    /// See [`Partition::has_stale_position`].
+    pub(super) has_stale_position: bool,
+}
+
+pub(super) fn plan(history: &[Step], stage: &Stage<'_>) -> (Configure, Vec<Request>) {
+    let mut partition = Partition::default();
+    let requests: Vec<_> = history.iter().filter_map(|step| request(step, &mut partition, stage)).collect();
+    // Raft's follower goes back one entry per request, can copy one per request, and has an entry for each election.
+    let entries = requests.iter().map(|request| match &request.operation {
+        Operation::Produce(produce) => produce.records.len(),
+        other => usize::from(matches!(other, Operation::Metadata(_))),
+    });
+    let rounds = u16::try_from(SPARE_ROUNDS + 2 * entries.sum::<usize>()).unwrap_or(u16::MAX);
+    let configure = json!({"brokers": Replica::ALL, "min_isr": 1, "unclean_election": partition.has_unclean_election});
+    let configure = serde_json::from_value(configure).expect("a valid configuration");
+    (Configure { convergence_rounds: NonZeroU16::new(rounds), ..configure }, requests)
+}
+
+/// `None` if the step is impossible. A design that never meets a situation may crash in it, so `--allow` leaves it out.
+fn request(step: &Step, partition: &mut Partition, stage: &Stage<'_>) -> Option<Request> {
+    match *step {
+        Step::Elect { leader: Replica::C, .. } | Step::Follow(Replica::C) if stage.allows(THIRD) => None,
+        Step::Elect { leader, .. } if stage.allows(MAJORITY) && partition.is_in_minority(leader) => None,
+        Step::Elect { leader, .. } if stage.allows(COMMITTED) && !partition.may_be_in_sync(leader) => None,
+        Step::Elect { leader, ref without } => {
+            partition.elect(leader, without);
+            let operation = Operation::Metadata(vec![partition.record()?.record()]);
+            Some(Request { at: leader, operation, expected: None })
+        }
+        Step::Produce(count) => {
+            let operation = Operation::Produce(partition.produce(count)?);
+            Some(Request { at: partition.leader()?, operation, expected: None })
+        }
+        Step::Follow(follower) => {
+            let (leader, record) = (partition.leader().filter(|it| *it != follower)?, partition.record()?);
+            let expected = expected(partition, follower, leader, &record);
+            partition.follow(follower, leader);
+            Some(Request { at: follower, operation: Operation::Follow(record), expected: Some(expected) })
+        }
+    }
+}
+
+fn expected(partition: &Partition, follower: Replica, leader: Replica, record: &Follow) -> Expected {
+    let (own, wanted) = (partition.log(follower), partition.log(leader));
+    let (divergent, missing) = (partition.only_at(follower, leader), partition.only_at(leader, follower));
+    let common = &own[..own.len() - divergent.len()];
+    let removal = if partition.has_committed(divergent) {
+        Some(COMMITTED)
+    } else if partition.has_copied(divergent) {
+        Some(MAJORITY)
+    } else {
+        (!divergent.is_empty()).then_some(DIVERGENT)
+    };
+    // After the first epoch, a wrong copy has likelier causes than a driver that lacks C.
+    let has_third = [follower, leader].contains(&Replica::C);
+    let copy = if has_third && own.is_empty() && record.leader_epoch == 0 { THIRD } else { CATCHES_UP };
+    let is_in_sync = record.isr.contains(&follower.name());
+    let situations = [
+        (!common.is_empty(), COMMON),
+        (!missing.is_empty(), CATCHES_UP),
+        (!missing.is_empty() && has_third, THIRD),
+        (common.last_chunk::<1>().is_some_and(|last| !partition.has_committed(last)), UNCOMMITTED_KEPT),
+        (divergent.last().zip(missing.first()).is_some_and(|(own, other)| own.1 > other.1), UNKNOWN_EPOCH),
+    ];
+    let tests = situations.into_iter().filter_map(|(occurs, name)| occurs.then_some(name)).chain(removal).collect();
+    let answer =
+        Answer { records: Some(wanted.to_vec()), kept_below: Some(common_end(own, wanted)), ..Answer::default() };
+    Expected { answer, is_in_sync, removal, copy, tests, has_stale_position: partition.has_stale_position }
+}
