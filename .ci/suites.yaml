@@ -316,6 +316,11 @@ targets:
     rotates: true
     needs: [kafka, programs]
     run: python3 .ci/checks/kafka_replica.py {}
+  replica-histories:
+    guards: Kafka's classes keep the promises of replication in random histories.
+    rotates: true
+    needs: [java, programs]
+    run: $drivers/kafka/fuzz "$($drivers/newest-kafka)" --promises --protocol replication
   live-logs:
     guards: The files of running brokers pass `verify-log`.
     rotates: true

@@ -99,8 +99,13 @@ impl Harm {
 
     /// Compares two different responses. `None` unless both are responses to `follow`.
     pub(crate) fn of(expected: &Value, got: &Value) -> Option<Self> {
-        let is_prefix = expected["records"].as_array()?.starts_with(got["records"].as_array()?);
-        Some(match got["kept_below"].as_i64()?.cmp(&expected["kept_below"].as_i64()?) {
+        let (wanted, log) = (expected["records"].as_array()?, got["records"].as_array()?);
+        let (is_prefix, kept_below) = (wanted.starts_with(log), got["kept_below"].as_i64()?);
+        // A truncation that the follower missed in the setup leaves another record where the trace has a common one.
+        let kept_another =
+            log.iter().zip(wanted).any(|(own, it)| own[2] != it[2] && own[0].as_i64() < Some(kept_below));
+        Some(match kept_below.cmp(&expected["kept_below"].as_i64()?) {
+            _ if kept_another => Self::KeptDivergent,
             Ordering::Greater => Self::KeptDivergent,
             Ordering::Less => Self::RemovedCommon,
             Ordering::Equal if is_prefix => Self::NotCaughtUp,

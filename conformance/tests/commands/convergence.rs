@@ -45,7 +45,7 @@ fn another_mistake_fails_with_its_harm_and_without_a_diagnosis() {
         let report = replay_on_example(name, code, wrong, 2);
         assert_contains(&report, &format!("{name} is not tested conclusively"));
         assert_contains(&report, &format!("more   the follower {harm}\n"));
-        assert_eq!(report.matches("FAIL").count(), 1, "{report}");
+        assert_eq!(report.matches(harm).count(), 1, "{report}");
         assert!(!report.contains("is that of") && !report.contains("behaves like"), "{report}");
     }
 }

@@ -33,7 +33,7 @@ fn a_follower_that_trusts_a_returning_leader_fails_a_short_history_until_it_is_r
         ("replicas[name].commit()", "replicas[name].commit(); replicas[name].source = None"),
     ]);
     assert_contains(&sandbox.run(&format!("{REPLAY}/minority/'ea-w-fb-*'"), 1), "kept a divergent record");
-    let report = sandbox.run(&format!("{FUZZ} --count 20 --allow follows-unclean-leader,high-watermark-safe"), 1);
+    let report = sandbox.run(&format!("{FUZZ} --count 80 --allow follows-unclean-leader,high-watermark-safe"), 1);
     let (steps, rest) = report.split_once("--repeat ").expect("a saved history");
     assert_eq!(steps.lines().filter(|line| line.get(3..4) == Some(":")).count(), 7, "{report}");
     let repeat = format!("{FUZZ} --repeat {}", rest.lines().next().expect("a path"));
@@ -75,8 +75,7 @@ fn a_driver_with_two_replicas_is_judged_on_those() {
     for replicas in ["dict(A=Replica(), B=Replica())", "dict(A=Replica(), B=(b := Replica()), C=b)"] {
         let sandbox = example_with(&[("{name: Replica() for name in names}", replicas)]);
         assert_contains(&sandbox.run(&format!("{REPLAY}/history/'eb-w-e*'"), 0), "runs only two replicas");
-        sandbox
-            .run(&format!("{FUZZ} --count 10 --allow third-replica,follows-minority-leader,follows-unclean-leader"), 0);
+        sandbox.run(&format!("{FUZZ} --count 20 --allow third-replica,follows-minority-leader"), 0);
     }
 }
 
