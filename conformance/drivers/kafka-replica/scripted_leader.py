@@ -124,7 +124,7 @@ class ScriptedLeader:
             replica.raise_high_watermark({self.follower: offset} if is_follower else {})
             self.reported_high_watermarks[replica.name] = replica.high_watermark
             progress.fetches_at_end += offset == replica.log_end()
-            limit = min(asked["PartitionMaxBytes"], request.body.get("MaxBytes", asked["PartitionMaxBytes"]))
+            limit = min(asked["PartitionMaxBytes"], request.body.get("MaxBytes", 1 << 31))
             part["Records"] = self.read(replica.log[: None if is_follower else replica.high_watermark], offset, limit)
         reported = self.reported_high_watermarks.get(replica.name, 0)
         return part | {"HighWatermark": reported, "LastStableOffset": reported}
