@@ -355,10 +355,15 @@ targets:
     run: $drivers/kafka-broker/replay
   all-replica:
     guards: One running broker passes the replication traces beside scripted peers.
-    each: [all, old, fixes, convergence, toy]
+    each: [all, old, fixes, convergence, toy, compression]
     rotates: true
     needs: [kafka, programs]
     run: python3 .ci/checks/kafka_replica.py {}
+  replica-histories:
+    guards: Kafka's classes keep the promises of replication in random histories.
+    rotates: true
+    needs: [java, programs]
+    run: $drivers/kafka/fuzz "$($drivers/newest-kafka)" --promises --protocol replication
   live-logs:
     guards: The files of running brokers pass `verify-log`.
     rotates: true
