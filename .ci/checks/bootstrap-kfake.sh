@@ -31,3 +31,10 @@ export INPUT_FUZZ=2 INPUT_ARGUMENTS='fencing/epoch-check/newer-epoch --step-time
 INPUT_DRIVER=reference bash "$action" | grep '2 agreed'
 if INPUT_DRIVER='python3 conformance/drivers/python/fencing_functions.py' bash "$action"; then exit 1; fi
 grep -q 'fuzz run exited with 2' "$GITHUB_STEP_SUMMARY"
+
+# The promises alone can decide the job.
+export INPUT_FUZZ='' INPUT_TRACES=false INPUT_PROMISES=fencing INPUT_PROMISES_ARGUMENTS="--count 10 --out '$work'"
+INPUT_DRIVER='python3 conformance/drivers/python/coordinator.py' bash "$action" | grep 'KIP-1251 is kept'
+INPUT_PROMISES_ARGUMENTS+=' --mutant granted-at-once'
+if INPUT_PROMISES=all INPUT_DRIVER=reference bash "$action"; then exit 1; fi
+grep -q 'promises (all) exited with 1' "$GITHUB_STEP_SUMMARY"

@@ -16,3 +16,7 @@ for run in "fencing $count" "compaction $count" "controller $count" "tiering $((
   "$FENCEPOST_CONFORMANCE" fuzz --protocol "${run% *}" --seed "${2:-0}" --count "${run#* }" --out "$(dirname "$jar")" \
     --variant "$version" --step-timeout 60 --target "$target"
 done
+# Kafka must keep a coordinator's promises, apart from its findings, of which the run must meet the main one.
+"$FENCEPOST_CONFORMANCE" fuzz --promises --protocol fencing --seed "${2:-0}" --count "$((10 + count / 20))" \
+  --out "$(dirname "$jar")" --variant "$version" --step-timeout 60 --target "$target" |
+  awk '{ print } /^Found zombie-commit/ { found = 1 } END { exit !found }'

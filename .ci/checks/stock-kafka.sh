@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # stock-kafka.sh CASE...: one Kafka node with default settings must pass `replay --bootstrap` against its own release.
-# A case is a release such as 3.9.1, or one of `names`, `quota`, `reauthentication` and `old-transactions`. They run side by side.
+# A case is a release such as 3.9.1, or one of `names`, `promises`, `quota`, `reauthentication` and `old-transactions`. They run side by side.
 set -euo pipefail
 program=${FENCEPOST_CONFORMANCE:?}
 script=$(realpath "$0")
@@ -22,10 +22,19 @@ names() {
   [ "$status" = "$1" ]
 }
 
+# The coordinator keeps its promises with and without its assignment delay. Without it, zombie-commit must show.
+promises() {
+  local fuzz=("$program" fuzz --promises --bootstrap "$BOOTSTRAP" --variant "$newest" --step-timeout 30)
+  "${fuzz[@]}" | tee report.txt
+  grep -q '^Found zombie-commit' report.txt
+  "${fuzz[@]}" --count 25 --max-version IncrementalAlterConfigs=off
+}
+
 run_case() {
   local password jaas
   case $1 in
   quota) "$with_broker" "kafka-$newest" -- bash "$script" --with-quota ;;
+  promises) "$with_broker" "kafka-$newest" -- bash "$script" --promises ;;
   old-transactions) "$with_broker" "kafka-$newest" transaction.version=0 -- bash "$script" --replay "$newest" ;;
   names)
     "$with_broker" kafka-4.1.2 -- bash "$script" --names 1
@@ -47,6 +56,7 @@ run_case() {
 case ${1:?name at least one case} in
 --replay) replay "${@:2}" ;;
 --names) names "$2" ;;
+--promises) promises ;;
 --with-quota)
   java -cp "${KAFKA_JARS:?}/*" -Dorg.slf4j.simpleLogger.defaultLogLevel=error "$(dirname "$script")/FetchQuota.java"
   # These two fetch a batch of 600 KiB, which 1 KiB/s does not allow in time. The run must report them as lost.

@@ -9,24 +9,32 @@
 //! ```
 //!
 //! Each trace that the fixed variant passes becomes a test named after its id, so `cargo test NAME` runs a single
-//! trace. An inconclusive trace is reported as ignored, with the reason.
+//! trace. An inconclusive trace is reported as ignored, with the reason. The run ends with one line for each KIP of the
+//! protocol, on standard error.
 
-use std::sync::Arc;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::compaction::Compaction;
 use fencepost_fixtures::consumer::Consumer;
 use fencepost_fixtures::fencing::Fencing;
 use fencepost_fixtures::open::{Document, OPEN_SCHEMA_VERSION, corpus};
+use fencepost_fixtures::program::printable;
 use fencepost_fixtures::replication::Replication;
 use libtest_mimic::{Arguments, Completion, Conclusion, Failed, Trial};
 
-use crate::replay::document::replay_open_document;
+use crate::replay::annotation::{Annotated, Annotations};
+use crate::replay::document::replay_annotated;
 use crate::replay::fingerprint::oracle;
+use crate::replay::observed::{Observed, View};
 use crate::replay::replayer::Verdict;
+use crate::replay::runner::{TraceResult, lock};
+use crate::report::diagnosis::KipResult;
+use crate::report::kips::Request;
 use crate::report::terminal;
 use crate::targets::implementation::{CompactionOnly, ConsumerOnly, FencingOnly, Implementation, ReplicationOnly};
-use crate::targets::{Settings, Target};
+use crate::targets::{Hello, Settings, Target};
 
 /// Runs the built-in fencing traces as tests, each on a new target. Fails if every trace is inconclusive.
 pub fn fencing<T, F>(new: F) -> Conclusion
@@ -34,7 +42,7 @@ where
     T: Target<Fencing> + Send,
     F: Fn() -> T + Send + Sync + 'static,
 {
-    run(Protocol::Fencing, move |document| test(document, &mut FencingOnly(new())))
+    run(Protocol::Fencing, move |document, seen| test(document, seen, &mut FencingOnly(new())))
 }
 
 /// Runs the built-in compaction traces as tests, each on a new target. Fails if every trace is inconclusive.
@@ -43,7 +51,7 @@ where
     T: Target<Compaction> + Send,
     F: Fn() -> T + Send + Sync + 'static,
 {
-    run(Protocol::Compaction, move |document| test(document, &mut CompactionOnly(new())))
+    run(Protocol::Compaction, move |document, seen| test(document, seen, &mut CompactionOnly(new())))
 }
 
 /// Runs the built-in replication traces as tests, each on a new target. Fails if every trace is inconclusive.
@@ -52,7 +60,7 @@ where
     T: Target<Replication> + Send,
     F: Fn() -> T + Send + Sync + 'static,
 {
-    run(Protocol::Replication, move |document| test(document, &mut ReplicationOnly(new())))
+    run(Protocol::Replication, move |document, seen| test(document, seen, &mut ReplicationOnly(new())))
 }
 
 /// Runs the built-in consumer traces as tests, each on a new target. Fails if every trace is inconclusive.
@@ -61,21 +69,41 @@ where
     T: Target<Consumer> + Send,
     F: Fn() -> T + Send + Sync + 'static,
 {
-    run(Protocol::Consumer, move |document| test(document, &mut ConsumerOnly(new())))
+    run(Protocol::Consumer, move |document, seen| test(document, seen, &mut ConsumerOnly(new())))
+}
+
+/// What the tests that have run have shown.
+#[derive(Default)]
+struct Seen {
+    hello: Option<Hello>,
+    traces: Vec<Document>,
+    results: Vec<TraceResult>,
+    annotations: Annotations,
+}
+
+impl Seen {
+    fn kips(&mut self, protocol: Protocol, is_filtered: bool) -> Vec<KipResult> {
+        let Some(hello) = &self.hello else { return Vec::new() };
+        self.results.sort_by(|one, other| one.id.cmp(&other.id));
+        let view =
+            View { hello, settings: Settings::default(), release: None, variant: oracle(protocol), is_broker: false };
+        let request = Request { view, protocols: &[protocol], bugs: BTreeMap::new(), names_traces: is_filtered };
+        request.judge_kips(&[], &Observed::all(&self.traces, &self.results, &self.annotations))
+    }
 }
 
 fn run(
     protocol: Protocol,
-    test: impl Fn(&Document) -> Result<Completion, Failed> + Send + Sync + 'static,
+    test: impl Fn(&Document, &Mutex<Seen>) -> Result<Completion, Failed> + Send + Sync + 'static,
 ) -> Conclusion {
-    let test = Arc::new(test);
+    let (test, seen) = (Arc::new(test), Arc::new(Mutex::new(Seen::default())));
     let traces = corpus::read_where(OPEN_SCHEMA_VERSION, |id| id.starts_with(protocol.name())).flatten();
     let traces = traces.map(|fixture| fixture.document).filter(|document| {
         document.header().holds_for.iter().any(|variant| Some(variant.as_str()) == oracle(protocol))
     });
     let tests = traces.map(|document| {
-        let test = Arc::clone(&test);
-        Trial::ignorable_test(document.header().id.to_string(), move || test(&document))
+        let (test, seen) = (Arc::clone(&test), Arc::clone(&seen));
+        Trial::ignorable_test(document.header().id.to_string(), move || test(&document, &seen))
     });
     let arguments = Arguments::from_args();
     let mut conclusion = libtest_mimic::run(&arguments, tests.collect());
@@ -85,13 +113,30 @@ fn run(
         eprintln!("error: every trace was inconclusive; check the target's hello");
         conclusion.num_failed = 1;
     }
+    // Tools parse the standard output of a test binary.
+    for kip in lock(&seen).kips(protocol, !ran_all) {
+        eprintln!("{}", printable(&kip.sentence()));
+    }
     conclusion
 }
 
-fn test(document: &Document, target: &mut dyn Implementation) -> Result<Completion, Failed> {
+fn test(document: &Document, seen: &Mutex<Seen>, target: &mut dyn Implementation) -> Result<Completion, Failed> {
     let hello = target.open_hello()?;
     let settings = Settings { variant: oracle(document.header().protocol), ..Settings::default() };
-    let replay = replay_open_document(document, &hello, target, settings);
+    // The result has no verdict until the replay returns, so a target that panics does not keep its KIP.
+    let index = {
+        let mut seen = lock(seen);
+        seen.hello.get_or_insert_with(|| hello.clone());
+        seen.traces.push(document.clone());
+        seen.results.push(TraceResult::not_run(document));
+        seen.results.len() - 1
+    };
+    let Annotated { replay, annotation } = replay_annotated(document, &hello, target, settings);
+    let mut seen = lock(seen);
+    seen.annotations.insert(document.header().id.clone(), annotation);
+    let result = &mut seen.results[index];
+    (result.verdict, result.compared, result.operations) =
+        (Some(replay.verdict.clone()), replay.compared, replay.operations);
     match replay.verdict {
         Verdict::Passed => Ok(Completion::Completed),
         Verdict::Inconclusive(reason) => Ok(Completion::ignored_with(reason)),

@@ -15,6 +15,13 @@ inputs:
     description: More arguments for replay, separated by white space. Quotes group words, and nothing is expanded.
   fuzz:
     description: With a driver, also run this many seeded random sequences per protocol. A difference is saved as fuzz-*.yaml.
+  promises:
+    description: Also run fuzz --promises for these protocols, separated by white space, or for `all` that the target has. A failure is saved as history-*.yaml.
+  promises-arguments:
+    description: More arguments for fuzz --promises, such as --allow or --count. They are split as those of `arguments` are.
+  traces:
+    description: Set this to false to replay no traces. There is no JUnit report then.
+    default: 'true'
   junit:
     description: The path for the JUnit report.
     default: fencepost-junit.xml
@@ -25,7 +32,7 @@ outputs:
     description: The path of the JUnit report.
     value: ${{ inputs.junit }}
   exit-code:
-    description: The exit code of replay or, if that is 0, of fuzz.
+    description: The exit code of the first run that fails, or 0.
     value: ${{ steps.replay.outputs.exit-code }}
 runs:
   using: composite
@@ -64,6 +71,9 @@ runs:
         INPUT_EXPECT: ${{ inputs.expect }}
         INPUT_ARGUMENTS: ${{ inputs.arguments }}
         INPUT_FUZZ: ${{ inputs.fuzz }}
+        INPUT_PROMISES: ${{ inputs.promises }}
+        INPUT_PROMISES_ARGUMENTS: ${{ inputs.promises-arguments }}
+        INPUT_TRACES: ${{ inputs.traces }}
         INPUT_JUNIT: ${{ inputs.junit }}
         INPUT_PROGRAM: ${{ inputs.program }}
         INPUT_REVISION: ${{ steps.sources.outputs.revision }}

@@ -12,31 +12,52 @@ if [[ -n ${INPUT_FUZZ:-} && (-z ${INPUT_DRIVER:-} || ! $INPUT_FUZZ =~ ^[1-9][0-9
   echo "::error::The input fuzz needs the input driver, and must be a positive number of sequences."
   exit 2
 fi
+if [[ ${INPUT_TRACES:=true} != true && ($INPUT_TRACES != false || ! ${INPUT_FUZZ:-}${INPUT_PROMISES:-} =~ [[:alnum:]]) ]]; then
+  echo "::error::The input traces must be true, or false together with the input fuzz or promises."
+  exit 2
+fi
 
 program=${INPUT_PROGRAM:-$(install_program conformance)}
+split_words promises "${INPUT_PROMISES:-}"
+protocols=("${words[@]}")
+split_words promises-arguments "${INPUT_PROMISES_ARGUMENTS:-}"
+promises_arguments=("${words[@]}")
 split_words arguments "${INPUT_ARGUMENTS:-}"
 arguments=("${words[@]}")
 option() { [ -z "$2" ] || arguments+=("$1=$2"); }
-option --bootstrap "${INPUT_BOOTSTRAP:-}"
-option --target "${INPUT_DRIVER:-}"
-option --command-config "${INPUT_COMMAND_CONFIG:-}"
+default_option() { [[ " ${arguments[*]}" =~ \ $1[\ =] ]] || option "$1" "$2"; }
+target_options() {
+  option --bootstrap "${INPUT_BOOTSTRAP:-}"
+  option --target "${INPUT_DRIVER:-}"
+  option --command-config "${INPUT_COMMAND_CONFIG:-}"
+}
+
+# fuzz TITLE ARGUMENT...: takes the target, the release and the time limits from the replay.
+fuzz() {
+  local arguments=("${@:2}") timeout code=0
+  default_option --variant "${INPUT_COMPATIBLE_WITH:-}"
+  for timeout in --start-timeout --step-timeout; do
+    [[ ! " ${words[*]}" =~ \ ${timeout}[\ =]([^ ]+) ]] || default_option "$timeout" "${BASH_REMATCH[1]}"
+  done
+  target_options
+  quoted "$program" fuzz "${arguments[@]}" || code=$?
+  printf '\n%s exited with %s. Its report is in the log.\n' "$1" "$code" >>"$GITHUB_STEP_SUMMARY"
+  [ "$status" != 0 ] || status=$code
+}
+
+target_options
 option --compatible-with "${INPUT_COMPATIBLE_WITH:-}"
 option --expect "${INPUT_EXPECT:-}"
 option --junit "${INPUT_JUNIT:-}"
 option --markdown "$GITHUB_STEP_SUMMARY"
 
 status=0
-quoted "$program" replay "${arguments[@]}" || status=$?
-if [ -n "${INPUT_FUZZ:-}" ]; then
-  arguments=(--seed=0 "--count=$INPUT_FUZZ" "--target=$INPUT_DRIVER")
-  option --variant "${INPUT_COMPATIBLE_WITH:-}"
-  for timeout in --start-timeout --step-timeout; do
-    [[ ! " ${words[*]}" =~ \ ${timeout}[\ =]([^ ]+) ]] || option "$timeout" "${BASH_REMATCH[1]}"
-  done
-  fuzz_status=0
-  quoted "$program" fuzz "${arguments[@]}" || fuzz_status=$?
-  printf '\nThe seeded fuzz run exited with %s. Its report is in the log.\n' "$fuzz_status" >>"$GITHUB_STEP_SUMMARY"
-  [ "$status" != 0 ] || status=$fuzz_status
-fi
+[ "$INPUT_TRACES" = false ] || quoted "$program" replay "${arguments[@]}" || status=$?
+[ -z "${INPUT_FUZZ:-}" ] || fuzz "The seeded fuzz run" --seed=0 "--count=$INPUT_FUZZ"
+for protocol in "${protocols[@]}"; do
+  arguments=(--promises "${promises_arguments[@]}")
+  [ "$protocol" = all ] || option --protocol "$protocol"
+  fuzz "The test of the promises ($protocol)" "${arguments[@]}"
+done
 echo "exit-code=$status" >>"$GITHUB_OUTPUT"
 exit "$status"

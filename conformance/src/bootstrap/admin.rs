@@ -35,11 +35,13 @@ pub(super) enum Replicas<'a> {
     /// The cluster's default replication factor.
     Default,
     Count(i16),
+    /// The usual replication factor, for this many partitions instead of one.
+    OfPartitions(i32),
     On(&'a [BrokerId]),
 }
 
 impl Client {
-    /// Asks for a topic with one partition.
+    /// Asks for a topic, by default with one partition.
     pub(super) fn create_topic(&self, name: &str, replicas: Replicas<'_>, settings: &[(&str, &str)]) -> Result<()> {
         let version = self.require::<CreateTopicsRequest>(2..=7)?;
         let configs = settings
@@ -51,6 +53,9 @@ impl Client {
             // A request can leave the replication factor to the cluster only since version 4.
             Replicas::Default => topic.with_replication_factor(if version < 4 { self.replica_limit()? } else { -1 }),
             Replicas::Count(count) => topic.with_replication_factor(count),
+            Replicas::OfPartitions(count) => {
+                topic.with_num_partitions(count).with_replication_factor(self.replica_limit()?)
+            }
             Replicas::On(brokers) => {
                 let assignment = CreatableReplicaAssignment::default().with_broker_ids(brokers.to_vec());
                 topic.with_num_partitions(-1).with_replication_factor(-1).with_assignments(vec![assignment])

@@ -43,6 +43,7 @@ use cleaner::Cleaner;
 use client::error::Error;
 pub(crate) use client::{Client, Security, VersionCap};
 use compaction::{CompactedTopic, ShortReads, idempotent_producers, is_black_box};
+pub(crate) use fencing::Direct;
 use fencing::{Controls, Group, Plan, Pool, excuse_rebalance, lower_versions};
 use leader_epochs::{Brokers, Histories};
 use resources::Namespace;

@@ -152,10 +152,29 @@ impl Partition {
         records: Vec<Record>,
         producer: Option<&Producer>,
     ) -> Result<PartitionProduceResponse> {
+        self.produce_at(0, header, records, producer)
+    }
+
+    /// Writes one plain batch to any partition of the topic.
+    pub(super) fn produce_to_sibling(&self, index: i32, records: Vec<Record>) -> Result<()> {
+        let cluster = self.client.metadata(self.client.bootstrap(), Some(&self.topic))?;
+        let state = cluster.topics.iter().flat_map(|topic| &topic.partitions).find(|it| it.partition_index == index);
+        let broker = address_of(&cluster, state.ok_or(Error::Pending("the topic has the partition"))?.leader_id)?;
+        let sibling = Self { broker, ..self.clone() };
+        check(sibling.produce_at(index, BatchHeader::plain(Offset(0)), records, None)?.error_code)
+    }
+
+    fn produce_at(
+        &self,
+        index: i32,
+        header: BatchHeader,
+        records: Vec<Record>,
+        producer: Option<&Producer>,
+    ) -> Result<PartitionProduceResponse> {
         let records = (0..).zip(records).map(|(offset, record)| Record { offset: Offset(offset), ..record });
         let batch = BatchBuilder::new(header).records(records).build();
         let batch = batch.map_err(|error| Error::Unsupported(format!("cannot encode the batch: {error}")))?;
-        let data = PartitionProduceData::default().with_records(Some(batch.into()));
+        let data = PartitionProduceData::default().with_index(index).with_records(Some(batch.into()));
         let request = ProduceRequest::default()
             .with_transactional_id(producer.map(Producer::transactional_id))
             .with_acks(-1)

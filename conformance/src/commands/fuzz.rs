@@ -8,29 +8,37 @@ use std::sync::atomic::Ordering;
 
 use clap::Args;
 use clap::builder::PossibleValue;
+use fencepost_fixtures::Protocol;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_new_file};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_reference::{coordinator, replica, storage};
 use indicatif::ProgressBar;
 
+use super::bootstrap::CoordinatorArgs;
 use super::output::{cannot_write, conclude, enter_error, print, print_or_enter};
 use super::target::{TargetArgs, launcher};
-use crate::fuzz::{Campaign, Difference, Fuzzer, Subject};
+use crate::fuzz::{Campaign, Difference, Fuzzer, Subject, kips};
 use crate::replay::design::{Choice, Played, unknown_variant};
 use crate::replay::replayer::Verdict;
+use crate::report::diagnosis::KipResult;
 use crate::report::{printable_lines, printable_path, terminal};
-use crate::targets::Feature;
+use crate::targets::{Feature, Hello};
 
 /// Compare a target with the reference on random operations
 ///
 /// Runs sequences of operations on both: for fencing, compaction, replication's controller and tiered storage. The
 /// first difference in each is shrunk and saved as a trace for `replay`. See docs/fuzzing.md.
 ///
-/// Example:
+/// With --promises, it plays random histories instead, and judges only what the protocol promises. That suits any
+/// implementation. Each broken promise is shrunk and saved for --repeat.
+///
+/// Examples:
+///   fencepost-conformance fuzz --promises --protocol fencing --count 20
 ///   fencepost-conformance fuzz --target reference --variant kafka-4.4 --seed 1 --count 10
 ///
-/// Exit codes: 0 no difference, 1 a difference, 2 usage or driver error, or nothing was compared, 4 interrupted.
+/// Exit codes: 0 passed, 1 a difference or a broken promise, 2 usage or driver error, or something was not tested,
+/// 4 interrupted.
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
 pub(super) struct FuzzArgs {
@@ -63,6 +71,8 @@ pub(super) struct FuzzArgs {
     /// Play this saved history instead of random ones
     #[arg(long, value_name = "FILE", requires = "promises", conflicts_with_all = ["seed", "count"], help_heading = "Promises")]
     repeat: Option<PathBuf>,
+    #[command(flatten)]
+    broker: CoordinatorArgs,
 }
 
 /// The default of `--count` for a comparison with the reference.
@@ -71,6 +81,12 @@ const SEQUENCES: u64 = 1000;
 impl FuzzArgs {
     fn selects(&self, subject: Subject) -> bool {
         self.protocol.as_ref().is_none_or(|name| protocol_value(subject).matches(name, false))
+    }
+
+    /// The protocols whose KIPs end the report.
+    fn protocols_of(&self, hello: &Hello) -> Vec<Protocol> {
+        let selected = Subject::ALL.into_iter().filter(|subject| self.selects(*subject)).map(Subject::protocol);
+        selected.filter(|protocol| hello.protocols.contains(protocol)).collect()
     }
 
     fn seeds(&self, count: u64) -> impl Iterator<Item = u64> {
@@ -181,6 +197,7 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
         mutant,
         cancelled: &cancelled,
     };
+    let mut absent = BTreeSet::new();
     for protocol in protocols.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
         fuzzer.subject = protocol;
         fuzzer.design = design_of(protocol, name)?.name;
@@ -189,10 +206,18 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
         let campaign = fuzzer.run(&mut bar.wrap_iter(arguments.seeds(count)));
         bar.finish_and_clear();
         let campaign = campaign.map_err(|fault| fault.with_standard_error())?;
+        absent.extend(campaign.absent.iter().copied().filter(|_| campaign.difference.is_none()));
         report(arguments, protocol, name, campaign, ledger);
     }
     let _ = fuzzer.target.bye();
-    Ok(())
+    if arguments.target.is_reference() {
+        return Ok(());
+    }
+    print_kips(&kips::results(&arguments.protocols_of(&fuzzer.hello), &absent))
+}
+
+fn print_kips(kips: &[KipResult]) -> Result<(), String> {
+    kips.iter().try_for_each(|kip| print(&(printable(&kip.sentence()) + "\n")))
 }
 
 fn mutants(subject: Subject) -> Vec<&'static str> {
@@ -204,7 +229,7 @@ fn mutants(subject: Subject) -> Vec<&'static str> {
 }
 
 fn report(arguments: &FuzzArgs, protocol: Subject, variant: &str, campaign: Campaign, ledger: &mut Ledger) {
-    let Campaign { agreed, operations, inconclusive, difference } = campaign;
+    let Campaign { agreed, operations, inconclusive, difference, .. } = campaign;
     let skipped = inconclusive.values().sum::<u64>();
     let mut lines =
         vec![format!("{protocol} ({variant}): {agreed} agreed, {skipped} inconclusive, {operations} operations")];

@@ -14,7 +14,7 @@ use fencepost_fixtures::{Protocol, TraceId};
 
 use super::bootstrap::BootstrapArgs;
 use super::input::Input;
-use super::named_bugs::{self, Request};
+use super::named_bugs;
 use super::reporting::{IDS_SHOWN, Outcome, ReportArgs, run_and_report};
 use super::target::{TargetArgs, launcher};
 use crate::bootstrap::Cluster;
@@ -28,6 +28,7 @@ use crate::replay::replayer::{Replay, Verdict};
 use crate::replay::runner::{self, Options, Run};
 use crate::replay::selection::STANDARD_INPUT;
 use crate::replay::standard::{Demand, Standard, records_a_bug};
+use crate::report::kips::Request;
 use crate::report::{Assessment, Subjects, some_ids};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{FaultKind, Hello, Settings};

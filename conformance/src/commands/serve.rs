@@ -19,7 +19,7 @@ use super::target::seconds;
 use crate::replay::compatibility::Release;
 use crate::replay::design::Choice;
 use crate::replay::selection::select_open;
-use crate::report::diagnosis::KipResult;
+use crate::report::diagnosis::{KipResult, KipStatus};
 use crate::report::{Assessment, Subjects};
 use crate::scenarios;
 use crate::serve::group::Plan;
@@ -122,7 +122,10 @@ fn play_scenarios(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     bar.tick();
     let served = serve::group::run(&scenarios, &arguments.options(FIXED_VARIANT, &cancelled), plan, &|| bar.inc(1));
     bar.finish_and_clear();
-    Ok(outcome(served, Subjects::of_scenarios(&arguments.traces, &scenarios), !arguments.traces.is_empty()))
+    let mut subjects = Subjects::of_scenarios(&arguments.traces, &scenarios);
+    let reason = "it changes only the coordinator, which `fuzz --promises` tests";
+    subjects.diagnosis.kips.push(KipResult::new("KIP-1251", KipStatus::NotTested, reason));
+    Ok(outcome(served, subjects, !arguments.traces.is_empty()))
 }
 
 fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {

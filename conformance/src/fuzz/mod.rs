@@ -9,12 +9,13 @@ mod compaction;
 mod controller;
 mod dice;
 mod fencing;
+pub(crate) mod kips;
 pub(crate) mod promises;
 mod round;
 mod tiering;
 mod workload;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -93,6 +94,8 @@ pub(crate) struct Campaign {
     /// The number of sequences that the target could not run, by reason.
     pub(crate) inconclusive: BTreeMap<String, u64>,
     pub(crate) difference: Option<Difference>,
+    /// The KIPs' bugs that the agreed sequences rule out.
+    pub(crate) absent: BTreeSet<&'static str>,
 }
 
 pub(crate) struct Difference {
@@ -117,7 +120,12 @@ impl Fuzzer<'_> {
             campaign.operations += replay.operations;
             match replay.verdict {
                 _ if self.cancelled.load(Ordering::Relaxed) => break,
-                Verdict::Passed => campaign.agreed += 1,
+                Verdict::Passed => {
+                    campaign.agreed += 1;
+                    if campaign.agreed <= kips::EXAMINED && !self.target.plays_designs(self.subject.protocol()) {
+                        kips::rule_out(&trace, &self.hello, self.name, &mut campaign.absent);
+                    }
+                }
                 Verdict::Inconclusive(reason) => *campaign.inconclusive.entry(reason).or_default() += 1,
                 verdict => {
                     // Shrinking a hang or a crash would cost a timeout or a restart per attempt.

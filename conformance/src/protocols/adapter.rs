@@ -65,6 +65,8 @@ impl Unavailable {
     }
 }
 
+pub(crate) const REFERENCE_NAME: &str = "fencepost reference";
+
 /// Separates a variant's name from each changed rule, as in `kafka-4.4:rule.known_record=keeps-proposal`. The model's
 /// configurations have the same form.
 pub(crate) const RULE_PREFIX: &str = ":rule.";
@@ -143,6 +145,6 @@ pub(super) fn hello(protocols: &[Protocol], first_epoch: i32) -> Hello {
         kinds: BTreeSet::from([Kind::Wire, Kind::State, Kind::Function]),
         features: Feature::VARIANTS.iter().copied().collect(),
         first_epoch,
-        ..Hello::named("fencepost reference")
+        ..Hello::named(REFERENCE_NAME)
     }
 }

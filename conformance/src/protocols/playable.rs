@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use fencepost_fixtures::TraceId;
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::{Released, Terms};
 use fencepost_fixtures::trace::{Behaviour, Function, Step};
 
 use super::replayable::Replayable;
 pub(crate) use super::replayable::{Difference, MessageUse};
-use crate::targets::{Feature, Unseen, v0};
+use crate::targets::{Feature, Reply, Unseen, v0};
 
 /// [`Replayable`] for an open vocabulary. The replayer needs only this trait.
 pub trait Playable: Terms {
@@ -40,6 +41,16 @@ pub trait Playable: Terms {
     /// The configuration that a target with these features receives.
     fn configure_for(behaviour: &Behaviour<Self>, _has: &BTreeSet<Feature>) -> Self::Configure {
         behaviour.configure.clone()
+    }
+
+    /// Removes from the reply to step `number` what a target may add to it. `setup` has its replies to the setup.
+    fn tolerate(
+        _id: &TraceId,
+        _behaviour: &Behaviour<Self>,
+        _setup: &[Reply<Self>],
+        _number: usize,
+        _reply: &mut Reply<Self>,
+    ) {
     }
 
     /// True if the step tests its `state`, and its response does not show the result.

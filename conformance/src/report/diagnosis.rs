@@ -53,6 +53,11 @@ impl KipResult {
         Self { name, result, reason: reason.into(), bugs: Vec::new() }
     }
 
+    /// The result for a KIP that a run of `fuzz` has not decided.
+    pub(crate) fn left_to_replay(name: &'static str) -> Self {
+        Self::new(name, KipStatus::NotTested, format!("`replay {name}` selects the traces that test it"))
+    }
+
     /// One present bug breaks the KIP, and it is kept only if all are absent.
     pub(crate) fn of_bugs(name: &'static str, bugs: Vec<BugResult>) -> Option<Self> {
         let worst_first = [

@@ -12,6 +12,7 @@ mod causes;
 pub(crate) mod diagnosis;
 pub mod json;
 pub mod junit;
+pub(crate) mod kips;
 pub mod markdown;
 pub mod show;
 mod subjects;

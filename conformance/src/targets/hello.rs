@@ -66,6 +66,8 @@ released::extend_feature! {
     JoinOptions,
     /// A consumer group that has only classic members becomes a classic group.
     GroupDowngrade,
+    /// A classic group becomes a consumer group when a member joins it with the consumer protocol.
+    GroupUpgrade,
 }
 released::extend_hello! {}
 released::extend_unseen! {

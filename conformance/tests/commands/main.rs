@@ -7,6 +7,7 @@ mod causes;
 mod command_line;
 mod compatibility;
 mod convergence;
+mod coordinator;
 mod evidence;
 mod expectations;
 mod fuzz;

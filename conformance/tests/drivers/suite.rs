@@ -39,10 +39,12 @@ pub(super) fn run_if_child() {
 }
 
 pub(super) fn runs_each_protocol() -> Result<(), Failed> {
-    for protocol in ["compaction", "replication", "consumer"] {
+    for (protocol, kip) in [("compaction", "KIP-534"), ("replication", "KIP-279"), ("consumer", "KIP-320")] {
         let output = Command::new(std::env::current_exe()?).env(CHILD, protocol).output()?;
         let text = String::from_utf8_lossy(&output.stdout);
         super::check(output.status.success() && text.contains(&format!("test {protocol}/")), text)?;
+        let kips = String::from_utf8_lossy(&output.stderr);
+        super::check(kips.contains(&format!("{kip} is kept")), kips)?;
     }
     Ok(())
 }
@@ -50,5 +52,6 @@ pub(super) fn runs_each_protocol() -> Result<(), Failed> {
 pub(super) fn fails_without_comparisons() -> Result<(), Failed> {
     let output = Command::new(std::env::current_exe()?).env(CHILD, "1").output()?;
     let error = String::from_utf8_lossy(&output.stderr);
+    super::check(error.contains("KIP-1251 is not tested"), &error)?;
     super::check(!output.status.success() && error.contains("every trace was inconclusive"), (output.status, error))
 }

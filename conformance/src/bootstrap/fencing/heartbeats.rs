@@ -110,7 +110,7 @@ impl Group<'_> {
     }
 
     /// Sends a heartbeat of the trace, in `version` if it names one.
-    fn send_heartbeat(
+    pub(super) fn send_heartbeat(
         &mut self,
         request: &ConsumerGroupHeartbeatRequest,
         version: Option<i16>,
@@ -130,7 +130,7 @@ impl Group<'_> {
         if self.members.is_empty() { self.remove_auxiliary() } else { Ok(()) }
     }
 
-    fn request(
+    pub(super) fn request(
         &self,
         name: &MemberName,
         epoch: Epoch,

@@ -2,6 +2,7 @@
 
 mod classic;
 mod controls;
+mod direct;
 mod heartbeats;
 mod names;
 mod offsets;
@@ -29,6 +30,7 @@ use crate::replay::replayer::Verdict;
 use crate::replay::runner::lock;
 use crate::targets::{Action, Answered, Input, Reply};
 pub(super) use controls::Controls;
+pub(crate) use direct::Direct;
 use names::{AUXILIARY, Names};
 pub(super) use plan::Plan;
 use plan::{Identity, Partitions, STATIC_LEAVE};

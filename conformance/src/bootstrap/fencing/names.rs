@@ -28,6 +28,8 @@ pub(super) struct Names {
     member_epochs: BTreeMap<(MemberName, Epoch), i32>,
     /// The ids that the broker gave to the members of a classic group.
     pub(super) given_ids: BTreeMap<MemberName, StrBytes>,
+    /// True if a topic has the same partitions on the broker. Otherwise each partition has a topic of its own.
+    has_whole_topics: bool,
 }
 
 /// A partition on the broker.
@@ -46,7 +48,12 @@ impl Names {
             target_epochs: BTreeMap::new(),
             member_epochs: BTreeMap::new(),
             given_ids: BTreeMap::new(),
+            has_whole_topics: false,
         }
+    }
+
+    pub(super) fn of_whole_topics(group: String, topics: BTreeMap<TopicPartition, Partition>) -> Self {
+        Self { has_whole_topics: true, ..Self::new(group, Vec::new(), topics) }
     }
 
     pub(super) fn member(&self, name: &MemberName) -> StrBytes {
@@ -79,6 +86,9 @@ impl Names {
     pub(super) fn locate(&self, partition: &TopicPartition) -> Location {
         let index = if self.topics.contains_key(partition) { 0 } else { partition.partition.into() };
         match self.topics.get(partition).or_else(|| self.topics.get(&TopicPartition::new(&partition.topic, 0))) {
+            Some(found) if self.has_whole_topics => {
+                Location { topic: text(&found.topic), topic_id: found.topic_id, index: partition.partition.into() }
+            }
             Some(found) => {
                 // The broker may have given the topic more than one partition.
                 let index = if index > 0 { found.count_in_topic.saturating_add(index - 1) } else { index };

@@ -1,8 +1,10 @@
 //! The topics and group names that the fencing traces of a run share. Preparing them in batches saves most of the time.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use fencepost_fixtures::names::{TopicName, TopicPartition};
 use fencepost_reference::storage::names::{Millis, Offset};
 use fencepost_reference::storage::record::Record;
 use kafka_protocol::messages::{ConsumerGroupDescribeRequest, ConsumerGroupHeartbeatRequest};
@@ -104,6 +106,27 @@ impl Pool {
             self.groups.pop().expect("a new batch"),
             self.topics[..count].iter().map(|(topic, _)| topic.clone()).collect(),
         ))
+    }
+
+    /// Creates these topics with all their partitions, and with records as [`Self::take`] does.
+    pub(super) fn whole_topics(
+        &mut self,
+        topics: &BTreeMap<TopicName, u16>,
+    ) -> Result<BTreeMap<TopicPartition, Partition>> {
+        let mut all = BTreeMap::new();
+        let records: Vec<_> =
+            (0..RECORD_LIMIT).map(|_| Record::new(Offset(0), Millis(now_ms()), None, Some(b"-"))).collect();
+        for (name, &count) in topics {
+            let topic = self.resources.topic(Replicas::OfPartitions(count.into()), &[])?;
+            if topic.count_in_topic != i32::from(count) {
+                return Err(Error::unsupported("the broker does not create a topic with the requested partitions"));
+            }
+            for index in 0..count {
+                optional(topic.client.retry(|| topic.produce_to_sibling(index.into(), records.clone())))?;
+                all.insert(TopicPartition::new(name.as_str(), index), topic.clone());
+            }
+        }
+        self.await_metadata().map(|()| all)
     }
 
     /// Creates a topic, and waits until every broker shows it in `Metadata`.

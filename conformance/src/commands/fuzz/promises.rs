@@ -2,27 +2,32 @@
 
 use std::collections::BTreeSet;
 use std::path::Path;
+use std::time::Duration;
 
 use fencepost_fixtures::program::ledger::{Cause, Ledger};
 use fencepost_fixtures::program::{Outputs, interruption_flag, write_new_file};
 use fencepost_fixtures::yaml::{self, YamlError};
 use indicatif::ProgressBar;
 
-use super::{FuzzArgs, design_of, mutants, unknown};
+use super::{FuzzArgs, design_of, mutants, print_kips, unknown};
+use crate::bootstrap::Direct;
 use crate::commands::output::{cannot_write, enter_error, print, print_or_enter};
 use crate::commands::target::launcher;
 use crate::fuzz::Subject;
+use crate::fuzz::promises::coordinator::Coordinator;
 use crate::fuzz::promises::{Example, Judge, Promise, Stage, Tally, file};
 use crate::report::diagnosis::KipResult;
+use crate::report::kips::kips_of;
 use crate::report::{printable_lines, printable_path};
-use crate::targets::implementation::Launcher;
+use crate::targets::implementation::Implementation;
 use crate::targets::{Feature, Settings};
+
+/// The default of `--count` for a broker, on which a history takes far longer.
+const BROKER_HISTORIES: u64 = 100;
 
 /// One line per protocol that has a judge.
 fn modes() -> Vec<Mode> {
-    vec![
-        // Mode::of::<Coordinator>(Subject::Fencing, &[]),
-    ]
+    vec![Mode::of::<Coordinator>(Subject::Fencing, &[])]
 }
 
 /// A judge, without the type of its steps.
@@ -64,7 +69,22 @@ pub(super) fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), Stri
     if saved.is_none() {
         Outputs::default().claim_folder(&arguments.out).map_err(|error| cannot_write(&arguments.out, &error))?;
     }
-    judge(arguments, launcher(&arguments.target, &interruption_flag())?.as_ref(), &modes, saved.as_deref(), ledger)
+    let kips = if arguments.broker.is_set() {
+        let cluster = arguments.broker.connect(&arguments.target)?;
+        let kips = judge(arguments, &mut Direct::new(&cluster), &modes, saved.as_deref(), ledger);
+        for error in cluster.errors() {
+            enter_error(ledger, error);
+        }
+        if let Some(leftovers) = cluster.close() {
+            print(&printable_lines(&(leftovers + "\n")))?;
+        }
+        kips
+    } else {
+        let launched = launcher(&arguments.target, &interruption_flag())?.launch();
+        let mut target = launched.map_err(|fault| fault.with_standard_error())?;
+        judge(arguments, target.as_mut(), &modes, saved.as_deref(), ledger)
+    };
+    print_kips(&kips?)
 }
 
 /// Returns the file's text, and keeps only the protocol whose steps it has.
@@ -83,12 +103,11 @@ fn read_history(path: &Path, modes: &mut Vec<Mode>) -> Result<String, String> {
 
 fn judge(
     arguments: &FuzzArgs,
-    launcher: &dyn Launcher,
+    target: &mut dyn Implementation,
     modes: &[Mode],
     saved: Option<&str>,
     ledger: &mut Ledger,
-) -> Result<(), String> {
-    let mut target = launcher.launch().map_err(|fault| fault.with_standard_error())?;
+) -> Result<Vec<KipResult>, String> {
     let hello = target.open_hello().map_err(|fault| fault.with_standard_error())?;
     if arguments.mutant.is_some() && hello.variants.is_empty() {
         return Err(format!("{} has no mutants; remove --mutant", hello.title()));
@@ -96,6 +115,7 @@ fn judge(
     let (mut notes, mut kips, cancelled) = (Vec::new(), Vec::new(), interruption_flag());
     for &Mode { subject, features, run, .. } in modes {
         let design = match features.iter().find(|feature| !hello.features.contains(feature)) {
+            _ if arguments.broker.is_set() && subject != Subject::Fencing => Err("it needs a driver".to_owned()),
             _ if !hello.protocols.contains(&subject.protocol()) => Err("the target does not have it".to_owned()),
             Some(feature) => Err(format!("the target lacks the feature {feature}")),
             None if ledger.has(Cause::Broken) => Err("the target has failed".to_owned()),
@@ -113,16 +133,22 @@ fn judge(
             settings = design.settings(target.plays_designs(subject.protocol()), settings);
             settings.slip = arguments.mutant.as_deref().or(settings.slip);
         }
-        let (target, allowed) = (target.as_mut(), &arguments.allow);
-        let mut stage = Stage { target, hello: &hello, settings, design: &design, allowed, cancelled: &cancelled };
+        let (target, allowed) = (&mut *target, &arguments.allow);
+        let patience = if arguments.broker.is_set() { arguments.target.step_timeout } else { Duration::ZERO };
+        let mut stage =
+            Stage { target, hello: &hello, settings, design: &design, allowed, patience, cancelled: &cancelled };
         kips.extend(run(&mut Report { arguments, subject, saved, ledger }, &mut stage));
     }
     let _ = target.bye();
     if notes.len() == modes.len() {
         return Err(notes.join("\n"));
     }
-    notes.extend(kips.iter().map(KipResult::sentence));
-    print(&printable_lines(&(notes.join("\n") + "\n")))
+    notes.into_iter().try_for_each(|note| print(&printable_lines(&(note + "\n"))))?;
+    let result = |name| {
+        let judged = kips.iter().position(|kip| kip.name == name);
+        judged.map_or_else(|| KipResult::left_to_replay(name), |index| kips.remove(index))
+    };
+    Ok(kips_of(&arguments.protocols_of(&hello)).into_iter().map(result).collect())
 }
 
 /// The report of one protocol.
@@ -139,7 +165,8 @@ impl Report<'_> {
         let mut tally = if let Some(text) = self.saved {
             stage.run::<J>([(0, yaml::from_str(text).expect("it was parsed before"))].into_iter())
         } else {
-            let (count, hello) = (self.arguments.count.unwrap_or(J::COUNT), stage.hello);
+            let default = if self.arguments.broker.is_set() { BROKER_HISTORIES } else { J::COUNT };
+            let (count, hello) = (self.arguments.count.unwrap_or(default), stage.hello);
             let bar = ProgressBar::new(count);
             let tally =
                 stage.run::<J>(bar.wrap_iter(self.arguments.seeds(count)).map(|seed| (seed, J::generate(seed, hello))));
@@ -148,7 +175,11 @@ impl Report<'_> {
         };
         if let Some(example) = &tally.fault {
             self.ledger.mark(Cause::Broken);
-            self.example("DRIVER BROKEN", "broken", example);
+            self.example(
+                if self.arguments.broker.is_set() { "BROKER BROKEN" } else { "DRIVER BROKEN" },
+                "broken",
+                example,
+            );
         }
         for (promise, (_, example)) in &mut tally.broken {
             if stage.allows(promise) {
@@ -173,7 +204,8 @@ impl Report<'_> {
         lines.extend(breach.requests.iter().map(|request| format!("  {request}")));
         if self.saved.is_none() {
             let path = self.arguments.out.join(format!("history-{}-{name}-{seed}.yaml", self.subject));
-            let text = format!("# fencepost-conformance fuzz --promises --repeat FILE\n{}", file::write(history));
+            let (variant, steps) = (&self.arguments.variant, file::write(history));
+            let text = format!("# fencepost-conformance fuzz --promises --variant {variant} --repeat FILE\n{steps}");
             match write_new_file(&path, &text) {
                 Ok(saved) => lines.push(format!("To play it again, use --repeat {}", printable_path(&saved))),
                 Err(error) => enter_error(self.ledger, cannot_write(&path, &error)),
@@ -192,6 +224,7 @@ impl Report<'_> {
             let (count, broken) = (tally.count(name), tally.broken.get(name));
             let tests = if count == 1 { "tested once".to_owned() } else { format!("tested {count} times") };
             let result = match broken {
+                Some((broken, _)) if *broken > count => format!("broken in {}", histories(*broken)),
                 Some((count, _)) => format!("broken in {}, {tests}", histories(*count)),
                 None if count == 0 => format!("not tested: it needs {needs}"),
                 None => format!("kept, {tests}"),
@@ -208,6 +241,10 @@ impl Report<'_> {
             }
         }
         self.ledger.require(subject.name(), has_evidence, || format!("no promise of {subject} was judged"));
+        if self.saved.is_some() && tally.broken.is_empty() && stage.allowed.is_empty() {
+            let advice = || "the target skipped a part of the history, so the run proves no repair".to_owned();
+            self.ledger.require("the history", tally.skipped.is_empty(), advice);
+        }
         lines.extend(tally.skipped.iter().map(|what| format!("The target skipped {what}")));
         lines.extend(tally.excused.iter().map(|(finding, count)| {
             let variant = &self.arguments.variant;

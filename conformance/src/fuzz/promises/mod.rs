@@ -3,10 +3,12 @@
 //! A history lists intentions, and never a response. A step that is impossible does nothing, so every part of a history
 //! is a history, it runs on any implementation, and shrinking is deletion. Each protocol has a [`Judge`].
 
+pub(crate) mod coordinator;
 pub(crate) mod file;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -55,6 +57,8 @@ pub(crate) struct Stage<'a> {
     pub(crate) design: &'a crate::replay::design::Played,
     /// The values of `--allow`.
     pub(crate) allowed: &'a [String],
+    /// How long the target may take to converge. It is zero for a driver, which does nothing between two requests.
+    pub(crate) patience: Duration,
     pub(crate) cancelled: &'a AtomicBool,
 }
 

@@ -2,9 +2,11 @@
 
 pub(crate) mod adapter;
 pub(crate) mod phrases;
+mod repetition;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use fencepost_fixtures::TraceId;
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
 use fencepost_fixtures::open::Shift as _;
@@ -14,7 +16,7 @@ use fencepost_fixtures::open::fencing::{
 use fencepost_fixtures::trace::{Behaviour, Function, Never};
 
 use crate::protocols::playable::{Difference, Playable, first_lacking, worded_by_phrases};
-use crate::targets::{Feature, Unseen};
+use crate::targets::{Feature, Reply, Unseen};
 
 /// Partitions with their assignment epochs.
 type Partitions = BTreeMap<TopicPartition, Epoch>;
@@ -42,10 +44,12 @@ impl Playable for Fencing {
 
     fn operation_lacks(operation: &Operation, configure: &Configure, has: &BTreeSet<Feature>) -> Option<Feature> {
         let classic = if configure.group_type.is_consumer() { Feature::ClassicMembers } else { Feature::ClassicGroups };
+        let upgrade = (!configure.group_type.is_consumer(), Feature::GroupUpgrade);
         let needs: &[(bool, Feature)] = match operation {
-            Operation::Target(_) => &[(true, Feature::Targets)],
+            Operation::Target(_) => &[upgrade, (true, Feature::Targets)],
             Operation::Topics(_) => &[(true, Feature::TopicsChange)],
             Operation::Heartbeat(heartbeat) => &[
+                upgrade,
                 (heartbeat.instance.is_some(), Feature::StaticMembers),
                 (is_invalid_heartbeat(heartbeat), Feature::RequestValidation),
             ],
@@ -134,6 +138,16 @@ impl Playable for Fencing {
             found.extend(differ("staged", expected.staged.as_ref(), got.staged.as_ref(), phrases::staged));
         }
         found
+    }
+
+    fn tolerate(
+        id: &TraceId,
+        behaviour: &Behaviour<Self>,
+        setup: &[Reply<Self>],
+        number: usize,
+        reply: &mut Reply<Self>,
+    ) {
+        repetition::remove(id, behaviour, setup, number, reply);
     }
 
     fn visible_outcome(outcome: &Outcome, unseen: &BTreeSet<Unseen>) -> Outcome {

@@ -34,6 +34,7 @@ use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::Released as _;
 use fencepost_fixtures::trace::{Behaviour, Body, Step, Trace};
 
+use crate::protocols::adapter::REFERENCE_NAME;
 use crate::protocols::playable::{Difference, Playable, involves, step_lacks};
 use crate::replay::annotation::{Annotated, Annotation};
 use crate::replay::cause::{Cause, Mismatch};
@@ -178,6 +179,7 @@ struct Run<'a, V: Playable> {
     /// The last step that the target has run.
     reached: usize,
     skipped: Vec<Place>,
+    setup_replies: Vec<Reply<V>>,
     /// The message and frames of the exception in the target's last reply.
     exception: Vec<String>,
 }
@@ -196,6 +198,7 @@ impl<'a, V: Playable> Run<'a, V> {
             operations: 0,
             reached: 0,
             skipped: Vec::new(),
+            setup_replies: Vec::new(),
             exception: Vec::new(),
         }
     }
@@ -327,7 +330,7 @@ impl<'a, V: Playable> Run<'a, V> {
             let at = Place::within(0, number);
             let reply = self.ask(at, None, Action::Setup(operation), false)?;
             match reply.answered {
-                Answered::Nothing | Answered::Answer(_) => {}
+                Answered::Nothing | Answered::Answer(_) => self.setup_replies.push(reply),
                 Answered::Skipped(reason) => {
                     return Err(skipped(Part::At(at), reason));
                 }
@@ -387,6 +390,10 @@ impl<'a, V: Playable> Run<'a, V> {
         if let Answered::Skipped(reason) = reply.answered {
             self.skipped.push(at);
             return Ok(Stepped::Skipped(reason));
+        }
+        // The reference stands for Kafka, so it must agree with a trace exactly.
+        if self.hello.name != REFERENCE_NAME {
+            V::tolerate(self.id, behaviour, &self.setup_replies, number, &mut reply);
         }
         let (mut differences, mut mismatch) = (Vec::new(), None);
         let mut observation = Observation::NotCompared;

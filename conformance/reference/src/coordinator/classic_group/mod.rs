@@ -14,7 +14,7 @@
 #![allow(missing_docs, clippy::exhaustive_enums, clippy::exhaustive_structs, reason = "not part of the public API")]
 
 mod checks;
-mod downgrade;
+mod conversion;
 mod group;
 mod join;
 mod request;

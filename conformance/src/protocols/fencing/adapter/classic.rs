@@ -1,8 +1,8 @@
 //! Runs a trace's classic group on the reference (docs/protocols/classic-groups.md). A member's name is its id.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use fencepost_fixtures::names::{Epoch, MemberName, MessageName};
+use fencepost_fixtures::names::{Epoch, MemberName, MessageName, TopicName};
 use fencepost_fixtures::open::fencing::{
     Answer, ClassicRequest, Expire, Fencing, JoinGroup, JoinOptions, Operation, Timer,
 };
@@ -11,7 +11,7 @@ use fencepost_reference::coordinator::records::ClassicProtocol;
 use fencepost_reference::coordinator::{self as reference, Coordinator, ErrorCode, MemberId, Ticket};
 
 use super::requests::instance;
-use super::{GROUP, UNNAMED, completion};
+use super::{GROUP, UNNAMED, completion, lacks};
 use crate::targets::{Answered, Fault, Reply};
 
 #[derive(Debug, Default)]
@@ -19,6 +19,8 @@ pub(super) struct Clients {
     /// The members that have sent a join, and so know their id. Each has the user data of its last join.
     joined: BTreeMap<MemberName, u32>,
     joins: u32,
+    /// The topics that each member named in its last join.
+    pub(super) topics: BTreeMap<MemberId, Option<BTreeSet<TopicName>>>,
     waiting: BTreeMap<Ticket, Option<MessageName>>,
 }
 
@@ -64,16 +66,21 @@ impl Clients {
             }
             Operation::Expire(expire) => {
                 let Some(timer) = timer(expire) else {
-                    let timers = "a classic group has the timers `session` of a member, `rebalance` and `sync`";
-                    return Some(Err(Fault::broken(timers)));
+                    return Some(Ok(lacks(
+                        "this timer in a classic group, which has `session`, `rebalance` and `sync`",
+                    )));
                 };
                 coordinator.fire_classic(&group_id, &timer);
                 (Answered::Nothing, None)
             }
-            Operation::Commit(_) | Operation::TxnCommit(_) | Operation::EndTransaction(_) | Operation::Fetch(_) => {
+            Operation::Commit(_)
+            | Operation::TxnCommit(_)
+            | Operation::EndTransaction(_)
+            | Operation::Fetch(_)
+            | Operation::Target(_) => {
                 return None;
             }
-            _ => return Some(Err(Fault::broken("the operation needs `group_type: consumer`"))),
+            _ => return Some(Ok(lacks("this operation in a classic group"))),
         };
         self.waiting.extend(ticket.map(|(ticket, name)| (ticket, name.clone())));
         Some(self.collect(coordinator, answer, ticket.map(|(ticket, _)| ticket)))
@@ -83,6 +90,7 @@ impl Clients {
     fn join(&mut self, coordinator: &mut Coordinator, request: &JoinGroup) -> Option<Ticket> {
         let options = request.options.clone().unwrap_or_default();
         self.joins += 1;
+        self.topics.insert(id(&request.member), request.topics.clone());
         let user_data = *self.joined.get(&request.member).filter(|_| options.unchanged).unwrap_or(&self.joins);
         let mut join = Join::first(request.member.as_str(), protocols(&options, &user_data.to_be_bytes()));
         join.instance_id = instance(request.instance.as_ref());

@@ -142,6 +142,10 @@ impl System {
     }
 
     fn apply(&mut self, operation: &Operation) -> Result<Reply<Fencing>, Fault> {
+        let joins = matches!(operation, Operation::Heartbeat(heartbeat) if heartbeat.epoch.0 == 0);
+        if joins && self.classic.is_some() && !self.upgrade() {
+            return Ok(lacks("the upgrade of a classic group that is empty or rebalancing"));
+        }
         let epoch_before = self.coordinator.consumer_group_epoch(&GROUP.into()).filter(|_| self.downgrades);
         let classic = self.classic.as_mut().and_then(|clients| clients.perform(&mut self.coordinator, operation));
         let reply = classic.unwrap_or_else(|| self.perform(operation));
@@ -149,10 +153,26 @@ impl System {
             && self.downgrade(generation)
             && matches!(operation, Operation::AdvanceMs(_))
         {
-            return Err(Fault::broken("a downgrade cannot happen within `advance_ms`; use `expire`"));
+            return Ok(lacks("a downgrade within `advance_ms`; use `expire`"));
         }
         self.coordinator.validate();
         reply
+    }
+
+    /// Returns true if the group has become a consumer group.
+    fn upgrade(&mut self) -> bool {
+        let members = self
+            .coordinator
+            .classic_group(&GROUP.into())
+            .into_iter()
+            .flat_map(reference::classic_group::Group::members);
+        let decoded = members.map(|(id, member)| {
+            let topics = self.subscription(self.classic.as_ref().and_then(|clients| clients.topics.get(id)?.as_ref()));
+            let assigned = self.partitions(&serde_json::from_slice(&member.assignment).unwrap_or_default());
+            (id.clone(), (topics.iter().map(|topic| topic.as_str().into()).collect(), assigned))
+        });
+        let decoded = decoded.collect();
+        self.coordinator.upgrade(&GROUP.into(), decoded) && self.classic.take().is_some()
     }
 
     /// Returns true if the group has become a classic group.
@@ -179,7 +199,7 @@ impl System {
                 Ok(Reply::new(Answered::Nothing))
             }
             Operation::LeaveGroup(_) | Operation::SyncGroup(ClassicRequest { assignment: Some(_), .. }) => {
-                Err(Fault::broken("the operation needs `group_type: classic`"))
+                Ok(lacks("this operation in a consumer group; it needs `group_type: classic`"))
             }
             Operation::AdvanceMs(time_ms) => {
                 self.coordinator.advance(self.coordinator.now_ms() + i64::from(*time_ms));
@@ -310,6 +330,11 @@ impl System {
         let is_consumer_group = self.classic.is_none() && !self.coordinator.is_of_another_type(GROUP);
         State { group: if is_consumer_group { state.group } else { None }, ..state }
     }
+}
+
+/// The reply to a valid input that the reference cannot play.
+fn lacks(feature: &str) -> Reply<Fencing> {
+    Reply::new(Answered::Skipped(format!("the reference does not implement {feature}")))
 }
 
 fn completion(answered: Answered<Fencing>) -> Result<Completion, Fault> {

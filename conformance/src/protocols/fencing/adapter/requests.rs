@@ -149,7 +149,7 @@ impl System {
         request
     }
 
-    fn subscription(&self, topics: Option<&BTreeSet<TopicName>>) -> BTreeSet<TopicName> {
+    pub(super) fn subscription(&self, topics: Option<&BTreeSet<TopicName>>) -> BTreeSet<TopicName> {
         topics.unwrap_or(&self.configured).clone()
     }
 
@@ -172,7 +172,7 @@ impl System {
 
     /// Converts partitions to use topic ids. A deleted topic uses its last id, and a topic that never existed is left
     /// out.
-    fn partitions(&self, partitions: &BTreeSet<TopicPartition>) -> BTreeSet<reference::TopicPartition> {
+    pub(super) fn partitions(&self, partitions: &BTreeSet<TopicPartition>) -> BTreeSet<reference::TopicPartition> {
         let now = self.coordinator.topics();
         let id = |topic: &str| {
             now.id(topic)

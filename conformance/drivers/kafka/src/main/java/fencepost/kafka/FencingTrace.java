@@ -93,6 +93,8 @@ final class FencingTrace implements Trace {
         if (mayDowngrade && !Observation.hasConsumerGroup(coordinator.shard())) {
             coordinator.checkDowngradeIsStored();
             classicGroup = new ClassicGroupClients(coordinator, classicRequests, members);
+        } else if (classicGroup != null && Observation.hasConsumerGroup(coordinator.shard())) {
+            classicGroup = null;
         }
         return outcome;
     }

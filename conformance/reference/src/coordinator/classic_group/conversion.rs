@@ -1,16 +1,43 @@
-//! Converts a consumer group that has only classic members (`GroupMetadataManager#convertToClassicGroup`).
+//! Converts between the two types of group (`GroupMetadataManager#convertToClassicGroup` and `convertToConsumerGroup`).
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Group, Member, Phase};
 use crate::coordinator::draft::{Draft, TimerAction};
-use crate::coordinator::{Coordinator, Epoch, GroupId, TopicPartition};
+use crate::coordinator::{
+    ClassicGroup, ClassicGroupMember, Coordinator, Epoch, GroupId, MemberId, TopicName, TopicPartition,
+};
 
 #[doc(hidden)]
 impl Coordinator {
     #[must_use]
     pub fn consumer_group_epoch(&self, group_id: &GroupId) -> Option<Epoch> {
         Some(self.state.groups.get(group_id)?.group_epoch())
+    }
+
+    /// Returns false, and changes nothing, unless the group is a stable classic group that can be converted.
+    ///
+    /// `decoded` has each member's subscription and assignment, which a classic group keeps only as bytes.
+    pub fn upgrade(
+        &mut self,
+        group_id: &GroupId,
+        mut decoded: BTreeMap<MemberId, (BTreeSet<TopicName>, BTreeSet<TopicPartition>)>,
+    ) -> bool {
+        let Some(old) = self.classic.by_id.get(group_id).filter(|it| it.phase == Phase::Stable) else { return false };
+        let members = old.members.iter().map(|(member_id, member)| {
+            let (topics, assigned) = decoded.remove(member_id).unwrap_or_default();
+            ClassicGroupMember {
+                member_id: member_id.clone(),
+                instance_id: member.instance_id.clone(),
+                session_timeout_ms: member.session_timeout_ms.try_into().unwrap_or(i32::MAX),
+                rebalance_timeout_ms: member.rebalance_timeout_ms.try_into().unwrap_or(i32::MAX),
+                protocols: member.protocols.clone(),
+                topics,
+                assigned,
+            }
+        });
+        let group = ClassicGroup { group_id: group_id.clone(), generation: old.generation, members: members.collect() };
+        self.upgrade_classic_group(&group).is_ok() && self.classic.by_id.remove(group_id).is_some()
     }
 
     /// Returns false, and changes nothing, unless the group has members and all of them use the classic protocol.

@@ -1,0 +1,223 @@
+//! The promises about commits: `former-owner-refused`, `owner-accepted` and `stored`.
+//!
+//! A commit can be delayed for any time, and the window of a bug is often a single step. But a commit changes no
+//! membership. So every commit that a member could have sent is delivered again whenever its situation has changed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::json;
+use strum::VariantArray as _;
+
+use super::group::{Group, Stop, required};
+use super::history::{Name, Partition, Partitions};
+use super::{
+    FORMER_OWNER_REFUSED, OLDER_OWNER_ACCEPTED, OLDER_OWNER_REFUSED, OLDER_ZOMBIE_ACCEPTED, OLDER_ZOMBIE_REFUSED,
+    OWNER_ACCEPTED, STORED,
+};
+
+const PRODUCER: &str = "p";
+
+/// The commits that a play sends.
+#[derive(Clone, Copy)]
+pub(super) enum Sent {
+    All,
+    /// One commit, to show a breach briefly.
+    Only {
+        number: i64,
+        fetches: bool,
+    },
+}
+
+/// A commit of partitions that the member owned while it had this epoch.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Commit {
+    pub(super) member: Name,
+    pub(super) epoch: i32,
+    /// Each partition with its grant.
+    pub(super) partitions: BTreeMap<Partition, usize>,
+}
+
+/// What the response to a commit can plausibly depend on.
+#[derive(PartialEq, Eq)]
+pub(super) struct Situation {
+    /// The commit's partitions that another member has received since.
+    taken: Partitions,
+    /// The sender's epoch and assignment, if it is a member.
+    sender: Option<(i32, Partitions)>,
+    /// For a commit with the sender's newest epoch, true if another member has a higher one.
+    is_behind: bool,
+    is_transactional: bool,
+    fail_overs: usize,
+}
+
+pub(super) struct Commits {
+    sent: Sent,
+    /// The number of the last commit, which is also its offset.
+    pub(super) number: i64,
+    /// Each commit that could be in flight, with the situation in which it was last delivered.
+    pub(super) in_flight: BTreeMap<Commit, Option<Situation>>,
+    /// The members that commit in transactions.
+    transactional: BTreeSet<Name>,
+    /// The operations with which an owner has succeeded. Until then, a refusal proves nothing.
+    working: BTreeSet<&'static str>,
+    stored: BTreeMap<Partition, i64>,
+}
+
+impl Commits {
+    pub(super) fn new(sent: Sent) -> Self {
+        let (transactional, working) = (BTreeSet::new(), BTreeSet::new());
+        Self { sent, number: 0, in_flight: BTreeMap::new(), transactional, working, stored: BTreeMap::new() }
+    }
+}
+
+impl Group<'_> {
+    /// The commit's partitions that another member has received since.
+    pub(super) fn taken(&self, commit: &Commit) -> Partitions {
+        let is_taken = |(partition, grant): &(&Partition, &usize)| {
+            self.grants[**grant..].iter().any(|(granted, owner)| granted == *partition && *owner != commit.member)
+        };
+        commit.partitions.iter().filter(is_taken).map(|(partition, _)| *partition).collect()
+    }
+
+    /// `None` if either response is right: the sender has lost a partition, and no other member has received it yet.
+    fn situation(&self, commit: &Commit) -> Option<Situation> {
+        let (member, taken) = (&self.members[&commit.member], self.taken(commit));
+        let (known, owned) = (&member.known, &member.client.owned);
+        let is_owner = known.is_member && commit.partitions.iter().all(|(it, grant)| owned.get(it) == Some(grant));
+        (is_owner || !taken.is_empty()).then(|| Situation {
+            taken,
+            sender: known.is_member.then(|| (known.epoch, known.assigned.clone())),
+            is_behind: commit.epoch == known.epoch && self.members.values().any(|it| it.known.epoch > known.epoch),
+            is_transactional: self.commits.transactional.contains(&commit.member),
+            fail_overs: self.fail_overs,
+        })
+    }
+
+    pub(super) fn deliver_commits(&mut self) -> Result<(), Stop> {
+        for (&member, state) in self.members.iter().filter(|(_, it)| !it.client.owned.is_empty()) {
+            let singles = state.client.owned.iter().map(|(&partition, &grant)| [(partition, grant)].into());
+            for partitions in singles.chain([state.client.owned.clone()]) {
+                self.commits.in_flight.entry(Commit { member, epoch: state.client.epoch, partitions }).or_default();
+            }
+        }
+        let is_due = |(commit, last): (&Commit, &Option<Situation>)| {
+            self.situation(commit).filter(|now| last.as_ref() != Some(now)).map(|now| (commit.clone(), now))
+        };
+        let mut due: Vec<_> = self.commits.in_flight.iter().filter_map(is_due).collect();
+        // An owner's offset would cover one that a refused commit has stored.
+        due.sort_by_key(|(commit, now)| (!now.taken.is_empty(), commit.partitions.len()));
+        let before = self.exchanges.len();
+        for (commit, now) in due {
+            self.deliver(&commit, false)?;
+            self.commits.in_flight.insert(commit, Some(now));
+        }
+        if self.exchanges.len() > before { self.check_offsets() } else { Ok(()) }
+    }
+
+    /// Commits what the member owns, and selects the request for its later commits. This one transaction is aborted.
+    pub(super) fn commit_owned(&mut self, member: Name, is_transactional: bool) -> Result<(), Stop> {
+        self.commits.transactional.remove(&member);
+        self.commits.transactional.extend(is_transactional.then_some(member));
+        let client = &self.members[&member].client;
+        let commit = Commit { member, epoch: client.epoch, partitions: client.owned.clone() };
+        if commit.partitions.is_empty() || self.situation(&commit).is_none() {
+            return Ok(());
+        }
+        self.deliver(&commit, is_transactional)?;
+        self.check_offsets()
+    }
+
+    fn deliver(&mut self, commit: &Commit, aborts: bool) -> Result<(), Stop> {
+        self.commits.number += 1;
+        let offset = self.commits.number;
+        if matches!(self.commits.sent, Sent::Only { number, .. } if number != offset) {
+            return Ok(());
+        }
+        let offsets: BTreeMap<_, _> = commit.partitions.keys().map(|partition| (partition, offset)).collect();
+        let mut request = json!({ "member": commit.member, "epoch": commit.epoch, "offsets": offsets });
+        let is_transactional = self.commits.transactional.contains(&commit.member);
+        if is_transactional {
+            request["producer"] = json!(PRODUCER);
+        }
+        let operation = if is_transactional { "txn_commit" } else { "commit" };
+        let listed = match self.send(operation, &request)? {
+            None => {
+                self.commits.transactional.remove(&commit.member);
+                return Ok(());
+            }
+            Some(Err(_)) => BTreeSet::new(),
+            Some(Ok(answer)) if is_transactional => required(answer.staged, operation, "staged")?,
+            Some(Ok(answer)) => required(answer.committed, operation, "committed")?,
+        };
+        let accepted: Partitions = commit.partitions.keys().copied().filter(|it| listed.contains(&it.name())).collect();
+        self.judge(commit, operation, &accepted);
+        // A producer aborts its transaction after any refusal.
+        let aborts = aborts || (is_transactional && accepted.len() < commit.partitions.len());
+        let end = json!({ "producer": PRODUCER, "result": if aborts { "abort" } else { "commit" } });
+        if is_transactional && !accepted.is_empty() && !self.cause("end_transaction", &end)? {
+            return Err(Stop::Over);
+        }
+        if !aborts {
+            self.commits.stored.extend(accepted.into_iter().map(|partition| (partition, offset)));
+        }
+        Ok(())
+    }
+
+    fn judge(&mut self, commit: &Commit, operation: &'static str, accepted: &Partitions) {
+        let (name, taken) = (commit.member, self.taken(commit));
+        let known = &self.members[&name].known;
+        let (is_older, works) =
+            (known.is_member && commit.epoch < known.epoch, self.commits.working.contains(operation));
+        let result = if taken.is_empty() {
+            self.count(OWNER_ACCEPTED);
+            if let Some(refused) = commit.partitions.keys().find(|it| !accepted.contains(it)) {
+                let owns = format!("{name} has owned {} ever since it had epoch {}", refused.name(), commit.epoch);
+                self.breach(OWNER_ACCEPTED, format!("{owns}, but its commit with that epoch is refused"));
+                OLDER_OWNER_REFUSED
+            } else {
+                self.commits.working.insert(operation);
+                OLDER_OWNER_ACCEPTED
+            }
+        } else if taken.is_disjoint(accepted) {
+            if works {
+                self.count(FORMER_OWNER_REFUSED);
+            }
+            OLDER_ZOMBIE_REFUSED
+        } else {
+            self.count(FORMER_OWNER_REFUSED);
+            for partition in &taken & accepted {
+                self.judge_zombie(commit, partition);
+            }
+            OLDER_ZOMBIE_ACCEPTED
+        };
+        if is_older && works {
+            self.count(result);
+        }
+    }
+
+    pub(super) fn check_offsets(&mut self) -> Result<(), Stop> {
+        if self.commits.number == 0 || matches!(self.commits.sent, Sent::Only { fetches: false, .. }) {
+            return Ok(());
+        }
+        let request =
+            json!({ "member": null, "epoch": -1, "partitions": Partition::VARIANTS, "require_stable": false });
+        let Some(response) = self.send("fetch", &request)? else { return Ok(()) };
+        if !self.commits.stored.is_empty() {
+            self.count(STORED);
+        }
+        let offsets = match response {
+            Ok(answer) => required(answer.offsets, "fetch", "offsets")?,
+            Err(_) => BTreeMap::new(),
+        };
+        let phrase = |offset: Option<i64>| offset.map_or("no offset".to_owned(), |offset| format!("offset {offset}"));
+        for partition in Partition::VARIANTS {
+            let (name, expected) = (partition.name(), self.commits.stored.get(partition).copied());
+            let got = offsets.get(&name).and_then(|it| Some(it.as_ref()?.offset)).filter(|offset| *offset != -1);
+            if got != expected {
+                let (got, expected) = (phrase(got), phrase(expected));
+                self.breach(STORED, format!("a fetch returns {got} for {name}, but the commits have left {expected}"));
+            }
+        }
+        Ok(())
+    }
+}

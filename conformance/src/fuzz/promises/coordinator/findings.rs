@@ -1,0 +1,122 @@
+//! Recognizes Kafka's own zombie commits by their causes.
+//!
+//! Kafka accepts any commit with the current member epoch, and three kinds of heartbeat let a member give up a partition
+//! without a new epoch. Any other commit of a former owner is a breach, also with the current epoch.
+
+use std::collections::BTreeMap;
+
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::design::{Design, Fix};
+
+use super::FORMER_OWNER_REFUSED;
+use super::commits::Commit;
+use super::group::Group;
+use super::history::{Name, Partition};
+use super::members::Known;
+use crate::replay::bugs::fixes;
+
+const SECOND_REVOCATION: &str = "zombie-commit";
+const SMALLER_SUBSCRIPTION: &str = "late-commit-after-smaller-subscription";
+const REJOIN: &str = "commit-after-rejoin";
+
+/// The finding for each partition that a member has given up in its current epoch.
+pub(super) type Excuses = BTreeMap<Partition, &'static str>;
+
+/// The finding that explains why a heartbeat has kept the epoch, although the member no longer has `released`.
+fn cause(released: Partition, before: &Known, after: &Known, joins: bool) -> Option<&'static str> {
+    let is_subscribed = |partition: &Partition| after.topics.contains(&partition.topic());
+    let revoked = &(&before.assigned & &after.owned) - &after.assigned;
+    if joins {
+        Some(REJOIN)
+    } else if !is_subscribed(&released) {
+        Some(SMALLER_SUBSCRIPTION)
+    } else if revoked.is_empty() || before.owned.is_subset(&after.owned) {
+        None
+    } else if revoked.iter().any(is_subscribed) {
+        Some(SECOND_REVOCATION)
+    } else {
+        Some(SMALLER_SUBSCRIPTION)
+    }
+}
+
+/// True if the design is that of a Kafka release with this finding. A check of ownership fixes all three.
+fn has_finding(design: &Design, finding: &str) -> bool {
+    let fix = |name: &str| *Fix::named(fixes(), name).first().expect("the index has every finding");
+    let release = design.release.or_else(|| KafkaRelease::named(design.variant));
+    release.is_some() && release >= fix(finding).since && !design.has(fix(SECOND_REVOCATION))
+}
+
+impl Group<'_> {
+    /// Call this after each accepted heartbeat.
+    pub(super) fn note_causes(&mut self, name: Name, before: &Known, joins: bool) {
+        let after = &self.members[&name].known;
+        if after.epoch != before.epoch {
+            self.member(name).excuses.clear();
+            return;
+        }
+        let mut found = Vec::new();
+        for commit in self.commits.in_flight.keys().filter(|it| (it.member, it.epoch) == (name, after.epoch)) {
+            // A heartbeat after the handover cannot have caused it.
+            let taken = self.taken(commit);
+            let released = commit.partitions.keys().filter(|it| !after.owned.contains(it) && !taken.contains(it));
+            found.extend(released.filter_map(|&it| Some((it, cause(it, before, after, joins)?))));
+        }
+        let member = self.member(name);
+        member.excuses.retain(|partition, _| !member.known.owned.contains(partition));
+        for (partition, finding) in found {
+            member.excuses.entry(partition).or_insert(finding);
+        }
+    }
+
+    /// Judges an accepted commit for a partition that another member has received since.
+    pub(super) fn judge_zombie(&mut self, commit: &Commit, partition: Partition) {
+        let (name, member) = (commit.member, &self.members[&commit.member]);
+        let is_current = member.known.is_member && member.known.epoch == commit.epoch;
+        let finding = member.excuses.get(&partition).copied().filter(|_| is_current);
+        if let Some(finding) = finding.filter(|finding| has_finding(self.design, finding)) {
+            self.outcome.played.excused.insert(finding);
+            return;
+        }
+        let known = finding.map(|finding| format!(", as in Kafka's {finding}")).unwrap_or_default();
+        let accepted = format!("{name}'s commit for {} is accepted", partition.name());
+        self.breach(FORMER_OWNER_REFUSED, format!("{accepted} after another member has received it{known}"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::history::Partition::{T0, T1, U0};
+    use super::super::history::Topic::{self, T, U};
+    use super::*;
+    use crate::replay::design::design_named;
+
+    fn known(topics: &[Topic], assigned: &[Partition], owned: &[Partition]) -> Known {
+        let (assigned, owned) = (assigned.iter().copied().collect(), owned.iter().copied().collect());
+        Known { is_member: true, epoch: 2, topics: topics.iter().copied().collect(), assigned, owned }
+    }
+
+    #[test]
+    fn a_release_in_the_same_epoch_is_excused_only_with_a_known_cause() {
+        let (revoking, released) = (known(&[T, U], &[T1, U0], &[T0, T1, U0]), known(&[T, U], &[T1, U0], &[T1, U0]));
+        let revoking_more = known(&[T, U], &[U0], &[T1, U0]);
+        assert_eq!(cause(T0, &revoking, &released, false), None);
+        assert_eq!(cause(T0, &released, &revoking_more, false), None);
+        assert_eq!(cause(T0, &revoking, &revoking_more, false), Some(SECOND_REVOCATION));
+        assert_eq!(cause(T0, &revoking, &known(&[T], &[T1], &[T1, U0]), false), Some(SMALLER_SUBSCRIPTION));
+        assert_eq!(cause(T0, &revoking, &known(&[T, U], &[], &[]), true), Some(REJOIN));
+    }
+
+    #[test]
+    fn only_the_releases_with_a_finding_excuse_it() {
+        for (name, expected) in
+            [("4.1.2", [false; 3]), ("4.2.1", [true, false, false]), ("kafka-4.4", [true; 3]), ("fixed", [false; 3])]
+        {
+            let design = design_named(fencepost_fixtures::Protocol::Fencing, name).unwrap();
+            assert_eq!(
+                [SECOND_REVOCATION, SMALLER_SUBSCRIPTION, REJOIN].map(|it| has_finding(&design, it)),
+                expected,
+                "{name}"
+            );
+        }
+    }
+}

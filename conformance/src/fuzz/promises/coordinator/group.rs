@@ -1,0 +1,218 @@
+//! Plays one history on a coordinator, and records its requests and breaches.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use fencepost_fixtures::TraceId;
+use fencepost_fixtures::open::fencing::{Answer, Fencing, Operation};
+use fencepost_fixtures::variants::design::Design;
+use serde_json::{Value, json};
+use strum::VariantArray as _;
+
+use super::commits::{Commits, Sent};
+use super::history::{Assignment, Name, Partition, Step};
+use super::members::Member;
+use crate::fuzz::promises::{Breach, Played, Stage};
+use crate::protocols::fencing::phrases;
+use crate::protocols::playable::Playable as _;
+use crate::targets::{Action, Answered, Fault, Feature, Input, Kind, Place, Ready, Reset, Target};
+
+/// The reason why a history ends early.
+pub(super) enum Stop {
+    /// A breach or a skipped request has left nothing to judge.
+    Over,
+    Fault(Fault),
+}
+
+/// A response or the name of an error. `None` if the target has skipped the request.
+pub(super) type Response = Option<Result<Answer, String>>;
+
+pub(super) struct Exchange {
+    request: Operation,
+    response: Result<Answer, String>,
+    pub(super) is_lost: bool,
+}
+
+#[derive(Default)]
+pub(super) struct Outcome {
+    pub(super) played: Played,
+    /// The number of the last commit before each breach.
+    pub(super) commits_before: BTreeMap<&'static str, i64>,
+    /// The positions of the heartbeats that were joins.
+    pub(super) joins: Vec<(usize, Name)>,
+}
+
+pub(super) struct Group<'a> {
+    coordinator: Box<dyn Target<Fencing> + 'a>,
+    id: TraceId,
+    lacks: Box<dyn Fn(&Operation) -> Option<Feature> + 'a>,
+    pub(super) design: &'a Design,
+    pub(super) patience: Duration,
+    pub(super) members: BTreeMap<Name, Member>,
+    /// For each partition, the members in the order in which the scripted assignor prefers them.
+    preferences: BTreeMap<Partition, Vec<Name>>,
+    /// The last scripted assignment. `None` if the coordinator has its own assignor.
+    pub(super) target: Option<Assignment>,
+    /// Every time that a member has received a partition, in order. An index into this list is a *grant*.
+    pub(super) grants: Vec<(Partition, Name)>,
+    pub(super) fail_overs: usize,
+    pub(super) commits: Commits,
+    pub(super) exchanges: Vec<Exchange>,
+    pub(super) outcome: Outcome,
+}
+
+pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent) -> Result<Outcome, Fault> {
+    let skipped = |why: &str| {
+        let played = Played { skipped: BTreeSet::from([format!("`reset`: {why}")]), ..Played::default() };
+        Ok(Outcome { played, ..Outcome::default() })
+    };
+    let hello = stage.hello;
+    let Some(mut coordinator) = stage.target.open_fencing().filter(|_| hello.kinds.contains(&Kind::Wire)) else {
+        return skipped("it lacks the kind `wire`");
+    };
+    let id = "fencing/fuzz/history".parse().expect("a valid id");
+    let configure = serde_json::from_value(json!({ "topics": { "t": 3, "u": 1 } })).expect("a valid configuration");
+    let reset = Reset { trace: &id, configure: &configure, settings: stage.settings };
+    if let Ready::Skipped(why) = coordinator.reset(&reset)? {
+        return skipped(&why);
+    }
+    let mut group = Group {
+        coordinator,
+        id,
+        lacks: Box::new(move |request| Fencing::operation_lacks(request, &configure, &hello.features)),
+        design: &stage.design.design,
+        patience: stage.patience,
+        members: Name::VARIANTS.iter().map(|name| (*name, Member::new())).collect(),
+        preferences: Partition::VARIANTS.iter().map(|partition| (*partition, Name::VARIANTS.to_vec())).collect(),
+        target: hello.features.contains(&Feature::Targets).then(Assignment::new),
+        grants: Vec::new(),
+        fail_overs: 0,
+        commits: Commits::new(sent),
+        exchanges: Vec::new(),
+        outcome: Outcome::default(),
+    };
+    let end = history.iter().enumerate().try_for_each(|(index, step)| group.step(index, step));
+    match end.and_then(|()| group.settle()) {
+        Err(Stop::Fault(fault)) => Err(fault),
+        Ok(()) | Err(Stop::Over) => Ok(group.outcome),
+    }
+}
+
+impl Group<'_> {
+    fn step(&mut self, index: usize, step: &Step) -> Result<(), Stop> {
+        match *step {
+            Step::Join(name) => self.join(name)?,
+            Step::Heartbeat(name) | Step::FullHeartbeat(name) if !self.members[&name].has_joined() => {
+                self.outcome.joins.push((index, name));
+                self.join(name)?;
+            }
+            Step::Heartbeat(name) => self.heartbeat(name, false)?,
+            Step::FullHeartbeat(name) => {
+                self.member(name).client.reported = None;
+                self.heartbeat(name, false)?;
+            }
+            Step::Lose(name) => self.heartbeat(name, true)?,
+            Step::Release(name) => self.member(name).release(),
+            Step::Subscribe { ref topics, .. } if topics.is_empty() => {}
+            Step::Subscribe { member, ref topics } => self.member(member).topics.clone_from(topics),
+            Step::Leave(name) => self.leave(name)?,
+            Step::TimeOut(name) => self.time_out(name)?,
+            Step::Commit(name) => self.commit_owned(name, false)?,
+            Step::TxnCommit(name) => self.commit_owned(name, true)?,
+            Step::Target(ref moves) => self.prefer(moves),
+            Step::FailOver {} => {
+                self.fail_overs += usize::from(self.cause("fail_over", &json!({}))?);
+                self.check_offsets()?;
+            }
+            Step::Settle {} => self.settle()?,
+        }
+        self.deliver_commits()
+    }
+
+    pub(super) fn member(&mut self, name: Name) -> &mut Member {
+        self.members.get_mut(&name).expect("every name has a member")
+    }
+
+    fn prefer(&mut self, moves: &Assignment) {
+        if self.target.is_none() {
+            self.outcome.played.skipped.insert("`target`: it lacks the feature `targets`".to_owned());
+        }
+        for (partition, names) in &mut self.preferences {
+            names.sort_by_key(|name| !moves.get(name).is_some_and(|own| own.contains(partition)));
+        }
+    }
+
+    /// Scripts an assignment that a real assignor could compute for the present members and subscriptions.
+    pub(super) fn assign(&mut self) -> Result<(), Stop> {
+        let mut target = Assignment::new();
+        for (partition, names) in &self.preferences {
+            if let Some(name) = names.iter().find(|name| self.members[name].wants(*partition)) {
+                target.entry(*name).or_default().insert(*partition);
+            }
+        }
+        if self.target.as_ref().is_some_and(|last| *last != target) {
+            self.target = self.cause("target", &json!(target))?.then_some(target);
+        }
+        Ok(())
+    }
+
+    /// Causes an event that no coordinator may refuse. Returns false if the target has skipped it.
+    pub(super) fn cause(&mut self, operation: &str, fields: &Value) -> Result<bool, Stop> {
+        match self.send(operation, fields)? {
+            Some(Err(error)) => Err(Stop::Fault(Fault::broken(format!("`{operation}` failed with {error}")))),
+            response => Ok(response.is_some()),
+        }
+    }
+
+    pub(super) fn send(&mut self, operation: &str, fields: &Value) -> Result<Response, Stop> {
+        let request: Operation = serde_json::from_value(json!({ operation: fields })).expect("a valid operation");
+        let played = &mut self.outcome.played;
+        let answered = if let Some(feature) = (self.lacks)(&request) {
+            Answered::Skipped(format!("it lacks the feature `{feature}`"))
+        } else {
+            played.operations += 1;
+            let (at, action) = (Place::step(played.operations), Action::Operation(&request));
+            let input = Input { trace: &self.id, at, broker: None, action, message: None, observe: false };
+            let locate =
+                |fault: Fault| Fault { message: format!("{}: {fault}", phrases::operation(&request)), ..fault };
+            self.coordinator.step(&input).map_err(locate).map_err(Stop::Fault)?.answered
+        };
+        let response = match answered {
+            Answered::Skipped(why) => {
+                played.skipped.insert(format!("`{operation}`: {why}"));
+                return Ok(None);
+            }
+            Answered::Nothing => Ok(Answer::default()),
+            Answered::Answer(answer) => Ok(answer),
+            Answered::Error(error) => Err(error),
+        };
+        self.exchanges.push(Exchange { request, response: response.clone(), is_lost: false });
+        Ok(Some(response))
+    }
+
+    pub(super) fn count(&mut self, situation: &'static str) {
+        *self.outcome.played.tested.entry(situation).or_default() += 1;
+    }
+
+    pub(super) fn breach(&mut self, promise: &'static str, message: String) {
+        let first = || Breach { message, requests: self.exchanges.iter().map(Exchange::phrase).collect() };
+        self.outcome.played.breaches.entry(promise).or_insert_with(first);
+        self.outcome.commits_before.entry(promise).or_insert(self.commits.number);
+    }
+}
+
+/// The field that a successful response must have.
+pub(super) fn required<T>(value: Option<T>, operation: &str, field: &str) -> Result<T, Stop> {
+    value.ok_or_else(|| Stop::Fault(Fault::broken(format!("the response to `{operation}` has no `{field}`"))))
+}
+
+impl Exchange {
+    fn phrase(&self) -> String {
+        let response = match &self.response {
+            Ok(answer) if *answer == Answer::default() => String::new(),
+            Ok(answer) => format!(" -> {}", phrases::answer(answer)),
+            Err(error) => format!(" -> error {error}"),
+        };
+        phrases::operation(&self.request) + &response + if self.is_lost { " (the response is lost)" } else { "" }
+    }
+}

@@ -1,0 +1,262 @@
+//! Well-behaved members, and the promises about their heartbeats: `one-owner`, `member-stays` and `converges`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
+
+use fencepost_fixtures::names::TopicPartition;
+use serde_json::json;
+use strum::VariantArray as _;
+
+use super::findings::Excuses;
+use super::group::{Group, Stop, required};
+use super::history::{Name, Partition, Partitions, Topic};
+use super::{CONVERGES, MEMBER_STAYS, ONE_OWNER};
+
+const REBALANCE_TIMEOUT_MS: i32 = 300_000;
+/// The rounds of heartbeats within which a group must converge. Kafka needs five at most.
+const ROUNDS: usize = 25;
+/// The pause after a round in which a broker has changed nothing.
+const PAUSE: Duration = Duration::from_millis(100);
+/// How long a broker gets to give an idle member a partition. Kafka delays an assignment by one second.
+const ASSIGNMENT_DELAY: Duration = Duration::from_millis(1500);
+
+pub(super) struct Member {
+    /// The subscription for its next heartbeat.
+    pub(super) topics: BTreeSet<Topic>,
+    pub(super) client: Client,
+    pub(super) known: Known,
+    pub(super) excuses: Excuses,
+}
+
+/// What the member itself knows. It forgets all of this when it leaves or is fenced.
+#[derive(Default)]
+pub(super) struct Client {
+    pub(super) epoch: i32,
+    /// The last assignment that it has received.
+    assigned: Partitions,
+    /// The partitions that it has not released, each with its grant.
+    pub(super) owned: BTreeMap<Partition, usize>,
+    /// The owned partitions that the coordinator has acknowledged. With `None`, the next heartbeat has all fields.
+    pub(super) reported: Option<Partitions>,
+    /// The number of responses that were lost since the last one arrived.
+    lost: usize,
+}
+
+/// What the coordinator has received and sent, including the responses that were lost.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(super) struct Known {
+    pub(super) is_member: bool,
+    pub(super) epoch: i32,
+    pub(super) topics: BTreeSet<Topic>,
+    pub(super) assigned: Partitions,
+    pub(super) owned: Partitions,
+}
+
+impl Member {
+    pub(super) fn new() -> Self {
+        let topics = [Topic::T, Topic::U].into();
+        Self { topics, client: Client::default(), known: Known::default(), excuses: Excuses::default() }
+    }
+
+    pub(super) fn has_joined(&self) -> bool {
+        self.client.epoch != 0
+    }
+
+    pub(super) fn wants(&self, partition: Partition) -> bool {
+        self.known.is_member && self.known.topics.contains(&partition.topic())
+    }
+
+    /// A member whose session has expired still consumes its partitions, but no longer owns them.
+    fn owns(&self, partition: Partition) -> bool {
+        self.known.is_member && self.client.owned.contains_key(&partition)
+    }
+
+    pub(super) fn release(&mut self) {
+        self.client.owned.retain(|partition, _| self.client.assigned.contains(partition));
+    }
+}
+
+impl Group<'_> {
+    pub(super) fn join(&mut self, name: Name) -> Result<(), Stop> {
+        self.member(name).client = Client::default();
+        self.heartbeat(name, false)
+    }
+
+    /// Sends only the fields that have changed, as Kafka's clients do.
+    pub(super) fn heartbeat(&mut self, name: Name, is_lost: bool) -> Result<(), Stop> {
+        let member = self.member(name);
+        let (joins, lost, before) = (!member.has_joined(), member.client.lost, member.known.clone());
+        let owned: Partitions = member.client.owned.keys().copied().collect();
+        let is_full = joins || member.client.reported.is_none();
+        let mut request = json!({ "member": name, "epoch": member.client.epoch, "owned": null });
+        if is_full || member.client.reported.as_ref() != Some(&owned) {
+            request["owned"] = json!(owned);
+        }
+        if is_full || member.topics != before.topics {
+            request["topics"] = json!(member.topics);
+        }
+        if is_full {
+            request["rebalance_timeout_ms"] = json!(REBALANCE_TIMEOUT_MS);
+        }
+        member.known.is_member |= joins;
+        (member.known.topics, member.known.owned) = (member.topics.clone(), owned.clone());
+        self.assign()?;
+        let response = self.send("heartbeat", &request)?.ok_or(Stop::Over)?;
+        if before.is_member && lost == 1 && !joins {
+            self.count(MEMBER_STAYS);
+        }
+        let answer = match response {
+            Ok(answer) => answer,
+            Err(error) => return self.fenced(name, &error),
+        };
+        let epoch = required(answer.epoch, "heartbeat", "epoch")?.0;
+        if epoch < 0 {
+            return self.fenced(name, &format!("epoch {epoch}"));
+        }
+        let assigned = answer.assigned.flatten().map(|all| self.recognize(name, &all)).transpose()?;
+        let known = &mut self.member(name).known;
+        (known.is_member, known.epoch) = (true, epoch);
+        if joins || assigned.is_some() {
+            known.assigned = assigned.clone().unwrap_or_default();
+        }
+        self.note_causes(name, &before, joins);
+        let client = &mut self.member(name).client;
+        if is_lost {
+            (client.reported, client.lost) = (None, lost + 1);
+            self.exchanges.last_mut().expect("the heartbeat was sent").is_lost = true;
+            return Ok(());
+        }
+        (client.epoch, client.reported, client.lost) = (epoch, Some(owned), 0);
+        // A join must own nothing, so a member that still has epoch 0 takes no partition.
+        if let Some(assigned) = assigned.filter(|_| epoch > 0) {
+            client.assigned = assigned;
+        }
+        self.take_assignment(name)
+    }
+
+    fn recognize(&mut self, name: Name, assigned: &BTreeSet<TopicPartition>) -> Result<Partitions, Stop> {
+        let known: Partitions =
+            Partition::VARIANTS.iter().copied().filter(|it| assigned.contains(&it.name())).collect();
+        if known.len() < assigned.len() {
+            self.breach(CONVERGES, format!("{name} receives a partition that does not exist"));
+            return Err(Stop::Over);
+        }
+        Ok(known)
+    }
+
+    /// The member joins again at once, because coordinators differ in whether they keep a fenced member.
+    fn fenced(&mut self, name: Name, error: &str) -> Result<(), Stop> {
+        let member = &self.members[&name];
+        if !member.has_joined() {
+            self.breach(MEMBER_STAYS, format!("{name} cannot join, and gets {error}"));
+            return Err(Stop::Over);
+        }
+        if member.known.is_member && member.client.lost <= 1 {
+            let lost = if member.client.lost == 0 { "no" } else { "only one" };
+            self.breach(MEMBER_STAYS, format!("{name} gets {error}, although it has lost {lost} response"));
+        }
+        self.join(name)
+    }
+
+    fn take_assignment(&mut self, name: Name) -> Result<(), Stop> {
+        for partition in self.members[&name].client.assigned.clone() {
+            let grant = self.grants.len();
+            if *self.member(name).client.owned.entry(partition).or_insert(grant) == grant {
+                let previous = self.grants.iter().rfind(|(granted, _)| *granted == partition);
+                if previous.is_some_and(|(_, other)| *other != name && self.members[other].known.is_member) {
+                    self.count(ONE_OWNER);
+                }
+                self.grants.push((partition, name));
+            }
+            if let Some((other, _)) = self.members.iter().find(|(other, it)| **other != name && it.owns(partition)) {
+                let message = format!("{name} has {}, which {other} has not released", partition.name());
+                self.breach(ONE_OWNER, message);
+                return Err(Stop::Over);
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn leave(&mut self, name: Name) -> Result<(), Stop> {
+        if !self.members[&name].has_joined() {
+            return Ok(());
+        }
+        // A coordinator may compute the next assignment while it removes the member.
+        let was_member = std::mem::take(&mut self.member(name).known.is_member);
+        self.assign()?;
+        match self.send("leave", &json!({ "member": name, "epoch": -1 }))? {
+            None => self.member(name).known.is_member = was_member,
+            Some(Err(error)) if was_member => {
+                self.breach(MEMBER_STAYS, format!("{name} is a member, but gets {error} when it leaves"));
+                return Err(Stop::Over);
+            }
+            Some(_) => self.member(name).client = Client::default(),
+        }
+        self.check_offsets()
+    }
+
+    pub(super) fn time_out(&mut self, name: Name) -> Result<(), Stop> {
+        if !std::mem::take(&mut self.member(name).known.is_member) {
+            return Ok(());
+        }
+        self.assign()?;
+        self.member(name).known.is_member = !self.cause("expire", &json!({ "timer": "session", "member": name }))?;
+        self.check_offsets()
+    }
+
+    /// Lets the members release and heartbeat in rounds, until a round changes nothing and the assignment is complete.
+    pub(super) fn settle(&mut self) -> Result<(), Stop> {
+        let live: Vec<_> = Name::VARIANTS.iter().copied().filter(|name| self.members[name].known.is_member).collect();
+        if live.is_empty() {
+            return Ok(());
+        }
+        let snapshot = |group: &Self| -> Vec<_> {
+            group.members.values().map(|it| (it.known.owned.clone(), it.client.assigned.clone())).collect()
+        };
+        let (start, mut rounds, mut was_quiet) = (Instant::now(), 0, false);
+        let problem = loop {
+            let (before, shown) = (snapshot(self), self.exchanges.len());
+            for &name in &live {
+                self.member(name).release();
+                self.heartbeat(name, false)?;
+                self.deliver_commits()?;
+            }
+            let is_quiet = before == snapshot(self);
+            if is_quiet && was_quiet && self.exchanges.len() == shown + live.len() {
+                // A report shows only the first of the idle rounds.
+                self.exchanges.truncate(shown);
+            }
+            (was_quiet, rounds) = (is_quiet, rounds + 1);
+            let problem = if is_quiet { self.misassigned() } else { Some("the assignments keep changing".to_owned()) };
+            // Balance is no promise. But without this wait, a broker that delays its assignments would move little.
+            let is_idle = |it: &Member| it.wants(Partition::T0) && it.client.owned.is_empty();
+            let awaits_more =
+                self.members.values().any(is_idle) && start.elapsed() < self.patience.min(ASSIGNMENT_DELAY);
+            if (problem.is_none() && !awaits_more) || (rounds >= ROUNDS && start.elapsed() >= self.patience) {
+                break problem;
+            }
+            if is_quiet || rounds >= ROUNDS {
+                std::thread::sleep(PAUSE.min(self.patience));
+            }
+        };
+        self.count(CONVERGES);
+        problem.map_or(Ok(()), |problem| {
+            self.breach(CONVERGES, format!("after {rounds} rounds of heartbeats, {problem}"));
+            Err(Stop::Over)
+        })
+    }
+
+    fn misassigned(&self) -> Option<String> {
+        Partition::VARIANTS.iter().find_map(|&partition| {
+            let shown = partition.name();
+            let Some((name, owner)) = self.members.iter().find(|(_, member)| member.owns(partition)) else {
+                return self.members.values().any(|it| it.wants(partition)).then(|| format!("{shown} has no owner"));
+            };
+            if !owner.wants(partition) {
+                return Some(format!("{name} keeps {shown}, although it does not subscribe to that topic"));
+            }
+            let is_planned = self.target.as_ref()?.get(name).is_some_and(|own| own.contains(&partition));
+            (!is_planned).then(|| format!("{name} keeps {shown}, which the target assignment gives to another member"))
+        })
+    }
+}

@@ -1,0 +1,160 @@
+//! `fuzz --promises` on coordinators, and the other verdicts that concern only a coordinator.
+
+use fencepost_reference::coordinator::Mutation;
+use serde_json::json;
+
+use crate::reference_driver::{skipping_target, target};
+use crate::sandbox::{Sandbox, assert_contains};
+
+const EXAMPLE: &str = include_str!("../../drivers/python/coordinator.py");
+const FUZZ: &str = "fencepost-conformance fuzz --promises --protocol fencing";
+const RIGHT: &str = "--target 'python3 right.py'";
+const EDITED: &str = "--target 'python3 edited.py'";
+const ZOMBIE_COMMIT: &str = "[join: a, join: b, target: {b: [t-0]}, heartbeat: a, target: {b: [t-1]}]";
+
+fn with_edit(right: &str, wrong: &str) -> Sandbox {
+    assert_contains(EXAMPLE, right);
+    let sandbox = Sandbox::new();
+    sandbox.write("right.py", EXAMPLE);
+    sandbox.write("edited.py", &EXAMPLE.replace(right, wrong));
+    sandbox
+}
+
+#[test]
+fn a_mistake_breaks_only_its_promise_and_repeats_until_it_is_repaired() {
+    for (promise, right, wrong) in [
+        ("one-owner", "owned = member.granted if", "owned = [] if"),
+        ("former-owner-refused", "not in member.granted or", "in member.granted and"),
+        ("owner-accepted", "<= member.epoch:", "== member.epoch:"),
+        ("stored", "self.offsets |=", "self.offsets ="),
+        ("member-stays", "> member.epoch:", "!= member.epoch:"),
+        ("converges", "range(self.topics[topic])", "range(1, self.topics[topic])"),
+    ] {
+        let sandbox = with_edit(right, wrong);
+        let report = sandbox.run(&format!("{FUZZ} {EDITED} --count 10"), 1);
+        assert_contains(&report, &format!("FAIL {promise}: "));
+        assert!(report.matches("FAIL").count() == 1 && report.matches(" -> ").count() <= 12, "{report}");
+        sandbox.run(&format!("{FUZZ} {EDITED} --repeat history-*"), 1);
+        sandbox.run(&format!("{FUZZ} {RIGHT} --repeat history-*"), 0);
+    }
+}
+
+#[test]
+fn an_allowed_promise_passes_and_still_breaks_its_kip() {
+    let sandbox = with_edit("<= member.epoch:", "== member.epoch:");
+    assert_contains(&sandbox.run(&format!("{FUZZ} {RIGHT} --count 10"), 0), "KIP-1251 is kept");
+    assert_contains(&sandbox.run(&format!("{FUZZ} {EDITED} --count 10 --allow owner-accepted"), 0), "KIP-1251 is broken");
+}
+
+#[test]
+fn an_untested_promise_does_not_pass() {
+    for (operation, promise) in [("commit", "owner-accepted"), ("heartbeat", "converges")] {
+        let target = skipping_target("kafka-4.4", &json!({ "features": ["targets"] }), move |_, it| it.get(operation).is_some());
+        let sandbox = Sandbox::new();
+        let report = sandbox.run(&format!("{FUZZ} {target} --count 3"), 2);
+        assert_contains(&report, &format!("{promise} was not tested"));
+        assert_contains(&report, "KIP-1251 is not tested");
+        sandbox.write("saved.yaml", ZOMBIE_COMMIT);
+        sandbox.run(&format!("{FUZZ} {target} --repeat saved.yaml"), 2);
+    }
+}
+
+#[test]
+fn kafkas_zombie_commit_is_excused_only_for_a_release_that_has_it() {
+    let (sandbox, kafka) = (Sandbox::new(), target("kafka-4.4", &json!({})));
+    sandbox.write("saved.yaml", ZOMBIE_COMMIT);
+    let repeat = format!("{FUZZ} --repeat saved.yaml");
+    assert_contains(&sandbox.run(&format!("{repeat} {kafka}"), 0), "Found zombie-commit in 1 history");
+    assert_contains(&sandbox.run(&format!("{repeat} {kafka} --variant fixed"), 1), "as in Kafka's zombie-commit");
+    assert!(!sandbox.run(&format!("{repeat} --variant fixed"), 0).contains("zombie-commit"));
+}
+
+#[test]
+fn a_zombie_commit_with_the_current_epoch_and_another_cause_fails() {
+    let sandbox = with_edit("if free or kept != member.granted or", "if free or");
+    let unchecked = r#"for partition in request["offsets"] if request["epoch"] != member.epoch else []:"#;
+    sandbox.write("edited.py", &sandbox.read("edited.py").replace(r#"for partition in request["offsets"]:"#, unchecked));
+    sandbox.write("saved.yaml", "[join: a, join: b]");
+    assert_contains(&sandbox.run(&format!("{FUZZ} {EDITED} --repeat saved.yaml"), 1), "FAIL former-owner-refused");
+}
+
+#[test]
+fn a_saved_history_with_every_step_tests_every_promise() {
+    let report = Sandbox::new().run(&format!("{FUZZ} --repeat \"$CRATE/tests/data/group-history.yaml\""), 0);
+    assert_eq!(report.matches("kept, tested").count(), 6, "{report}");
+}
+
+#[test]
+fn bad_input_is_named() {
+    let sandbox = Sandbox::new();
+    for (history, flags, message) in [
+        ("- join: a\n- jion: b\n", "", "saved.yaml:2: "),
+        ("- join: z\n", "", "`z`"),
+        ("[]", "", "has no steps"),
+        ("- join: a\n", "--allow typo", "unknown promise `typo`"),
+    ] {
+        sandbox.write("saved.yaml", history);
+        assert_contains(&sandbox.run(&format!("{FUZZ} --repeat saved.yaml {flags}"), 2), message);
+    }
+}
+
+#[test]
+fn a_trace_accepts_a_repeated_assignment_unless_it_is_about_that() {
+    let sandbox = Sandbox::new();
+    let replay = |id: &str, assigned: &str, exit| {
+        let filter = format!(r#"for line in open(0): print(line.replace('"assigned":null', '"assigned":{assigned}'), end="")"#);
+        sandbox.write("repeat.py", &filter);
+        let target = target("kafka-4.4", &json!({})).replace("exec cat", "exec python3 -u repeat.py");
+        sandbox.run(&format!("fencepost-conformance replay fencing/{id} {target}"), exit);
+    };
+    replay("commit/epoch-between-assignment-and-member", r#"["t-0"]"#, 0);
+    replay("commit/epoch-between-assignment-and-member", "[]", 1);
+    replay("heartbeat/full-request-needs-every-field", r#"["t-0"]"#, 1);
+}
+
+#[test]
+fn the_reference_names_an_upgrade_that_it_lacks() {
+    let sandbox = Sandbox::new();
+    let trace = sandbox.run("fencepost-conformance show fencing/upgrade/keeps-the-epoch --format yaml", 0);
+    sandbox.write("rebalancing.yaml", &trace.replace("\nstart:", "\n- join_group: {id: j, member: c, owned: []}\nstart:"));
+    let report = sandbox.run("fencepost-conformance replay rebalancing.yaml", 2);
+    assert!(report.contains("does not implement the upgrade") && !report.contains("BROKEN"), "{report}");
+}
+
+#[test]
+fn a_comparison_keeps_a_kip_only_if_a_sequence_needs_it() {
+    let fuzz = |design, seed: u64, exit| {
+        let flags = format!("--protocol fencing --seed {seed} --count 1 {}", target(design, &json!({ "kinds": ["wire"] })));
+        Sandbox::new().run(&format!("fencepost-conformance fuzz {flags}"), exit)
+    };
+    let strict = "kafka-4.4+commit-refuses-older-epoch";
+    assert_contains(&fuzz(strict, 0, 0), "KIP-1251 is not tested");
+    assert_contains(&fuzz(strict, 197, 1), "KIP-1251 is not tested");
+    assert_contains(&fuzz("kafka-4.4", 197, 0), "KIP-1251 is kept");
+}
+
+fn is_blamed_for_kip_1251(mutant: &str) -> bool {
+    let hello = json!({ "kinds": ["wire"], "protocols": ["fencing"], "features": ["targets", "timers", "transactions"] });
+    let target = target(&format!("kafka-4.4+{mutant}"), &hello);
+    Sandbox::new().run(&format!("fencepost-conformance replay KIP-1251 {target} || true"), 0).contains("is present")
+}
+
+#[test]
+fn a_check_that_is_off_by_one_is_not_the_bug_of_kip_1251() {
+    assert!(!is_blamed_for_kip_1251("first-epoch-refused"));
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn only_the_mutants_that_refuse_every_older_epoch_are_blamed_for_kip_1251() {
+    let blamed: Vec<_> = Mutation::ALL.iter().map(|it| it.name()).filter(|name| is_blamed_for_kip_1251(name)).collect();
+    assert_eq!(blamed, ["commit-refuses-older-epoch"]);
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn the_correct_designs_keep_every_promise() {
+    for variant in ["kafka-4.3", "kafka-4.4", "assignment-epoch-bumped", "fixed"] {
+        Sandbox::new().run(&format!("{FUZZ} --variant {variant}"), 0);
+    }
+}

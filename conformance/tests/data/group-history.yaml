@@ -1,0 +1,16 @@
+# Every step of a saved history for fencing. Users keep such files, so this one must stay valid as it is.
+- join: a
+- commit: a
+- subscribe: {member: b, topics: [t]}
+- join: b
+- target: {b: [t-0, t-1]}
+- lose: a
+- heartbeat: a
+- release: a
+- full_heartbeat: a
+- txn_commit: a
+- settle: {}
+- fail_over: {}
+- join: c
+- time_out: a
+- leave: b
