@@ -288,8 +288,8 @@ targets:
     run: bash .ci/checks/stock-kafka.sh {}
   configured-kafka:
     <<: *stock
-    guards: Kafka passes by address with a quota, reauthentication or old transactions.
-    each: [quota, reauthentication, old-transactions]
+    guards: Kafka passes by address with a quota, reauthentication or old transactions, and its coordinator keeps its promises.
+    each: [quota, reauthentication, old-transactions, promises]
   named-bugs:
     <<: *stock
     guards: By address, KIP-1251 fails on a Kafka without it, and passes on one with it.

@@ -8,7 +8,6 @@ use std::sync::atomic::Ordering;
 
 use clap::Args;
 use clap::builder::PossibleValue;
-use fencepost_fixtures::Protocol;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_new_file};
 use fencepost_fixtures::variants::KafkaRelease;
@@ -18,10 +17,11 @@ use indicatif::ProgressBar;
 use super::bootstrap::CoordinatorArgs;
 use super::output::{cannot_write, conclude, enter_error, print, print_or_enter};
 use super::target::{TargetArgs, launcher};
-use crate::fuzz::{Campaign, Difference, Fuzzer, Subject, kips};
+use crate::fuzz::{Campaign, Difference, Fuzzer, Subject};
 use crate::replay::design::{Choice, Played, unknown_variant};
 use crate::replay::replayer::Verdict;
 use crate::report::diagnosis::KipResult;
+use crate::report::kips::kips_of;
 use crate::report::{printable_lines, printable_path, terminal};
 use crate::targets::{Feature, Hello};
 
@@ -83,10 +83,15 @@ impl FuzzArgs {
         self.protocol.as_ref().is_none_or(|name| protocol_value(subject).matches(name, false))
     }
 
-    /// The protocols whose KIPs end the report.
-    fn protocols_of(&self, hello: &Hello) -> Vec<Protocol> {
+    /// One result for each KIP of the selected protocols that the target has.
+    fn all_kips(&self, hello: &Hello, mut judged: Vec<KipResult>) -> Vec<KipResult> {
         let selected = Subject::ALL.into_iter().filter(|subject| self.selects(*subject)).map(Subject::protocol);
-        selected.filter(|protocol| hello.protocols.contains(protocol)).collect()
+        let protocols: Vec<_> = selected.filter(|protocol| hello.protocols.contains(protocol)).collect();
+        let result = |name: &'static str| match judged.iter().position(|kip| kip.name == name) {
+            Some(index) => judged.remove(index),
+            None => KipResult::left_to_replay(name),
+        };
+        kips_of(&protocols).into_iter().map(result).collect()
     }
 
     fn seeds(&self, count: u64) -> impl Iterator<Item = u64> {
@@ -197,7 +202,7 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
         mutant,
         cancelled: &cancelled,
     };
-    let mut absent = BTreeSet::new();
+    let mut kips = Vec::new();
     for protocol in protocols.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
         fuzzer.subject = protocol;
         fuzzer.design = design_of(protocol, name)?.name;
@@ -206,14 +211,14 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
         let campaign = fuzzer.run(&mut bar.wrap_iter(arguments.seeds(count)));
         bar.finish_and_clear();
         let campaign = campaign.map_err(|fault| fault.with_standard_error())?;
-        absent.extend(campaign.absent.iter().copied().filter(|_| campaign.difference.is_none()));
+        kips.extend(fuzzer.kip(&campaign));
         report(arguments, protocol, name, campaign, ledger);
     }
     let _ = fuzzer.target.bye();
     if arguments.target.is_reference() {
         return Ok(());
     }
-    print_kips(&kips::results(&arguments.protocols_of(&fuzzer.hello), &absent))
+    print_kips(&arguments.all_kips(&fuzzer.hello, kips))
 }
 
 fn print_kips(kips: &[KipResult]) -> Result<(), String> {

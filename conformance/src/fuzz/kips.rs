@@ -1,47 +1,62 @@
-//! What a comparison with the reference shows of each KIP. A difference has no diagnosis, so it never breaks one.
+//! The KIPs that a comparison with the reference can decide. The others are left to `replay`.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
-use fencepost_fixtures::Protocol;
+use fencepost_fixtures::names::{Epoch, MemberName};
 use fencepost_fixtures::open::Document;
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_fixtures::open::fencing::{Commit, Fencing, Operation, TxnCommit};
+use fencepost_fixtures::trace::{Behaviour, Body, Trace};
 
+use super::{Campaign, Fuzzer, Subject};
 use crate::replay::attribution::Controls;
-use crate::replay::bugs::{fixes, protocol_of};
+use crate::replay::bugs::fixes;
+use crate::replay::cause::Promise;
+use crate::replay::document::replay_annotated;
 use crate::replay::observed::View;
+use crate::replay::replayer::Verdict;
 use crate::report::diagnosis::{KipResult, KipStatus};
-use crate::report::kips::kips_of;
-use crate::targets::{Hello, Settings};
+use crate::targets::Settings;
 
-/// Each sequence costs several replays on the reference, so only the first ones are examined.
-pub(super) const EXAMINED: u64 = 200;
+const KIP_1251: &str = "KIP-1251";
 
-/// Adds the KIPs' bugs with which the reference fails a sequence that the target has passed.
-pub(super) fn rule_out(trace: &Document, hello: &Hello, variant: &str, absent: &mut BTreeSet<&'static str>) {
-    let protocol = trace.header().protocol;
-    // Replication's workloads are not about truncation.
-    if protocol == Protocol::Replication {
-        return;
+impl Fuzzer<'_> {
+    /// True if the reference fails this sequence without KIP-1251, as far as the target can show.
+    pub(super) fn needs_kip_1251(&self, trace: &Document) -> bool {
+        let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = trace else { return false };
+        let (hello, variant) = (&self.hello, Some(self.name));
+        let view = View { hello, settings: Settings::default(), release: None, variant, is_broker: false };
+        accepts_an_older_epoch(behaviour)
+            && fixes().iter().any(|fix| fix.name == KIP_1251 && Controls::new(fix, view).can_rule_out(trace, hello))
     }
-    let view = View { hello, settings: Settings::default(), release: None, variant: Some(variant), is_broker: false };
-    for fix in kips_of(&[protocol]).into_iter().flat_map(|kip| Fix::named(fixes(), kip)) {
-        if protocol_of(fix) == protocol
-            && !absent.contains(fix.name)
-            && Controls::new(fix, view).can_rule_out(trace, hello)
-        {
-            absent.insert(fix.name);
+
+    /// The KIP that the campaign has decided, if any.
+    pub(crate) fn kip(&mut self, campaign: &Campaign) -> Option<KipResult> {
+        let Some(difference) = &campaign.difference else {
+            let reason = "the target passes a sequence that the reference fails without it";
+            return campaign.needs_kip_1251.then(|| KipResult::new(KIP_1251, KipStatus::Kept, reason));
+        };
+        if self.subject != Subject::Compaction || !matches!(difference.verdict, Verdict::Failed(_)) {
+            return None;
         }
+        let settings = Settings { variant: Some(&self.design), slip: self.mutant, only: None };
+        let promise =
+            replay_annotated(&difference.trace, &self.hello, self.target.as_mut(), settings).annotation.promise()?;
+        (promise == Promise::RetentionHonoured).then(|| KipResult::new("KIP-534", KipStatus::Broken, promise.breach()))
     }
 }
 
-/// `absent` has the bugs that were ruled out in the protocols without a difference.
-pub(crate) fn results(protocols: &[Protocol], absent: &BTreeSet<&str>) -> Vec<KipResult> {
-    let result = |kip| {
-        if Fix::named(fixes(), kip).iter().all(|fix| absent.contains(fix.name)) {
-            KipResult::new(kip, KipStatus::Kept, "the target passes sequences that the reference fails without it")
-        } else {
-            KipResult::left_to_replay(kip)
+/// True if a commit succeeds with an epoch below that of its member's last heartbeat response. Few sequences have one.
+fn accepts_an_older_epoch(behaviour: &Behaviour<Fencing>) -> bool {
+    let mut epochs = BTreeMap::<&MemberName, Epoch>::new();
+    behaviour.steps.iter().any(|step| match (&step.operation, &step.answer) {
+        (Operation::Heartbeat(heartbeat), Some(answer)) => {
+            epochs.extend(answer.epoch.map(|epoch| (&heartbeat.member, epoch)));
+            false
         }
-    };
-    kips_of(protocols).into_iter().map(result).collect()
+        (
+            Operation::Commit(Commit { member, epoch, .. }) | Operation::TxnCommit(TxnCommit { member, epoch, .. }),
+            Some(_),
+        ) => epochs.get(&member).is_some_and(|newest| newest > epoch),
+        _ => false,
+    })
 }

@@ -9,13 +9,13 @@ mod compaction;
 mod controller;
 mod dice;
 mod fencing;
-pub(crate) mod kips;
+mod kips;
 pub(crate) mod promises;
 mod round;
 mod tiering;
 mod workload;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -94,8 +94,8 @@ pub(crate) struct Campaign {
     /// The number of sequences that the target could not run, by reason.
     pub(crate) inconclusive: BTreeMap<String, u64>,
     pub(crate) difference: Option<Difference>,
-    /// The KIPs' bugs that the agreed sequences rule out.
-    pub(crate) absent: BTreeSet<&'static str>,
+    /// True if one of the agreed sequences needs KIP-1251.
+    needs_kip_1251: bool,
 }
 
 pub(crate) struct Difference {
@@ -122,9 +122,7 @@ impl Fuzzer<'_> {
                 _ if self.cancelled.load(Ordering::Relaxed) => break,
                 Verdict::Passed => {
                     campaign.agreed += 1;
-                    if campaign.agreed <= kips::EXAMINED && !self.target.plays_designs(self.subject.protocol()) {
-                        kips::rule_out(&trace, &self.hello, self.name, &mut campaign.absent);
-                    }
+                    campaign.needs_kip_1251 = campaign.needs_kip_1251 || self.needs_kip_1251(&trace);
                 }
                 Verdict::Inconclusive(reason) => *campaign.inconclusive.entry(reason).or_default() += 1,
                 verdict => {

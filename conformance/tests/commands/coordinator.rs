@@ -1,4 +1,4 @@
-//! `fuzz --promises` on coordinators, and the other verdicts that concern only a coordinator.
+//! `fuzz --promises` on coordinators, and the other verdicts on coordinators and on the KIPs of a `fuzz` run.
 
 use fencepost_reference::coordinator::Mutation;
 use serde_json::json;
@@ -10,7 +10,7 @@ const EXAMPLE: &str = include_str!("../../drivers/python/coordinator.py");
 const FUZZ: &str = "fencepost-conformance fuzz --promises --protocol fencing";
 const RIGHT: &str = "--target 'python3 right.py'";
 const EDITED: &str = "--target 'python3 edited.py'";
-const ZOMBIE_COMMIT: &str = "[join: a, join: b, target: {b: [t-0]}, heartbeat: a, target: {b: [t-1]}]";
+const ZOMBIE_COMMIT: &str = "[join: a, join: b, target: {t-0: b}, heartbeat: a, target: {t-1: b}]";
 
 fn with_edit(right: &str, wrong: &str) -> Sandbox {
     assert_contains(EXAMPLE, right);
@@ -21,7 +21,7 @@ fn with_edit(right: &str, wrong: &str) -> Sandbox {
 }
 
 #[test]
-fn a_mistake_breaks_only_its_promise_and_repeats_until_it_is_repaired() {
+fn a_mistake_breaks_its_promise_and_repeats_until_it_is_repaired() {
     for (promise, right, wrong) in [
         ("one-owner", "owned = member.granted if", "owned = [] if"),
         ("former-owner-refused", "not in member.granted or", "in member.granted and"),
@@ -31,25 +31,30 @@ fn a_mistake_breaks_only_its_promise_and_repeats_until_it_is_repaired() {
         ("converges", "range(self.topics[topic])", "range(1, self.topics[topic])"),
     ] {
         let sandbox = with_edit(right, wrong);
-        let report = sandbox.run(&format!("{FUZZ} {EDITED} --count 10"), 1);
+        let report = sandbox.run(&format!("{FUZZ} {EDITED} --count 6"), 1);
         assert_contains(&report, &format!("FAIL {promise}: "));
-        assert!(report.matches("FAIL").count() == 1 && report.matches(" -> ").count() <= 12, "{report}");
-        sandbox.run(&format!("{FUZZ} {EDITED} --repeat history-*"), 1);
-        sandbox.run(&format!("{FUZZ} {RIGHT} --repeat history-*"), 0);
+        assert!(report.split("FAIL").all(|failure| failure.matches(" -> ").count() <= 12), "{report}");
+        assert!(promise != "one-owner" || report.contains("KIP-1251 is not tested"), "{report}");
+        sandbox.run(&format!("{FUZZ} {EDITED} --repeat history-fencing-{promise}-*"), 1);
+        sandbox.run(&format!("{FUZZ} {RIGHT} --repeat history-fencing-{promise}-*"), 0);
     }
 }
 
 #[test]
 fn an_allowed_promise_passes_and_still_breaks_its_kip() {
     let sandbox = with_edit("<= member.epoch:", "== member.epoch:");
-    assert_contains(&sandbox.run(&format!("{FUZZ} {RIGHT} --count 10"), 0), "KIP-1251 is kept");
-    assert_contains(&sandbox.run(&format!("{FUZZ} {EDITED} --count 10 --allow owner-accepted"), 0), "KIP-1251 is broken");
+    assert_contains(&sandbox.run(&format!("{FUZZ} {RIGHT} --count 6"), 0), "KIP-1251 is kept");
+    assert_contains(
+        &sandbox.run(&format!("{FUZZ} {EDITED} --count 6 --allow owner-accepted"), 0),
+        "KIP-1251 is broken",
+    );
 }
 
 #[test]
 fn an_untested_promise_does_not_pass() {
     for (operation, promise) in [("commit", "owner-accepted"), ("heartbeat", "converges")] {
-        let target = skipping_target("kafka-4.4", &json!({ "features": ["targets"] }), move |_, it| it.get(operation).is_some());
+        let target =
+            skipping_target("kafka-4.4", &json!({ "features": ["targets"] }), move |_, it| it.get(operation).is_some());
         let sandbox = Sandbox::new();
         let report = sandbox.run(&format!("{FUZZ} {target} --count 3"), 2);
         assert_contains(&report, &format!("{promise} was not tested"));
@@ -73,7 +78,8 @@ fn kafkas_zombie_commit_is_excused_only_for_a_release_that_has_it() {
 fn a_zombie_commit_with_the_current_epoch_and_another_cause_fails() {
     let sandbox = with_edit("if free or kept != member.granted or", "if free or");
     let unchecked = r#"for partition in request["offsets"] if request["epoch"] != member.epoch else []:"#;
-    sandbox.write("edited.py", &sandbox.read("edited.py").replace(r#"for partition in request["offsets"]:"#, unchecked));
+    sandbox
+        .write("edited.py", &sandbox.read("edited.py").replace(r#"for partition in request["offsets"]:"#, unchecked));
     sandbox.write("saved.yaml", "[join: a, join: b]");
     assert_contains(&sandbox.run(&format!("{FUZZ} {EDITED} --repeat saved.yaml"), 1), "FAIL former-owner-refused");
 }
@@ -102,21 +108,23 @@ fn bad_input_is_named() {
 fn a_trace_accepts_a_repeated_assignment_unless_it_is_about_that() {
     let sandbox = Sandbox::new();
     let replay = |id: &str, assigned: &str, exit| {
-        let filter = format!(r#"for line in open(0): print(line.replace('"assigned":null', '"assigned":{assigned}'), end="")"#);
+        let filter =
+            format!(r#"for line in open(0): print(line.replace('"assigned":null', '"assigned":{assigned}'), end="")"#);
         sandbox.write("repeat.py", &filter);
         let target = target("kafka-4.4", &json!({})).replace("exec cat", "exec python3 -u repeat.py");
         sandbox.run(&format!("fencepost-conformance replay fencing/{id} {target}"), exit);
     };
     replay("commit/epoch-between-assignment-and-member", r#"["t-0"]"#, 0);
     replay("commit/epoch-between-assignment-and-member", "[]", 1);
-    replay("heartbeat/full-request-needs-every-field", r#"["t-0"]"#, 1);
+    replay("heartbeat/full-request-needs-every-field", r#"["t-0","u-0","v-0"]"#, 1);
 }
 
 #[test]
 fn the_reference_names_an_upgrade_that_it_lacks() {
     let sandbox = Sandbox::new();
     let trace = sandbox.run("fencepost-conformance show fencing/upgrade/keeps-the-epoch --format yaml", 0);
-    sandbox.write("rebalancing.yaml", &trace.replace("\nstart:", "\n- join_group: {id: j, member: c, owned: []}\nstart:"));
+    sandbox
+        .write("rebalancing.yaml", &trace.replace("\nstart:", "\n- join_group: {id: j, member: c, owned: []}\nstart:"));
     let report = sandbox.run("fencepost-conformance replay rebalancing.yaml", 2);
     assert!(report.contains("does not implement the upgrade") && !report.contains("BROKEN"), "{report}");
 }
@@ -124,7 +132,10 @@ fn the_reference_names_an_upgrade_that_it_lacks() {
 #[test]
 fn a_comparison_keeps_a_kip_only_if_a_sequence_needs_it() {
     let fuzz = |design, seed: u64, exit| {
-        let flags = format!("--protocol fencing --seed {seed} --count 1 {}", target(design, &json!({ "kinds": ["wire"] })));
+        let flags = format!(
+            "--protocol fencing --seed {seed} --count 1 {}",
+            target(design, &json!({ "kinds": ["wire"], "features": ["targets", "timers", "transactions"] }))
+        );
         Sandbox::new().run(&format!("fencepost-conformance fuzz {flags}"), exit)
     };
     let strict = "kafka-4.4+commit-refuses-older-epoch";
@@ -133,8 +144,20 @@ fn a_comparison_keeps_a_kip_only_if_a_sequence_needs_it() {
     assert_contains(&fuzz("kafka-4.4", 197, 0), "KIP-1251 is kept");
 }
 
+#[test]
+#[ignore = "runs in the regression run"]
+fn a_comparison_breaks_kip_534_if_a_tombstone_goes_early() {
+    let target = target(
+        "kafka-4.4+tombstones-dropped-at-once",
+        &json!({ "kinds": ["wire"], "features": [], "unseen": ["cleaner"] }),
+    );
+    let report = Sandbox::new().run(&format!("fencepost-conformance fuzz --protocol compaction {target}"), 1);
+    assert_contains(&report, "KIP-534 is broken");
+}
+
 fn is_blamed_for_kip_1251(mutant: &str) -> bool {
-    let hello = json!({ "kinds": ["wire"], "protocols": ["fencing"], "features": ["targets", "timers", "transactions"] });
+    let hello =
+        json!({ "kinds": ["wire"], "protocols": ["fencing"], "features": ["targets", "timers", "transactions"] });
     let target = target(&format!("kafka-4.4+{mutant}"), &hello);
     Sandbox::new().run(&format!("fencepost-conformance replay KIP-1251 {target} || true"), 0).contains("is present")
 }

@@ -15,6 +15,7 @@ fn a_correct_member_passes_under_both_protocols() {
         "group/handover group/leave group/fenced 'group/*removed' 'group/*join-*' 'group/revoke/*' --jobs 8";
     let report = serve(&format!("{scenarios} -- {MEMBER} consumer"), 0);
     assert_contains(&report, "22 planned = 16 passed + 0 failed + 6 inconclusive");
+    assert_contains(&report, "KIP-1251 is not tested");
     assert_contains(&report, "5  applies only to the classic protocol");
     assert_contains(&report, "1  not reached: the program does not use $INSTANCE");
     // `group/fenced` is named, but applies only to the other protocol.

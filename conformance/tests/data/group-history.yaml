@@ -3,14 +3,14 @@
 - commit: a
 - subscribe: {member: b, topics: [t]}
 - join: b
-- target: {b: [t-0, t-1]}
-- lose: a
+- target: {t-0: b, t-1: b}
+- time_out: a
 - heartbeat: a
-- release: a
+- reconcile: a
 - full_heartbeat: a
 - txn_commit: a
 - settle: {}
 - fail_over: {}
 - join: c
-- time_out: a
+- expire: a
 - leave: b

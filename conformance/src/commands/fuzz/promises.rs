@@ -17,7 +17,6 @@ use crate::fuzz::Subject;
 use crate::fuzz::promises::coordinator::Coordinator;
 use crate::fuzz::promises::{Example, Judge, Promise, Stage, Tally, file};
 use crate::report::diagnosis::KipResult;
-use crate::report::kips::kips_of;
 use crate::report::{printable_lines, printable_path};
 use crate::targets::implementation::Implementation;
 use crate::targets::{Feature, Settings};
@@ -96,7 +95,11 @@ fn read_history(path: &Path, modes: &mut Vec<Mode>) -> Result<String, String> {
     let position = |error: &YamlError| error.place.map_or((1, 1), |place| (place.line, place.column));
     match errors.into_iter().rev().max_by_key(position) {
         _ if !modes.is_empty() => Ok(text),
-        Some(error) => Err(format!("{}:{}: {error}", path.display(), position(&error).0)),
+        Some(error) => {
+            let form =
+                "A history is a YAML list with one step per line: `- VERB: ARGUMENT`, or `- VERB: {}` without one.";
+            Err(format!("{}:{}: {error}\n{form}", path.display(), position(&error).0))
+        }
         None => Err(format!("{} has no steps", path.display())),
     }
 }
@@ -144,11 +147,7 @@ fn judge(
         return Err(notes.join("\n"));
     }
     notes.into_iter().try_for_each(|note| print(&printable_lines(&(note + "\n"))))?;
-    let result = |name| {
-        let judged = kips.iter().position(|kip| kip.name == name);
-        judged.map_or_else(|| KipResult::left_to_replay(name), |index| kips.remove(index))
-    };
-    Ok(kips_of(&arguments.protocols_of(&hello)).into_iter().map(result).collect())
+    Ok(arguments.all_kips(&hello, kips))
 }
 
 /// The report of one protocol.

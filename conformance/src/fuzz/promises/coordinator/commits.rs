@@ -11,8 +11,8 @@ use strum::VariantArray as _;
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partition, Partitions};
 use super::{
-    FORMER_OWNER_REFUSED, OLDER_OWNER_ACCEPTED, OLDER_OWNER_REFUSED, OLDER_ZOMBIE_ACCEPTED, OLDER_ZOMBIE_REFUSED,
-    OWNER_ACCEPTED, STORED,
+    FORMER_OWNER_REFUSED, OLDER_OWNER_ACCEPTED, OLDER_OWNER_REFUSED, OLDER_REVOKING_REFUSED, OLDER_ZOMBIE_ACCEPTED,
+    OLDER_ZOMBIE_REFUSED, OWNER_ACCEPTED, STORED,
 };
 
 const PRODUCER: &str = "p";
@@ -60,13 +60,15 @@ pub(super) struct Commits {
     transactional: BTreeSet<Name>,
     /// The operations with which an owner has succeeded. Until then, a refusal proves nothing.
     working: BTreeSet<&'static str>,
+    /// The grants that the coordinator has asked back.
+    revoked: BTreeSet<usize>,
     stored: BTreeMap<Partition, i64>,
 }
 
 impl Commits {
     pub(super) fn new(sent: Sent) -> Self {
-        let (transactional, working) = (BTreeSet::new(), BTreeSet::new());
-        Self { sent, number: 0, in_flight: BTreeMap::new(), transactional, working, stored: BTreeMap::new() }
+        let (transactional, working, revoked) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        Self { sent, number: 0, in_flight: BTreeMap::new(), transactional, working, revoked, stored: BTreeMap::new() }
     }
 }
 
@@ -95,6 +97,8 @@ impl Group<'_> {
 
     pub(super) fn deliver_commits(&mut self) -> Result<(), Stop> {
         for (&member, state) in self.members.iter().filter(|(_, it)| !it.client.owned.is_empty()) {
+            let revoked = state.client.owned.iter().filter(|(partition, _)| !state.known.assigned.contains(partition));
+            self.commits.revoked.extend(revoked.map(|(_, grant)| *grant));
             let singles = state.client.owned.iter().map(|(&partition, &grant)| [(partition, grant)].into());
             for partitions in singles.chain([state.client.owned.clone()]) {
                 self.commits.in_flight.entry(Commit { member, epoch: state.client.epoch, partitions }).or_default();
@@ -168,12 +172,13 @@ impl Group<'_> {
         let known = &self.members[&name].known;
         let (is_older, works) =
             (known.is_member && commit.epoch < known.epoch, self.commits.working.contains(operation));
+        let is_assigned = commit.partitions.values().all(|grant| !self.commits.revoked.contains(grant));
         let result = if taken.is_empty() {
             self.count(OWNER_ACCEPTED);
             if let Some(refused) = commit.partitions.keys().find(|it| !accepted.contains(it)) {
                 let owns = format!("{name} has owned {} ever since it had epoch {}", refused.name(), commit.epoch);
                 self.breach(OWNER_ACCEPTED, format!("{owns}, but its commit with that epoch is refused"));
-                OLDER_OWNER_REFUSED
+                if is_assigned { OLDER_OWNER_REFUSED } else { OLDER_REVOKING_REFUSED }
             } else {
                 self.commits.working.insert(operation);
                 OLDER_OWNER_ACCEPTED

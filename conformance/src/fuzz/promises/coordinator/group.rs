@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use fencepost_fixtures::TraceId;
-use fencepost_fixtures::open::fencing::{Answer, Fencing, Operation};
+use fencepost_fixtures::open::fencing::{Answer, Configure, Fencing, Operation};
 use fencepost_fixtures::variants::design::Design;
 use serde_json::{Value, json};
 use strum::VariantArray as _;
@@ -45,7 +45,8 @@ pub(super) struct Outcome {
 pub(super) struct Group<'a> {
     coordinator: Box<dyn Target<Fencing> + 'a>,
     id: TraceId,
-    lacks: Box<dyn Fn(&Operation) -> Option<Feature> + 'a>,
+    configure: Configure,
+    features: &'a BTreeSet<Feature>,
     pub(super) design: &'a Design,
     pub(super) patience: Duration,
     pub(super) members: BTreeMap<Name, Member>,
@@ -79,7 +80,8 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent) -> Resul
     let mut group = Group {
         coordinator,
         id,
-        lacks: Box::new(move |request| Fencing::operation_lacks(request, &configure, &hello.features)),
+        configure,
+        features: &hello.features,
         design: &stage.design.design,
         patience: stage.patience,
         members: Name::VARIANTS.iter().map(|name| (*name, Member::new())).collect(),
@@ -111,20 +113,20 @@ impl Group<'_> {
                 self.member(name).client.reported = None;
                 self.heartbeat(name, false)?;
             }
-            Step::Lose(name) => self.heartbeat(name, true)?,
-            Step::Release(name) => self.member(name).release(),
-            Step::Subscribe { ref topics, .. } if topics.is_empty() => {}
-            Step::Subscribe { member, ref topics } => self.member(member).topics.clone_from(topics),
+            Step::TimeOut(name) => self.heartbeat(name, true)?,
+            Step::Reconcile(name) => self.member(name).release(),
+            Step::Subscribe(ref it) if it.topics.is_empty() => {}
+            Step::Subscribe(ref it) => self.member(it.member).topics.clone_from(&it.topics),
             Step::Leave(name) => self.leave(name)?,
-            Step::TimeOut(name) => self.time_out(name)?,
+            Step::Expire(name) => self.expire(name)?,
             Step::Commit(name) => self.commit_owned(name, false)?,
             Step::TxnCommit(name) => self.commit_owned(name, true)?,
             Step::Target(ref moves) => self.prefer(moves),
-            Step::FailOver {} => {
+            Step::FailOver(_) => {
                 self.fail_overs += usize::from(self.cause("fail_over", &json!({}))?);
                 self.check_offsets()?;
             }
-            Step::Settle {} => self.settle()?,
+            Step::Settle(_) => self.settle()?,
         }
         self.deliver_commits()
     }
@@ -133,12 +135,12 @@ impl Group<'_> {
         self.members.get_mut(&name).expect("every name has a member")
     }
 
-    fn prefer(&mut self, moves: &Assignment) {
+    fn prefer(&mut self, moves: &BTreeMap<Partition, Name>) {
         if self.target.is_none() {
             self.outcome.played.skipped.insert("`target`: it lacks the feature `targets`".to_owned());
         }
         for (partition, names) in &mut self.preferences {
-            names.sort_by_key(|name| !moves.get(name).is_some_and(|own| own.contains(partition)));
+            names.sort_by_key(|name| moves.get(partition) != Some(name));
         }
     }
 
@@ -167,7 +169,7 @@ impl Group<'_> {
     pub(super) fn send(&mut self, operation: &str, fields: &Value) -> Result<Response, Stop> {
         let request: Operation = serde_json::from_value(json!({ operation: fields })).expect("a valid operation");
         let played = &mut self.outcome.played;
-        let answered = if let Some(feature) = (self.lacks)(&request) {
+        let answered = if let Some(feature) = Fencing::operation_lacks(&request, &self.configure, self.features) {
             Answered::Skipped(format!("it lacks the feature `{feature}`"))
         } else {
             played.operations += 1;

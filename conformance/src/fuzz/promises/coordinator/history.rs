@@ -61,22 +61,33 @@ impl Partition {
 
 /// Users keep their histories, so no step may change its meaning. docs/testing-a-coordinator.md describes each.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[serde(rename_all = "snake_case")]
 pub(crate) enum Step {
     Join(Name),
     Heartbeat(Name),
     FullHeartbeat(Name),
-    Lose(Name),
-    Release(Name),
-    Subscribe { member: Name, topics: BTreeSet<Topic> },
-    Leave(Name),
     TimeOut(Name),
+    Reconcile(Name),
+    Subscribe(Subscription),
+    Leave(Name),
+    Expire(Name),
     Commit(Name),
     TxnCommit(Name),
-    Target(Assignment),
-    FailOver {},
-    Settle {},
+    Target(BTreeMap<Partition, Name>),
+    FailOver(Nothing),
+    Settle(Nothing),
 }
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, expecting = "a map with `member` and `topics`")]
+pub(crate) struct Subscription {
+    pub(super) member: Name,
+    pub(super) topics: BTreeSet<Topic>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, expecting = "an empty map")]
+pub(crate) struct Nothing {}
 
 /// One kind of random step.
 struct Choice {
@@ -95,22 +106,22 @@ fn choices(has_targets: bool) -> [Choice; 13] {
     [
         common(28, |member, _| Step::Heartbeat(member)),
         common(7, |member, _| Step::FullHeartbeat(member)),
-        common(20, |member, _| Step::Release(member)),
+        common(20, |member, _| Step::Reconcile(member)),
         Choice {
             needs: Some(Feature::Targets),
-            ..common(18, |member, dice| Step::Target([(member, [dice.pick(Partition::VARIANTS)].into())].into()))
+            ..common(18, |member, dice| Step::Target([(dice.pick(Partition::VARIANTS), member)].into()))
         },
         rare(5 * churn, |member, dice| {
             let topics = dice.pick(&[[Topic::T, Topic::U], [Topic::T; 2], [Topic::U; 2]]);
-            Step::Subscribe { member, topics: topics.into() }
+            Step::Subscribe(Subscription { member, topics: topics.into() })
         }),
         rare(3 * churn, |member, _| Step::Leave(member)),
-        rare(6, |member, _| Step::Lose(member)),
+        rare(6, |member, _| Step::TimeOut(member)),
         rare(2, |member, _| Step::Join(member)),
         rare(1, |member, _| Step::Commit(member)),
-        rare(5, |_, _| Step::FailOver {}),
-        rare(3, |_, _| Step::Settle {}),
-        Choice { needs: Some(Feature::Timers), ..rare(2, |member, _| Step::TimeOut(member)) },
+        rare(5, |_, _| Step::FailOver(Nothing {})),
+        rare(3, |_, _| Step::Settle(Nothing {})),
+        Choice { needs: Some(Feature::Timers), ..rare(2, |member, _| Step::Expire(member)) },
         Choice { needs: Some(Feature::Transactions), ..rare(3, |member, _| Step::TxnCommit(member)) },
     ]
 }

@@ -13,7 +13,7 @@ use super::history::{Name, Partition, Partitions, Topic};
 use super::{CONVERGES, MEMBER_STAYS, ONE_OWNER};
 
 const REBALANCE_TIMEOUT_MS: i32 = 300_000;
-/// The rounds of heartbeats within which a group must converge. Kafka needs five at most.
+/// The rounds of heartbeats within which a group must converge.
 const ROUNDS: usize = 25;
 /// The pause after a round in which a broker has changed nothing.
 const PAUSE: Duration = Duration::from_millis(100);
@@ -195,7 +195,7 @@ impl Group<'_> {
         self.check_offsets()
     }
 
-    pub(super) fn time_out(&mut self, name: Name) -> Result<(), Stop> {
+    pub(super) fn expire(&mut self, name: Name) -> Result<(), Stop> {
         if !std::mem::take(&mut self.member(name).known.is_member) {
             return Ok(());
         }

@@ -33,6 +33,7 @@ const CONVERGES: &str = "converges";
 // The commits that KIP-1251 is about: the sender is a member, and its epoch has risen since.
 const OLDER_OWNER_ACCEPTED: &str = "older epoch, owner, accepted";
 const OLDER_OWNER_REFUSED: &str = "older epoch, owner, refused";
+const OLDER_REVOKING_REFUSED: &str = "older epoch, owner of a revoked partition, refused";
 const OLDER_ZOMBIE_ACCEPTED: &str = "older epoch, former owner, accepted";
 const OLDER_ZOMBIE_REFUSED: &str = "older epoch, former owner, refused";
 
@@ -85,13 +86,18 @@ impl Judge for Coordinator {
 
     fn kips(tally: &Tally<Step>) -> Vec<KipResult> {
         let (accepted, refused) = (tally.count(OLDER_OWNER_ACCEPTED), tally.count(OLDER_ZOMBIE_REFUSED));
-        let other = [OWNER_ACCEPTED, FORMER_OWNER_REFUSED].into_iter().find(|name| tally.broken.contains_key(name));
-        let (result, reason) = if tally.count(OLDER_OWNER_REFUSED) > 0 {
+        let other =
+            [ONE_OWNER, OWNER_ACCEPTED, FORMER_OWNER_REFUSED].into_iter().find(|name| tally.broken.contains_key(name));
+        // A coordinator that ends a revocation too early has the wrong owner, even if its commit check is right.
+        let knows_owners = !tally.broken.contains_key(ONE_OWNER);
+        let (result, reason) = if tally.count(OLDER_OWNER_REFUSED) > 0
+            || (knows_owners && tally.count(OLDER_REVOKING_REFUSED) > 0)
+        {
             (KipStatus::Broken, "an owner's commit was refused after its member epoch had risen".to_owned())
-        } else if tally.count(OLDER_ZOMBIE_ACCEPTED) > 0 {
+        } else if knows_owners && tally.count(OLDER_ZOMBIE_ACCEPTED) > 0 {
             (KipStatus::Broken, "a former owner's commit was accepted after its member epoch had risen".to_owned())
         } else if let Some(promise) = other {
-            (KipStatus::NotTested, format!("{promise} is broken in another way, so repair that first"))
+            (KipStatus::NotTested, format!("repair {promise} first, because its breach can hide the result"))
         } else if accepted == 0 || refused == 0 {
             (KipStatus::NotTested, "it needs commits with an older epoch, from an owner and a former owner".to_owned())
         } else {
