@@ -171,7 +171,8 @@ fn a_check_that_is_off_by_one_is_not_the_bug_of_kip_1251() {
 #[ignore = "runs in the regression run"]
 fn only_the_mutants_that_refuse_every_older_epoch_are_blamed_for_kip_1251() {
     let blamed: Vec<_> = Mutation::ALL.iter().map(|it| it.name()).filter(|name| is_blamed_for_kip_1251(name)).collect();
-    assert_eq!(blamed, ["commit-refuses-older-epoch"]);
+    // The first raises every assignment epoch with the member epoch, so its responses are those of the second.
+    assert_eq!(blamed, ["kept-partition-renewed", "commit-refuses-older-epoch"]);
 }
 
 #[test]

@@ -73,7 +73,7 @@ impl History<'_> {
     }
 
     fn apply(&mut self, input: &Input<'_, Fencing>) -> Result<Answered<Fencing>> {
-        let (Action::Operation(operation), Some(group)) = (&input.action, &mut self.group) else {
+        let (&Action::Operation(operation), Some(group)) = (&input.action, &mut self.group) else {
             unreachable!("the judge sends only operations, after a reset")
         };
         let (now, oldest) = (Instant::now(), self.heartbeats.values().min().copied());

@@ -159,21 +159,30 @@ impl Stage<'_> {
         J::play(history, self)
     }
 
-    /// Deletes ever shorter runs of steps while the history still breaks `promise`. A fault leaves the example valid.
+    /// Deletes steps while the history still breaks `promise`. A fault leaves the example valid.
     pub(crate) fn shrink<J: Judge>(&mut self, promise: &str, example: &mut Example<J::Step>) -> Result<(), Fault> {
-        let mut size = example.history.len().div_ceil(2);
-        while size > 0 {
-            let before = example.history.len();
-            for start in (0..before).step_by(size).rev() {
-                let mut shorter = example.history.clone();
-                shorter.drain(start..shorter.len().min(start + size));
-                if let Some(breach) = self.play::<J>(&shorter)?.breaches.remove(promise) {
-                    (example.history, example.breach) = (shorter, breach);
-                }
-            }
-            // One deletion can make another possible, also of two steps that undo each other.
-            size = if size == 1 && example.history.len() < before { 2 } else { size / 2 };
-        }
-        Ok(())
+        minimize(&mut example.history, &mut example.breach, |steps| Ok(self.play::<J>(steps)?.breaches.remove(promise)))
     }
+}
+
+/// Deletes ever shorter runs of items while `attempt` still finds a breach, and keeps the last one.
+fn minimize<T: Clone>(
+    items: &mut Vec<T>,
+    breach: &mut Breach,
+    mut attempt: impl FnMut(&[T]) -> Result<Option<Breach>, Fault>,
+) -> Result<(), Fault> {
+    let mut size = items.len().div_ceil(2);
+    while size > 0 {
+        let before = items.len();
+        for start in (0..before).step_by(size).rev() {
+            let mut shorter = items.clone();
+            shorter.drain(start..shorter.len().min(start + size));
+            if let Some(found) = attempt(&shorter)? {
+                (*items, *breach) = (shorter, found);
+            }
+        }
+        // One deletion can make another possible, also of two steps that undo each other.
+        size = if size == 1 && items.len() < before { 2 } else { size / 2 };
+    }
+    Ok(())
 }

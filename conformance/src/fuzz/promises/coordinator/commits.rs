@@ -18,12 +18,11 @@ use super::{
 const PRODUCER: &str = "p";
 
 /// The commits that a play sends.
-#[derive(Clone, Copy)]
 pub(super) enum Sent {
     All,
-    /// One commit, to show a breach briefly.
+    /// Only these, to show a breach briefly.
     Only {
-        number: i64,
+        numbers: Vec<i64>,
         fetches: bool,
     },
 }
@@ -134,7 +133,7 @@ impl Group<'_> {
     fn deliver(&mut self, commit: &Commit, aborts: bool) -> Result<(), Stop> {
         self.commits.number += 1;
         let offset = self.commits.number;
-        if matches!(self.commits.sent, Sent::Only { number, .. } if number != offset) {
+        if matches!(&self.commits.sent, Sent::Only { numbers, .. } if !numbers.contains(&offset)) {
             return Ok(());
         }
         let offsets: BTreeMap<_, _> = commit.partitions.keys().map(|partition| (partition, offset)).collect();

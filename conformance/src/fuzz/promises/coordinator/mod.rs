@@ -19,7 +19,7 @@ mod members;
 
 use self::commits::Sent;
 use self::history::Step;
-use super::{Example, Judge, Played, Promise, Stage, Tally};
+use super::{Example, Judge, Played, Promise, Stage, Tally, minimize};
 use crate::report::diagnosis::{KipResult, KipStatus};
 use crate::targets::{Fault, Hello};
 
@@ -36,9 +36,6 @@ const OLDER_OWNER_REFUSED: &str = "older epoch, owner, refused";
 const OLDER_REVOKING_REFUSED: &str = "older epoch, owner of a revoked partition, refused";
 const OLDER_ZOMBIE_ACCEPTED: &str = "older epoch, former owner, accepted";
 const OLDER_ZOMBIE_REFUSED: &str = "older epoch, former owner, refused";
-
-/// How many of the last commits before a breach are tried as its only commit.
-const SUSPECTS: usize = 20;
 
 pub(crate) struct Coordinator;
 
@@ -73,15 +70,10 @@ impl Judge for Coordinator {
         for (index, member) in whole.joins {
             example.history[index] = Step::Join(member);
         }
-        // No commit has the number 0, so the first attempt sends none.
-        for number in [0].into_iter().chain((1..=last).rev().take(SUSPECTS)) {
-            let sent = Sent::Only { number, fetches: promise == STORED };
-            if let Some(breach) = group::play(&example.history, stage, sent)?.played.breaches.remove(promise) {
-                example.breach = breach;
-                break;
-            }
-        }
-        Ok(())
+        minimize(&mut (1..=last).collect(), &mut example.breach, |numbers: &[i64]| {
+            let sent = Sent::Only { numbers: numbers.to_vec(), fetches: promise == STORED };
+            Ok(group::play(&example.history, stage, sent)?.played.breaches.remove(promise))
+        })
     }
 
     fn kips(tally: &Tally<Step>) -> Vec<KipResult> {
