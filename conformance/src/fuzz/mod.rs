@@ -10,6 +10,7 @@ mod controller;
 mod dice;
 mod fencing;
 mod lifetimes;
+mod kips;
 pub(crate) mod promises;
 mod round;
 mod tiering;
@@ -98,6 +99,8 @@ pub(crate) struct Campaign {
     /// The number of sequences that the target could not run, by reason.
     pub(crate) inconclusive: BTreeMap<String, u64>,
     pub(crate) difference: Option<Difference>,
+    /// True if one of the agreed sequences needs KIP-1251.
+    needs_kip_1251: bool,
 }
 
 pub(crate) struct Difference {
@@ -136,7 +139,10 @@ impl Fuzzer<'_> {
             campaign.operations += replay.operations;
             match replay.verdict {
                 _ if self.cancelled.load(Ordering::Relaxed) => break,
-                Verdict::Passed => campaign.agreed += 1,
+                Verdict::Passed => {
+                    campaign.agreed += 1;
+                    campaign.needs_kip_1251 = campaign.needs_kip_1251 || self.needs_kip_1251(&trace);
+                }
                 Verdict::Inconclusive(reason) => *campaign.inconclusive.entry(reason).or_default() += 1,
                 verdict => {
                     // Shrinking a hang or a crash would cost a timeout or a restart per attempt.

@@ -1,0 +1,16 @@
+# Every step of a saved history for fencing. Users keep such files, so this one must stay valid as it is.
+- join: a
+- commit: a
+- subscribe: {member: b, topics: [t]}
+- join: b
+- target: {t-0: b, t-1: b}
+- time_out: a
+- heartbeat: a
+- reconcile: a
+- full_heartbeat: a
+- txn_commit: a
+- settle: {}
+- fail_over: {}
+- join: c
+- expire: a
+- leave: b
