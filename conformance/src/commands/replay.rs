@@ -8,8 +8,8 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::Document;
-use fencepost_fixtures::program::interruption_flag;
 use fencepost_fixtures::program::ledger::Conclusion;
+use fencepost_fixtures::program::{interruption_flag, key_and_value};
 use fencepost_fixtures::{Protocol, TraceId};
 
 use super::bootstrap::BootstrapArgs;
@@ -174,11 +174,6 @@ impl ReplayArgs {
 }
 
 type Demands = BTreeMap<TraceId, Vec<Demand>>;
-
-fn key_and_value(text: &str) -> Result<(String, String), String> {
-    let (key, value) = text.split_once('=').ok_or_else(|| format!("`{text}` is not KEY=VALUE"))?;
-    Ok((key.trim().to_owned(), value.trim().to_owned()))
-}
 
 fn protocol() -> impl TypedValueParser<Value = Protocol> {
     PossibleValuesParser::new(Protocol::ALL.map(Protocol::name))

@@ -6,6 +6,7 @@
 use std::fmt::Write;
 use std::sync::Arc;
 
+pub use fencepost_fixtures::program::key_and_value;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::{Changed, Design, Family, Fix};
 use serde_json::{Value, json};
@@ -97,11 +98,6 @@ pub enum QuestionError {
     Unknown(#[from] UnknownName),
     #[error("{0}")]
     Invalid(String),
-}
-
-pub fn key_and_value(text: &str) -> Result<(String, String), String> {
-    let (key, value) = text.split_once('=').ok_or_else(|| format!("`{text}` is not KEY=VALUE"))?;
-    Ok((key.trim().to_owned(), value.trim().to_owned()))
 }
 
 impl Question {
