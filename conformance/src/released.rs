@@ -61,6 +61,6 @@ pub mod reference_consumer {
 #[doc(hidden)]
 pub mod open {
     pub use crate::replay::document::replay_open_document as replay_document;
-    pub use crate::replay::forms::{PlantedBug, failing_traces, planted_bugs};
+    pub use crate::replay::planted::{PlantedBug, failing_traces, planted_bugs};
     pub use crate::targets::{Feature, Hello};
 }

@@ -23,7 +23,7 @@ use crate::protocols::with_trace;
 /// The counterexamples of the bugs that have no generated trace. A bug's name or a whole id selects them.
 const EXPORTED: &str = include_str!("../../bugs/exported.yaml");
 
-/// The output of [`super::forms::failing_traces`], which is too slow for every run.
+/// The output of [`super::planted::failing_traces`], which is too slow for every run.
 const FAILING: &str = include_str!("../../bugs/failing.txt");
 
 #[derive(Default, Deserialize)]

@@ -1,0 +1,112 @@
+//! Plays the selected traces on the target, and judges each by what the flags ask of it.
+
+use std::sync::OnceLock;
+
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::program::interruption_flag;
+
+use super::arguments::{Demands, ReplayArgs};
+use crate::bootstrap::Cluster;
+use crate::commands::input::Input;
+use crate::replay::annotation::{Annotated, Annotations};
+use crate::replay::compatibility::Release;
+use crate::replay::document::replay_annotated;
+use crate::replay::replayer::{Replay, Verdict};
+use crate::replay::runner::{self, Options, Run};
+use crate::replay::standard::{Demand, Standard};
+use crate::targets::implementation::{Implementation, Launcher};
+use crate::targets::{FaultKind, Hello, Settings};
+
+/// The default `--jobs` with `--bootstrap`. A trace spends most of its time waiting for the broker.
+const BOOTSTRAP_JOBS: usize = 8;
+
+pub(super) fn run_target(
+    arguments: &ReplayArgs,
+    driver: &dyn Launcher,
+    cluster: Option<&Cluster>,
+    traces: &[Document],
+    demands: &Demands,
+    target: &OnceLock<Hello>,
+    input: &mut Input,
+) -> Result<(Run, Annotations), String> {
+    let cancelled = interruption_flag();
+    let launcher = cluster.map_or(driver, |cluster| cluster);
+    let choice = arguments.choice();
+    let options = Options {
+        variant: choice.variant,
+        only: arguments.at.as_ref(),
+        jobs: arguments.jobs.map_or(if cluster.is_some() { BOOTSTRAP_JOBS } else { 1 }, usize::from),
+        cancelled: &cancelled,
+    };
+    let traces: Vec<&Document> = traces.iter().collect();
+    let unnamed = vec![Demand { standard: arguments.standard().unwrap_or(Standard::Written), bugs: Vec::new() }];
+    let judge =
+        |document: &Document, hello: &Hello, implementation: &mut dyn Implementation, settings: Settings<'_>| {
+            target.get_or_init(|| hello.clone());
+            let mut results = Vec::new();
+            for Demand { standard, .. } in demands.get(&document.header().id).unwrap_or(&unnamed) {
+                let result = match cluster {
+                    Some(cluster) => cluster.judge(document, standard.release()),
+                    None => judge_driver(arguments, standard, document, hello, implementation, settings),
+                };
+                if matches!(result.replay.verdict, Verdict::Broken(_)) {
+                    return result;
+                }
+                results.push(result);
+            }
+            Annotated::worst(results)
+        };
+    let (run, annotations) =
+        match runner::run_with_stream(&traces, &mut || input.poll(&cancelled), launcher, &judge, &options) {
+            Ok(run) => run,
+            Err(fault) if fault.kind == FaultKind::Interrupted => {
+                return Ok((Run { interrupted: true, ..Run::empty(arguments.target_name()) }, Annotations::new()));
+            }
+            Err(fault) => return Err(fault.with_standard_error()),
+        };
+    if arguments.variant.is_some() && run.hello.variants.is_empty() {
+        return Err(format!("{} has no variants; remove --variant", run.hello.title()));
+    }
+    if let Some(broker) = &arguments.at
+        && run.results.is_empty()
+        && !run.interrupted
+    {
+        input.errors.push(format!("none of the traces has a step at {broker}"));
+    }
+    Ok((run, annotations))
+}
+
+/// Judges one trace on a driver or on the reference.
+fn judge_driver(
+    arguments: &ReplayArgs,
+    standard: &Standard,
+    document: &Document,
+    hello: &Hello,
+    implementation: &mut dyn Implementation,
+    settings: Settings<'_>,
+) -> Annotated {
+    let choice = arguments.choice();
+    if let Standard::Fixed(fixes) = standard {
+        return fixes.judge(document, &choice, settings).unwrap_or_else(|why| Replay::inconclusive(why).into());
+    }
+    let chosen = match (!choice.is_empty()).then(|| choice.played(document)).transpose() {
+        Ok(chosen) => chosen,
+        Err(why) => return Replay::inconclusive(why).into(),
+    };
+    let settings = chosen.as_ref().map_or(settings, |chosen| chosen.settings(arguments.is_reference(), settings));
+    let mut play =
+        |document: &Document, settings: Settings<'_>| replay_annotated(document, hello, implementation, settings);
+    if let Some(release) = standard.release() {
+        return release.judge(document, hello, settings, &mut play);
+    }
+    if let (Standard::Patched(fixes), Some(chosen)) = (standard, &chosen) {
+        return fixes.applied_to(document.header().protocol, chosen).judge(document, hello, settings, &mut play);
+    }
+    if let Standard::Extended(fixes) = standard {
+        return fixes.judge_extended(document, |trace| play(trace, settings));
+    }
+    let mut played = play(document, settings);
+    played.annotation.kafka_fails_too =
+        hello.variants.is_empty() && Release::baseline().fails_alike(document, hello, settings, &played);
+    played
+}
