@@ -3,7 +3,7 @@
 //! A high watermark *covers* the records below it, and consumers may read those. The rules give only upper limits, so
 //! an implementation is free to commit late.
 
-use fencepost_fixtures::open::replication::{FollowSnapshot, LogRecord};
+use fencepost_fixtures::open::replication::{Answer, FollowSnapshot, LogRecord};
 
 use super::phrases;
 use crate::protocols::playable::Difference;
@@ -21,10 +21,11 @@ pub(crate) fn judge(
         return Some(("the driver shows no high watermark", Difference { part, expected, got: "none".to_owned() }));
     };
     for (before, now) in snapshots[..1].iter().chain(snapshots).zip(snapshots) {
+        let log = || phrases::answer(&Answer { records: Some(now.records.clone()), ..Answer::default() });
         let details = |whose: &str, limit: i64, got: i64| Difference {
             part: format!("{whose}'s high watermark"),
             expected: format!("at most {limit}"),
-            got: format!("{got}, while the follower's log is {}", phrases::log(&now.records)),
+            got: format!("{got}, while the follower has {}", log()),
         };
         let (common, covered) = (common_end(&now.records, leader), covered_end(now));
         let covers_more = covered > covered_end(before).min(common_end(&now.records, &before.records));

@@ -7,6 +7,7 @@ mod contract;
 mod ending;
 mod retention;
 
+use fencepost_fixtures::open::KafkaError;
 use fencepost_fixtures::open::compaction::{Answer, Compaction, Configure, Crash, Isolation, Operation, Read, State};
 use fencepost_fixtures::trace::{Behaviour, Step, Trace};
 
@@ -168,7 +169,8 @@ impl Play<'_, '_> {
             // A driver need not respond to the setup.
             return self.proceed(operation, &written.unwrap_or(got));
         }
-        if self.at.step > 0 && matches!(&got, Answered::Error(error) if error.ends_with("TOO_LARGE")) {
+        let too_large = [KafkaError::MessageTooLarge, KafkaError::RecordListTooLarge].map(|error| error.to_string());
+        if self.at.step > 0 && matches!(&got, Answered::Error(error) if too_large.contains(error)) {
             return Err(End::other("the trace's size limit allows no further write"));
         }
         self.judge(operation, written.unwrap_or(Answered::Nothing), &got)?;
