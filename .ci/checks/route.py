@@ -66,8 +66,10 @@ def known_bugs() -> Iterator[Bug]:
 
 
 def header_of(trace: str) -> dict[str, str]:
-    """The plain values in the header of a trace that the checker wrote."""
-    return dict(re.findall(r"^ *(\w+): (.+)", trace.partition("\nconfigure:")[0], re.MULTILINE))
+    """The plain values in the header of a trace that the checker wrote, including those of its origin."""
+    header = yaml.safe_load(trace.partition("\nconfigure:")[0])
+    (origin,) = header["origin"].values()
+    return {key: value for key, value in {**header, **origin}.items() if isinstance(value, str)}
 
 
 class Route:

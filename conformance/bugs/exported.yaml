@@ -4,455 +4,207 @@ title: 'Counterexample to: every in-sync and every eligible replica holds every 
 protocol: replication
 variant: kip-279
 mutant: joins-below-epoch-start
-holds_for:
-- kip-101
+holds_for: [kip-101]
 origin:
   counterexample:
     property: P1c
     configuration: replication/2.0.0/leader-without-records
     path: 0/0/0/0/0/0/0/0/0/1/1/1/1/1/1/1
-rests_on:
-- KAFKA-7415 in Kafka 2.0.0
+rests_on: [KAFKA-7415 in Kafka 2.0.0]
 decisive: 15
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-setup:
-- at:
-  - A
-  - B
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 0
-      isr:
-      - A
-      - B
-- replicate:
-    from: A
-    to:
-    - B
+configure: {brokers: [A, B], min_isr: 1}
+setup: [{at: [A, B], do: {metadata: [{leader: A, leader_epoch: 0, isr: [A, B]}]}}, {replicate: {from: A, to: [B]}}]
 start:
   A:
     role: leader
     leader_epoch: 0
     log: []
     high_watermark: 0
-    isr:
-    - A
-    - B
-    remote:
-      B: 0
+    isr: [A, B]
+    remote: {B: 0}
     epochs: []
     partition_epoch: 0
     failed: false
-  B:
-    role: follower
-    leader_epoch: 0
-    log: []
-    high_watermark: 0
-    epochs: []
-    partition_epoch: 0
-    failed: false
-  controller:
-    leader: A
-    leader_epoch: 0
-    partition_epoch: 0
-    isr:
-    - A
-    - B
+  B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+  controller: {leader: A, leader_epoch: 0, partition_epoch: 0, isr: [A, B]}
+# In `fencepost-model show`, record r0 is A0, r1 is B0.
 steps:
+# 1. A: produce request w1 with r0, acks all
 - at: A
-  do:
-    produce:
-      id: w1
-      records:
-      - r0
-      acks: all
+  do: {produce: {id: w1, records: [r0], acks: all}}
   state:
     A:
       role: leader
       leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: 0}
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 2. B: the replica fetcher runs
 - at: B
-  do:
-    poll: {}
-  sends:
-    f1:
-      to: A
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: -1
+  do: {poll: {}}
+  sends: {f1: {to: A, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: -1}}}
+  state:
+    B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+# 3. A receives from B: fetch at 0, last epoch -1, leader epoch -1
+- at: A
+  do: {deliver: f1}
+  sends: {f2: {to: B, fetch_reply: {records: [[0, 0, r0]], high_watermark: 0}}}
+  state:
+    A:
+      role: leader
+      leader_epoch: 0
+      log: [[0, 0, r0]]
+      high_watermark: 0
+      isr: [A, B]
+      remote: {B: 0}
+      epochs: [[0, 0]]
+      partition_epoch: 0
+      failed: false
+# 4. B receives from A: fetch reply: records 0:r0/e0, high watermark 0
+- at: B
+  do: {deliver: f2}
+  sends: {f3: {to: A, fetch: {offset: 1, last_fetched_epoch: -1, current_leader_epoch: -1}}}
   state:
     B:
       role: follower
       leader_epoch: 0
-      log: []
+      log: [[0, 0, r0]]
       high_watermark: 0
-      epochs: []
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 5. A receives from B: fetch at 1, last epoch -1, leader epoch -1
 - at: A
-  do:
-    deliver: f1
-  sends:
-    f2:
-      to: B
-      fetch_reply:
-        records:
-        - - 0
-          - 0
-          - r0
-        high_watermark: 0
+  do: {deliver: f3}
+  completes: {w1: {offset: 0}}
   state:
     A:
       role: leader
       leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
-      high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
-      partition_epoch: 0
-      failed: false
-- at: B
-  do:
-    deliver: f2
-  sends:
-    f3:
-      to: A
-      fetch:
-        offset: 1
-        last_fetched_epoch: -1
-        current_leader_epoch: -1
-  state:
-    B:
-      role: follower
-      leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
-      high_watermark: 0
-      epochs:
-      - - 0
-        - 0
-      partition_epoch: 0
-      failed: false
-- at: A
-  do:
-    deliver: f3
-  completes:
-    w1:
-      offset: 0
-  state:
-    A:
-      role: leader
-      leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 1
-      isr:
-      - A
-      - B
-      remote:
-        B: 1
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: 1}
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 6. controller: leader election: chosen B -> appends B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: controller
-  do:
-    elect:
-      kind: chosen
-      leader: B
-  answer:
-    appended:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
-  state:
-    controller:
-      leader: B
-      leader_epoch: 1
-      partition_epoch: 1
-      isr:
-      - A
-      - B
+  do: {elect: {kind: chosen, leader: B}}
+  answer: {appended: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
+  state: {controller: {leader: B, leader_epoch: 1, partition_epoch: 1, isr: [A, B]}}
+# 7. A: applies metadata: B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: A
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
-  sends:
-    e1:
-      to: B
-      offset_for_leader_epoch:
-        epoch: 0
-        current_leader_epoch: -1
-  completes:
-    f3:
-      to: B
-      fetch_reply:
-        error: NOT_LEADER_OR_FOLLOWER
+  do: {metadata: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
+  sends: {e1: {to: B, offset_for_leader_epoch: {epoch: 0, current_leader_epoch: -1}}}
+  completes: {f3: {to: B, fetch_reply: {error: NOT_LEADER_OR_FOLLOWER}}}
   state:
     A:
       role: follower
       leader_epoch: 1
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 1
-      epochs:
-      - - 0
-        - 0
+      epochs: [[0, 0]]
       partition_epoch: 1
       failed: false
+# 8. B receives from A: fetch reply: error NOT_LEADER_OR_FOLLOWER
 - at: B
-  do:
-    deliver: f3
+  do: {deliver: f3}
   state:
     B:
       role: follower
       leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      epochs:
-      - - 0
-        - 0
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 9. B: applies metadata: B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: B
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
+  do: {metadata: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
   state:
     B:
       role: leader
       leader_epoch: 1
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {A: -1}
+      epochs: [[0, 0]]
       partition_epoch: 1
       failed: false
+# 10. B: produce request w2 with r1, acks all
 - at: B
-  do:
-    produce:
-      id: w2
-      records:
-      - r1
-      acks: all
+  do: {produce: {id: w2, records: [r1], acks: all}}
   state:
     B:
       role: leader
       leader_epoch: 1
-      log:
-      - - 0
-        - 0
-        - r0
-      - - 1
-        - 1
-        - r1
+      log: [[0, 0, r0], [1, 1, r1]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 0
-        - 0
-      - - 1
-        - 1
+      isr: [A, B]
+      remote: {A: -1}
+      epochs: [[0, 0], [1, 1]]
       partition_epoch: 1
       failed: false
+# 11. controller: leader election: chosen A -> appends A leads epoch 2, ISR {A, B}, partition epoch 2
 - at: controller
-  do:
-    elect:
-      kind: chosen
-      leader: A
-  answer:
-    appended:
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      partition_epoch: 2
-  state:
-    controller:
-      leader: A
-      leader_epoch: 2
-      partition_epoch: 2
-      isr:
-      - A
-      - B
+  do: {elect: {kind: chosen, leader: A}}
+  answer: {appended: [{leader: A, leader_epoch: 2, isr: [A, B], partition_epoch: 2}]}
+  state: {controller: {leader: A, leader_epoch: 2, partition_epoch: 2, isr: [A, B]}}
+# 12. A: applies metadata: A leads epoch 2, ISR {A, B}, partition epoch 2
 - at: A
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      partition_epoch: 2
+  do: {metadata: [{leader: A, leader_epoch: 2, isr: [A, B], partition_epoch: 2}]}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 1
-      isr:
-      - A
-      - B
-      remote:
-        B: -1
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: -1}
+      epochs: [[0, 0]]
       partition_epoch: 2
       failed: false
+# 13. B: applies metadata: A leads epoch 2, ISR {A, B}, partition epoch 2
 - at: B
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      partition_epoch: 2
-  sends:
-    e2:
-      to: A
-      offset_for_leader_epoch:
-        epoch: 1
-        current_leader_epoch: -1
-  completes:
-    w2:
-      error: NOT_LEADER_OR_FOLLOWER
+  do: {metadata: [{leader: A, leader_epoch: 2, isr: [A, B], partition_epoch: 2}]}
+  sends: {e2: {to: A, offset_for_leader_epoch: {epoch: 1, current_leader_epoch: -1}}}
+  completes: {w2: {error: NOT_LEADER_OR_FOLLOWER}}
   state:
     B:
       role: follower
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
-      - - 1
-        - 1
-        - r1
+      log: [[0, 0, r0], [1, 1, r1]]
       high_watermark: 0
-      epochs:
-      - - 0
-        - 0
-      - - 1
-        - 1
+      epochs: [[0, 0], [1, 1]]
       partition_epoch: 2
       failed: false
+# 14. A receives from B: OffsetForLeaderEpoch: epoch 1, leader epoch -1
 - at: A
-  do:
-    deliver: e2
-  sends:
-    e3:
-      to: B
-      offset_for_leader_epoch_reply:
-        epoch: -1
-        end_offset: -1
+  do: {deliver: e2}
+  sends: {e3: {to: B, offset_for_leader_epoch_reply: {epoch: -1, end_offset: -1}}}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 1
-      isr:
-      - A
-      - B
-      remote:
-        B: -1
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: -1}
+      epochs: [[0, 0]]
       partition_epoch: 2
       failed: false
+# 15. B receives from A: OffsetForLeaderEpoch reply: epoch -1 ends at -1
 - at: B
-  do:
-    deliver: e3
-  sends:
-    f4:
-      to: A
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: -1
+  do: {deliver: e3}
+  sends: {f4: {to: A, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: -1}}}
   state:
-    B:
-      role: follower
-      leader_epoch: 2
-      log: []
-      high_watermark: 0
-      epochs: []
-      partition_epoch: 2
-      failed: false
+    B: {role: follower, leader_epoch: 2, log: [], high_watermark: 0, epochs: [], partition_epoch: 2, failed: false}
 ---
 schema: 0
 id: replication/kip-279/zombie-follower/p1c
@@ -466,490 +218,215 @@ origin:
     property: P1c
     configuration: replication/2.0.1/zombie-follower
     path: 0/1/0/1/0/1/4/1/0/0/0/0/0/0/1/0/0
-rests_on:
-- KIP-320 in Kafka 2.0.1
+rests_on: [KIP-320 in Kafka 2.0.1]
 decisive: 16
-configure:
-  brokers:
-  - A
-  - B
-  - C
-  min_isr: 2
+configure: {brokers: [A, B, C], min_isr: 2}
 setup:
-- at:
-  - A
-  - B
-  - C
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 0
-      isr:
-      - A
-      - B
-      - C
-- replicate:
-    from: A
-    to:
-    - B
-    - C
+- {at: [A, B, C], do: {metadata: [{leader: A, leader_epoch: 0, isr: [A, B, C]}]}}
+- {replicate: {from: A, to: [B, C]}}
 start:
   A:
     role: leader
     leader_epoch: 0
     log: []
     high_watermark: 0
-    isr:
-    - A
-    - B
-    - C
-    remote:
-      B: 0
-      C: 0
-    epochs:
-    - - 0
-      - 0
+    isr: [A, B, C]
+    remote: {B: 0, C: 0}
+    epochs: [[0, 0]]
     partition_epoch: 0
     failed: false
-  B:
-    role: follower
-    leader_epoch: 0
-    log: []
-    high_watermark: 0
-    epochs: []
-    partition_epoch: 0
-    failed: false
-  C:
-    role: follower
-    leader_epoch: 0
-    log: []
-    high_watermark: 0
-    epochs: []
-    partition_epoch: 0
-    failed: false
-  controller:
-    leader: A
-    leader_epoch: 0
-    partition_epoch: 0
-    isr:
-    - A
-    - B
-    - C
+  B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+  C: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+  controller: {leader: A, leader_epoch: 0, partition_epoch: 0, isr: [A, B, C]}
+# In `fencepost-model show`, record r0 is A0.
 steps:
+# 1. B: the replica fetcher runs
 - at: B
-  do:
-    poll: {}
-  sends:
-    f1:
-      to: A
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: -1
+  do: {poll: {}}
+  sends: {f1: {to: A, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: -1}}}
   state:
-    B:
-      role: follower
-      leader_epoch: 0
-      log: []
-      high_watermark: 0
-      epochs: []
-      partition_epoch: 0
-      failed: false
+    B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+# 2. A receives from B: fetch at 0, last epoch -1, leader epoch -1
 - at: A
-  do:
-    deliver: f1
+  do: {deliver: f1}
   state:
     A:
       role: leader
       leader_epoch: 0
       log: []
       high_watermark: 0
-      isr:
-      - A
-      - B
-      - C
-      remote:
-        B: 0
-        C: 0
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B, C]
+      remote: {B: 0, C: 0}
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 3. C: the replica fetcher runs
 - at: C
-  do:
-    poll: {}
-  sends:
-    f2:
-      to: A
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: -1
+  do: {poll: {}}
+  sends: {f2: {to: A, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: -1}}}
   state:
-    C:
-      role: follower
-      leader_epoch: 0
-      log: []
-      high_watermark: 0
-      epochs: []
-      partition_epoch: 0
-      failed: false
+    C: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+# 4. A receives from C: fetch at 0, last epoch -1, leader epoch -1
 - at: A
-  do:
-    deliver: f2
+  do: {deliver: f2}
   state:
     A:
       role: leader
       leader_epoch: 0
       log: []
       high_watermark: 0
-      isr:
-      - A
-      - B
-      - C
-      remote:
-        B: 0
-        C: 0
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B, C]
+      remote: {B: 0, C: 0}
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 5. controller: leader election: chosen B -> appends B leads epoch 1, ISR {A, B, C}, partition epoch 1
 - at: controller
-  do:
-    elect:
-      kind: chosen
-      leader: B
-  answer:
-    appended:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      - C
-      partition_epoch: 1
-  state:
-    controller:
-      leader: B
-      leader_epoch: 1
-      partition_epoch: 1
-      isr:
-      - A
-      - B
-      - C
+  do: {elect: {kind: chosen, leader: B}}
+  answer: {appended: [{leader: B, leader_epoch: 1, isr: [A, B, C], partition_epoch: 1}]}
+  state: {controller: {leader: B, leader_epoch: 1, partition_epoch: 1, isr: [A, B, C]}}
+# 6. controller: leader election: preferred -> appends A leads epoch 2, ISR {A, B, C}, partition epoch 2
 - at: controller
-  do:
-    elect:
-      kind: preferred
-  answer:
-    appended:
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      - C
-      partition_epoch: 2
-  state:
-    controller:
-      leader: A
-      leader_epoch: 2
-      partition_epoch: 2
-      isr:
-      - A
-      - B
-      - C
+  do: {elect: {kind: preferred}}
+  answer: {appended: [{leader: A, leader_epoch: 2, isr: [A, B, C], partition_epoch: 2}]}
+  state: {controller: {leader: A, leader_epoch: 2, partition_epoch: 2, isr: [A, B, C]}}
+# 7. A: applies metadata: B leads epoch 1, ISR {A, B, C}, partition epoch 1; then A leads epoch 2, ISR {A, B, C}, partition epoch 2
 - at: A
   do:
     metadata:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      - C
-      partition_epoch: 1
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      - C
-      partition_epoch: 2
+    - {leader: B, leader_epoch: 1, isr: [A, B, C], partition_epoch: 1}
+    - {leader: A, leader_epoch: 2, isr: [A, B, C], partition_epoch: 2}
   state:
     A:
       role: leader
       leader_epoch: 2
       log: []
       high_watermark: 0
-      isr:
-      - A
-      - B
-      - C
-      remote:
-        B: 0
-        C: 0
-      epochs:
-      - - 2
-        - 0
+      isr: [A, B, C]
+      remote: {B: 0, C: 0}
+      epochs: [[2, 0]]
       partition_epoch: 2
       failed: false
+# 8. A: produce request w1 with r0, acks all
 - at: A
-  do:
-    produce:
-      id: w1
-      records:
-      - r0
-      acks: all
+  do: {produce: {id: w1, records: [r0], acks: all}}
   completes:
-    f1:
-      to: B
-      fetch_reply:
-        records:
-        - - 0
-          - 2
-          - r0
-        high_watermark: 0
-    f2:
-      to: C
-      fetch_reply:
-        records:
-        - - 0
-          - 2
-          - r0
-        high_watermark: 0
+    f1: {to: B, fetch_reply: {records: [[0, 2, r0]], high_watermark: 0}}
+    f2: {to: C, fetch_reply: {records: [[0, 2, r0]], high_watermark: 0}}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 2
-        - r0
+      log: [[0, 2, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      - C
-      remote:
-        B: 0
-        C: 0
-      epochs:
-      - - 2
-        - 0
+      isr: [A, B, C]
+      remote: {B: 0, C: 0}
+      epochs: [[2, 0]]
       partition_epoch: 2
       failed: false
+# 9. B receives from A: fetch reply: records 0:r0/e2, high watermark 0
 - at: B
-  do:
-    deliver: f1
-  sends:
-    f3:
-      to: A
-      fetch:
-        offset: 1
-        last_fetched_epoch: -1
-        current_leader_epoch: -1
+  do: {deliver: f1}
+  sends: {f3: {to: A, fetch: {offset: 1, last_fetched_epoch: -1, current_leader_epoch: -1}}}
   state:
     B:
       role: follower
       leader_epoch: 0
-      log:
-      - - 0
-        - 2
-        - r0
+      log: [[0, 2, r0]]
       high_watermark: 0
-      epochs:
-      - - 2
-        - 0
+      epochs: [[2, 0]]
       partition_epoch: 0
       failed: false
+# 10. C receives from A: fetch reply: records 0:r0/e2, high watermark 0
 - at: C
-  do:
-    deliver: f2
-  sends:
-    f4:
-      to: A
-      fetch:
-        offset: 1
-        last_fetched_epoch: -1
-        current_leader_epoch: -1
+  do: {deliver: f2}
+  sends: {f4: {to: A, fetch: {offset: 1, last_fetched_epoch: -1, current_leader_epoch: -1}}}
   state:
     C:
       role: follower
       leader_epoch: 0
-      log:
-      - - 0
-        - 2
-        - r0
+      log: [[0, 2, r0]]
       high_watermark: 0
-      epochs:
-      - - 2
-        - 0
+      epochs: [[2, 0]]
       partition_epoch: 0
       failed: false
+# 11. A receives from B: fetch at 1, last epoch -1, leader epoch -1
 - at: A
-  do:
-    deliver: f3
+  do: {deliver: f3}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 2
-        - r0
+      log: [[0, 2, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      - C
-      remote:
-        B: 1
-        C: 0
-      epochs:
-      - - 2
-        - 0
+      isr: [A, B, C]
+      remote: {B: 1, C: 0}
+      epochs: [[2, 0]]
       partition_epoch: 2
       failed: false
+# 12. A receives from C: fetch at 1, last epoch -1, leader epoch -1
 - at: A
-  do:
-    deliver: f4
-  completes:
-    w1:
-      offset: 0
+  do: {deliver: f4}
+  completes: {w1: {offset: 0}}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 2
-        - r0
+      log: [[0, 2, r0]]
       high_watermark: 1
-      isr:
-      - A
-      - B
-      - C
-      remote:
-        B: 1
-        C: 1
-      epochs:
-      - - 2
-        - 0
+      isr: [A, B, C]
+      remote: {B: 1, C: 1}
+      epochs: [[2, 0]]
       partition_epoch: 2
       failed: false
+# 13. B: applies metadata: B leads epoch 1, ISR {A, B, C}, partition epoch 1
 - at: B
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      - C
-      partition_epoch: 1
+  do: {metadata: [{leader: B, leader_epoch: 1, isr: [A, B, C], partition_epoch: 1}]}
   state:
     B:
       role: leader
       leader_epoch: 1
-      log:
-      - - 0
-        - 2
-        - r0
+      log: [[0, 2, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      - C
-      remote:
-        A: -1
-        C: -1
-      epochs:
-      - - 1
-        - 1
+      isr: [A, B, C]
+      remote: {A: -1, C: -1}
+      epochs: [[1, 1]]
       partition_epoch: 1
       failed: false
+# 14. C: applies metadata: B leads epoch 1, ISR {A, B, C}, partition epoch 1
 - at: C
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      - C
-      partition_epoch: 1
-  sends:
-    e1:
-      to: B
-      offset_for_leader_epoch:
-        epoch: 2
-        current_leader_epoch: -1
+  do: {metadata: [{leader: B, leader_epoch: 1, isr: [A, B, C], partition_epoch: 1}]}
+  sends: {e1: {to: B, offset_for_leader_epoch: {epoch: 2, current_leader_epoch: -1}}}
   state:
     C:
       role: follower
       leader_epoch: 1
-      log:
-      - - 0
-        - 2
-        - r0
+      log: [[0, 2, r0]]
       high_watermark: 0
-      epochs:
-      - - 2
-        - 0
+      epochs: [[2, 0]]
       partition_epoch: 1
       failed: false
+# 15. B receives from C: OffsetForLeaderEpoch: epoch 2, leader epoch -1
 - at: B
-  do:
-    deliver: e1
-  sends:
-    e2:
-      to: C
-      offset_for_leader_epoch_reply:
-        epoch: -1
-        end_offset: -1
+  do: {deliver: e1}
+  sends: {e2: {to: C, offset_for_leader_epoch_reply: {epoch: -1, end_offset: -1}}}
   state:
     B:
       role: leader
       leader_epoch: 1
-      log:
-      - - 0
-        - 2
-        - r0
+      log: [[0, 2, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      - C
-      remote:
-        A: -1
-        C: -1
-      epochs:
-      - - 1
-        - 1
+      isr: [A, B, C]
+      remote: {A: -1, C: -1}
+      epochs: [[1, 1]]
       partition_epoch: 1
       failed: false
+# 16. C receives from B: OffsetForLeaderEpoch reply: epoch -1 ends at -1
 - at: C
-  do:
-    deliver: e2
-  sends:
-    f5:
-      to: B
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: -1
+  do: {deliver: e2}
+  sends: {f5: {to: B, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: -1}}}
   state:
-    C:
-      role: follower
-      leader_epoch: 1
-      log: []
-      high_watermark: 0
-      epochs: []
-      partition_epoch: 1
-      failed: false
+    C: {role: follower, leader_epoch: 1, log: [], high_watermark: 0, epochs: [], partition_epoch: 1, failed: false}
 ---
 schema: 0
 id: replication/kip-320-with-answer-of-any-epoch/general-3fc290d7/p1c
@@ -963,473 +440,214 @@ origin:
     property: P1c
     configuration: replication/2.1.0/general:writes=1,0,0,0:chosen=3
     path: 0/0/1/0/1/0/1/1/1/0/0/0/0/0/1/1/1
-rests_on:
-- KAFKA-7786 in Kafka 2.1.0
+rests_on: [KAFKA-7786 in Kafka 2.1.0]
 decisive: 16
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-setup:
-- at:
-  - A
-  - B
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 0
-      isr:
-      - A
-      - B
-- replicate:
-    from: A
-    to:
-    - B
+configure: {brokers: [A, B], min_isr: 1}
+setup: [{at: [A, B], do: {metadata: [{leader: A, leader_epoch: 0, isr: [A, B]}]}}, {replicate: {from: A, to: [B]}}]
 start:
   A:
     role: leader
     leader_epoch: 0
     log: []
     high_watermark: 0
-    isr:
-    - A
-    - B
-    remote:
-      B: 0
-    epochs:
-    - - 0
-      - 0
+    isr: [A, B]
+    remote: {B: 0}
+    epochs: [[0, 0]]
     partition_epoch: 0
     failed: false
-  B:
-    role: follower
-    leader_epoch: 0
-    log: []
-    high_watermark: 0
-    epochs: []
-    partition_epoch: 0
-    failed: false
-  controller:
-    leader: A
-    leader_epoch: 0
-    partition_epoch: 0
-    isr:
-    - A
-    - B
+  B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+  controller: {leader: A, leader_epoch: 0, partition_epoch: 0, isr: [A, B]}
+# In `fencepost-model show`, record r0 is A0.
 steps:
+# 1. A: produce request w1 with r0, acks all
 - at: A
-  do:
-    produce:
-      id: w1
-      records:
-      - r0
-      acks: all
+  do: {produce: {id: w1, records: [r0], acks: all}}
   state:
     A:
       role: leader
       leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: 0}
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 2. controller: leader election: chosen B -> appends B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: controller
-  do:
-    elect:
-      kind: chosen
-      leader: B
-  answer:
-    appended:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
-  state:
-    controller:
-      leader: B
-      leader_epoch: 1
-      partition_epoch: 1
-      isr:
-      - A
-      - B
+  do: {elect: {kind: chosen, leader: B}}
+  answer: {appended: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
+  state: {controller: {leader: B, leader_epoch: 1, partition_epoch: 1, isr: [A, B]}}
+# 3. A: applies metadata: B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: A
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
-  sends:
-    e1:
-      to: B
-      offset_for_leader_epoch:
-        epoch: 0
-        current_leader_epoch: 1
-  completes:
-    w1:
-      error: NOT_LEADER_OR_FOLLOWER
+  do: {metadata: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
+  sends: {e1: {to: B, offset_for_leader_epoch: {epoch: 0, current_leader_epoch: 1}}}
+  completes: {w1: {error: NOT_LEADER_OR_FOLLOWER}}
   state:
     A:
       role: follower
       leader_epoch: 1
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      epochs:
-      - - 0
-        - 0
+      epochs: [[0, 0]]
       partition_epoch: 1
       failed: false
+# 4. B: applies metadata: B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: B
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
+  do: {metadata: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
   state:
     B:
       role: leader
       leader_epoch: 1
       log: []
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 1
-        - 0
+      isr: [A, B]
+      remote: {A: -1}
+      epochs: [[1, 0]]
       partition_epoch: 1
       failed: false
+# 5. B receives from A: OffsetForLeaderEpoch: epoch 0, leader epoch 1
 - at: B
-  do:
-    deliver: e1
-  sends:
-    e2:
-      to: A
-      offset_for_leader_epoch_reply:
-        epoch: 0
-        end_offset: 0
+  do: {deliver: e1}
+  sends: {e2: {to: A, offset_for_leader_epoch_reply: {epoch: 0, end_offset: 0}}}
   state:
     B:
       role: leader
       leader_epoch: 1
       log: []
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 1
-        - 0
+      isr: [A, B]
+      remote: {A: -1}
+      epochs: [[1, 0]]
       partition_epoch: 1
       failed: false
+# 6. controller: leader election: chosen A -> appends A leads epoch 2, ISR {A, B}, partition epoch 2
 - at: controller
-  do:
-    elect:
-      kind: chosen
-      leader: A
-  answer:
-    appended:
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      partition_epoch: 2
-  state:
-    controller:
-      leader: A
-      leader_epoch: 2
-      partition_epoch: 2
-      isr:
-      - A
-      - B
+  do: {elect: {kind: chosen, leader: A}}
+  answer: {appended: [{leader: A, leader_epoch: 2, isr: [A, B], partition_epoch: 2}]}
+  state: {controller: {leader: A, leader_epoch: 2, partition_epoch: 2, isr: [A, B]}}
+# 7. A: applies metadata: A leads epoch 2, ISR {A, B}, partition epoch 2
 - at: A
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      partition_epoch: 2
+  do: {metadata: [{leader: A, leader_epoch: 2, isr: [A, B], partition_epoch: 2}]}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: -1
-      epochs:
-      - - 0
-        - 0
-      - - 2
-        - 1
+      isr: [A, B]
+      remote: {B: -1}
+      epochs: [[0, 0], [2, 1]]
       partition_epoch: 2
       failed: false
+# 8. B: applies metadata: A leads epoch 2, ISR {A, B}, partition epoch 2
 - at: B
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      partition_epoch: 2
-  sends:
-    e3:
-      to: A
-      offset_for_leader_epoch:
-        epoch: 1
-        current_leader_epoch: 2
+  do: {metadata: [{leader: A, leader_epoch: 2, isr: [A, B], partition_epoch: 2}]}
+  sends: {e3: {to: A, offset_for_leader_epoch: {epoch: 1, current_leader_epoch: 2}}}
   state:
     B:
       role: follower
       leader_epoch: 2
       log: []
       high_watermark: 0
-      epochs:
-      - - 1
-        - 0
+      epochs: [[1, 0]]
       partition_epoch: 2
       failed: false
+# 9. A receives from B: OffsetForLeaderEpoch: epoch 1, leader epoch 2
 - at: A
-  do:
-    deliver: e3
-  sends:
-    e4:
-      to: B
-      offset_for_leader_epoch_reply:
-        epoch: 0
-        end_offset: 1
+  do: {deliver: e3}
+  sends: {e4: {to: B, offset_for_leader_epoch_reply: {epoch: 0, end_offset: 1}}}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: -1
-      epochs:
-      - - 0
-        - 0
-      - - 2
-        - 1
+      isr: [A, B]
+      remote: {B: -1}
+      epochs: [[0, 0], [2, 1]]
       partition_epoch: 2
       failed: false
+# 10. B receives from A: OffsetForLeaderEpoch reply: epoch 0 ends at 1
 - at: B
-  do:
-    deliver: e4
-  sends:
-    f1:
-      to: A
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: 2
+  do: {deliver: e4}
+  sends: {f1: {to: A, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: 2}}}
   state:
     B:
       role: follower
       leader_epoch: 2
       log: []
       high_watermark: 0
-      epochs:
-      - - 1
-        - 0
+      epochs: [[1, 0]]
       partition_epoch: 2
       failed: false
+# 11. A receives from B: fetch at 0, last epoch -1, leader epoch 2
 - at: A
-  do:
-    deliver: f1
-  sends:
-    f2:
-      to: B
-      fetch_reply:
-        records:
-        - - 0
-          - 0
-          - r0
-        high_watermark: 0
+  do: {deliver: f1}
+  sends: {f2: {to: B, fetch_reply: {records: [[0, 0, r0]], high_watermark: 0}}}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
-      - - 2
-        - 1
+      isr: [A, B]
+      remote: {B: 0}
+      epochs: [[0, 0], [2, 1]]
       partition_epoch: 2
       failed: false
+# 12. B receives from A: fetch reply: records 0:r0/e0, high watermark 0
 - at: B
-  do:
-    deliver: f2
-  sends:
-    f3:
-      to: A
-      fetch:
-        offset: 1
-        last_fetched_epoch: -1
-        current_leader_epoch: 2
+  do: {deliver: f2}
+  sends: {f3: {to: A, fetch: {offset: 1, last_fetched_epoch: -1, current_leader_epoch: 2}}}
   state:
     B:
       role: follower
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      epochs:
-      - - 0
-        - 0
+      epochs: [[0, 0]]
       partition_epoch: 2
       failed: false
+# 13. A receives from B: fetch at 1, last epoch -1, leader epoch 2
 - at: A
-  do:
-    deliver: f3
+  do: {deliver: f3}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 1
-      isr:
-      - A
-      - B
-      remote:
-        B: 1
-      epochs:
-      - - 0
-        - 0
-      - - 2
-        - 1
+      isr: [A, B]
+      remote: {B: 1}
+      epochs: [[0, 0], [2, 1]]
       partition_epoch: 2
       failed: false
+# 14. controller: leader election: chosen B -> appends B leads epoch 3, ISR {A, B}, partition epoch 3
 - at: controller
-  do:
-    elect:
-      kind: chosen
-      leader: B
-  answer:
-    appended:
-    - leader: B
-      leader_epoch: 3
-      isr:
-      - A
-      - B
-      partition_epoch: 3
-  state:
-    controller:
-      leader: B
-      leader_epoch: 3
-      partition_epoch: 3
-      isr:
-      - A
-      - B
+  do: {elect: {kind: chosen, leader: B}}
+  answer: {appended: [{leader: B, leader_epoch: 3, isr: [A, B], partition_epoch: 3}]}
+  state: {controller: {leader: B, leader_epoch: 3, partition_epoch: 3, isr: [A, B]}}
+# 15. A: applies metadata: B leads epoch 3, ISR {A, B}, partition epoch 3
 - at: A
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 3
-      isr:
-      - A
-      - B
-      partition_epoch: 3
-  completes:
-    f3:
-      to: B
-      fetch_reply:
-        error: FENCED_LEADER_EPOCH
+  do: {metadata: [{leader: B, leader_epoch: 3, isr: [A, B], partition_epoch: 3}]}
+  completes: {f3: {to: B, fetch_reply: {error: FENCED_LEADER_EPOCH}}}
   state:
     A:
       role: follower
       leader_epoch: 3
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 1
-      epochs:
-      - - 0
-        - 0
-      - - 2
-        - 1
+      epochs: [[0, 0], [2, 1]]
       partition_epoch: 3
       failed: false
+# 16. A receives from B: OffsetForLeaderEpoch reply: epoch 0 ends at 0 -> truncated below the high watermark: to 0 below 1
 - at: A
-  do:
-    deliver: e2
-  answer:
-    truncated_below_high_watermark:
-    - to: 0
-      high_watermark: 1
-  sends:
-    f4:
-      to: B
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: 3
+  do: {deliver: e2}
+  answer: {truncated_below_high_watermark: [{to: 0, high_watermark: 1}]}
+  sends: {f4: {to: B, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: 3}}}
   state:
-    A:
-      role: follower
-      leader_epoch: 3
-      log: []
-      high_watermark: 0
-      epochs: []
-      partition_epoch: 3
-      failed: false
+    A: {role: follower, leader_epoch: 3, log: [], high_watermark: 0, epochs: [], partition_epoch: 3, failed: false}
 ---
 schema: 1
 id: replication/controller/kafka-4.4-with-directory-clears-elr/new-disk/c1
@@ -1439,622 +657,267 @@ variant: kafka-4.4
 mutant: directory-clears-elr
 holds_for: []
 origin:
-  counterexample:
-    property: C1
-    configuration: controller/4.2.0/new-disk
-    path: 0/3/0/0/1/0/0/0
-rests_on:
-- PR-20716 in Kafka 4.2.0
+  counterexample: {property: C1, configuration: controller/4.2.0/new-disk, path: 0/3/0/0/1/0/0/0}
+rests_on: [PR-20716 in Kafka 4.2.0]
 decisive: 7
-configure:
-  brokers:
-  - A
-  - B
-  - C
-  min_isr: 2
-  elr: true
-  log_directories: 2
+configure: {brokers: [A, B, C], min_isr: 2, elr: true, log_directories: 2}
 setup: []
 start: {}
 steps:
+# 1. controller: preferred election
 - at: controller
-  do:
-    control:
-      elect_preferred: {}
+  do: {control: {elect_preferred: {}}}
+  answer: {metadata: {partition: {leader: A, leader_epoch: 0, partition_epoch: 0, isr: [A, B, C]}, replicas: [A, B, C]}}
+# 2. controller: C completes a controlled shutdown
+- at: controller
+  do: {control: {stop: C}}
   answer:
     metadata:
-      partition:
-        leader: A
-        leader_epoch: 0
-        partition_epoch: 0
-        isr:
-        - A
-        - B
-        - C
-      replicas:
-      - A
-      - B
-      - C
+      partition: {leader: A, leader_epoch: 0, partition_epoch: 1, isr: [A, B]}
+      replicas: [A, B, C]
+      fenced: [C]
+# 3. controller: B completes a controlled shutdown
 - at: controller
-  do:
-    control:
-      stop: C
+  do: {control: {stop: B}}
   answer:
     metadata:
-      partition:
-        leader: A
-        leader_epoch: 0
-        partition_epoch: 1
-        isr:
-        - A
-        - B
-      replicas:
-      - A
-      - B
-      - C
-      fenced:
-      - C
+      partition: {leader: A, leader_epoch: 0, partition_epoch: 2, isr: [A], elr: [B]}
+      replicas: [A, B, C]
+      fenced: [B, C]
+# 4. controller: A completes a controlled shutdown
 - at: controller
-  do:
-    control:
-      stop: B
+  do: {control: {stop: A}}
   answer:
     metadata:
-      partition:
-        leader: A
-        leader_epoch: 0
-        partition_epoch: 2
-        isr:
-        - A
-        elr:
-        - B
-      replicas:
-      - A
-      - B
-      - C
-      fenced:
-      - B
-      - C
-- at: controller
-  do:
-    control:
-      stop: A
-  answer:
-    metadata:
-      partition:
-        leader: null
-        leader_epoch: 1
-        partition_epoch: 3
-        isr: []
-        elr:
-        - A
-        - B
+      partition: {leader: null, leader_epoch: 1, partition_epoch: 3, isr: [], elr: [A, B]}
       last_known_leader: A
-      replicas:
-      - A
-      - B
-      - C
-      fenced:
-      - A
-      - B
-      - C
+      replicas: [A, B, C]
+      fenced: [A, B, C]
+# 5. controller: A registers with the directories 1, 2, after an unclean shutdown
 - at: controller
-  do:
-    control:
-      register:
-        broker: A
-        unclean: true
-        directories:
-        - 1
-        - 2
+  do: {control: {register: {broker: A, unclean: true, directories: [1, 2]}}}
   answer:
     metadata:
-      partition:
-        leader: null
-        leader_epoch: 1
-        partition_epoch: 4
-        isr: []
-        elr:
-        - B
+      partition: {leader: null, leader_epoch: 1, partition_epoch: 4, isr: [], elr: [B]}
       last_known_leader: A
-      replicas:
-      - A
-      - B
-      - C
-      fenced:
-      - A
-      - B
-      - C
+      replicas: [A, B, C]
+      fenced: [A, B, C]
+# 6. controller: A reports its replica in directory 1
 - at: controller
-  do:
-    control:
-      assign_directory:
-        broker: A
-        directory: 1
+  do: {control: {assign_directory: {broker: A, directory: 1}}}
   answer:
     metadata:
-      partition:
-        leader: null
-        leader_epoch: 1
-        partition_epoch: 5
-        isr: []
+      partition: {leader: null, leader_epoch: 1, partition_epoch: 5, isr: []}
       last_known_leader: A
-      replicas:
-      - A
-      - B
-      - C
-      directories:
-        A: 1
-      fenced:
-      - A
-      - B
-      - C
+      replicas: [A, B, C]
+      directories: {A: 1}
+      fenced: [A, B, C]
+# 7. controller: heartbeat from A
 - at: controller
-  do:
-    control:
-      heartbeat:
-        broker: A
+  do: {control: {heartbeat: {broker: A}}}
   answer:
     metadata:
-      partition:
-        leader: A
-        leader_epoch: 2
-        partition_epoch: 6
-        isr:
-        - A
-        recovering: true
-      replicas:
-      - A
-      - B
-      - C
-      directories:
-        A: 1
-      fenced:
-      - B
-      - C
+      partition: {leader: A, leader_epoch: 2, partition_epoch: 6, isr: [A], recovering: true}
+      replicas: [A, B, C]
+      directories: {A: 1}
+      fenced: [B, C]
 ---
 schema: 0
 id: replication/kafka-4.0/general-3fc290d7/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
 variant: kafka-4.0
-holds_for:
-- kafka-4.0
+holds_for: [kafka-4.0]
 origin:
   counterexample:
     property: P1c
     configuration: replication/4.0.0/general:writes=1,0,0,0:chosen=3
     path: 0/0/0/0/1/1/2/0/2/2/2/0/0/1/1/1
-rests_on:
-- KAFKA-18991 in Kafka 4.0.0
+rests_on: [KAFKA-18991 in Kafka 4.0.0]
 decisive: 15
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-setup:
-- at:
-  - A
-  - B
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 0
-      isr:
-      - A
-      - B
-- replicate:
-    from: A
-    to:
-    - B
+configure: {brokers: [A, B], min_isr: 1}
+setup: [{at: [A, B], do: {metadata: [{leader: A, leader_epoch: 0, isr: [A, B]}]}}, {replicate: {from: A, to: [B]}}]
 start:
   A:
     role: leader
     leader_epoch: 0
     log: []
     high_watermark: 0
-    isr:
-    - A
-    - B
-    remote:
-      B: 0
-    epochs:
-    - - 0
-      - 0
+    isr: [A, B]
+    remote: {B: 0}
+    epochs: [[0, 0]]
     partition_epoch: 0
     failed: false
-  B:
-    role: follower
-    leader_epoch: 0
-    log: []
-    high_watermark: 0
-    epochs: []
-    partition_epoch: 0
-    failed: false
-  controller:
-    leader: A
-    leader_epoch: 0
-    partition_epoch: 0
-    isr:
-    - A
-    - B
+  B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+  controller: {leader: A, leader_epoch: 0, partition_epoch: 0, isr: [A, B]}
+# In `fencepost-model show`, record r0 is A0.
 steps:
+# 1. A: produce request w1 with r0, acks all
 - at: A
-  do:
-    produce:
-      id: w1
-      records:
-      - r0
-      acks: all
+  do: {produce: {id: w1, records: [r0], acks: all}}
   state:
     A:
       role: leader
       leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: 0}
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 2. B: the replica fetcher runs
 - at: B
-  do:
-    poll: {}
-  sends:
-    f1:
-      to: A
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: 0
+  do: {poll: {}}
+  sends: {f1: {to: A, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: 0}}}
   state:
-    B:
-      role: follower
-      leader_epoch: 0
-      log: []
-      high_watermark: 0
-      epochs: []
-      partition_epoch: 0
-      failed: false
+    B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+# 3. A receives from B: fetch at 0, last epoch -1, leader epoch 0
 - at: A
-  do:
-    deliver: f1
-  sends:
-    f2:
-      to: B
-      fetch_reply:
-        records:
-        - - 0
-          - 0
-          - r0
-        high_watermark: 0
+  do: {deliver: f1}
+  sends: {f2: {to: B, fetch_reply: {records: [[0, 0, r0]], high_watermark: 0}}}
   state:
     A:
       role: leader
       leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: 0}
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 4. controller: leader election: chosen B -> appends B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: controller
-  do:
-    elect:
-      kind: chosen
-      leader: B
-  answer:
-    appended:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
-  state:
-    controller:
-      leader: B
-      leader_epoch: 1
-      partition_epoch: 1
-      isr:
-      - A
-      - B
+  do: {elect: {kind: chosen, leader: B}}
+  answer: {appended: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
+  state: {controller: {leader: B, leader_epoch: 1, partition_epoch: 1, isr: [A, B]}}
+# 5. A: applies metadata: B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: A
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
-  sends:
-    f3:
-      to: B
-      fetch:
-        offset: 1
-        last_fetched_epoch: 0
-        current_leader_epoch: 1
-  completes:
-    w1:
-      error: NOT_LEADER_OR_FOLLOWER
+  do: {metadata: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
+  sends: {f3: {to: B, fetch: {offset: 1, last_fetched_epoch: 0, current_leader_epoch: 1}}}
+  completes: {w1: {error: NOT_LEADER_OR_FOLLOWER}}
   state:
     A:
       role: follower
       leader_epoch: 1
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      epochs:
-      - - 0
-        - 0
+      epochs: [[0, 0]]
       partition_epoch: 1
       failed: false
+# 6. B: applies metadata: B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: B
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
+  do: {metadata: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
   state:
     B:
       role: leader
       leader_epoch: 1
       log: []
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 1
-        - 0
+      isr: [A, B]
+      remote: {A: -1}
+      epochs: [[1, 0]]
       partition_epoch: 1
       failed: false
+# 7. B receives from A: fetch at 1, last epoch 0, leader epoch 1
 - at: B
-  do:
-    deliver: f3
-  sends:
-    f4:
-      to: A
-      fetch_reply:
-        diverging:
-          epoch: 0
-          end_offset: 0
-        high_watermark: 0
+  do: {deliver: f3}
+  sends: {f4: {to: A, fetch_reply: {diverging: {epoch: 0, end_offset: 0}, high_watermark: 0}}}
   state:
     B:
       role: leader
       leader_epoch: 1
       log: []
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 1
-        - 0
+      isr: [A, B]
+      remote: {A: -1}
+      epochs: [[1, 0]]
       partition_epoch: 1
       failed: false
+# 8. controller: leader election: chosen A -> appends A leads epoch 2, ISR {A, B}, partition epoch 2
 - at: controller
-  do:
-    elect:
-      kind: chosen
-      leader: A
-  answer:
-    appended:
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      partition_epoch: 2
-  state:
-    controller:
-      leader: A
-      leader_epoch: 2
-      partition_epoch: 2
-      isr:
-      - A
-      - B
+  do: {elect: {kind: chosen, leader: A}}
+  answer: {appended: [{leader: A, leader_epoch: 2, isr: [A, B], partition_epoch: 2}]}
+  state: {controller: {leader: A, leader_epoch: 2, partition_epoch: 2, isr: [A, B]}}
+# 9. A: applies metadata: A leads epoch 2, ISR {A, B}, partition epoch 2
 - at: A
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      partition_epoch: 2
+  do: {metadata: [{leader: A, leader_epoch: 2, isr: [A, B], partition_epoch: 2}]}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: -1
-      epochs:
-      - - 0
-        - 0
-      - - 2
-        - 1
+      isr: [A, B]
+      remote: {B: -1}
+      epochs: [[0, 0], [2, 1]]
       partition_epoch: 2
       failed: false
+# 10. B: applies metadata: A leads epoch 2, ISR {A, B}, partition epoch 2
 - at: B
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 2
-      isr:
-      - A
-      - B
-      partition_epoch: 2
+  do: {metadata: [{leader: A, leader_epoch: 2, isr: [A, B], partition_epoch: 2}]}
   state:
     B:
       role: follower
       leader_epoch: 2
       log: []
       high_watermark: 0
-      epochs:
-      - - 1
-        - 0
+      epochs: [[1, 0]]
       partition_epoch: 2
       failed: false
+# 11. B receives from A: fetch reply: records 0:r0/e0, high watermark 0
 - at: B
-  do:
-    deliver: f2
-  sends:
-    f5:
-      to: A
-      fetch:
-        offset: 1
-        last_fetched_epoch: 0
-        current_leader_epoch: 2
+  do: {deliver: f2}
+  sends: {f5: {to: A, fetch: {offset: 1, last_fetched_epoch: 0, current_leader_epoch: 2}}}
   state:
     B:
       role: follower
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      epochs:
-      - - 0
-        - 0
+      epochs: [[0, 0]]
       partition_epoch: 2
       failed: false
+# 12. A receives from B: fetch at 1, last epoch 0, leader epoch 2
 - at: A
-  do:
-    deliver: f5
+  do: {deliver: f5}
   state:
     A:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 1
-      isr:
-      - A
-      - B
-      remote:
-        B: 1
-      epochs:
-      - - 0
-        - 0
-      - - 2
-        - 1
+      isr: [A, B]
+      remote: {B: 1}
+      epochs: [[0, 0], [2, 1]]
       partition_epoch: 2
       failed: false
+# 13. controller: leader election: chosen B -> appends B leads epoch 3, ISR {A, B}, partition epoch 3
 - at: controller
-  do:
-    elect:
-      kind: chosen
-      leader: B
-  answer:
-    appended:
-    - leader: B
-      leader_epoch: 3
-      isr:
-      - A
-      - B
-      partition_epoch: 3
-  state:
-    controller:
-      leader: B
-      leader_epoch: 3
-      partition_epoch: 3
-      isr:
-      - A
-      - B
+  do: {elect: {kind: chosen, leader: B}}
+  answer: {appended: [{leader: B, leader_epoch: 3, isr: [A, B], partition_epoch: 3}]}
+  state: {controller: {leader: B, leader_epoch: 3, partition_epoch: 3, isr: [A, B]}}
+# 14. A: applies metadata: B leads epoch 3, ISR {A, B}, partition epoch 3
 - at: A
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 3
-      isr:
-      - A
-      - B
-      partition_epoch: 3
-  completes:
-    f5:
-      to: B
-      fetch_reply:
-        error: FENCED_LEADER_EPOCH
+  do: {metadata: [{leader: B, leader_epoch: 3, isr: [A, B], partition_epoch: 3}]}
+  completes: {f5: {to: B, fetch_reply: {error: FENCED_LEADER_EPOCH}}}
   state:
     A:
       role: follower
       leader_epoch: 3
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 1
-      epochs:
-      - - 0
-        - 0
-      - - 2
-        - 1
+      epochs: [[0, 0], [2, 1]]
       partition_epoch: 3
       failed: false
+# 15. A receives from B: fetch reply: diverges: epoch 0 ends at 0, high watermark 0 -> truncated below the high watermark: to 0 below 1
 - at: A
-  do:
-    deliver: f4
-  answer:
-    truncated_below_high_watermark:
-    - to: 0
-      high_watermark: 1
-  sends:
-    f6:
-      to: B
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: 3
+  do: {deliver: f4}
+  answer: {truncated_below_high_watermark: [{to: 0, high_watermark: 1}]}
+  sends: {f6: {to: B, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: 3}}}
   state:
-    A:
-      role: follower
-      leader_epoch: 3
-      log: []
-      high_watermark: 0
-      epochs: []
-      partition_epoch: 3
-      failed: false
+    A: {role: follower, leader_epoch: 3, log: [], high_watermark: 0, epochs: [], partition_epoch: 3, failed: false}
 ---
 schema: 0
 id: compaction/segment-mtime-with-tracker-per-group/many-passes-two-keys-910a11ba/s8
@@ -2068,8 +931,7 @@ origin:
     property: S8
     configuration: compaction/2.2.1/many-passes-two-keys:retention=0
     path: 0/2/6/5/6/4/5
-rests_on:
-- KAFKA-8351 in Kafka 2.2.1
+rests_on: [KAFKA-8351 in Kafka 2.2.1]
 decisive: 8
 configure:
   now_ms: 5000
@@ -2079,91 +941,41 @@ configure:
   transaction_protocol: 1
   segment_bytes: 80
 setup: []
-start:
-  log: []
+start: {log: []}
+# In `fencepost-model show`, the keys x and y are l and m, the value at offset N is vN, and time T is 4950 + 50 T ms.
 steps:
-- do:
-    append:
-      producer: p
-      transactional: true
-      records:
-      - key: k
-        value: v
-  answer:
-    first: 0
-    last: 0
-- do:
-    roll: {}
-- do:
-    end_transaction:
-      producer: p
-      result: commit
-  answer:
-    first: 1
-    last: 1
-  state:
-    producers:
-      p:
-        epoch: 0
-        last_data: 0
-        last_sequence: 0
-- do:
-    high_watermark: 2
-- do:
-    clean: {}
-  answer:
-    from: 0
-    bound: 1
-    cleaned_to: 1
-    map_entries: 1
+# 1. transactional append of p: k=v -> offsets 0 to 0
+- do: {append: {producer: p, transactional: true, records: [{key: k, value: v}]}}
+  answer: {first: 0, last: 0}
+# 2. the segment is rolled
+- do: {roll: {}}
+# 3. COMMIT marker for p -> offsets 1 to 1
+- do: {end_transaction: {producer: p, result: commit}}
+  answer: {first: 1, last: 1}
+  state: {producers: {p: {epoch: 0, last_data: 0, last_sequence: 0}}}
+# 4. the high watermark moves to 2
+- do: {high_watermark: 2}
+# 5. the cleaner runs -> from 0, bound 1, cleaned to 1, keys mapped: 1
+- do: {clean: {}}
+  answer: {from: 0, bound: 1, cleaned_to: 1, map_entries: 1}
   state:
     log:
-    - first: 0
-      last: 0
-      producer: p
-      transactional: true
-      records:
-      - - 0
-        - k
-        - v
-    - first: 1
-      last: 1
-      producer: p
-      transactional: true
-      marker: commit
-      records: []
+    - {first: 0, last: 0, producer: p, transactional: true, records: [[0, k, v]]}
+    - {first: 1, last: 1, producer: p, transactional: true, marker: commit, records: []}
     aborted: []
     first_dirty: 1
-- do:
-    roll: {}
-- do:
-    clean: {}
-  answer:
-    from: 1
-    bound: 2
-    cleaned_to: 2
-    map_entries: 0
+# 6. the segment is rolled
+- do: {roll: {}}
+# 7. the cleaner runs -> from 1, bound 2, cleaned to 2, keys mapped: 0
+- do: {clean: {}}
+  answer: {from: 1, bound: 2, cleaned_to: 2, map_entries: 0}
   state:
-    log:
-    - first: 0
-      last: 0
-      producer: p
-      transactional: true
-      records:
-      - - 0
-        - k
-        - v
+    log: [{first: 0, last: 0, producer: p, transactional: true, records: [[0, k, v]]}]
     aborted: []
     first_dirty: 2
-- do:
-    read:
-      isolation: read_committed
-      from: 0
-  answer:
-    records:
-    - - 0
-      - k
-      - v
+# 8. read_committed read from 0 -> 0 k=v
+- do: {read: {isolation: read_committed, from: 0}}
+  answer: {records: [[0, k, v]]}
 ---
 schema: 0
 id: replication/kip-320-with-latest-at-once/visible-end/p4d
@@ -2173,248 +985,112 @@ variant: kip-320
 mutant: latest-before-epoch-start
 holds_for: []
 origin:
-  counterexample:
-    property: P4d
-    configuration: replication/2.1.1/visible-end
-    path: 0/0/0/0/0/0/0/1
-rests_on:
-- KIP-207 in Kafka 2.1.1
+  counterexample: {property: P4d, configuration: replication/2.1.1/visible-end, path: 0/0/0/0/0/0/0/1}
+rests_on: [KIP-207 in Kafka 2.1.1]
 decisive: 8
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-setup:
-- at:
-  - A
-  - B
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 0
-      isr:
-      - A
-      - B
-- replicate:
-    from: A
-    to:
-    - B
+configure: {brokers: [A, B], min_isr: 1}
+setup: [{at: [A, B], do: {metadata: [{leader: A, leader_epoch: 0, isr: [A, B]}]}}, {replicate: {from: A, to: [B]}}]
 start:
   A:
     role: leader
     leader_epoch: 0
     log: []
     high_watermark: 0
-    isr:
-    - A
-    - B
-    remote:
-      B: 0
-    epochs:
-    - - 0
-      - 0
+    isr: [A, B]
+    remote: {B: 0}
+    epochs: [[0, 0]]
     partition_epoch: 0
     failed: false
-  B:
-    role: follower
-    leader_epoch: 0
-    log: []
-    high_watermark: 0
-    epochs: []
-    partition_epoch: 0
-    failed: false
-  controller:
-    leader: A
-    leader_epoch: 0
-    partition_epoch: 0
-    isr:
-    - A
-    - B
+  B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+  controller: {leader: A, leader_epoch: 0, partition_epoch: 0, isr: [A, B]}
+# In `fencepost-model show`, record r0 is A0.
 steps:
+# 1. A: produce request w1 with r0, acks all
 - at: A
-  do:
-    produce:
-      id: w1
-      records:
-      - r0
-      acks: all
+  do: {produce: {id: w1, records: [r0], acks: all}}
   state:
     A:
       role: leader
       leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: 0}
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 2. B: the replica fetcher runs
 - at: B
-  do:
-    poll: {}
-  sends:
-    f1:
-      to: A
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: 0
+  do: {poll: {}}
+  sends: {f1: {to: A, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: 0}}}
+  state:
+    B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+# 3. A receives from B: fetch at 0, last epoch -1, leader epoch 0
+- at: A
+  do: {deliver: f1}
+  sends: {f2: {to: B, fetch_reply: {records: [[0, 0, r0]], high_watermark: 0}}}
+  state:
+    A:
+      role: leader
+      leader_epoch: 0
+      log: [[0, 0, r0]]
+      high_watermark: 0
+      isr: [A, B]
+      remote: {B: 0}
+      epochs: [[0, 0]]
+      partition_epoch: 0
+      failed: false
+# 4. B receives from A: fetch reply: records 0:r0/e0, high watermark 0
+- at: B
+  do: {deliver: f2}
+  sends: {f3: {to: A, fetch: {offset: 1, last_fetched_epoch: -1, current_leader_epoch: 0}}}
   state:
     B:
       role: follower
       leader_epoch: 0
-      log: []
+      log: [[0, 0, r0]]
       high_watermark: 0
-      epochs: []
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 5. A receives from B: fetch at 1, last epoch -1, leader epoch 0
 - at: A
-  do:
-    deliver: f1
-  sends:
-    f2:
-      to: B
-      fetch_reply:
-        records:
-        - - 0
-          - 0
-          - r0
-        high_watermark: 0
+  do: {deliver: f3}
+  completes: {w1: {offset: 0}}
   state:
     A:
       role: leader
       leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
-      high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
-      partition_epoch: 0
-      failed: false
-- at: B
-  do:
-    deliver: f2
-  sends:
-    f3:
-      to: A
-      fetch:
-        offset: 1
-        last_fetched_epoch: -1
-        current_leader_epoch: 0
-  state:
-    B:
-      role: follower
-      leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
-      high_watermark: 0
-      epochs:
-      - - 0
-        - 0
-      partition_epoch: 0
-      failed: false
-- at: A
-  do:
-    deliver: f3
-  completes:
-    w1:
-      offset: 0
-  state:
-    A:
-      role: leader
-      leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 1
-      isr:
-      - A
-      - B
-      remote:
-        B: 1
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: 1}
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 6. controller: leader election: chosen B -> appends B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: controller
-  do:
-    elect:
-      kind: chosen
-      leader: B
-  answer:
-    appended:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
-  state:
-    controller:
-      leader: B
-      leader_epoch: 1
-      partition_epoch: 1
-      isr:
-      - A
-      - B
+  do: {elect: {kind: chosen, leader: B}}
+  answer: {appended: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
+  state: {controller: {leader: B, leader_epoch: 1, partition_epoch: 1, isr: [A, B]}}
+# 7. B: applies metadata: B leads epoch 1, ISR {A, B}, partition epoch 1
 - at: B
-  do:
-    metadata:
-    - leader: B
-      leader_epoch: 1
-      isr:
-      - A
-      - B
-      partition_epoch: 1
+  do: {metadata: [{leader: B, leader_epoch: 1, isr: [A, B], partition_epoch: 1}]}
   state:
     B:
       role: leader
       leader_epoch: 1
-      log:
-      - - 0
-        - 0
-        - r0
+      log: [[0, 0, r0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 0
-        - 0
-      - - 1
-        - 1
+      isr: [A, B]
+      remote: {A: -1}
+      epochs: [[0, 0], [1, 1]]
       partition_epoch: 1
       failed: false
+# 8. B: ListOffsets: latest -> offset 0, epoch 1
 - at: B
-  do:
-    list_offsets:
-      timestamp: latest
-  answer:
-    offset: 0
-    epoch: 1
+  do: {list_offsets: {timestamp: latest}}
+  answer: {offset: 0, epoch: 1}
 ---
 schema: 0
 id: compaction/segment-mtime-with-emptied-marker-fails/general-84aed751/l5
@@ -2428,8 +1104,7 @@ origin:
     property: L5
     configuration: compaction/2.0.0/general:offsets=4:producers=1:empty_transactions=true:rolls=3:clock=2:retention=0
     path: 0/0/6/7/4/0/6/7/4/0/1
-rests_on:
-- KAFKA-7467 in Kafka 2.0.0
+rests_on: [KAFKA-7467 in Kafka 2.0.0]
 decisive: 13
 configure:
   now_ms: 5000
@@ -2439,131 +1114,57 @@ configure:
   transaction_protocol: 1
   segment_bytes: 151
 setup: []
-start:
-  log: []
+start: {log: []}
+# In `fencepost-model show`, the keys x and y are l and m, the value at offset N is vN, and time T is 4950 + 50 T ms.
 steps:
-- do:
-    append:
-      records:
-      - key: k
-        value: v
-  answer:
-    first: 0
-    last: 0
-- do:
-    roll: {}
-- do:
-    high_watermark: 1
-- do:
-    clean: {}
-  answer:
-    from: 0
-    bound: 1
-    cleaned_to: 1
-    map_entries: 1
+# 1. append: k=v -> offsets 0 to 0
+- do: {append: {records: [{key: k, value: v}]}}
+  answer: {first: 0, last: 0}
+# 2. the segment is rolled
+- do: {roll: {}}
+# 3. the high watermark moves to 1
+- do: {high_watermark: 1}
+# 4. the cleaner runs -> from 0, bound 1, cleaned to 1, keys mapped: 1
+- do: {clean: {}}
+  answer: {from: 0, bound: 1, cleaned_to: 1, map_entries: 1}
+  state: {log: [{first: 0, last: 0, records: [[0, k, v]]}], aborted: [], first_dirty: 1}
+# 5. ABORT marker for p -> offsets 1 to 1
+- do: {end_transaction: {producer: p, result: abort}}
+  answer: {first: 1, last: 1}
+  state: {producers: {p: {epoch: 0, last_data: -1, last_sequence: -1}}}
+# 6. append: k=v2 -> offsets 2 to 2
+- do: {append: {records: [{key: k, value: v2}]}}
+  answer: {first: 2, last: 2}
+# 7. the segment is rolled
+- do: {roll: {}}
+# 8. the high watermark moves to 3
+- do: {high_watermark: 3}
+# 9. the cleaner runs -> from 1, bound 3, cleaned to 3, keys mapped: 1
+- do: {clean: {}}
+  answer: {from: 1, bound: 3, cleaned_to: 3, map_entries: 1}
   state:
     log:
-    - first: 0
-      last: 0
-      records:
-      - - 0
-        - k
-        - v
-    aborted: []
-    first_dirty: 1
-- do:
-    end_transaction:
-      producer: p
-      result: abort
-  answer:
-    first: 1
-    last: 1
-  state:
-    producers:
-      p:
-        epoch: 0
-        last_data: -1
-        last_sequence: -1
-- do:
-    append:
-      records:
-      - key: k
-        value: v2
-  answer:
-    first: 2
-    last: 2
-- do:
-    roll: {}
-- do:
-    high_watermark: 3
-- do:
-    clean: {}
-  answer:
-    from: 1
-    bound: 3
-    cleaned_to: 3
-    map_entries: 1
-  state:
-    log:
-    - first: 1
-      last: 1
-      producer: p
-      transactional: true
-      emptied_marker: true
-      records: []
-    - first: 2
-      last: 2
-      records:
-      - - 2
-        - k
-        - v2
+    - {first: 1, last: 1, producer: p, transactional: true, emptied_marker: true, records: []}
+    - {first: 2, last: 2, records: [[2, k, v2]]}
     aborted: []
     first_dirty: 3
   note: The expired marker keeps its header, as the last batch of its producer or of the round.
-- do:
-    end_transaction:
-      producer: p
-      result: abort
-  answer:
-    first: 3
-    last: 3
-  state:
-    producers:
-      p:
-        epoch: 0
-        last_data: -1
-        last_sequence: -1
-- do:
-    roll: {}
-- do:
-    high_watermark: 4
-- do:
-    clean: {}
+# 10. ABORT marker for p -> offsets 3 to 3
+- do: {end_transaction: {producer: p, result: abort}}
+  answer: {first: 3, last: 3}
+  state: {producers: {p: {epoch: 0, last_data: -1, last_sequence: -1}}}
+# 11. the segment is rolled
+- do: {roll: {}}
+# 12. the high watermark moves to 4
+- do: {high_watermark: 4}
+# 13. the cleaner runs
+- do: {clean: {}}
   state:
     log:
-    - first: 1
-      last: 1
-      producer: p
-      transactional: true
-      emptied_marker: true
-      records: []
-    - first: 2
-      last: 2
-      records:
-      - - 2
-        - k
-        - v2
-    - first: 3
-      last: 3
-      producer: p
-      transactional: true
-      marker: abort
-      records: []
-    segments:
-    - 0
-    - 1
-    - 3
-    - 4
+    - {first: 1, last: 1, producer: p, transactional: true, emptied_marker: true, records: []}
+    - {first: 2, last: 2, records: [[2, k, v2]]}
+    - {first: 3, last: 3, producer: p, transactional: true, marker: abort, records: []}
+    segments: [0, 1, 3, 4]
     aborted: []
 ---
 schema: 0
@@ -2574,12 +1175,8 @@ variant: segment-mtime
 mutant: empty-range-cleaned
 holds_for: []
 origin:
-  counterexample:
-    property: L5
-    configuration: compaction/2.5.0/deleted-records:clock=1:retention=2
-    path: 0/0/4/4
-rests_on:
-- KAFKA-9826 in Kafka 2.5.0
+  counterexample: {property: L5, configuration: 'compaction/2.5.0/deleted-records:clock=1:retention=2', path: 0/0/4/4}
+rests_on: [KAFKA-9826 in Kafka 2.5.0]
 decisive: 4
 configure:
   now_ms: 5000
@@ -2587,41 +1184,22 @@ configure:
   map_entries: 3
   index_interval_bytes: 0
   transaction_protocol: 1
-  cleanup_policy:
-  - compact
-  - delete
+  cleanup_policy: [compact, delete]
 setup: []
-start:
-  log: []
+start: {log: []}
+# In `fencepost-model show`, the keys x and y are l and m, the value at offset N is vN, and time T is 4950 + 50 T ms.
 steps:
-- do:
-    append:
-      records:
-      - key: k
-        value: v
-  answer:
-    first: 0
-    last: 0
-- do:
-    high_watermark: 1
-- do:
-    delete_records: 1
-- do:
-    clean: {}
-  answer:
-    from: 1
-    bound: 0
-    cleaned_to: 1
-    map_entries: 0
-  state:
-    log:
-    - first: 0
-      last: 0
-      records:
-      - - 0
-        - k
-        - v
-    first_dirty: 1
+# 1. append: k=v -> offsets 0 to 0
+- do: {append: {records: [{key: k, value: v}]}}
+  answer: {first: 0, last: 0}
+# 2. the high watermark moves to 1
+- do: {high_watermark: 1}
+# 3. records below 1 are deleted
+- do: {delete_records: 1}
+# 4. the cleaner runs -> from 1, bound 0, cleaned to 1, keys mapped: 0
+- do: {clean: {}}
+  answer: {from: 1, bound: 0, cleaned_to: 1, map_entries: 0}
+  state: {log: [{first: 0, last: 0, records: [[0, k, v]]}], first_dirty: 1}
 ---
 schema: 0
 id: consumer/kip-320-with-old-brokers-await/old-brokers/p7d
@@ -2631,118 +1209,30 @@ variant: kip-320
 mutant: old-brokers-await
 holds_for: []
 origin:
-  counterexample:
-    property: P7d
-    configuration: consumer/2.5.0/old-brokers
-    path: 0/0/2
-rests_on:
-- KAFKA-9724 in Kafka 2.5.0
+  counterexample: {property: P7d, configuration: consumer/2.5.0/old-brokers, path: 0/0/2}
+rests_on: [KAFKA-9724 in Kafka 2.5.0]
 decisive: 2
-configure:
-  brokers:
-  - A
-  - B
-  reset: earliest
-  old_brokers: true
+configure: {brokers: [A, B], reset: earliest, old_brokers: true}
 setup:
-- at: A
-  do:
-    lead:
-      leader_epoch: 0
-      alone: true
-- at: A
-  do:
-    append:
-      records:
-      - r0-0
-- at: A
-  do:
-    append:
-      records:
-      - r0-1
-- at: B
-  do:
-    follow:
-      leader_epoch: 0
-      truncate_to: 0
-      records:
-      - - 0
-        - 0
-        - r0-0
-      epochs:
-      - - 0
-        - 0
-      high_watermark: 1
-- at: consumer
-  do:
-    assign:
-      committed:
-        offset: 0
-- read:
-    from: A
-    up_to: 2
+- {at: A, do: {lead: {leader_epoch: 0, alone: true}}}
+- {at: A, do: {append: {records: [r0-0]}}}
+- {at: A, do: {append: {records: [r0-1]}}}
+- {at: B, do: {follow: {leader_epoch: 0, truncate_to: 0, records: [[0, 0, r0-0]], epochs: [[0, 0]], high_watermark: 1}}}
+- {at: consumer, do: {assign: {committed: {offset: 0}}}}
+- {read: {from: A, up_to: 2}}
 start:
-  consumer:
-    fetch_state: fetching
-    offset: 2
-    offset_epoch: 0
-    leader: A
-  A:
-    role: leader
-    leader_epoch: 0
-    log:
-    - - 0
-      - 0
-      - r0-0
-    - - 1
-      - 0
-      - r0-1
-    high_watermark: 2
-    epochs:
-    - - 0
-      - 0
-  B:
-    role: follower
-    leader_epoch: 0
-    log:
-    - - 0
-      - 0
-      - r0-0
-    high_watermark: 1
-    epochs:
-    - - 0
-      - 0
+  consumer: {fetch_state: fetching, offset: 2, offset_epoch: 0, leader: A}
+  A: {role: leader, leader_epoch: 0, log: [[0, 0, r0-0], [1, 0, r0-1]], high_watermark: 2, epochs: [[0, 0]]}
+  B: {role: follower, leader_epoch: 0, log: [[0, 0, r0-0]], high_watermark: 1, epochs: [[0, 0]]}
 steps:
+# 1. B: becomes leader in epoch 1, the only in-sync replica
 - at: B
-  do:
-    lead:
-      leader_epoch: 1
-      alone: true
-  state:
-    B:
-      role: leader
-      leader_epoch: 1
-      log:
-      - - 0
-        - 0
-        - r0-0
-      high_watermark: 1
-      epochs:
-      - - 0
-        - 0
-      - - 1
-        - 1
+  do: {lead: {leader_epoch: 1, alone: true}}
+  state: {B: {role: leader, leader_epoch: 1, log: [[0, 0, r0-0]], high_watermark: 1, epochs: [[0, 0], [1, 1]]}}
+# 2. consumer: metadata: B leads epoch 1
 - at: consumer
-  do:
-    metadata:
-      leader: B
-      leader_epoch: 1
-  state:
-    consumer:
-      fetch_state: await_validation
-      offset: 2
-      offset_epoch: 0
-      leader: B
+  do: {metadata: {leader: B, leader_epoch: 1}}
+  state: {consumer: {fetch_state: await_validation, offset: 2, offset_epoch: 0, leader: B}}
 ---
 schema: 1
 id: replication/tiering/kafka-4.4-with-both-tiers-counted/size-of-tiers/t2
@@ -2752,31 +1242,16 @@ variant: kafka-4.4
 mutant: both-tiers-counted
 holds_for: []
 origin:
-  counterexample:
-    property: T2
-    configuration: tiering/4.3.0/size-of-tiers
-    path: 0/3/4/3
-rests_on:
-- KAFKA-20732 in Kafka 4.3.0
+  counterexample: {property: T2, configuration: tiering/4.3.0/size-of-tiers, path: 0/3/4/3}
+rests_on: [KAFKA-20732 in Kafka 4.3.0]
 decisive: 16
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A, B}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A, B]}}}
   state:
     tiered storage:
       A:
@@ -2785,11 +1260,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -2798,16 +1270,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -2816,17 +1285,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -2835,17 +1300,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -2854,11 +1315,8 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -2867,17 +1325,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -2886,17 +1340,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 6. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -2905,18 +1355,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 7. B: rolls its log
 - at: B
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       B:
@@ -2925,18 +1370,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 8. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -2945,18 +1385,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 9. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -2965,38 +1400,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 10. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -3005,38 +1425,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 11. B: looks up what is uploaded
 - at: B
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       B:
@@ -3045,24 +1450,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 12. A: leads epoch 0, ISR {A}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A]}}}
   state:
     tiered storage:
       B:
@@ -3071,30 +1465,19 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 13. A: shuts down cleanly
 - at: A
-  do:
-    stop: {}
+  do: {stop: {}}
+# 14. A: starts
 - at: A
-  do:
-    start: {}
+  do: {start: {}}
+# 15. A: leads epoch 1, ISR {A}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 1
-        isr:
-        - A
+  do: {tiering: {lead: {leader_epoch: 1, isr: [A]}}}
   state:
     tiered storage:
       A:
@@ -3103,24 +1486,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 16. A: picks the remote segments to delete, retention.bytes 78
 - at: A
-  do:
-    tiering:
-      start_expiration:
-        bytes: 78
+  do: {tiering: {start_expiration: {bytes: 78}}}
   state:
     tiered storage:
       A:
@@ -3129,389 +1501,120 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 1
-          - 1
+        segments: [0, 1]
+        epochs: [[1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
 ---
 schema: 0
 id: fencing/kafka-4.3/general-ebf07715/l5
 title: 'Counterexample to: a fenced or removed client rejoins the group'
 protocol: fencing
 variant: kafka-4.3
-holds_for:
-- kafka-4.0
-- kafka-4.2
-- kafka-4.3
-- client-exclusion
-- client-listener
+holds_for: [kafka-4.0, kafka-4.2, kafka-4.3, client-exclusion, client-listener]
 origin:
   counterexample:
     property: L5
     configuration: fencing/4.3.1/general:leaves=1:restarts=1:statics=a:max_size=2
     path: 0/1/0/0/0/0/0/1/0
-rests_on:
-- KAFKA-20601 in Kafka 4.3.1
+rests_on: [KAFKA-20601 in Kafka 4.3.1]
 decisive: 3
-configure:
-  topics:
-    t: 1
-  max_size: 2
+configure: {topics: {t: 1}, max_size: 2}
 setup:
-- target:
-    a:
-    - t-0
-    a2: []
-    b: []
-    b2: []
-- heartbeat:
-    member: b
-    epoch: 0
-    owned: []
-- heartbeat:
-    member: a
-    epoch: 0
-    owned: []
-    instance: i1
-- heartbeat:
-    member: b
-    epoch: 1
-    owned: null
+- {target: {a: [t-0], a2: [], b: [], b2: []}}
+- {heartbeat: {member: b, epoch: 0, owned: []}}
+- {heartbeat: {member: a, epoch: 0, owned: [], instance: i1}}
+- {heartbeat: {member: b, epoch: 1, owned: null}}
 start:
-  group:
-    epoch: 2
-    assignment_epoch: 2
-    state: stable
-  a:
-    epoch: 2
-    state: stable
-    assigned:
-      t-0: 2
-    pending_revocation: {}
+  group: {epoch: 2, assignment_epoch: 2, state: stable}
+  a: {epoch: 2, state: stable, assigned: {t-0: 2}, pending_revocation: {}}
   a2: null
-  b:
-    epoch: 2
-    state: stable
-    assigned: {}
-    pending_revocation: {}
+  b: {epoch: 2, state: stable, assigned: {}, pending_revocation: {}}
   b2: null
   offsets: {}
   staged: {}
 steps:
-- do:
-    leave:
-      member: a
-      epoch: -2
-      instance: i1
-  answer:
-    epoch: -2
+# 1. a leaves, epoch -2, instance `i1` -> epoch -2
+- do: {leave: {member: a, epoch: -2, instance: i1}}
+  answer: {epoch: -2}
   state:
-    group:
-      epoch: 2
-      assignment_epoch: 2
-      state: reconciling
-    a:
-      epoch: -2
-      state: stable
-      assigned:
-        t-0: 0
-      pending_revocation: {}
+    group: {epoch: 2, assignment_epoch: 2, state: reconciling}
+    a: {epoch: -2, state: stable, assigned: {t-0: 0}, pending_revocation: {}}
   refuse:
-  - do:
-      commit:
-        member: a
-        epoch: -1
-        offsets:
-          t-0: 7
-    error: STALE_MEMBER_EPOCH
-  - do:
-      fetch:
-        member: a
-        epoch: -1
-        partitions:
-        - t-0
-        require_stable: false
-    error: STALE_MEMBER_EPOCH
-  - do:
-      heartbeat:
-        member: b
-        epoch: 3
-        owned: null
-    error: FENCED_MEMBER_EPOCH
-  - do:
-      heartbeat:
-        member: b
-        epoch: 1
-        owned: null
-    error: FENCED_MEMBER_EPOCH
-- do:
-    heartbeat:
-      member: a2
-      epoch: 0
-      owned: []
-      instance: i1
+  - {do: {commit: {member: a, epoch: -1, offsets: {t-0: 7}}}, error: STALE_MEMBER_EPOCH}
+  - {do: {fetch: {member: a, epoch: -1, partitions: [t-0], require_stable: false}}, error: STALE_MEMBER_EPOCH}
+  - {do: {heartbeat: {member: b, epoch: 3, owned: null}}, error: FENCED_MEMBER_EPOCH}
+  - {do: {heartbeat: {member: b, epoch: 1, owned: null}}, error: FENCED_MEMBER_EPOCH}
+# 2. heartbeat from a2, epoch 0, owns nothing, instance `i1` -> GROUP_MAX_SIZE_REACHED
+- do: {heartbeat: {member: a2, epoch: 0, owned: [], instance: i1}}
   error: GROUP_MAX_SIZE_REACHED
   refuse:
-  - do:
-      heartbeat:
-        member: b
-        epoch: 1
-        owned:
-        - t-0
-    error: FENCED_MEMBER_EPOCH
-  - do:
-      commit:
-        member: b
-        epoch: 1
-        offsets:
-          t-0: 7
-    error: STALE_MEMBER_EPOCH
-  - do:
-      heartbeat:
-        member: a2
-        epoch: 1
-        owned: null
-        instance: i1
-    error: GROUP_MAX_SIZE_REACHED
-  - do:
-      commit:
-        member: a2
-        epoch: 1
-        offsets:
-          t-0: 7
-    error: UNKNOWN_MEMBER_ID
-- do:
-    leave:
-      member: b
-      epoch: -1
-  answer:
-    epoch: -1
-  state:
-    group:
-      epoch: 3
-      assignment_epoch: 2
-      state: assigning
-    b: null
+  - {do: {heartbeat: {member: b, epoch: 1, owned: [t-0]}}, error: FENCED_MEMBER_EPOCH}
+  - {do: {commit: {member: b, epoch: 1, offsets: {t-0: 7}}}, error: STALE_MEMBER_EPOCH}
+  - {do: {heartbeat: {member: a2, epoch: 1, owned: null, instance: i1}}, error: GROUP_MAX_SIZE_REACHED}
+  - {do: {commit: {member: a2, epoch: 1, offsets: {t-0: 7}}}, error: UNKNOWN_MEMBER_ID}
+# 3. b leaves, epoch -1 -> epoch -1
+- do: {leave: {member: b, epoch: -1}}
+  answer: {epoch: -1}
+  state: {group: {epoch: 3, assignment_epoch: 2, state: assigning}, b: null}
   refuse:
-  - do:
-      heartbeat:
-        member: b
-        epoch: 1
-        owned: null
-    error: UNKNOWN_MEMBER_ID
-  - do:
-      heartbeat:
-        member: a2
-        epoch: 1
-        owned: null
-        instance: i1
-    error: FENCED_INSTANCE_ID
-  - do:
-      fetch:
-        member: z
-        epoch: 1
-        partitions:
-        - t-0
-        require_stable: false
-    error: UNKNOWN_MEMBER_ID
-  - do:
-      leave:
-        member: z
-        epoch: -1
-    error: UNKNOWN_MEMBER_ID
+  - {do: {heartbeat: {member: b, epoch: 1, owned: null}}, error: UNKNOWN_MEMBER_ID}
+  - {do: {heartbeat: {member: a2, epoch: 1, owned: null, instance: i1}}, error: FENCED_INSTANCE_ID}
+  - {do: {fetch: {member: z, epoch: 1, partitions: [t-0], require_stable: false}}, error: UNKNOWN_MEMBER_ID}
+  - {do: {leave: {member: z, epoch: -1}}, error: UNKNOWN_MEMBER_ID}
 ---
 schema: 0
 id: fencing/kafka-4.3/static-restart/l1
 title: 'Counterexample to: the target assignment is current, every member is STABLE, and its client consumes its part of the topics that it subscribes to'
 protocol: fencing
 variant: kafka-4.3
-holds_for:
-- kafka-4.0
-- kafka-4.2
-- kafka-4.3
-- client-exclusion
-- client-listener
+holds_for: [kafka-4.0, kafka-4.2, kafka-4.3, client-exclusion, client-listener]
 origin:
-  counterexample:
-    property: L1
-    configuration: fencing/4.3.1/static-restart
-    path: 0/2/1/1/0/0/0/1/0/0/0
-rests_on:
-- KAFKA-20442 in Kafka 4.3.1
+  counterexample: {property: L1, configuration: fencing/4.3.1/static-restart, path: 0/2/1/1/0/0/0/1/0/0/0}
+rests_on: [KAFKA-20442 in Kafka 4.3.1]
 decisive: 4
-configure:
-  topics:
-    t: 2
+configure: {topics: {t: 2}}
 setup:
-- target:
-    a:
-    - t-0
-    - t-1
-    a2: []
-    b: []
-    b2: []
-- heartbeat:
-    member: b
-    epoch: 0
-    owned: []
-- heartbeat:
-    member: a
-    epoch: 0
-    owned: []
-    instance: i1
-- heartbeat:
-    member: b
-    epoch: 1
-    owned: null
+- {target: {a: [t-0, t-1], a2: [], b: [], b2: []}}
+- {heartbeat: {member: b, epoch: 0, owned: []}}
+- {heartbeat: {member: a, epoch: 0, owned: [], instance: i1}}
+- {heartbeat: {member: b, epoch: 1, owned: null}}
 start:
-  group:
-    epoch: 2
-    assignment_epoch: 2
-    state: stable
-  a:
-    epoch: 2
-    state: stable
-    assigned:
-      t-0: 2
-      t-1: 2
-    pending_revocation: {}
+  group: {epoch: 2, assignment_epoch: 2, state: stable}
+  a: {epoch: 2, state: stable, assigned: {t-0: 2, t-1: 2}, pending_revocation: {}}
   a2: null
-  b:
-    epoch: 2
-    state: stable
-    assigned: {}
-    pending_revocation: {}
+  b: {epoch: 2, state: stable, assigned: {}, pending_revocation: {}}
   b2: null
   offsets: {}
   staged: {}
 steps:
-- do:
-    heartbeat:
-      member: a2
-      epoch: 0
-      owned: []
-      instance: i1
+# 1. heartbeat from a2, epoch 0, owns nothing, instance `i1` -> UNRELEASED_INSTANCE_ID
+- do: {heartbeat: {member: a2, epoch: 0, owned: [], instance: i1}}
   error: UNRELEASED_INSTANCE_ID
   refuse:
-  - do:
-      heartbeat:
-        member: a
-        epoch: 3
-        owned: null
-        instance: i1
-    error: FENCED_MEMBER_EPOCH
-  - do:
-      heartbeat:
-        member: a
-        epoch: 1
-        owned: null
-        instance: i1
-    error: FENCED_MEMBER_EPOCH
-  - do:
-      commit:
-        member: a
-        epoch: 1
-        offsets:
-          t-0: 7
-    error: STALE_MEMBER_EPOCH
-  - do:
-      fetch:
-        member: a
-        epoch: 1
-        partitions:
-        - t-0
-        require_stable: false
-    error: STALE_MEMBER_EPOCH
-- do:
-    leave:
-      member: a
-      epoch: -1
-      instance: i1
-  answer:
-    epoch: -1
-  state:
-    group:
-      epoch: 3
-      assignment_epoch: 2
-      state: assigning
-    a: null
+  - {do: {heartbeat: {member: a, epoch: 3, owned: null, instance: i1}}, error: FENCED_MEMBER_EPOCH}
+  - {do: {heartbeat: {member: a, epoch: 1, owned: null, instance: i1}}, error: FENCED_MEMBER_EPOCH}
+  - {do: {commit: {member: a, epoch: 1, offsets: {t-0: 7}}}, error: STALE_MEMBER_EPOCH}
+  - {do: {fetch: {member: a, epoch: 1, partitions: [t-0], require_stable: false}}, error: STALE_MEMBER_EPOCH}
+# 2. a leaves, epoch -1, instance `i1` -> epoch -1
+- do: {leave: {member: a, epoch: -1, instance: i1}}
+  answer: {epoch: -1}
+  state: {group: {epoch: 3, assignment_epoch: 2, state: assigning}, a: null}
   refuse:
-  - do:
-      heartbeat:
-        member: a
-        epoch: 1
-        owned: null
-        instance: i1
-    error: UNKNOWN_MEMBER_ID
-  - do:
-      commit:
-        member: a
-        epoch: 1
-        offsets:
-          t-0: 7
-    error: UNKNOWN_MEMBER_ID
-  - do:
-      heartbeat:
-        member: b
-        epoch: 1
-        owned: null
-    error: FENCED_MEMBER_EPOCH
-  - do:
-      heartbeat:
-        member: b
-        epoch: 1
-        owned:
-        - t-0
-    error: FENCED_MEMBER_EPOCH
-- do:
-    leave:
-      member: b
-      epoch: -1
-  answer:
-    epoch: -1
-  state:
-    group:
-      epoch: 4
-      assignment_epoch: 2
-      state: empty
-    b: null
+  - {do: {heartbeat: {member: a, epoch: 1, owned: null, instance: i1}}, error: UNKNOWN_MEMBER_ID}
+  - {do: {commit: {member: a, epoch: 1, offsets: {t-0: 7}}}, error: UNKNOWN_MEMBER_ID}
+  - {do: {heartbeat: {member: b, epoch: 1, owned: null}}, error: FENCED_MEMBER_EPOCH}
+  - {do: {heartbeat: {member: b, epoch: 1, owned: [t-0]}}, error: FENCED_MEMBER_EPOCH}
+# 3. b leaves, epoch -1 -> epoch -1
+- do: {leave: {member: b, epoch: -1}}
+  answer: {epoch: -1}
+  state: {group: {epoch: 4, assignment_epoch: 2, state: empty}, b: null}
   refuse:
-  - do:
-      heartbeat:
-        member: b
-        epoch: 1
-        owned: null
-    error: UNKNOWN_MEMBER_ID
-  - do:
-      fetch:
-        member: z
-        epoch: 1
-        partitions:
-        - t-0
-        require_stable: false
-    error: UNKNOWN_MEMBER_ID
-  - do:
-      leave:
-        member: z
-        epoch: -1
-    error: UNKNOWN_MEMBER_ID
-- do:
-    target:
-      a:
-      - t-1
-      a2:
-      - t-1
-      b:
-      - t-0
-      b2:
-      - t-0
+  - {do: {heartbeat: {member: b, epoch: 1, owned: null}}, error: UNKNOWN_MEMBER_ID}
+  - {do: {fetch: {member: z, epoch: 1, partitions: [t-0], require_stable: false}}, error: UNKNOWN_MEMBER_ID}
+  - {do: {leave: {member: z, epoch: -1}}, error: UNKNOWN_MEMBER_ID}
+# 4. target assignment: a gets t-1, a2 gets t-1, b gets t-0, b2 gets t-0
+- do: {target: {a: [t-1], a2: [t-1], b: [t-0], b2: [t-0]}}
 ---
 schema: 1
 id: replication/tiering/kafka-4.4-with-last-upload-counted-twice/size-of-tiers/t2
@@ -3521,31 +1624,16 @@ variant: kafka-4.4
 mutant: last-upload-counted-twice
 holds_for: []
 origin:
-  counterexample:
-    property: T2
-    configuration: tiering/4.3.0/size-of-tiers
-    path: 0/2
-rests_on:
-- KAFKA-20977 in Kafka 4.3.0
+  counterexample: {property: T2, configuration: tiering/4.3.0/size-of-tiers, path: 0/2}
+rests_on: [KAFKA-20977 in Kafka 4.3.0]
 decisive: 12
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A, B}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A, B]}}}
   state:
     tiered storage:
       A:
@@ -3554,11 +1642,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -3567,16 +1652,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -3585,17 +1667,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -3604,17 +1682,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -3623,11 +1697,8 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -3636,17 +1707,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -3655,17 +1722,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 6. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -3674,18 +1737,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 7. B: rolls its log
 - at: B
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       B:
@@ -3694,18 +1752,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 8. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -3714,18 +1767,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 9. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -3734,38 +1782,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 10. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -3774,38 +1807,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 11. B: looks up what is uploaded
 - at: B
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       B:
@@ -3814,22 +1832,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 12. A: picks the remote segments to delete, retention.bytes 78
 - at: A
-  do:
-    tiering:
-      start_expiration:
-        bytes: 78
+  do: {tiering: {start_expiration: {bytes: 78}}}
   state:
     tiered storage:
       A:
@@ -3838,17 +1847,10 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
 ---
 schema: 1
 id: replication/tiering/kafka-4.4-with-failed-copy-counted/size-of-failures/t2
@@ -3862,27 +1864,15 @@ origin:
     property: T2
     configuration: tiering/3.9.0/size-of-failures:rule.kafka_17062=present
     path: 0/0/0/0/0/0/0/1/1
-rests_on:
-- KAFKA-17062 in Kafka 3.8.0
+rests_on: [KAFKA-17062 in Kafka 3.8.0]
 decisive: 9
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A, B}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A, B]}}}
   state:
     tiered storage:
       A:
@@ -3891,11 +1881,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -3904,16 +1891,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -3922,17 +1906,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -3941,17 +1921,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -3960,11 +1936,8 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -3973,17 +1946,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -3992,18 +1961,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 6. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -4012,18 +1976,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 7. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -4032,38 +1991,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 8. A: finishes the upload, but its call times out
 - at: A
-  do:
-    tiering:
-      finish_copy:
-        fault: times_out
+  do: {tiering: {finish_copy: {fault: times_out}}}
   state:
     tiered storage:
       A:
@@ -4072,22 +2016,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 9. A: picks the remote segments to delete, retention.bytes 78
 - at: A
-  do:
-    tiering:
-      start_expiration:
-        bytes: 78
+  do: {tiering: {start_expiration: {bytes: 78}}}
   state:
     tiered storage:
       A:
@@ -4096,17 +2031,10 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
 ---
 schema: 1
 id: replication/tiering/tier-checked-with-last-segment-sets-start/overlap/t5
@@ -4120,27 +2048,15 @@ origin:
     property: T5
     configuration: tiering/3.9.0/overlap:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16146=present
     path: 0/0/1/2/0/0/0/1/0/0/2/1/1/1/1/2/2/0/2
-rests_on:
-- KAFKA-16890 in Kafka 3.7.1
+rests_on: [KAFKA-16890 in Kafka 3.7.1]
 decisive: 19
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A, B}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A, B]}}}
   state:
     tiered storage:
       A:
@@ -4149,11 +2065,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -4162,16 +2075,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -4180,17 +2090,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -4199,17 +2105,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -4218,19 +2120,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. A: appends record-1e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-1e0
+  do: {tiering: {append: {id: record-1e0}}}
   state:
     tiered storage:
       A:
@@ -4239,18 +2135,13 @@ steps:
         log_end: 2
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 6. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -4259,12 +2150,8 @@ steps:
         log_end: 2
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -4273,17 +2160,13 @@ steps:
         log_end: 2
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 7. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -4292,12 +2175,8 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -4306,17 +2185,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 8. B: rolls its log
 - at: B
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       B:
@@ -4325,18 +2200,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 2]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 9. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -4345,18 +2215,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 10. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -4365,42 +2230,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 11. B: leads epoch 1, ISR {A, B}
 - at: B
-  do:
-    tiering:
-      lead:
-        leader_epoch: 1
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 1, isr: [A, B]}}}
   state:
     tiered storage:
       B:
@@ -4409,23 +2255,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 12. B: looks up what is uploaded
 - at: B
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       B:
@@ -4434,23 +2270,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 13. B: starts to upload its next segment
 - at: B
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -4459,46 +2285,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copying
+        remote_segments: [[0, 0, copying], [0, 1, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copying
+        remote_segments: [[0, 0, copying], [0, 1, copying]]
+# 14. B: finishes the upload
 - at: B
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -4507,46 +2310,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 0, copying], [0, 1, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 0, copying], [0, 1, copied]]
+# 15. B: local retention passes the records below 2
 - at: B
-  do:
-    tiering:
-      delete_local: 2
+  do: {tiering: {delete_local: 2}}
   state:
     tiered storage:
       B:
@@ -4555,26 +2335,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 2
+        segments: [2]
+        epochs: [[0, 0], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 0, copying], [0, 1, copied]]
+# 16. B: picks the remote segments to delete, with too old records below 2
 - at: B
-  do:
-    tiering:
-      start_expiration:
-        below: 2
+  do: {tiering: {start_expiration: {below: 2}}}
   state:
     tiered storage:
       B:
@@ -4583,25 +2350,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 2
-        epochs:
-        - - 0
-          - 1
-        - - 1
-          - 2
+        segments: [2]
+        epochs: [[0, 1], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 0, copying], [0, 1, copied]]
+# 17. A: fetches once
 - at: A
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -4610,25 +2365,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 0, copying], [0, 1, copied]]
+# 18. B: continues to delete remote segments (calls: 1)
 - at: B
-  do:
-    tiering:
-      continue_expiration:
-        calls: 1
+  do: {tiering: {continue_expiration: {calls: 1}}}
   state:
     tiered storage:
       A:
@@ -4637,45 +2380,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - deleting
+        remote_segments: [[0, 0, copying], [0, 1, deleting]]
       B:
         log_start: 1
         local_start: 2
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 2
-        epochs:
-        - - 0
-          - 1
-        - - 1
-          - 2
+        segments: [2]
+        epochs: [[0, 1], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - deleting
+        remote_segments: [[0, 0, copying], [0, 1, deleting]]
+# 19. B: read_committed fetch at offset 1 -> OFFSET_OUT_OF_RANGE
 - at: B
-  do:
-    tiering:
-      read: 1
+  do: {tiering: {read: 1}}
   error: OFFSET_OUT_OF_RANGE
 ---
 schema: 1
@@ -4690,27 +2411,15 @@ origin:
     property: T10
     configuration: tiering/3.9.0/overlap:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16511=present:rule.kafka_16146=present
     path: 0/0/1/2/0/0/0/1/0/0/2/1/1/1/2/0/0/0/2/2
-rests_on:
-- KAFKA-16511 in Kafka 3.7.0
+rests_on: [KAFKA-16511 in Kafka 3.7.0]
 decisive: 20
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A, B}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A, B]}}}
   state:
     tiered storage:
       A:
@@ -4719,11 +2428,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -4732,16 +2438,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -4750,17 +2453,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -4769,17 +2468,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -4788,19 +2483,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. A: appends record-1e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-1e0
+  do: {tiering: {append: {id: record-1e0}}}
   state:
     tiered storage:
       A:
@@ -4809,18 +2498,13 @@ steps:
         log_end: 2
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 6. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -4829,12 +2513,8 @@ steps:
         log_end: 2
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -4843,17 +2523,13 @@ steps:
         log_end: 2
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 7. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -4862,12 +2538,8 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -4876,17 +2548,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 8. B: rolls its log
 - at: B
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       B:
@@ -4895,18 +2563,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 2]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 9. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -4915,18 +2578,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 10. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -4935,42 +2593,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 11. B: leads epoch 1, ISR {A, B}
 - at: B
-  do:
-    tiering:
-      lead:
-        leader_epoch: 1
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 1, isr: [A, B]}}}
   state:
     tiered storage:
       B:
@@ -4979,23 +2618,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 12. B: looks up what is uploaded
 - at: B
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       B:
@@ -5004,23 +2633,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 13. B: starts to upload its next segment
 - at: B
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -5029,47 +2648,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copying
+        remote_segments: [[0, 0, copying], [0, 1, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copying
+        remote_segments: [[0, 0, copying], [0, 1, copying]]
+# 14. B: picks the remote segments to delete, with too old records below 2
 - at: B
-  do:
-    tiering:
-      start_expiration:
-        below: 2
+  do: {tiering: {start_expiration: {below: 2}}}
   state:
     tiered storage:
       B:
@@ -5078,26 +2673,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 1
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 1], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copying
+        remote_segments: [[0, 0, copying], [0, 1, copying]]
+# 15. A: fetches once
 - at: A
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -5106,24 +2688,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copying
+        remote_segments: [[0, 0, copying], [0, 1, copying]]
+# 16. B: finishes the upload
 - at: B
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -5132,46 +2703,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 0, copying], [0, 1, copied]]
       B:
         log_start: 1
         local_start: 1
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 1
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 1], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 0, copying], [0, 1, copied]]
+# 17. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -5180,25 +2728,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 0, copying], [0, 1, copied]]
+# 18. B: continues to delete remote segments (calls: 1)
 - at: B
-  do:
-    tiering:
-      continue_expiration:
-        calls: 1
+  do: {tiering: {continue_expiration: {calls: 1}}}
   state:
     tiered storage:
       A:
@@ -5207,47 +2743,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - deleting
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 0, deleting], [0, 1, copied]]
       B:
         log_start: 1
         local_start: 1
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 1
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 1], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - deleting
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 0, deleting], [0, 1, copied]]
+# 19. B: continues to delete remote segments (calls: 1)
 - at: B
-  do:
-    tiering:
-      continue_expiration:
-        calls: 1
+  do: {tiering: {continue_expiration: {calls: 1}}}
   state:
     tiered storage:
       A:
@@ -5256,41 +2768,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 1, copied]]
       B:
         log_start: 1
         local_start: 1
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 1
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 1], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 1, copied]]
+# 20. B: picks the remote segments to delete, with too old records below 2
 - at: B
-  do:
-    tiering:
-      start_expiration:
-        below: 2
+  do: {tiering: {start_expiration: {below: 2}}}
   state:
     tiered storage:
       B:
@@ -5299,19 +2793,10 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 1
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[0, 1], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 1, copied]]
 ---
 schema: 1
 id: replication/tiering/tier-checked-with-start-not-checkpointed/restart/t5
@@ -5325,26 +2810,15 @@ origin:
     property: T5
     configuration: tiering/3.9.0/restart:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16146=present
     path: 0/1/2/3
-rests_on:
-- KAFKA-16146 in Kafka 3.7.1
+rests_on: [KAFKA-16146 in Kafka 3.7.1]
 decisive: 16
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A]}}}
   state:
     tiered storage:
       A:
@@ -5353,11 +2827,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -5366,16 +2837,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -5384,17 +2852,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -5403,18 +2867,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -5423,18 +2882,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -5443,35 +2897,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 6. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -5480,36 +2922,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 7. A: appends record-1e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-1e0
+  do: {tiering: {append: {id: record-1e0}}}
   state:
     tiered storage:
       A:
@@ -5518,21 +2947,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 8. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -5541,22 +2962,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 9. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -5565,42 +2977,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copying
+        remote_segments: [[0, 0, copied], [1, 1, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copying
+        remote_segments: [[0, 0, copied], [1, 1, copying]]
+# 10. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -5609,42 +3002,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 11. A: local retention passes the records below 1
 - at: A
-  do:
-    tiering:
-      delete_local: 1
+  do: {tiering: {delete_local: 1}}
   state:
     tiered storage:
       A:
@@ -5653,23 +3027,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 12. A: deletes the records below 1
 - at: A
-  do:
-    delete_records: 1
+  do: {delete_records: 1}
   state:
     tiered storage:
       A:
@@ -5678,33 +3042,19 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 1
+        segments: [1, 2]
+        epochs: [[0, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 13. A: shuts down cleanly
 - at: A
-  do:
-    stop: {}
+  do: {stop: {}}
+# 14. A: starts
 - at: A
-  do:
-    start: {}
+  do: {start: {}}
+# 15. A: leads epoch 1, ISR {A}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 1
-        isr:
-        - A
+  do: {tiering: {lead: {leader_epoch: 1, isr: [A]}}}
   state:
     tiered storage:
       A:
@@ -5713,26 +3063,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 1
-        - - 1
-          - 2
+        segments: [1, 2]
+        epochs: [[0, 1], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 16. A: read_committed fetch at offset 0 -> OFFSET_OUT_OF_RANGE
 - at: A
-  do:
-    tiering:
-      read: 0
+  do: {tiering: {read: 0}}
   error: OFFSET_OUT_OF_RANGE
 ---
 schema: 1
@@ -5747,26 +3084,15 @@ origin:
     property: T1
     configuration: tiering/3.9.0/bootstrap:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16511=present:rule.kafka_16146=present:rule.kafka_15695=present:rule.kafka_15241=present
     path: 0/2/1/2/1
-rests_on:
-- KAFKA-15695 in Kafka 3.6.1
+rests_on: [KAFKA-15695 in Kafka 3.6.1]
 decisive: 12
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A]}}}
   state:
     tiered storage:
       A:
@@ -5775,11 +3101,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -5788,16 +3111,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -5806,17 +3126,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -5825,18 +3141,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -5845,18 +3156,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -5865,35 +3171,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 6. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -5902,35 +3196,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 7. A: local retention passes the records below 1
 - at: A
-  do:
-    tiering:
-      delete_local: 1
+  do: {tiering: {delete_local: 1}}
   state:
     tiered storage:
       A:
@@ -5939,21 +3221,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 8. B: fetches once, and cannot download the epochs
 - at: B
-  do:
-    tiering:
-      fetch:
-        download_fails: epochs
+  do: {tiering: {fetch: {download_fails: epochs}}}
   state:
     tiered storage:
       B:
@@ -5962,21 +3236,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 1
+        segments: [1]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 9. A: leads epoch 1, ISR {A}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 1
-        isr:
-        - A
+  do: {tiering: {lead: {leader_epoch: 1, isr: [A]}}}
   state:
     tiered storage:
       A:
@@ -5985,22 +3251,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 1
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [1]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 10. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -6009,27 +3266,17 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 1
+        segments: [1]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 11. A: read_committed fetch at offset 0 -> records 0:record-0e0/e0
 - at: A
-  do:
-    tiering:
-      read: 0
-  answer:
-    records:
-    - - 0
-      - 0
-      - record-0e0
+  do: {tiering: {read: 0}}
+  answer: {records: [[0, 0, record-0e0]]}
+# 12. B: read_committed fetch at offset 0 -> OFFSET_OUT_OF_RANGE
 - at: B
-  do:
-    tiering:
-      read: 0
+  do: {tiering: {read: 0}}
   error: OFFSET_OUT_OF_RANGE
 ---
 schema: 1
@@ -6044,27 +3291,15 @@ origin:
     property: T9
     configuration: tiering/3.9.0/unclean-truncation:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16511=present:rule.kafka_16146=present:rule.kafka_15695=present:rule.kafka_15241=present
     path: 0/1/5/0/0/0/0/1/0
-rests_on:
-- KAFKA-15241 in Kafka 3.6.1
+rests_on: [KAFKA-15241 in Kafka 3.6.1]
 decisive: 18
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  unclean_election: true
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, unclean_election: true, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A]}}}
   state:
     tiered storage:
       A:
@@ -6073,11 +3308,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -6086,16 +3318,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -6104,17 +3333,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -6123,18 +3348,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -6143,18 +3363,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -6163,35 +3378,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 6. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -6200,36 +3403,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 7. A: appends record-1e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-1e0
+  do: {tiering: {append: {id: record-1e0}}}
   state:
     tiered storage:
       A:
@@ -6238,21 +3428,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 8. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -6261,22 +3443,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 9. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -6285,42 +3458,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copying
+        remote_segments: [[0, 0, copied], [1, 1, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copying
+        remote_segments: [[0, 0, copied], [1, 1, copying]]
+# 10. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -6329,42 +3483,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 11. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -6373,26 +3508,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 12. B: leads epoch 1, ISR {B}
 - at: B
-  do:
-    tiering:
-      lead:
-        leader_epoch: 1
-        isr:
-        - B
+  do: {tiering: {lead: {leader_epoch: 1, isr: [B]}}}
   state:
     tiered storage:
       B:
@@ -6401,26 +3523,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 13. B: appends record-1e1
 - at: B
-  do:
-    tiering:
-      append:
-        id: record-1e1
+  do: {tiering: {append: {id: record-1e1}}}
   state:
     tiered storage:
       B:
@@ -6429,25 +3538,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 14. A: fetches once
 - at: A
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -6456,24 +3553,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 15. A: fetches once
 - at: A
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -6482,26 +3568,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 16. A: fetches once
 - at: A
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -6510,26 +3583,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0, 1]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 17. B: rolls its log
 - at: B
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       B:
@@ -6538,26 +3598,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 18. B: looks up what is uploaded
 - at: B
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       B:
@@ -6566,22 +3613,10 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
 ---
 schema: 1
 id: replication/tiering/kafka-4.4-with-segment-counted-per-epoch/size-of-epochs/t2
@@ -6597,24 +3632,13 @@ origin:
     path: 0/0/1/4/4/0/0/0/0/0/0/2
 rests_on: []
 decisive: 12
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A, B}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A, B]}}}
   state:
     tiered storage:
       A:
@@ -6623,11 +3647,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -6636,16 +3657,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -6654,17 +3672,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -6673,17 +3687,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -6692,21 +3702,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. A: leads epoch 1, ISR {A, B}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 1
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 1, isr: [A, B]}}}
   state:
     tiered storage:
       A:
@@ -6715,20 +3717,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
         remote_segments: []
+# 6. A: appends record-1e1
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-1e1
+  do: {tiering: {append: {id: record-1e1}}}
   state:
     tiered storage:
       A:
@@ -6737,19 +3732,13 @@ steps:
         log_end: 2
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
         remote_segments: []
+# 7. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -6758,13 +3747,8 @@ steps:
         log_end: 2
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
         remote_segments: []
       B:
@@ -6773,19 +3757,13 @@ steps:
         log_end: 2
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
         remote_segments: []
+# 8. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -6794,13 +3772,8 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
         remote_segments: []
       B:
@@ -6809,19 +3782,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
         remote_segments: []
+# 9. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -6830,20 +3797,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
         remote_segments: []
+# 10. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -6852,41 +3812,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 1
-          - copying
+        remote_segments: [[0, 1, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 1
-          - copying
+        remote_segments: [[0, 1, copying]]
+# 11. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -6895,42 +3837,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0, 2]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 1, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 1
+        segments: [0]
+        epochs: [[0, 0], [1, 1]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 1, copied]]
+# 12. A: picks the remote segments to delete, retention.bytes 156
 - at: A
-  do:
-    tiering:
-      start_expiration:
-        bytes: 156
+  do: {tiering: {start_expiration: {bytes: 156}}}
   state:
     tiered storage:
       A:
@@ -6939,17 +3862,10 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 2
-        epochs:
-        - - 1
-          - 2
+        segments: [0, 2]
+        epochs: [[1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 1
-          - copied
+        remote_segments: [[0, 1, copied]]
 ---
 schema: 1
 id: replication/tiering/tier-checked-with-deletes-before-start-moves/expiry/t5
@@ -6959,30 +3875,16 @@ variant: proposal-kept
 mutant: deletes-before-start-moves
 holds_for: []
 origin:
-  counterexample:
-    property: T5
-    configuration: tiering/tier-checked+deletes-before-start-moves/expiry
-    path: 0/0/1/1/1
+  counterexample: {property: T5, configuration: tiering/tier-checked+deletes-before-start-moves/expiry, path: 0/0/1/1/1}
 rests_on: []
 decisive: 15
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A, B}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A, B]}}}
   state:
     tiered storage:
       A:
@@ -6991,11 +3893,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -7004,16 +3903,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -7022,17 +3918,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -7041,17 +3933,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -7060,11 +3948,8 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -7073,17 +3958,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -7092,17 +3973,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 6. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -7111,18 +3988,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 7. B: rolls its log
 - at: B
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       B:
@@ -7131,18 +4003,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 8. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -7151,18 +4018,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 9. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -7171,38 +4033,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 10. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -7211,38 +4058,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 11. B: looks up what is uploaded
 - at: B
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       B:
@@ -7251,21 +4083,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 12. A: local retention passes the records below 1
 - at: A
-  do:
-    tiering:
-      delete_local: 1
+  do: {tiering: {delete_local: 1}}
   state:
     tiered storage:
       A:
@@ -7274,21 +4098,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 13. A: picks the remote segments to delete, with too old records below 1
 - at: A
-  do:
-    tiering:
-      start_expiration:
-        below: 1
+  do: {tiering: {start_expiration: {below: 1}}}
   state:
     tiered storage:
       A:
@@ -7297,21 +4113,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 14. A: continues to delete remote segments (calls: 1)
 - at: A
-  do:
-    tiering:
-      continue_expiration:
-        calls: 1
+  do: {tiering: {continue_expiration: {calls: 1}}}
   state:
     tiered storage:
       A:
@@ -7320,37 +4128,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - deleting
+        remote_segments: [[0, 0, deleting]]
       B:
         log_start: 0
         local_start: 0
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - deleting
+        remote_segments: [[0, 0, deleting]]
+# 15. A: read_committed fetch at offset 0 -> OFFSET_OUT_OF_RANGE
 - at: A
-  do:
-    tiering:
-      read: 0
+  do: {tiering: {read: 0}}
   error: OFFSET_OUT_OF_RANGE
 ---
 schema: 1
@@ -7361,29 +4155,16 @@ variant: proposal-kept
 mutant: restart-drops-remote-range
 holds_for: []
 origin:
-  counterexample:
-    property: T2
-    configuration: tiering/tier-checked+restart-drops-remote-range/restart
-    path: 0/1/4
+  counterexample: {property: T2, configuration: tiering/tier-checked+restart-drops-remote-range/restart, path: 0/1/4}
 rests_on: []
 decisive: 14
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A]}}}
   state:
     tiered storage:
       A:
@@ -7392,11 +4173,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -7405,16 +4183,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -7423,17 +4198,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -7442,18 +4213,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -7462,18 +4228,13 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -7482,35 +4243,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 6. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -7519,36 +4268,23 @@ steps:
         log_end: 1
         high_watermark: 1
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 7. A: appends record-1e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-1e0
+  do: {tiering: {append: {id: record-1e0}}}
   state:
     tiered storage:
       A:
@@ -7557,21 +4293,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 8. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -7580,22 +4308,13 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 9. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -7604,42 +4323,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copying
+        remote_segments: [[0, 0, copied], [1, 1, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copying
+        remote_segments: [[0, 0, copied], [1, 1, copying]]
+# 10. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -7648,42 +4348,23 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 11. A: local retention passes the records below 1
 - at: A
-  do:
-    tiering:
-      delete_local: 1
+  do: {tiering: {delete_local: 1}}
   state:
     tiered storage:
       A:
@@ -7692,33 +4373,19 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments:
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 12. A: shuts down cleanly
 - at: A
-  do:
-    stop: {}
+  do: {stop: {}}
+# 13. A: starts
 - at: A
-  do:
-    start: {}
+  do: {start: {}}
+# 14. A: leads epoch 1, ISR {A}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 1
-        isr:
-        - A
+  do: {tiering: {lead: {leader_epoch: 1, isr: [A]}}}
   state:
     tiered storage:
       A:
@@ -7727,22 +4394,10 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 2
+        segments: [1, 2]
+        epochs: [[0, 0], [1, 2]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
 ---
 schema: 1
 id: replication/tiering/kafka-4.4-with-overlaps-stay-indexed/covered/t1
@@ -7758,24 +4413,13 @@ origin:
     path: 0/0/1/2/0/1/2/0/0/0/1/0/0/0/0/0/2/1/1/1/3
 rests_on: []
 decisive: 24
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-  tiered_storage:
-    enabled: true
+configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A, B}
 - at: A
-  do:
-    tiering:
-      lead:
-        leader_epoch: 0
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 0, isr: [A, B]}}}
   state:
     tiered storage:
       A:
@@ -7784,11 +4428,8 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -7797,16 +4438,13 @@ steps:
         log_end: 0
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
+        segments: [0]
         epochs: []
         open_transactions: []
         remote_segments: []
+# 2. A: appends record-0e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-0e0
+  do: {tiering: {append: {id: record-0e0}}}
   state:
     tiered storage:
       A:
@@ -7815,17 +4453,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 3. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       B:
@@ -7834,17 +4468,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 4. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -7853,19 +4483,13 @@ steps:
         log_end: 1
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 5. A: appends record-1e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-1e0
+  do: {tiering: {append: {id: record-1e0}}}
   state:
     tiered storage:
       A:
@@ -7874,18 +4498,13 @@ steps:
         log_end: 2
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 6. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -7894,12 +4513,8 @@ steps:
         log_end: 2
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -7908,17 +4523,13 @@ steps:
         log_end: 2
         high_watermark: 0
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 7. A: rolls its log
 - at: A
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       A:
@@ -7927,20 +4538,13 @@ steps:
         log_end: 2
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 8. A: appends record-2e0
 - at: A
-  do:
-    tiering:
-      append:
-        id: record-2e0
+  do: {tiering: {append: {id: record-2e0}}}
   state:
     tiered storage:
       A:
@@ -7949,19 +4553,13 @@ steps:
         log_end: 3
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 9. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -7970,13 +4568,8 @@ steps:
         log_end: 3
         high_watermark: 2
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -7985,17 +4578,13 @@ steps:
         log_end: 3
         high_watermark: 1
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 10. B: fetches once
 - at: B
-  do:
-    tiering:
-      fetch: {}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
@@ -8004,13 +4593,8 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
       B:
@@ -8019,17 +4603,13 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: -1
-        segments:
-        - 0
-        epochs:
-        - - 0
-          - 0
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 11. B: rolls its log
 - at: B
-  do:
-    tiering:
-      roll: {}
+  do: {tiering: {roll: {}}}
   state:
     tiered storage:
       B:
@@ -8038,18 +4618,13 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 3
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 3]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 12. A: looks up what is uploaded
 - at: A
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       A:
@@ -8058,19 +4633,13 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
+# 13. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -8079,39 +4648,23 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 3
         high_watermark: 3
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 3
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 3]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copying
+        remote_segments: [[0, 0, copying]]
+# 14. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -8120,39 +4673,23 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 3
         high_watermark: 3
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 3
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 3]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
+        remote_segments: [[0, 0, copied]]
+# 15. A: starts to upload its next segment
 - at: A
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -8161,45 +4698,23 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: 0
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copying
+        remote_segments: [[0, 0, copied], [1, 1, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 3
         high_watermark: 3
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 3
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 3]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copying
+        remote_segments: [[0, 0, copied], [1, 1, copying]]
+# 16. A: finishes the upload
 - at: A
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -8208,49 +4723,23 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 3
         high_watermark: 3
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 3
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 3]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 17. B: leads epoch 1, ISR {A, B}
 - at: B
-  do:
-    tiering:
-      lead:
-        leader_epoch: 1
-        isr:
-        - A
-        - B
+  do: {tiering: {lead: {leader_epoch: 1, isr: [A, B]}}}
   state:
     tiered storage:
       B:
@@ -8259,26 +4748,13 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: -1
-        segments:
-        - 0
-        - 3
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 3
+        segments: [0, 3]
+        epochs: [[0, 0], [1, 3]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 18. B: looks up what is uploaded
 - at: B
-  do:
-    tiering:
-      start_task: {}
+  do: {tiering: {start_task: {}}}
   state:
     tiered storage:
       B:
@@ -8287,26 +4763,13 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 3
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 3
+        segments: [0, 3]
+        epochs: [[0, 0], [1, 3]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied]]
+# 19. B: starts to upload its next segment
 - at: B
-  do:
-    tiering:
-      start_copy: {}
+  do: {tiering: {start_copy: {}}}
   state:
     tiered storage:
       A:
@@ -8315,53 +4778,23 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
-        - - 0
-          - 2
-          - copying
+        remote_segments: [[0, 0, copied], [1, 1, copied], [0, 2, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 3
         high_watermark: 3
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 3
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 3
+        segments: [0, 3]
+        epochs: [[0, 0], [1, 3]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
-        - - 0
-          - 2
-          - copying
+        remote_segments: [[0, 0, copied], [1, 1, copied], [0, 2, copying]]
+# 20. B: finishes the upload
 - at: B
-  do:
-    tiering:
-      finish_copy: {}
+  do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
@@ -8370,53 +4803,23 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: 1
-        segments:
-        - 0
-        - 1
-        - 2
-        epochs:
-        - - 0
-          - 0
+        segments: [0, 1, 2]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
-        - - 0
-          - 2
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied], [0, 2, copied]]
       B:
         log_start: 0
         local_start: 0
         log_end: 3
         high_watermark: 3
         highest_remote_offset: 2
-        segments:
-        - 0
-        - 3
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 3
+        segments: [0, 3]
+        epochs: [[0, 0], [1, 3]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
-        - - 0
-          - 2
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied], [0, 2, copied]]
+# 21. B: local retention passes the records below 3
 - at: B
-  do:
-    tiering:
-      delete_local: 3
+  do: {tiering: {delete_local: 3}}
   state:
     tiered storage:
       B:
@@ -8425,52 +4828,21 @@ steps:
         log_end: 3
         high_watermark: 3
         highest_remote_offset: 2
-        segments:
-        - 3
-        epochs:
-        - - 0
-          - 0
-        - - 1
-          - 3
+        segments: [3]
+        epochs: [[0, 0], [1, 3]]
         open_transactions: []
-        remote_segments:
-        - - 0
-          - 0
-          - copied
-        - - 1
-          - 1
-          - copied
-        - - 0
-          - 2
-          - copied
+        remote_segments: [[0, 0, copied], [1, 1, copied], [0, 2, copied]]
+# 22. B: read_committed fetch at offset 0 -> records 0:record-0e0/e0 1:record-1e0/e0 2:record-2e0/e0
 - at: B
-  do:
-    tiering:
-      read: 0
-  answer:
-    records:
-    - - 0
-      - 0
-      - record-0e0
-    - - 1
-      - 0
-      - record-1e0
-    - - 2
-      - 0
-      - record-2e0
+  do: {tiering: {read: 0}}
+  answer: {records: [[0, 0, record-0e0], [1, 0, record-1e0], [2, 0, record-2e0]]}
+# 23. B: read_committed fetch at offset 1 -> records 1:record-1e0/e0
 - at: B
-  do:
-    tiering:
-      read: 1
-  answer:
-    records:
-    - - 1
-      - 0
-      - record-1e0
+  do: {tiering: {read: 1}}
+  answer: {records: [[1, 0, record-1e0]]}
+# 24. B: read_committed fetch at offset 2 -> OFFSET_OUT_OF_RANGE
 - at: B
-  do:
-    tiering:
-      read: 2
+  do: {tiering: {read: 2}}
   error: OFFSET_OUT_OF_RANGE
 ---
 schema: 0
@@ -8485,209 +4857,97 @@ origin:
     property: P7a
     configuration: replication/2.1.0/general:shrinks=1:rule.request_epoch=none:rule.kafka_7152=present
     path: 0/0/0/1/1/1/0/0
-rests_on:
-- KAFKA-7152 in Kafka 2.0.1
+rests_on: [KAFKA-7152 in Kafka 2.0.1]
 decisive: 7
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
-setup:
-- at:
-  - A
-  - B
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 0
-      isr:
-      - A
-      - B
-- replicate:
-    from: A
-    to:
-    - B
+configure: {brokers: [A, B], min_isr: 1}
+setup: [{at: [A, B], do: {metadata: [{leader: A, leader_epoch: 0, isr: [A, B]}]}}, {replicate: {from: A, to: [B]}}]
 start:
   A:
     role: leader
     leader_epoch: 0
     log: []
     high_watermark: 0
-    isr:
-    - A
-    - B
-    remote:
-      B: 0
-    epochs:
-    - - 0
-      - 0
+    isr: [A, B]
+    remote: {B: 0}
+    epochs: [[0, 0]]
     partition_epoch: 0
     failed: false
-  B:
-    role: follower
-    leader_epoch: 0
-    log: []
-    high_watermark: 0
-    epochs: []
-    partition_epoch: 0
-    failed: false
-  controller:
-    leader: A
-    leader_epoch: 0
-    partition_epoch: 0
-    isr:
-    - A
-    - B
+  B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 0, failed: false}
+  controller: {leader: A, leader_epoch: 0, partition_epoch: 0, isr: [A, B]}
 steps:
+# 1. A: checks the ISR for lagging replicas
 - at: A
-  do:
-    shrink_isr: {}
-  sends:
-    a1:
-      to: controller
-      alter_partition:
-        leader_epoch: 0
-        partition_epoch: 0
-        isr:
-          A: 1
+  do: {shrink_isr: {}}
+  sends: {a1: {to: controller, alter_partition: {leader_epoch: 0, partition_epoch: 0, isr: {A: 1}}}}
   state:
     A:
       role: leader
       leader_epoch: 0
       log: []
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: 0
-      pending_isr:
-      - A
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: 0}
+      pending_isr: [A]
+      epochs: [[0, 0]]
       partition_epoch: 0
       failed: false
+# 2. controller receives from A: AlterPartition: ISR {A: 1}, leader epoch 0, partition epoch 0, broker epoch 1 -> appends A leads epoch 0, ISR {A}, partition epoch 1
 - at: controller
-  do:
-    deliver: a1
-  answer:
-    appended:
-    - leader: A
-      leader_epoch: 0
-      isr:
-      - A
-      partition_epoch: 1
-  sends:
-    a2:
-      to: A
-      alter_partition_reply:
-        leader: A
-        leader_epoch: 0
-        isr:
-        - A
-        partition_epoch: 1
-  state:
-    controller:
-      leader: A
-      leader_epoch: 0
-      partition_epoch: 1
-      isr:
-      - A
+  do: {deliver: a1}
+  answer: {appended: [{leader: A, leader_epoch: 0, isr: [A], partition_epoch: 1}]}
+  sends: {a2: {to: A, alter_partition_reply: {leader: A, leader_epoch: 0, isr: [A], partition_epoch: 1}}}
+  state: {controller: {leader: A, leader_epoch: 0, partition_epoch: 1, isr: [A]}}
+# 3. A: applies metadata: A leads epoch 0, ISR {A}, partition epoch 1
 - at: A
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 0
-      isr:
-      - A
-      partition_epoch: 1
+  do: {metadata: [{leader: A, leader_epoch: 0, isr: [A], partition_epoch: 1}]}
   state:
     A:
       role: leader
       leader_epoch: 0
       log: []
       high_watermark: 0
-      isr:
-      - A
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
+      isr: [A]
+      remote: {B: 0}
+      epochs: [[0, 0]]
       partition_epoch: 1
       failed: false
+# 4. B: applies metadata: A leads epoch 0, ISR {A}, partition epoch 1
 - at: B
-  do:
-    metadata:
-    - leader: A
-      leader_epoch: 0
-      isr:
-      - A
-      partition_epoch: 1
+  do: {metadata: [{leader: A, leader_epoch: 0, isr: [A], partition_epoch: 1}]}
   state:
-    B:
-      role: follower
-      leader_epoch: 0
-      log: []
-      high_watermark: 0
-      epochs: []
-      partition_epoch: 1
-      failed: false
+    B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 1, failed: false}
+# 5. B: the replica fetcher runs
 - at: B
-  do:
-    poll: {}
-  sends:
-    f1:
-      to: A
-      fetch:
-        offset: 0
-        last_fetched_epoch: -1
-        current_leader_epoch: -1
+  do: {poll: {}}
+  sends: {f1: {to: A, fetch: {offset: 0, last_fetched_epoch: -1, current_leader_epoch: -1}}}
   state:
-    B:
-      role: follower
-      leader_epoch: 0
-      log: []
-      high_watermark: 0
-      epochs: []
-      partition_epoch: 1
-      failed: false
+    B: {role: follower, leader_epoch: 0, log: [], high_watermark: 0, epochs: [], partition_epoch: 1, failed: false}
+# 6. A receives from B: fetch at 0, last epoch -1, leader epoch -1
 - at: A
-  do:
-    deliver: f1
+  do: {deliver: f1}
   state:
     A:
       role: leader
       leader_epoch: 0
       log: []
       high_watermark: 0
-      isr:
-      - A
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
+      isr: [A]
+      remote: {B: 0}
+      epochs: [[0, 0]]
       partition_epoch: 1
       failed: false
+# 7. A receives from controller: AlterPartition reply: A leads epoch 0, ISR {A}, partition epoch 1
 - at: A
-  do:
-    deliver: a2
+  do: {deliver: a2}
   state:
     A:
       role: leader
       leader_epoch: 0
       log: []
       high_watermark: 0
-      isr:
-      - A
-      remote:
-        B: 0
-      epochs:
-      - - 0
-        - 0
+      isr: [A]
+      remote: {B: 0}
+      epochs: [[0, 0]]
       partition_epoch: 1
       failed: false
 ---
@@ -8705,43 +4965,25 @@ holds_for:
 - batch-base-after-cut
 - remote-state-renewed
 origin:
-  counterexample:
-    property: G1
-    configuration: gaps/kafka-4.4/crash
-    path: 0/0/2/0/1/1/2/0
+  counterexample: {property: G1, configuration: gaps/kafka-4.4/crash, path: 0/0/2/0/1/1/2/0}
 rests_on: []
 decisive: 10
-configure:
-  brokers:
-  - A
-  - B
-  min_isr: 1
+configure: {brokers: [A, B], min_isr: 1}
 setup: []
 start: {}
 steps:
+# 1. A: leads epoch 0, ISR {A, B}, partition epoch 0
 - at: A
-  do:
-    gaps:
-      lead:
-        leader_epoch: 0
-        partition_epoch: 0
-        isr:
-        - A
-        - B
+  do: {gaps: {lead: {leader_epoch: 0, partition_epoch: 0, isr: [A, B]}}}
   state:
     A:
       role: leader
       leader_epoch: 0
       log: []
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: -1
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: -1}
+      epochs: [[0, 0]]
       log_end: 0
       log_start: 0
       failed: false
@@ -8754,54 +4996,31 @@ steps:
       log_end: 0
       log_start: 0
       failed: false
+# 2. A: appends x=x0e0
 - at: A
-  do:
-    gaps:
-      append:
-        records:
-        - - x
-          - x0e0
+  do: {gaps: {append: {records: [[x, x0e0]]}}}
   state:
     A:
       role: leader
       leader_epoch: 0
-      log:
-      - - 0
-        - 0
-        - x0e0
+      log: [[0, 0, x0e0]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        B: -1
-      epochs:
-      - - 0
-        - 0
+      isr: [A, B]
+      remote: {B: -1}
+      epochs: [[0, 0]]
       log_end: 1
       log_start: 0
       failed: false
+# 3. B: leads epoch 1, ISR {A, B}, partition epoch 1
 - at: B
-  do:
-    gaps:
-      lead:
-        leader_epoch: 1
-        partition_epoch: 1
-        isr:
-        - A
-        - B
+  do: {gaps: {lead: {leader_epoch: 1, partition_epoch: 1, isr: [A, B]}}}
   state:
     A:
       role: follower
       leader_epoch: 1
-      log:
-      - - 0
-        - 0
-        - x0e0
+      log: [[0, 0, x0e0]]
       high_watermark: 0
-      epochs:
-      - - 0
-        - 0
+      epochs: [[0, 0]]
       log_end: 1
       log_start: 0
       failed: false
@@ -8810,186 +5029,117 @@ steps:
       leader_epoch: 1
       log: []
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 1
-        - 0
+      isr: [A, B]
+      remote: {A: -1}
+      epochs: [[1, 0]]
       log_end: 0
       log_start: 0
       failed: false
+# 4. B: appends x=x0e1
 - at: B
-  do:
-    gaps:
-      append:
-        records:
-        - - x
-          - x0e1
+  do: {gaps: {append: {records: [[x, x0e1]]}}}
   state:
     B:
       role: leader
       leader_epoch: 1
-      log:
-      - - 0
-        - 1
-        - x0e1
+      log: [[0, 1, x0e1]]
       high_watermark: 0
-      isr:
-      - A
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 1
-        - 0
+      isr: [A, B]
+      remote: {A: -1}
+      epochs: [[1, 0]]
       log_end: 1
       log_start: 0
       failed: false
+# 5. B: leads epoch 1, ISR {B}, partition epoch 2
 - at: B
-  do:
-    gaps:
-      lead:
-        leader_epoch: 1
-        partition_epoch: 2
-        isr:
-        - B
+  do: {gaps: {lead: {leader_epoch: 1, partition_epoch: 2, isr: [B]}}}
   state:
     A:
       role: follower
       leader_epoch: 1
-      log:
-      - - 0
-        - 0
-        - x0e0
+      log: [[0, 0, x0e0]]
       high_watermark: 0
-      epochs:
-      - - 0
-        - 0
+      epochs: [[0, 0]]
       log_end: 1
       log_start: 0
       failed: false
     B:
       role: leader
       leader_epoch: 1
-      log:
-      - - 0
-        - 1
-        - x0e1
+      log: [[0, 1, x0e1]]
       high_watermark: 1
-      isr:
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 1
-        - 0
+      isr: [B]
+      remote: {A: -1}
+      epochs: [[1, 0]]
       log_end: 1
       log_start: 0
       failed: false
+# 6. B: deletes the records below 1
 - at: B
-  do:
-    delete_records: 1
+  do: {delete_records: 1}
   state:
     B:
       role: leader
       leader_epoch: 1
       log: []
       high_watermark: 1
-      isr:
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 1
-        - 1
+      isr: [B]
+      remote: {A: -1}
+      epochs: [[1, 1]]
       log_end: 1
       log_start: 1
       failed: false
+# 7. B: crashes
 - at: B
-  do:
-    crash: {}
+  do: {crash: {}}
+# 8. B: starts
 - at: B
-  do:
-    start: {}
+  do: {start: {}}
+# 9. B: leads epoch 2, ISR {B}, partition epoch 3
 - at: B
-  do:
-    gaps:
-      lead:
-        leader_epoch: 2
-        partition_epoch: 3
-        isr:
-        - B
+  do: {gaps: {lead: {leader_epoch: 2, partition_epoch: 3, isr: [B]}}}
   state:
     A:
       role: follower
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - x0e0
+      log: [[0, 0, x0e0]]
       high_watermark: 0
-      epochs:
-      - - 0
-        - 0
+      epochs: [[0, 0]]
       log_end: 1
       log_start: 0
       failed: false
     B:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 1
-        - x0e1
+      log: [[0, 1, x0e1]]
       high_watermark: 1
-      isr:
-      - B
-      remote:
-        A: -1
-      epochs:
-      - - 2
-        - 1
+      isr: [B]
+      remote: {A: -1}
+      epochs: [[2, 1]]
       log_end: 1
       log_start: 0
       failed: false
+# 10. A: fetches once
 - at: A
-  do:
-    gaps:
-      fetch: {}
+  do: {gaps: {fetch: {}}}
   state:
     A:
       role: follower
       leader_epoch: 2
-      log:
-      - - 0
-        - 0
-        - x0e0
+      log: [[0, 0, x0e0]]
       high_watermark: 1
-      epochs:
-      - - 0
-        - 0
+      epochs: [[0, 0]]
       log_end: 1
       log_start: 0
       failed: false
     B:
       role: leader
       leader_epoch: 2
-      log:
-      - - 0
-        - 1
-        - x0e1
+      log: [[0, 1, x0e1]]
       high_watermark: 1
-      isr:
-      - A
-      - B
-      remote:
-        A: 1
-      epochs:
-      - - 2
-        - 1
+      isr: [A, B]
+      remote: {A: 1}
+      epochs: [[2, 1]]
       log_end: 1
       log_start: 0
       failed: false

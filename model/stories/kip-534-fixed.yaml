@@ -11,7 +11,8 @@ steps:
 - append: l
 - clean
 - read
+- tick
+- append: l
+- clean
 expect:
-  consumer-sees-deletion: holds
-  deletion-visible-full-time: holds
   delete-retention-honoured: holds

@@ -5,7 +5,6 @@ set: {capacity: 3}
 steps:
 - append: [k, tombstone]
 - clean
-- tick
 - append: l
 - clean
 - tick
@@ -13,4 +12,3 @@ steps:
 - clean
 expect:
   tombstone-removed: holds
-  idle-log-drops-tombstones: holds

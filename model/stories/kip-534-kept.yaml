@@ -5,7 +5,6 @@ set: {capacity: 3}
 steps:
 - append: [k, tombstone]
 - clean
-- tick
 - append: l
 - clean
 - tick
@@ -13,4 +12,3 @@ steps:
 - clean
 expect:
   tombstone-removed: fails because KAFKA-8522
-  idle-log-drops-tombstones: fails

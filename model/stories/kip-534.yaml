@@ -11,6 +11,9 @@ steps:
 - append: l
 - clean            # No time has passed since the first round.
 - read
+- tick             # Only now may the tombstone go.
+- append: l
+- clean
 expect:
   consumer-sees-deletion: fails because KAFKA-4545
   deletion-visible-full-time: fails because KAFKA-4545

@@ -288,7 +288,7 @@ fn a_named_commit_version_is_required_only_if_it_has_new_errors() {
     for (version, exit, text) in [(8, 0, "= 1 passed"), (9, 2, "the broker lacks OffsetCommit v9")] {
         test.sandbox.write(
             "t.yaml",
-            &trace.replace("\n  do: {commit: {", &format!("\n  do: {{commit: {{version: {version}, ")),
+            &trace.replace("\n- do: {commit: {", &format!("\n- do: {{commit: {{version: {version}, ")),
         );
         assert_contains(&test.replay("t.yaml", exit), text);
     }

@@ -186,6 +186,12 @@ impl Needs<'_> {
         let (crashes, cuts) = (self.all("crash") > losses, self.all("truncate") + losses);
         let in_steps = self.mentions("build_map clean_group finish_round abort_round");
         let isolation = if producers > 0 { "read_committed" } else { "read_uncommitted" };
+        // The model calls a log idle once no write and no tick remain, even before the last segment has rolled.
+        // A spare tick prevents that if the story's last write leads to a cleaning round.
+        let last =
+            |verbs: &[&str]| self.steps.iter().rposition(|it| it.event().is_some_and(|it| verbs.contains(&it.verb)));
+        let (tick, write) = (last(&["tick"]), last(&["append", "append_batch", "end_transaction"]));
+        let stays_busy = tick.is_some() && tick < write && write < last(&["clean", "build_map"]);
         vec![
             set_if(true, "offsets", &offsets),
             self.at_least("keys", keys),
@@ -196,7 +202,7 @@ impl Needs<'_> {
             flag("client_horizons", self.mentions("expired_tombstone")),
             self.at_least("rolls", (offsets + cuts).min(16)),
             flag("lagging", self.mentions("high_watermark")),
-            set_if(true, "clock", &(1 + self.most("tick", &BROKERS, &[]))),
+            set_if(true, "clock", &(1 + self.most("tick", &BROKERS, &[]) + usize::from(stays_busy))),
             self.at_least("other", self.all("append_other")),
             set_if(self.mentions("append_other"), "other_writes", &self.all("append_other")),
             set_if(in_steps, "grain", "steps"),

@@ -137,11 +137,11 @@ fn the_check_rejects_a_path_other_than_the_first_shortest_one() {
     let directory = exported();
     let file = trace(directory.path(), "refused");
     let text = fs::read_to_string(&file).expect("a file");
-    let path = text.lines().find_map(|line| line.trim().strip_prefix("path: ")).expect("a path").to_owned();
+    let path = text.split_once("path: ").and_then(|(_, rest)| rest.split(['}', ',', '\n']).next()).expect("a path");
     // Here the other client requests first. This path is equally short, but the search does not find it first.
     let other = "0/1/1/1/1";
     assert_ne!(path, other);
-    fs::write(&file, text.replace(&path, other)).expect("written");
+    fs::write(&file, text.replace(path, other)).expect("written");
     let report = check(directory.path());
     assert!(report.faults.iter().any(|fault| fault.contains("the first of the shortest")), "{report:?}");
 }

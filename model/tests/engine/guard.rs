@@ -75,9 +75,9 @@ fn the_shortest_hunts_of_the_fixed_variants_pass_and_exercise_each_promise_of_th
     let designs: Value = yaml::from_str(include_str!("../../designs.yaml")).expect("it is valid");
     let mut promises = BTreeMap::<_, Vec<_>>::new();
     for kip in designs["kips"].as_object().expect("a map").values() {
-        for (name, properties) in kip["promises"].as_object().expect("a map") {
+        for (name, row) in kip["promises"].as_object().expect("a map") {
             let model = name.split('/').next().expect("a model");
-            promises.entry(model).or_default().extend(properties.as_array().expect("a list"));
+            promises.entry(model).or_default().extend(row["properties"].as_object().expect("a map").keys());
         }
     }
     assert_eq!(promises.len(), 4);
@@ -86,7 +86,10 @@ fn the_shortest_hunts_of_the_fixed_variants_pass_and_exercise_each_promise_of_th
         expect(&folder, &format!("hunt {model}/fixed --effort 1 --fail-on new --json r.json"), 0, &[]);
         let coverage = folder.report()["coverage"].take();
         let unchecked = coverage["never_checked"].as_array().expect("a list");
-        assert!(unchecked.iter().all(|name| !properties.contains(&name) && name != "work-ends"), "{unchecked:?}");
+        assert!(
+            unchecked.iter().all(|name| properties.iter().all(|own| name != *own) && name != "work-ends"),
+            "{unchecked:?}"
+        );
         assert!(!coverage["never_varied"].to_string().contains("pairs="), "{model} has no batch of two");
     }
 }

@@ -108,7 +108,7 @@ fn a_bug_is_confirmed_only_by_a_finished_run() {
 #[test]
 fn a_passing_question_is_short_unless_verbose() {
     let (folder, check) = (Folder::new(), "check replication/fixed/visible-end --format summary 2>/dev/null");
-    assert_eq!(expect(&folder, check, 0, &["No violation", "Checked replication/fixed/"]).lines().count(), 5);
+    assert_eq!(expect(&folder, check, 0, &["No violation", "Checked replication/fixed/"]).lines().count(), 4);
     expect(&folder, &format!("{check} --verbose"), 0, &["Impossible:", "Holds:"]);
 }
 
@@ -163,16 +163,16 @@ fn assert_fits_one_screen(kip: &str, promise: &str) {
 
 #[test]
 fn a_kip_starts_with_its_answer_and_fits_one_screen() {
-    assert_fits_one_screen("KIP-1251", "owner-commit-accepted fails in 6 holds holds");
+    assert_fits_one_screen("KIP-1251", "the owner's commit is accepted fails in 6 holds holds");
 }
 
 #[test]
 #[ignore = "runs in the regression run"]
 fn the_other_kips_fit_one_screen() {
-    assert_fits_one_screen("KIP-101", "follower-log-is-prefix fails in 9 holds holds");
-    assert_fits_one_screen("KIP-279", "logs-match-by-epoch fails in 12 holds holds");
-    assert_fits_one_screen("KIP-320", "no-record-skipped fails in 6 holds holds");
-    assert_fits_one_screen("KIP-534", "consumer-sees-deletion fails in 13 holds holds");
+    assert_fits_one_screen("KIP-101", "a follower's log is a prefix fails in 9 holds holds");
+    assert_fits_one_screen("KIP-279", "logs with the same epoch match fails in 12 holds holds");
+    assert_fits_one_screen("KIP-320", "the consumer skips no record fails in 6 holds holds");
+    assert_fits_one_screen("KIP-534", "a timely consumer sees each deletion fails in 13 holds holds");
 }
 
 #[test]

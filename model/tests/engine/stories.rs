@@ -126,3 +126,10 @@ fn the_engines_agree_on_the_bounds_that_stories_use() {
         assert_eq!(explicit, symbolic, "{name}");
     }
 }
+
+#[test]
+fn a_log_is_idle_only_if_no_write_leads_to_its_next_round() {
+    let expired = "configuration: compaction/4.4\nsteps: [{append: k}, {append: [k, tombstone]}, clean, tick";
+    expect(&with_file(&format!("{expired}]")), "check s.yaml", 1, &["idle-log-drops-tombstones"]);
+    expect(&with_file(&format!("{expired}, {{append: l}}, clean]")), "check s.yaml", 0, &["No violation"]);
+}
