@@ -65,7 +65,7 @@ pub(super) fn generate(seed: u64) -> Vec<Step> {
     let (length, mut leader, shrinks_isr) = (dice.pick(&LENGTHS), dice.pick(&Replica::ALL), dice.one_in(2));
     let (elections, writes, follows) = (dice.pick(&[4, 8]), dice.pick(&[4, 8]), dice.pick(&[1, 4, 8, 12]));
     let (largest_batch, fills_epochs) = (dice.pick(&[1, 1, 3, 6]), dice.one_in(3));
-    let followers = |leader| Vec::from_iter(Replica::ALL.into_iter().filter(|it| *it != leader));
+    let followers = |leader| Replica::ALL.into_iter().filter(|it| *it != leader).collect::<Vec<_>>();
     let mut steps = vec![Step::Elect { leader, without: BTreeSet::new() }];
     for roll in &rolls[1..=length] {
         let mut dice = limits.dice(roll);
