@@ -191,7 +191,8 @@ impl Needs<'_> {
         let last =
             |verbs: &[&str]| self.steps.iter().rposition(|it| it.event().is_some_and(|it| verbs.contains(&it.verb)));
         let (tick, write) = (last(&["tick"]), last(&["append", "append_batch", "end_transaction"]));
-        let stays_busy = tick.is_some() && tick < write && write < last(&["clean", "build_map"]);
+        let is_cleaned = self.value("dirty_percent") == "0" || write < last(&["clean", "build_map"]);
+        let stays_busy = tick.is_some() && tick < write && is_cleaned;
         vec![
             set_if(true, "offsets", &offsets),
             self.at_least("keys", keys),

@@ -132,4 +132,5 @@ fn a_log_is_idle_only_if_no_write_leads_to_its_next_round() {
     let expired = "configuration: compaction/4.4\nsteps: [{append: k}, {append: [k, tombstone]}, clean, tick";
     expect(&with_file(&format!("{expired}]")), "check s.yaml", 1, &["idle-log-drops-tombstones"]);
     expect(&with_file(&format!("{expired}, {{append: l}}, clean]")), "check s.yaml", 0, &["No violation"]);
+    expect(&with_file(&format!("{expired}, {{append: l}}]")), "check s.yaml", 0, &["No violation"]);
 }
