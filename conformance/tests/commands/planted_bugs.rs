@@ -98,7 +98,7 @@ for_models!(compaction, consumer, controller, fencing, gaps, replication, tierin
 fn operations_of(bug: &PlantedBug) -> &'static [&'static str] {
     match (bug.model, bug.name) {
         (_, "KAFKA-18202" | "KIP-890" | "horizon-of-a-client") => &["append", "append_bytes"],
-        (_, "KAFKA-20090") => &["end_transaction"],
+        (_, "KIP-1228" | "KAFKA-20090") => &["end_transaction"],
         (_, "reopened-transaction") => &["truncate", "restart", "crash"],
         (_, "KAFKA-19233" | "KAFKA-20601") => &["heartbeat"],
         (_, "KAFKA-20442" | "static-return") => &["heartbeat", "leave", "leave_group", "expire", "advance_ms"],
