@@ -178,7 +178,18 @@ fn only_the_mutants_that_refuse_every_older_epoch_are_blamed_for_kip_1251() {
 #[test]
 #[ignore = "runs in the regression run"]
 fn the_correct_designs_keep_every_promise() {
-    for variant in ["kafka-4.3", "kafka-4.4", "assignment-epoch-bumped", "fixed"] {
+    for variant in ["kafka-4.3", "kafka-4.4", "fixed"] {
         Sandbox::new().run(&format!("{FUZZ} --variant {variant}"), 0);
     }
+}
+
+/// The previous epoch is accepted only if the member owns nothing beyond its assignment. This design sends a new epoch
+/// together with the second revocation, where Kafka keeps the epoch.
+#[test]
+fn an_epoch_bump_during_a_revocation_fences_a_member_after_one_lost_response() {
+    let sandbox = Sandbox::new();
+    sandbox.write("h.yaml", "[join: b, target: {t-1: c}, join: c, heartbeat: b, reconcile: b, join: a, time_out: b]");
+    sandbox.run(&format!("{FUZZ} --variant kafka-4.4 --repeat h.yaml"), 0);
+    let report = sandbox.run(&format!("{FUZZ} --variant assignment-epoch-bumped --repeat h.yaml"), 1);
+    assert_contains(&report, "FAIL member-stays: b gets FENCED_MEMBER_EPOCH");
 }
