@@ -10,6 +10,7 @@ use fencepost_fixtures::variants::design::PRESENT;
 use fencepost_fixtures::variants::history::{Bug, history};
 use fencepost_fixtures::{Protocol, variants};
 use fencepost_reference::bugs::{Bugs, Mutant};
+use fencepost_reference::{client, coordinator, replica, storage};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use strum::VariantArray as _;
@@ -122,6 +123,19 @@ pub(crate) fn bugs<M: Mutant + strum::VariantArray + Into<&'static str>>(
     Bugs::of(
         historic.chain(slip).filter_map(|name| M::VARIANTS.iter().copied().find(|mutant| (*mutant).into() == name)),
     )
+}
+
+/// True if the reference can plant this mutant in the protocol's traces.
+pub(crate) fn has_mutant(protocol: Protocol, name: &str) -> bool {
+    fn is_among<M: Display>(all: &[M], name: &str) -> bool {
+        all.iter().any(|mutant| mutant.to_string() == name)
+    }
+    match protocol {
+        Protocol::Fencing => is_among(coordinator::Mutation::ALL, name),
+        Protocol::Compaction => is_among(storage::mutation::Mutation::ALL, name),
+        Protocol::Replication => is_among(replica::slip::Slip::ALL, name),
+        Protocol::Consumer => is_among(client::slip::Slip::ALL, name),
+    }
 }
 
 /// Looks up a mutant by name. An unknown name is an error, because the trace would otherwise test the wrong rules.

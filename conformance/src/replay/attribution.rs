@@ -6,12 +6,13 @@
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::variants::design::Fix;
+use fencepost_fixtures::variants::history::Amount;
 
 use super::annotation::{Annotated, Annotation};
 use super::bugs::{failing_with, fixes, is_own_trace};
 use super::cause::{Cause, Mismatch};
 use super::design::Played;
-use super::forms::{Form, Source, adds_an_epoch, forms, play, symptom, with_fix};
+use super::forms::{Form, Source, forms, play, with_fix};
 use super::observed::{Observed, Prediction, View};
 use super::presence::{Presence, Sign, decide};
 use super::recording::record_until;
@@ -183,19 +184,23 @@ impl<'a> Controls<'a> {
                 .any(|other| view.predict(trace, &other).is_failure(split.at, &split.failed.annotation))
     }
 
+    fn symptom(&self) -> Option<Amount> {
+        self.fix.bug?.keeps
+    }
+
     /// `None` if the bug has no symptom, or if the failure is not about the number of records.
     fn has_symptom(&self, failed: &Annotation) -> Option<bool> {
-        Some(symptom(self.fix)? == failed.cause.as_ref().and_then(Cause::amount)?)
+        Some(self.symptom()? == failed.cause.as_ref().and_then(Cause::amount)?)
     }
 
     /// A log with its own cleaner shows nothing of a bug but its symptom.
     fn lacks_symptom(&self, failed: &Annotation) -> bool {
-        failed.is_by_contract && symptom(self.fix).is_some() && self.has_symptom(failed) != Some(true)
+        failed.is_by_contract && self.symptom().is_some() && self.has_symptom(failed) != Some(true)
     }
 
     /// True if a pass of this deciding trace speaks against the bug itself, and not only against this form.
     fn exercises(&self, form: &Form, split: &Split, trace: &Document, view: View<'_>) -> bool {
-        if adds_an_epoch(self.fix) {
+        if self.fix.bug.is_some_and(|bug| bug.adds_an_epoch) {
             let is_function = trace.header().decisive.is_none();
             return form.source == Source::Mutant || is_function || is_own_trace(self.fix, trace.header().id.as_str());
         }
@@ -207,7 +212,7 @@ impl<'a> Controls<'a> {
                     || old.first_fixed.as_ref().is_some_and(|design| !agrees(design))
             });
         }
-        if symptom(self.fix).is_none() || self.has_symptom(&split.failed.annotation) == Some(true) {
+        if self.symptom().is_none() || self.has_symptom(&split.failed.annotation) == Some(true) {
             return true;
         }
         // The state of the old design differs before its records do.

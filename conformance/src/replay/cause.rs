@@ -9,6 +9,7 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::OnceLock;
 
 use fencepost_fixtures::open::Terms;
+use fencepost_fixtures::variants::history::Amount;
 use fencepost_fixtures::{Protocol, Trace};
 use serde::Serialize;
 use serde_json::Value;
@@ -110,13 +111,6 @@ impl Harm {
             Ordering::Equal => Self::WrongCopy,
         })
     }
-}
-
-/// The records that a target has kept, compared with the expected ones.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Amount {
-    Fewer,
-    More,
 }
 
 /// How much a failure matters, the worst first.

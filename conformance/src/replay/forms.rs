@@ -1,52 +1,16 @@
 //! The designs in which the reference has a bug.
 
-use fencepost_fixtures::Protocol::{self, Compaction, Consumer, Fencing, Replication};
+use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::{Design, Fix};
 
 use super::annotation::Annotated;
-use super::cause::Amount;
 use super::compatibility::Release;
 use super::design::{Played, family};
 use super::document::replay_on_reference;
+use crate::protocols::adapter::has_mutant;
 use crate::targets::{Hello, Settings};
-
-/// The mutants that make a bug's mistake in today's design (model-labelled). Undoing a KIP also brings back older
-/// requests and files, which a new implementation with the same mistake does not have.
-const MUTANTS: [(&str, Protocol, &[&str]); 7] = [
-    ("KAFKA-6361", Replication, &["own-epochs-ignored", "divergence-by-offset-alone", "answer-has-current-epoch"]),
-    ("KAFKA-6361", Consumer, &["current-epoch-answered"]),
-    ("KIP-320", Replication, &["requests-not-fenced", "zombie-leader-serves"]),
-    ("KIP-320", Consumer, &["client-not-fenced"]),
-    (
-        "KAFKA-4545",
-        Compaction,
-        &[
-            "horizon-from-record-times",
-            "tombstone-ignores-horizon",
-            "tombstones-dropped-at-once",
-            "marker-ignores-horizon",
-        ],
-    ),
-    ("KAFKA-8522", Compaction, &["horizon-renewed"]),
-    ("KIP-1251", Fencing, &["commit-refuses-older-epoch"]),
-];
-
-/// One rule causes both bugs of KIP-534, so only the records that a log keeps tell them apart.
-pub(super) fn symptom(fix: &Fix) -> Option<Amount> {
-    match fix.name {
-        "KAFKA-4545" => Some(Amount::Fewer),
-        "KAFKA-8522" => Some(Amount::More),
-        _ => None,
-    }
-}
-
-/// True if the old design differs in nearly every trace, because the fix adds an epoch to requests and to the state.
-/// A target can carry that epoch, and never check it.
-pub(super) fn adds_an_epoch(fix: &Fix) -> bool {
-    matches!(fix.name, "KIP-320" | "KAFKA-7747")
-}
 
 /// A design of the reference that has a bug, and the same design without it.
 pub(super) struct Form {
@@ -62,7 +26,7 @@ pub(super) struct Form {
 pub(super) enum Source {
     /// A design with the fix undone.
     Undone,
-    /// One of [`MUTANTS`].
+    /// A mutant with the same mistake.
     Mutant,
     /// The last release with the bug, or its variant. It also lacks later fixes, so it cannot rule this bug out.
     Release,
@@ -109,12 +73,30 @@ pub(super) fn with_fix(protocol: Protocol, base: &Design, fix: &Fix, is_applied:
 }
 
 pub(super) fn mutants(protocol: Protocol, base: &Design, fix: &Fix) -> Vec<Played> {
-    let names =
-        MUTANTS.iter().filter(|(bug, own, _)| (*bug, *own) == (fix.name, protocol)).flat_map(|(.., names)| *names);
-    names.map(|name| Played::new(protocol, base.clone(), Some((*name).to_owned()))).collect()
+    let names = fix.bug.and_then(|bug| bug.same_mistake.get(&protocol)).into_iter().flatten();
+    let plant = |name: &String| {
+        assert!(has_mutant(protocol, name), "history.yaml, {}: {protocol} has no mutant `{name}`", fix.name);
+        Played::new(protocol, base.clone(), Some(name.clone()))
+    };
+    names.map(plant).collect()
 }
 
 /// Replays a trace on the reference with this design. The reference shows only what a target with this `hello` does.
 pub(super) fn play(trace: &Document, design: &Played, hello: &Hello, settings: Settings<'_>) -> Annotated {
     replay_on_reference(trace, hello, design.settings(true, settings))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::replay::bugs::fixes;
+
+    #[test]
+    fn each_mutant_in_the_history_can_be_planted() {
+        let planted = |protocol: Protocol| {
+            let base = Release::baseline().design(protocol).expect("the newest release has every protocol");
+            fixes().iter().flat_map(|fix| mutants(protocol, &base, fix)).count()
+        };
+        assert!(Protocol::ALL.into_iter().all(|protocol| planted(protocol) > 0));
+    }
 }

@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use fencepost_fixtures::open::{Document, corpus};
 use fencepost_fixtures::trace::{Body, Header, Trace};
 use fencepost_fixtures::variants::design::{Design, Fix};
+use fencepost_fixtures::variants::reference::TIERING;
 
 use super::bugs::{fixes, ids_of, protocol_of};
 use super::compatibility::Release;
@@ -53,7 +54,7 @@ fn fails_because_of(trace: &Document, passing: &[Design], fix: &Fix, hello: &Hel
     let Some(base) = passing.iter().find(|design| !is_own || design.has(fix)) else { return false };
     // These two checks save most of the replays.
     let passes_with_finding = fix.bug.is_none() && passing.iter().any(|design| !design.has(fix));
-    let lacks_tier = fix.model == "tiering"
+    let lacks_tier = fix.model == TIERING
         && matches!(trace, Document::Replication(Trace { body: Body::Behaviour(it), .. }) if it.configure.tiered_storage.is_none());
     if passes_with_finding || lacks_tier {
         return false;

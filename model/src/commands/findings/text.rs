@@ -92,8 +92,7 @@ pub(super) fn by_feature<'a>(
     for entry in entries {
         let needed = entry.finding().map_or(&[][..], |finding| finding.notes.features);
         let of_model = match entry.bug {
-            Known::Fixed(bug) if bug.protocol == "fencing" && bug.since.has("KIP-848") => Some("KIP-848"),
-            Known::Fixed(bug) if bug.protocol == "tiering" => Some("KIP-405"),
+            Known::Fixed(bug) => bug.feature().map(|feature| feature.id.as_str()),
             _ => None,
         };
         let missing = old.missing_features().filter(|one| needed.iter().chain(&of_model).any(|id| *id == one.id));
