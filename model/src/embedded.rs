@@ -28,6 +28,8 @@ pub(crate) struct Model {
     pub(crate) subject: &'static str,
     /// Conditions on Kafka's settings that each switch off what it models.
     pub(crate) off_if: &'static [&'static str],
+    /// Conditions on Kafka's settings, each with the bounds that stand for it. A condition without bounds always holds.
+    pub(crate) conditions: &'static [(&'static str, &'static str)],
     pub(crate) starter: Starter,
 }
 
@@ -40,6 +42,13 @@ pub(crate) struct Starter {
 }
 
 const UNCLEAN: &str = "--set unclean.leader.election.enable=true";
+const CLEAN: &str = "unclean.leader.election.enable is false";
+/// A model with this condition acknowledges only committed records.
+const ACKS_ALL: (&str, &str) = ("acks is all", "");
+const TWO_IN_SYNC: (&str, &str) = ("min.insync.replicas is 2", "min_isr=2");
+const NO_STATICS: (&str, &str) = ("group.instance.id is unset", "statics=none");
+/// No record becomes old enough for the cleaner.
+const NEVER_CLEANED: &str = "min_lag=60:max_lag=none:patience=none";
 
 macro_rules! files {
     ($name:literal) => {
@@ -52,7 +61,10 @@ macro_rules! files {
 }
 
 macro_rules! model {
-    ($name:literal, $summary:literal, $subject:literal, $off_if:expr, $property:literal fails with $change:expr) => {
+    (
+        $name:literal, $summary:literal, $subject:literal, off if $off_if:expr, under $conditions:expr,
+        $property:literal fails with $change:expr
+    ) => {
         Model {
             files: files!($name),
             plan: include_str!(concat!("../hunt/", $name, ".yaml")),
@@ -61,6 +73,7 @@ macro_rules! model {
             summary: $summary,
             subject: $subject,
             off_if: &$off_if,
+            conditions: &$conditions,
             starter: Starter { property: $property, unsafe_change: $change },
         }
     };
@@ -71,56 +84,96 @@ pub(crate) static MODELS: &[Model] = &[
         "replication",
         "leader epochs, the ISR and the high watermark",
         "replication",
-        ["replication.factor is 1"],
+        off if ["replication.factor is 1"],
+        under [
+            ACKS_ALL,
+            TWO_IN_SYNC,
+            (CLEAN, "unclean=0"),
+            ("replication.factor is 1", "brokers=1:min_isr=1:start.leader=A:start.isr=A"),
+            ("log.dirs has one entry", "moves=none:outages=0"),
+        ],
         "no-acked-record-lost" fails with UNCLEAN
     ),
     model!(
         "gaps",
         "leader epochs on a log that is compacted or loses its start",
         "logs with gaps",
-        ["replication.factor is 1"],
+        off if ["replication.factor is 1"],
+        under [
+            TWO_IN_SYNC,
+            (CLEAN, "unclean=false"),
+            ("cleanup.policy lacks compact", "cleanings=0"),
+            ("log.cleaner.enable is false", "cleanings=0"),
+        ],
         "committed-value-kept" fails with UNCLEAN
     ),
     model!(
         "controller",
         "reassignments, eligible leader replicas, settings and disks",
         "the controller",
-        [],
+        off if [],
+        under [
+            ACKS_ALL,
+            TWO_IN_SYNC,
+            (CLEAN, ""),
+            ("replication.factor is 1", "replicas=1"),
+            ("eligible.leader.replicas.version is 0", "elr=false"),
+            ("log.dirs has one entry", "disk_failures=0"),
+        ],
         "leader-has-acked" fails with "--set min.insync.replicas=1"
     ),
     model!(
         "tiering",
         "remote segments, their metadata and new replicas (KIP-405)",
         "tiered storage",
-        ["remote.log.storage.system.enable is false"],
+        off if ["remote.log.storage.system.enable is false"],
+        under [
+            ("follower.fetch.last.tiered.offset.enable is false", "last_tiered=false"),
+            ("retention.bytes is -1", "retention_size=none"),
+        ],
         "committed-record-readable" fails with "--set switches=2"
     ),
     model!(
         "compaction",
         "the log cleaner, tombstones and transaction markers",
         "compaction",
-        ["cleanup.policy lacks compact", "log.cleaner.enable is false"],
+        off if ["cleanup.policy lacks compact", "log.cleaner.enable is false"],
+        under [
+            ("cleanup.policy lacks compact", NEVER_CLEANED),
+            ("log.cleaner.enable is false", NEVER_CLEANED),
+            ("max.compaction.lag.ms is unset", "max_lag=none:patience=none"),
+            ("transaction.version is 0", "protocol=1"),
+            ("transaction.version is 1", "protocol=1"),
+        ],
         "consumer-sees-deletion" fails with "--set altered=0"
     ),
     model!(
         "consumer",
         "how a consumer detects a truncated log",
         "the consumer",
-        [],
+        off if [],
+        under [
+            (CLEAN, "unclean=0"),
+            ("client.rack is unset", "preferred=none"),
+            ("replica.selector.class is unset", "preferred=none"),
+            ("auto.offset.reset is none", "reset=none"),
+        ],
         "consumed-record-kept" fails with UNCLEAN
     ),
     model!(
         "fencing",
         "offset commits in consumer groups (KIP-848)",
         "the consumer group protocol",
-        ["group.protocol is classic"],
+        off if ["group.protocol is classic"],
+        under [NO_STATICS],
         "no-zombie-commit" fails with "--rule commit_check=none"
     ),
     model!(
         "classic",
         "offset commits in classic groups",
         "classic groups",
-        ["group.protocol is consumer"],
+        off if ["group.protocol is consumer"],
+        under [NO_STATICS],
         "no-zombie-commit" fails with "--rule transaction_metadata=false"
     ),
 ];

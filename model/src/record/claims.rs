@@ -9,6 +9,7 @@ use super::presence::shown;
 use crate::bugs::claims::{Searched, key};
 use crate::bugs::{Known, counterexample, is_modelled, lines};
 use crate::cause::{Case, Lab, repaired};
+use crate::embedded::Model;
 use crate::engine::keys::{is_on, text};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::survey::{Request, Strategy, Survey};
@@ -18,6 +19,7 @@ use crate::registry::custom::Question;
 use crate::settings::Effect;
 
 const STATES: u64 = 3_000_000;
+const CLASSIC: &str = "group.protocol is classic";
 /// How the events start that only a heartbeat of the consumer protocol causes.
 const OF_HEARTBEATS: [&str; 5] = ["Next", "Stable", "Epoch", "Static", "GroupFull"];
 /// The bounds that let a setting change during a run.
@@ -30,33 +32,7 @@ pub(super) const CHANGES: [(&str, &str); 4] = [
 
 /// The bounds that stand for a condition in a model.
 pub(super) fn bounds(protocol: &str, condition: &str) -> Option<&'static str> {
-    Some(match (protocol, condition) {
-        // These models acknowledge only committed records.
-        ("replication" | "controller", "acks is all")
-        // This one has no unclean election.
-        | ("controller", "unclean.leader.election.enable is false") => "",
-        ("replication" | "consumer", "unclean.leader.election.enable is false") => "unclean=0",
-        ("gaps", "unclean.leader.election.enable is false") => "unclean=false",
-        ("replication" | "controller" | "gaps", "min.insync.replicas is 2") => "min_isr=2",
-        ("replication", "replication.factor is 1") => "brokers=1:min_isr=1:start.leader=A:start.isr=A",
-        ("controller", "replication.factor is 1") => "replicas=1",
-        ("controller", "eligible.leader.replicas.version is 0") => "elr=false",
-        ("replication", "log.dirs has one entry") => "moves=none:outages=0",
-        ("controller", "log.dirs has one entry") => "disk_failures=0",
-        // No record becomes old enough for the cleaner.
-        ("compaction", "cleanup.policy lacks compact" | "log.cleaner.enable is false") => {
-            "min_lag=60:max_lag=none:patience=none"
-        }
-        ("gaps", "cleanup.policy lacks compact" | "log.cleaner.enable is false") => "cleanings=0",
-        ("compaction", "max.compaction.lag.ms is unset") => "max_lag=none:patience=none",
-        ("compaction", "transaction.version is 0" | "transaction.version is 1") => "protocol=1",
-        ("tiering", "follower.fetch.last.tiered.offset.enable is false") => "last_tiered=false",
-        ("tiering", "retention.bytes is -1") => "retention_size=none",
-        ("consumer", "client.rack is unset" | "replica.selector.class is unset") => "preferred=none",
-        ("consumer", "auto.offset.reset is none") => "reset=none",
-        ("classic" | "fencing", "group.instance.id is unset") => "statics=none",
-        _ => return None,
-    })
+    Model::named(protocol)?.conditions.iter().find(|(own, _)| *own == condition).map(|(_, bounds)| *bounds)
 }
 
 fn follows_a_change(case: &Case, condition: &str) -> bool {
@@ -126,7 +102,9 @@ impl Checker<'_> {
                 found.reported_finding().map(|finding| finding.name).or(found.kafka_bug().map(|bug| bug.id.as_str()));
             (name.is_none_or(|name| name == bug.name()), found.repair())
         };
-        if (case.custom.protocol, condition, effect) == ("fencing", "group.protocol is classic", Effect::RulesOut) {
+        if (condition, effect) == (CLASSIC, Effect::RulesOut)
+            && Model::named(case.custom.protocol).is_some_and(|model| model.off_if.contains(&CLASSIC))
+        {
             // The model has no classic member. The bug must need a heartbeat's effect, which such a member does not send.
             return case
                 .events()
