@@ -86,6 +86,13 @@ fn a_driver_that_skips_every_follow_does_not_pass() {
 }
 
 #[test]
+fn a_replica_that_stores_nothing_keeps_no_promise() {
+    let sandbox = example_with(&[("replicas[name].append(ids)", "pass")]);
+    let report = sandbox.run(&format!("{FUZZ} --count 40"), 1);
+    assert!(!report.contains("kept, tested") && !report.contains("is kept"), "{report}");
+}
+
+#[test]
 fn lost_ack_is_excused_only_under_a_variant_that_has_it() {
     let sandbox = example_with(&[
         ("{member: 0 for", "{member: self.positions.get(member, 0) for"),

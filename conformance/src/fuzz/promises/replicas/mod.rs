@@ -78,11 +78,14 @@ impl Judge for Replicas {
                 break;
             }
             played.operations += 1;
-            for situation in expected.iter().flat_map(|expected| &expected.tests) {
+            let wrong = judge_log(expected.as_ref(), &answered)?;
+            // A wrong log is no evidence for the promises that it does not break.
+            let is_shown = |situation: &&&str| wrong.as_ref().is_none_or(|(promise, ..)| promise == *situation);
+            for situation in expected.iter().flat_map(|expected| &expected.tests).filter(is_shown) {
                 *played.tested.entry(situation).or_default() += 1;
             }
             // After a wrong log, no later result is known.
-            if let Some((promise, harm, difference)) = judge_log(expected.as_ref(), &answered)? {
+            if let Some((promise, harm, difference)) = wrong {
                 played.breaches.insert(promise, breach(&requests[..number], harm, &difference));
                 break;
             }

@@ -94,7 +94,9 @@ fn expected(partition: &Partition, follower: Replica, leader: Replica, record: &
         (common.last_chunk::<1>().is_some_and(|last| !partition.has_committed(last)), UNCOMMITTED_KEPT),
         (divergent.last().zip(missing.first()).is_some_and(|(own, other)| own.1 > other.1), UNKNOWN_EPOCH),
     ];
-    let tests = situations.into_iter().filter_map(|(occurs, name)| occurs.then_some(name)).chain(removal).collect();
+    // A replica that stores nothing also ends with an empty log.
+    let shown = removal.filter(|_| !wanted.is_empty());
+    let tests = situations.into_iter().filter_map(|(occurs, name)| occurs.then_some(name)).chain(shown).collect();
     let answer =
         Answer { records: Some(wanted.to_vec()), kept_below: Some(common_end(own, wanted)), ..Answer::default() };
     Expected { answer, is_in_sync, removal, copy, tests, has_stale_position: partition.has_stale_position }
