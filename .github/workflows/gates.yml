@@ -46,8 +46,6 @@ jobs:
           key: ${{ env.CACHE }}-complete
           restore-keys: ${{ env.CACHE }}-
       - run: rustup toolchain install
-      - run: rustup toolchain install nightly --profile minimal
-        if: inputs.gates != ''
       # Ubuntu's default blocks the sandbox of Chromium, which the browser test uses.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash .ci/run ${{ inputs.gates }}
