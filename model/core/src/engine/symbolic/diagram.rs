@@ -2,7 +2,6 @@
 //!
 //! Equal nodes are stored once, so two sets are equal exactly if their numbers are.
 
-use std::hash::BuildHasher;
 use std::ops::Range;
 
 use foldhash::HashMap;
@@ -73,6 +72,8 @@ pub(super) struct Diagram {
     unique: HashTable<Node>,
     /// The edges of the nodes that are being built, innermost last.
     pub(super) stack: Vec<Edge>,
+    /// The values that both operands of a union have: each one's position in `stack`, and its other set of suffixes.
+    overlaps: Vec<(usize, Node)>,
     unions: Cache,
     differences: Cache,
     /// Caches the result of applying a step's changes to a node.
@@ -91,6 +92,7 @@ impl Diagram {
             nodes: vec![terminal(EMPTY), terminal(END)],
             unique: HashTable::new(),
             stack: Vec::new(),
+            overlaps: Vec::new(),
             unions: Cache::new(),
             differences: Cache::new(),
             applied: Cache::new(),
@@ -159,7 +161,7 @@ impl Diagram {
         if new.is_empty() {
             return EMPTY;
         }
-        let hash = u32::try_from(foldhash::fast::FixedState::default().hash_one(new) >> 32).expect("it has 32 bits");
+        let hash = hash_of(new);
         let same = |node: &Node| {
             let entry = &nodes[*node as usize];
             entry.hash == hash && edges.of(entry) == new
@@ -177,7 +179,7 @@ impl Diagram {
 
     /// Like [`Self::finish`], for edges in any order and with repeated values.
     pub(super) fn finish_unsorted(&mut self, base: usize) -> Node {
-        self.stack[base..].sort_unstable();
+        self.stack[base..].sort_unstable_by_key(|edge| packed(*edge));
         let mut end = base;
         for position in base..self.stack.len() {
             let (value, child) = self.stack[position];
@@ -200,29 +202,53 @@ impl Diagram {
         if let Some(known) = self.unions.get(one, other) {
             return known;
         }
-        let (base, mut rest) = (self.stack.len(), self.span(other));
-        for position in self.span(one) {
-            let (value, mut child) = self.edge(position);
-            while !rest.is_empty() && self.edge(rest.start).0 <= value {
-                let edge = self.edge(rest.start);
-                rest.start += 1;
-                if edge.0 == value {
-                    child = self.union(child, edge.1);
-                } else {
-                    self.stack.push(edge);
-                }
-            }
-            self.stack.push((value, child));
+        let (base, first_overlap) = (self.stack.len(), self.overlaps.len());
+        let [mut is_one, mut is_other] = self.merge(one, other);
+        for overlap in first_overlap..self.overlaps.len() {
+            let (position, theirs) = self.overlaps[overlap];
+            let ours = self.stack[position].1;
+            let both = self.union(ours, theirs);
+            self.stack[position].1 = both;
+            (is_one, is_other) = (is_one && both == ours, is_other && both == theirs);
         }
-        for position in rest {
-            self.stack.push(self.edge(position));
-        }
-        let result = self.finish(base);
+        self.overlaps.truncate(first_overlap);
+        // One set often contains the other. The result then needs no lookup, but counts as the same work.
+        let result = if is_one || is_other {
+            self.work += (self.stack.len() - base) as u64 + 1;
+            self.stack.truncate(base);
+            if is_one { one } else { other }
+        } else {
+            self.finish(base)
+        };
         // If both sets are saturated (closed under steps), their union is too.
         if self.entry(one).saturated == one && self.entry(other).saturated == other {
             self.entry(result).saturated = result;
         }
         self.unions.put(one, other, result)
+    }
+
+    /// Pushes an edge for each value of either node, and notes the values for which they have different suffixes. Returns
+    /// for each node whether it has all the values.
+    fn merge(&mut self, one: Node, other: Node) -> [bool; 2] {
+        let Self { edges, nodes, stack, overlaps, .. } = self;
+        let [left, right] = [one, other].map(|node| edges.of(&nodes[node as usize]));
+        let (base, mut at_left, mut at_right) = (stack.len(), 0, 0);
+        stack.resize(base + left.len() + right.len(), (0, EMPTY));
+        let mut end = base;
+        // The CPU cannot predict which value is lower, so that choice has no branch.
+        while let (Some(&ours), Some(&theirs)) = (left.get(at_left), right.get(at_right)) {
+            if (ours.0 == theirs.0) & (ours.1 != theirs.1) {
+                overlaps.push((end, theirs.1));
+            }
+            stack[end] = std::hint::select_unpredictable(ours.0 <= theirs.0, ours, theirs);
+            end += 1;
+            at_left += usize::from(ours.0 <= theirs.0);
+            at_right += usize::from(theirs.0 <= ours.0);
+        }
+        stack.truncate(end);
+        stack.extend_from_slice(&left[at_left..]);
+        stack.extend_from_slice(&right[at_right..]);
+        [left, right].map(|own| own.len() == stack.len() - base)
     }
 
     pub(super) fn minus(&mut self, node: Node, removed: Node) -> Node {
@@ -265,15 +291,21 @@ impl Diagram {
         image: &mut dyn FnMut(u32) -> Option<u32>,
         done: &mut HashMap<Node, Node>,
     ) -> Node {
-        if let Some(known) = done.get(&node).copied().or((node <= END).then_some(node)) {
-            return known;
+        if node <= END {
+            return node;
         }
-        let base = self.stack.len();
+        if let Some(known) = done.get(&node) {
+            return *known;
+        }
+        // Neighbouring values often have the same suffixes.
+        let (base, mut last) = (self.stack.len(), (END, END));
         for position in self.span(node) {
             let (value, child) = self.edge(position);
             if let Some(value) = image(value) {
-                let child = self.project_with(child, image, done);
-                self.push(value, child);
+                if child != last.0 {
+                    last = (child, self.project_with(child, image, done));
+                }
+                self.push(value, last.1);
             }
         }
         let result = self.finish_unsorted(base);
@@ -344,6 +376,25 @@ impl Diagram {
             **root = moved[**root as usize];
         }
     }
+}
+
+/// One number with the same order as the edge.
+#[inline]
+fn packed((value, child): Edge) -> u64 {
+    u64::from(value) << 32 | u64::from(child)
+}
+
+/// A node's edges have only one order, so their hashes can be added. Unlike in a general hasher, none waits for another.
+#[inline]
+#[expect(clippy::cast_possible_truncation, reason = "the casts select bits")]
+fn hash_of(edges: &[Edge]) -> u32 {
+    let mixed = |edge: &Edge| {
+        let number = packed(*edge);
+        let product = u128::from(number ^ 0x9e37_79b9_7f4a_7c15) * u128::from(number ^ 0xd6e8_feb8_6659_fd93);
+        (product >> 64) as u64 ^ product as u64
+    };
+    let sum = edges.iter().map(mixed).fold(0, u64::wrapping_add);
+    (sum >> 32) as u32 ^ sum as u32
 }
 
 /// Widens a 32-bit hash to 64 bits, because the hash table takes its tags from the top bits and its positions from the

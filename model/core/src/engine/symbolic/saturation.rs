@@ -159,7 +159,11 @@ impl Search<'_> {
         let needed = self.values.needs(change);
         for position in self.diagram.span(node) {
             let (value, child) = self.diagram.edge(position);
-            let child = if self.values.has(value, needed) { self.apply(rest, child)? } else { EMPTY };
+            if !self.values.has(value, needed) {
+                continue;
+            }
+            // Most steps change nothing below this level, and the test is cheaper than the call.
+            let child = if rest == NOTHING { child } else { self.apply(rest, child)? };
             if child != EMPTY {
                 self.diagram.stack.push((self.values.change(change, value), child));
             }

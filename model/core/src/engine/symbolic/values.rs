@@ -195,11 +195,12 @@ impl Values {
 
     pub(super) fn decode(&self, tuple: &[u32]) -> Parts {
         let (marks, values) = tuple.split_last().expect("a state has levels");
-        Parts {
-            locals: values.iter().map(|value| self.local(*value)).collect(),
-            messages: values.iter().flat_map(|value| self.list(self.mail(*value))).copied().collect(),
-            violated: self.local(*marks).state,
+        let mut parts = Parts { violated: self.local(*marks).state, ..Parts::default() };
+        for value in values {
+            parts.locals.push(self.local(*value));
+            parts.messages.extend_from_slice(self.list(self.mail(*value)));
         }
+        parts
     }
 
     /// Splits a step's list of changes into the change to the first level, and the list for the levels below it.
@@ -214,13 +215,16 @@ impl Values {
 
     /// Applies `change` to `value`, and returns the new value. If the change delivers a message, `value` must contain
     /// it.
+    #[inline]
     pub(super) fn change(&mut self, change: u32, value: u32) -> u32 {
         if change == NOTHING {
             return value;
         }
-        if let Some(known) = self.changed.get(change, value) {
-            return known;
-        }
+        self.changed.get(change, value).unwrap_or_else(|| self.compute_change(change, value))
+    }
+
+    #[inline(never)]
+    fn compute_change(&mut self, change: u32, value: u32) -> u32 {
         let (Value { mut place, mail, .. }, Change { published, violated, .. }) =
             (self.all[value as usize], self.changes[change as usize]);
         let Place { level, local, .. } = self.places[place as usize];

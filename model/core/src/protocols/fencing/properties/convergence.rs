@@ -152,6 +152,15 @@ pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
     if !state.network.is_empty() || state.actors.assignor.moves < setting.bounds.targets {
         return false;
     }
+    let is_working = |client: &Consumer| {
+        client.life == Life::Outside
+            || client.waiting && client.life == Life::Active
+            || client.open != 0
+            || client.transaction
+    };
+    if clients(state).any(|(_, client)| is_working(client)) {
+        return false;
+    }
     let mut busy = false;
     state.actors.broker.timers(setting, &mut |timer| {
         // A live member's session timeout is an optional fault. Every other timer must eventually fire.
@@ -159,12 +168,9 @@ pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
     });
     state.actors.producer.timers(&mut |_| busy = true);
     for (index, client) in clients(state) {
-        busy |= client.life == Life::Outside;
         client.timers(setting, index, &mut |timer| {
             busy |= is_owed(timer, world.protocol.settles);
         });
-        busy |= client.waiting && client.life == Life::Active;
-        busy |= client.open != 0 || client.transaction;
     }
     !busy && clients(state).all(|(index, client)| client.life != Life::Active || heartbeat_is_idle(world, state, index))
 }

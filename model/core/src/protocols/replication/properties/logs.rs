@@ -6,7 +6,7 @@ use crate::engine::world::World;
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::broker::Broker;
 use crate::protocols::replication::controller::{bit, members};
-use crate::protocols::replication::log::{Log, Offset, Record};
+use crate::protocols::replication::log::{Log, MAX_OFFSETS, Offset, Record};
 
 pub(in crate::protocols::replication) fn lies_in(high: Offset, log: &Log) -> bool {
     log.start <= high && high <= log.end
@@ -33,10 +33,12 @@ pub(super) fn committed_agree(state: &State) -> bool {
 fn holds(log: &Log, state: &State, of: fn(&Broker) -> u8) -> bool {
     state.actors.brokers().iter().all(|broker| {
         let offsets = of(broker);
-        (0..).zip(&broker.committed).all(|(offset, record)| {
-            let asked = offset >= log.start && *record != Record::NONE && offsets >> offset & 1 == 1;
-            !asked || log.get(offset) == Some(*record)
-        })
+        // Most brokers have committed nothing.
+        broker.committed == [Record::NONE; MAX_OFFSETS]
+            || (0..).zip(&broker.committed).all(|(offset, record)| {
+                let asked = offset >= log.start && *record != Record::NONE && offsets >> offset & 1 == 1;
+                !asked || log.get(offset) == Some(*record)
+            })
     })
 }
 
