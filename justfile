@@ -111,7 +111,7 @@ nightly:
 export *ARGS:
     cargo run --release -p fencepost-model -- export "$@"
 
-# Fuzz the readers of traces, record batches and index files (needs a nightly toolchain).
+# Fuzz the readers of traces, record batches and index files.
 [group('maintenance')]
 fuzz SECONDS="60":
     FUZZ_SECONDS={{SECONDS}} bash .ci/run fuzz

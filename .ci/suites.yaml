@@ -347,7 +347,7 @@ targets:
     guards: An independent log passes with its own cleaner, and fails with each bug of KIP-534.
     rotates: true
     needs: [nightly, programs]
-    run: NIGHTLY=$(nightly) $drivers/krabka/check
+    run: NIGHTLY=$nightly $drivers/krabka/check
   broker-driver:
     guards: A running broker passes through its driver.
     rotates: true
@@ -444,7 +444,7 @@ seeds:
     run: |
       mkdir -p fixtures/fuzz/corpus/{}
       cd fixtures/fuzz
-      cargo "+$(nightly)" fuzz run {} corpus/{} ../tests/examples -- -seed="$SEED" -timeout=10 \
+      cargo "+$nightly" fuzz run {} corpus/{} ../tests/examples -- -seed="$SEED" -timeout=10 \
         -max_total_time="${FUZZ_SECONDS:-60}" -rss_limit_mb=2048
 
 # The measurements behind the manual's figures.

@@ -5,7 +5,7 @@ tools=${XDG_CACHE_HOME:-$HOME/.cache}/fencepost-ci
 export PATH=$PATH:$tools/bin
 export CARGO_TERM_COLOR=never INSTA_UPDATE=no NO_COLOR=1 PYTHONDONTWRITEBYTECODE=1
 drivers=conformance/drivers
-pinned_nightly=nightly-2026-05-20
+nightly=nightly-2026-05-20
 # The releases whose programs and files must keep working, the oldest first.
 # shellcheck disable=SC2034 # The gates read it.
 mapfile -t releases < <(sed -n 's/^\[\(.*\)\]$/\1/p' .ci/released/corrected.txt)
@@ -103,13 +103,9 @@ need_linters() {
 
 need_oldest_rust() { rustup toolchain install "$(oldest_rust)" --profile minimal || lacks "Rust $(oldest_rust)"; }
 
-# A machine that cannot install the pinned nightly toolchain uses its own.
 need_nightly() {
-  rustup toolchain install "$pinned_nightly" --no-self-update --profile minimal --component clippy,rustfmt ||
-    cargo +nightly --version || lacks "a nightly Rust toolchain"
+  rustup toolchain install "$nightly" --no-self-update --profile minimal --component clippy,rustfmt || lacks "Rust $nightly"
 }
-
-nightly() { rustup toolchain list | grep -o "^$pinned_nightly" || echo nightly; }
 
 need_fuzzer() {
   need_nightly

@@ -228,7 +228,8 @@ impl Diagram {
     }
 
     /// Pushes an edge for each value of either node, and notes the values for which they have different suffixes. Returns
-    /// for each node whether it has all the values.
+    /// true for each node that has all the values.
+    #[expect(clippy::needless_bitwise_bool, reason = "`&&` would add a branch that the CPU cannot predict")]
     fn merge(&mut self, one: Node, other: Node) -> [bool; 2] {
         let Self { edges, nodes, stack, overlaps, .. } = self;
         let [left, right] = [one, other].map(|node| edges.of(&nodes[node as usize]));
