@@ -57,6 +57,9 @@ const SERVER_ERROR: &str = "UNKNOWN_SERVER_ERROR";
 const EXCEPTION_LINES: usize = 12;
 
 /// Replays `trace` on `target` with `settings`. `hello` is the target's description of itself.
+///
+/// It compares every response exactly, even if [`Target::has_own_cleaner`] is true. To judge such a log by what a client
+/// can see, call [`replay_document`](crate::implementation::replay_document).
 pub fn replay<V: Playable>(
     trace: &Trace<V>,
     hello: &v0::Hello,
