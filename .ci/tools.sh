@@ -5,7 +5,7 @@ tools=${XDG_CACHE_HOME:-$HOME/.cache}/fencepost-ci
 export PATH=$PATH:$tools/bin
 export CARGO_TERM_COLOR=never INSTA_UPDATE=no NO_COLOR=1 PYTHONDONTWRITEBYTECODE=1
 drivers=conformance/drivers
-nightly=nightly-2026-05-20
+nightly="nightly-2026-05-20"
 # The releases whose programs and files must keep working, the oldest first.
 # shellcheck disable=SC2034 # The gates read it.
 mapfile -t releases < <(sed -n 's/^\[\(.*\)\]$/\1/p' .ci/released/corrected.txt)
