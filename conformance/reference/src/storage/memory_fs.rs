@@ -10,6 +10,7 @@
 //! A seed determines what is lost, so failures are reproducible.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -42,15 +43,42 @@ struct State {
     files: BTreeMap<u64, Contents>,
     next_file: u64,
     /// The directory entries that a running process sees.
-    names: BTreeMap<PathBuf, u64>,
+    names: Names,
     /// The directory entries that survive any power cut.
-    durable_names: BTreeMap<PathBuf, u64>,
+    durable_names: Names,
     /// Directory changes since the last sync. Each one either survives or is lost as a whole.
     unsynced_names: Vec<NameChange>,
     directories: BTreeSet<PathBuf>,
     changes: u64,
     power_off_after: Option<u64>,
     log: Vec<String>,
+}
+
+/// The files by directory and name. Whole paths are slow to compare, because that splits them into components.
+#[derive(Debug, Clone, Default)]
+struct Names(BTreeMap<PathBuf, BTreeMap<OsString, u64>>);
+
+impl Names {
+    fn split(path: &Path) -> (&Path, &OsStr) {
+        path.parent().zip(path.file_name()).unwrap_or((path, OsStr::new("")))
+    }
+
+    fn get(&self, path: &Path) -> Option<u64> {
+        let (directory, name) = Self::split(path);
+        self.0.get(directory)?.get(name).copied()
+    }
+
+    fn insert(&mut self, path: &Path, file: u64) {
+        let (directory, name) = Self::split(path);
+        self.0.entry(directory.to_owned()).or_default().insert(name.to_owned(), file);
+    }
+
+    fn remove(&mut self, path: &Path) {
+        let (directory, name) = Self::split(path);
+        if let Some(files) = self.0.get_mut(directory) {
+            files.remove(name);
+        }
+    }
 }
 
 #[derive(Debug, Clone)]
@@ -66,21 +94,17 @@ impl NameChange {
         path.parent() == Some(directory)
     }
 
-    fn apply(&self, names: &mut BTreeMap<PathBuf, u64>) {
+    fn apply(&self, names: &mut Names) {
         match self {
-            Self::Create(path, file) => {
-                names.insert(path.clone(), *file);
-            }
+            Self::Create(path, file) => names.insert(path, *file),
             // A rename is atomic: the old name disappears exactly when the new one appears.
             Self::Rename(from, to, file) => {
-                if names.get(from) == Some(file) {
+                if names.get(from) == Some(*file) {
                     names.remove(from);
                 }
-                names.insert(to.clone(), *file);
+                names.insert(to, *file);
             }
-            Self::Remove(path) => {
-                names.remove(path);
-            }
+            Self::Remove(path) => names.remove(path),
         }
     }
 }
@@ -139,7 +163,7 @@ impl MemoryFs {
                 contents.lose(loss, &mut draw);
             }
         }
-        let named: BTreeSet<u64> = state.names.values().copied().collect();
+        let named: BTreeSet<u64> = state.names.0.values().flat_map(BTreeMap::values).copied().collect();
         state.files.retain(|file, _| named.contains(file));
         for contents in state.files.values_mut() {
             contents.durable.clone_from(&contents.bytes);
@@ -162,7 +186,7 @@ impl MemoryFs {
     /// Simulates disk corruption by durably modifying a file's bytes. This does not count as a change.
     pub fn damage(&self, path: &Path, damage: impl FnOnce(&mut Vec<u8>)) {
         let mut state = self.state();
-        if let Some(file) = state.names.get(path).copied() {
+        if let Some(file) = state.names.get(path) {
             let contents = state.files.entry(file).or_default();
             damage(&mut contents.bytes);
             contents.durable.clone_from(&contents.bytes);
@@ -191,7 +215,7 @@ impl MemoryFs {
 
 impl State {
     fn file(&self, operation: &'static str, path: &Path) -> Result<u64, FsError> {
-        self.names.get(path).copied().ok_or_else(|| FsError::new(operation, path, FsCause::NotFound))
+        self.names.get(path).ok_or_else(|| FsError::new(operation, path, FsCause::NotFound))
     }
 
     fn contents(&self, operation: &'static str, path: &Path) -> Result<&Contents, FsError> {
@@ -263,7 +287,7 @@ impl FileSystem for MemoryFs {
         let file = state.next_file;
         state.next_file += 1;
         state.files.insert(file, Contents::default());
-        state.names.insert(path.to_owned(), file);
+        state.names.insert(path, file);
         state.unsynced_names.push(NameChange::Create(path.to_owned(), file));
         Ok(())
     }
@@ -305,7 +329,7 @@ impl FileSystem for MemoryFs {
         let mut state = self.change("rename", from)?;
         let file = state.file("rename", from)?;
         state.names.remove(from);
-        state.names.insert(to.to_owned(), file);
+        state.names.insert(to, file);
         state.unsynced_names.push(NameChange::Rename(from.to_owned(), to.to_owned(), file));
         Ok(())
     }
@@ -342,12 +366,12 @@ impl FileSystem for MemoryFs {
         if !state.directories.contains(path) {
             return Err(FsError::new("list", path, FsCause::NotFound));
         }
-        let names = state.names.keys().filter(|name| name.parent() == Some(path));
-        Ok(names.filter_map(|name| Some(name.file_name()?.to_str()?.to_owned())).collect())
+        let names = state.names.0.get(path).into_iter().flat_map(BTreeMap::keys);
+        Ok(names.filter_map(|name| Some(name.to_str()?.to_owned())).collect())
     }
 
     fn exists(&self, path: &Path) -> Result<bool, FsError> {
-        Ok(self.powered("exists", path)?.names.contains_key(path))
+        Ok(self.powered("exists", path)?.names.get(path).is_some())
     }
 
     fn modified(&self, path: &Path) -> Result<Millis, FsError> {
