@@ -68,9 +68,10 @@
       guards: The latest release's programs compile, its files open, and its rules keep their verdicts.
       run: python3 .ci/released/check.py "${releases[-1]}"
     lists:
-      guards: Our expectation lists know every built-in trace.
+      guards: The expectation lists that the gates use know every built-in trace.
       needs: [programs]
-      run: python3 .ci/checks/lists.py "$FENCEPOST_CONFORMANCE"
+      run: |
+        python3 .ci/checks/lists.py "$FENCEPOST_CONFORMANCE" "$drivers/kafka/expect/kafka-$($drivers/newest-kafka)*" "$drivers/franz-go/*.yaml"
     check:
       guards: The README's check matches the matrix, and the other engines agree on its small configurations.
       needs: [programs]

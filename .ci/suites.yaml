@@ -193,6 +193,10 @@ sweeps:
     guards: All engines give the same counts, verdicts and paths on the default configurations.
     needs: [programs]
     run: python3 .ci/checks/engines.py "$FENCEPOST_MODEL"
+  all-lists:
+    guards: All our expectation lists know every built-in trace.
+    needs: [programs]
+    run: python3 .ci/checks/lists.py "$FENCEPOST_CONFORMANCE"
   all-agreement:
     guards: The models and the reference agree on seeded random traces of every configuration.
     needs: [programs]

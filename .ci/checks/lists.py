@@ -2,6 +2,7 @@
 
 A trace that is newer than a list cannot fail a run. That suits users' lists, but would silence our own gates.
 The replayer decides which traces are new. It runs each list on a driver that supports nothing, which must also fail.
+The arguments are the replayer, and optionally patterns of the lists to check.
 """
 
 import json
@@ -32,9 +33,9 @@ def problem(replayer: str, path: str) -> str | None:
     return next((f"{path}: {note}" for note in report["notes"] if note.startswith("New traces")), None)
 
 
-def main(replayer: str) -> None:
+def main(replayer: str, patterns: list[str]) -> None:
     # The tests' data has lists of earlier releases, which must stay as they are.
-    shipped = ["conformance/*.yaml", ":!conformance/tests/data"]
+    shipped = [*(patterns or ["conformance/*.yaml"]), ":!conformance/tests/data"]
     lists = subprocess.check_output(["git", "grep", "-l", "^- pinned:", "--", *shipped], text=True).split()
     # A release's sample never learns a trace, so it shows that this check still notices new ones.
     if "New traces" not in (problem(replayer, str(Path(__file__).parents[1] / "released/ed8d5f1/pinned.yaml")) or ""):
@@ -46,6 +47,6 @@ def main(replayer: str) -> None:
 
 if __name__ == "__main__":
     if len(sys.argv) > 1:
-        main(sys.argv[1])
+        main(sys.argv[1], sys.argv[2:])
     else:
         idle_driver()

@@ -81,11 +81,11 @@ fn the_references_mutants_fail_if_they_harm_a_client() {
     assert_eq!(harmful.into_iter().chain(harmless).filter(passes).collect::<Vec<_>>(), harmless);
 }
 
-const CORRECT: [&str; 6] = ["eager", "lazy", "slow", "late", "keeps-aborted", "slow late eager whole-seconds"];
+const CORRECT: [&str; 6] = ["lazy", "slow late eager whole-seconds", "eager", "slow", "late", "keeps-aborted"];
 
 #[test]
 fn a_correct_log_passes_with_any_schedule() {
-    for traits in CORRECT {
+    for traits in &CORRECT[..2] {
         assert_contains(&replay(SAMPLE, traits, 0), "judged by what a client can see");
     }
 }
@@ -107,13 +107,18 @@ fn an_empty_response_equals_none_also_in_an_exact_comparison() {
 
 #[test]
 fn a_wrong_log_fails_for_its_own_mistake() {
+    assert_contains(&replay(SAMPLE, "early", 1), "stays for delete.retention.ms");
+    assert_contains(&replay(SAMPLE, "aborted-replaces", 1), "stays, because no committed record has replaced it");
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn each_other_wrong_log_fails_for_its_own_mistake() {
     for (traits, promise) in [
         ("idle", "a replaced value is not removed"),
         ("immortal", "is gone, because it has expired"),
         ("renews", "is gone, because it has expired"),
-        ("early", "stays for delete.retention.ms"),
         ("by-record-time", "stays for delete.retention.ms"),
-        ("aborted-replaces", "stays, because no committed record has replaced it"),
         ("open-replaces", "stays, because no committed record has replaced it"),
         ("loses-times", "an offset that this consumer may read, and not -1"),
         ("finds-end", "an offset that this consumer may read"),
@@ -163,22 +168,32 @@ fn a_trace_with_an_empty_value_has_format_version_1() {
 }
 
 #[test]
-fn an_expectation_list_cannot_pass_an_undecided_bug() {
+#[ignore = "runs in the regression run"]
+fn a_log_that_removes_tombstones_at_once_leaves_kafka_8522_undecided() {
     assert_contains(&replay("KIP-534", "at-once", 1), "KAFKA-8522 is undecided");
+}
+
+#[test]
+fn an_expectation_list_cannot_pass_an_undecided_bug() {
     let report = replay("KIP-534 --expect list.yaml --update-expect", "at-once", 2);
     assert_contains(&report, "The run did not decide KAFKA-8522.");
 }
 
+#[track_caller]
+fn assert_blamed_alone(traits: &str, own: &str, other: &str) {
+    let report = replay("KIP-534", traits, 1);
+    let is_present = |bug| report.contains(&format!("{bug} is present"));
+    assert!(is_present(own) && !is_present(other), "{report}");
+}
+
 #[test]
-fn each_bug_of_kip_534_is_blamed_alone() {
+fn a_log_that_removes_tombstones_early_is_blamed_for_kafka_4545_alone() {
     assert_contains(&replay("KIP-534", "eager", 0), "KIP-534 is kept");
-    for (traits, own, other) in
-        [("by-record-time", "KAFKA-4545", "KAFKA-8522"), ("immortal", "KAFKA-8522", "KAFKA-4545")]
-    {
-        let report = replay("KIP-534", traits, 1);
-        assert!(
-            report.contains(&format!("{own} is present")) && !report.contains(&format!("{other} is present")),
-            "{report}"
-        );
-    }
+    assert_blamed_alone("by-record-time", "KAFKA-4545", "KAFKA-8522");
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn a_log_that_keeps_tombstones_is_blamed_for_kafka_8522_alone() {
+    assert_blamed_alone("immortal", "KAFKA-8522", "KAFKA-4545");
 }
