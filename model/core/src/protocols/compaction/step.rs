@@ -122,6 +122,10 @@ impl Step<'_> {
     fn interrupted_group(&mut self, moment: Moment) {
         let (broker, log, unseen) = (&mut *self.broker, &self.before.log, &mut Trail::default());
         let Some((mut output, round)) = broker.rewritten(self.setting, self.added, unseen) else { return };
+        // A cleaner that fails while it copies the group never begins the swap.
+        if output.failed {
+            return;
+        }
         broker.pass(self.setting, &round).observe_copy(monitor::Scanned::since(self.before), &mut output, unseen);
         recover_swap(&mut broker.log, &output, moment, self.added.bugs(self.setting), &mut self.effect.trail);
         broker.swap_snapshots(self.added, log, &output, moment);
