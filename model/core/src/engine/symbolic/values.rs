@@ -198,7 +198,10 @@ impl Values {
         let mut parts = Parts { violated: self.local(*marks).state, ..Parts::default() };
         for value in values {
             parts.locals.push(self.local(*value));
-            parts.messages.extend_from_slice(self.list(self.mail(*value)));
+            // The lists are too short to pay for a call of `memcpy`.
+            for message in self.list(self.mail(*value)) {
+                parts.messages.push(*message);
+            }
         }
         parts
     }
