@@ -21,7 +21,6 @@ use libtest_mimic::{Arguments, Failed, Trial};
 const OUT_OF_REACH: &[(&str, &str)] = &[
     ("high-watermark-after-leadership", "a trace has one coordinator at a time"),
     ("inner-magic-ignored", "no trace has a compressed old-format batch with another one inside"),
-    ("empty-value-is-tombstone", "values in traces are names, and a name cannot be empty"),
     (
         "bound-below-first-dirty",
         "a trace cannot distinguish an empty range from one that ends before it starts: neither gives a round",
