@@ -43,7 +43,7 @@ impl Standard {
             return Self::Written;
         }
         let named = Fix::named(fixes(), argument);
-        if is_reference && named.iter().any(|fix| !fix.rules.is_empty() || fix.planted().is_some()) {
+        if is_reference && named.iter().any(|fix| has_switch(fix)) {
             Self::Fixed(Fixes(named))
         } else if !named.is_empty() && named.iter().all(|fix| !fix.fixed.is_empty()) {
             if choice.variant.is_some() { Self::Patched(Fixes(named)) } else { Self::Release(Release::baseline()) }
@@ -69,6 +69,10 @@ pub(crate) struct Demand {
 pub(crate) fn records_a_bug(trace: &Document) -> bool {
     let header = trace.header();
     header.holds_for.iter().all(|variant| Some(variant.as_str()) != oracle(header.protocol))
+}
+
+fn has_switch(fix: &Fix) -> bool {
+    !fix.rules.is_empty() || fix.planted().is_some()
 }
 
 fn is_beyond_fixed_variant(fix: &Fix) -> bool {
@@ -110,6 +114,14 @@ impl Fixes {
 
     /// Says why `traces` do not test the fixes. Each protocol that has one of them needs a trace that shows it.
     pub(crate) fn why_untested(&self, traces: &[&Document], choice: &Choice<'_>) -> Option<String> {
+        // A bug's id can also be an old name of another bug, whose result says nothing about it.
+        if let [first, other, ..] = self.0[..]
+            && first.bug.is_some()
+            && !has_switch(first)
+            && !choice.is_empty()
+        {
+            return Some(format!("the reference cannot play {}; its traces are those of {}", first.name, other.name));
+        }
         let mut own: Vec<_> = traces.iter().filter(|trace| !self.of(trace.header().protocol).is_empty()).collect();
         if own.is_empty() {
             return Some("no selected trace can show its fix".to_owned());

@@ -86,6 +86,13 @@ fn agree_with_history(bugs: impl Iterator<Item = &'static Bug>) {
 }
 
 #[test]
+fn a_bug_does_not_pass_by_the_traces_of_another_that_once_had_its_id() {
+    assert!(replay("KAFKA-15479 --variant 3.6.0", 2).contains("those of PR-13561"));
+    replay("PR-13561 --variant 3.6.0", 0);
+    replay("KAFKA-15479", 0);
+}
+
+#[test]
 fn a_bug_is_judged_by_its_own_fix_alone() {
     replay("KIP-903 --variant 4.4 --rule KIP-903=undone", 1);
     replay("lost-ack --variant 4.4 --rule lost-ack=applied", 0);
