@@ -33,10 +33,15 @@ def problem(replayer: str, path: str) -> str | None:
     return next((f"{path}: {note}" for note in report["notes"] if note.startswith("New traces")), None)
 
 
-def main(replayer: str, patterns: list[str]) -> None:
+def matching(pattern: str) -> list[str]:
     # The tests' data has lists of earlier releases, which must stay as they are.
-    shipped = [*(patterns or ["conformance/*.yaml"]), ":!conformance/tests/data"]
-    lists = subprocess.check_output(["git", "grep", "-l", "^- pinned:", "--", *shipped], text=True).split()
+    command = ["git", "grep", "-l", "^- pinned:", "--", pattern, ":!conformance/tests/data"]
+    found = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False).stdout.split()
+    return found or sys.exit(f"{pattern} matches no expectation list")
+
+
+def main(replayer: str, patterns: list[str]) -> None:
+    lists = [path for pattern in patterns or ["conformance/*.yaml"] for path in matching(pattern)]
     # A release's sample never learns a trace, so it shows that this check still notices new ones.
     if "New traces" not in (problem(replayer, str(Path(__file__).parents[1] / "released/ed8d5f1/pinned.yaml")) or ""):
         sys.exit("the replayer reported no new trace for an old list")

@@ -21,7 +21,7 @@ use super::reporting::{IDS_SHOWN, Outcome, run_and_report};
 use super::target::launcher;
 use crate::bootstrap::Cluster;
 use crate::replay::annotation::Annotations;
-use crate::replay::bugs::only_cited;
+use crate::replay::bugs::without_counterexample;
 use crate::replay::compatibility::Release;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::Run;
@@ -128,7 +128,7 @@ fn settle_twins(arguments: &ReplayArgs, traces: &mut Vec<Document>, demands: &mu
 }
 
 fn input_notes(arguments: &ReplayArgs, input: &Input, run: &Run) -> Vec<String> {
-    let mut notes: Vec<_> = arguments.traces.iter().filter_map(|name| only_cited(name)).collect();
+    let mut notes: Vec<_> = arguments.traces.iter().filter_map(|name| without_counterexample(name)).collect();
     let protocols: BTreeSet<_> = run.results.iter().map(|result| result.protocol).collect();
     notes.extend(
         protocols

@@ -185,12 +185,23 @@ pub(crate) fn require_traces(argument: &str) -> Result<(), String> {
     Err(format!("no trace shows {bug}. `fencepost-model show {bug}` describes it{demo}"))
 }
 
-/// A warning for a name that selects no counterexample, but only the traces that cite it.
-pub(crate) fn only_cited(name: &str) -> Option<String> {
-    let has_own =
-        |bug: &&str| INDEX.get(*bug).is_some_and(|entry| entry.exported.is_some() || !entry.traces.is_empty());
-    (names_bugs(name) && !bugs_named(name).iter().any(has_own) && failing(&bugs_named(name)).next().is_none())
-        .then(|| format!("{name} has no counterexample. These traces only cite it, so a target without it may pass."))
+/// A warning for a name whose bug has no counterexample. It selects those of another bug, or the traces that cite it.
+pub(crate) fn without_counterexample(name: &str) -> Option<String> {
+    let has_own = |bug: &&str| {
+        INDEX.get(*bug).is_some_and(|entry| entry.exported.is_some() || !entry.traces.is_empty())
+            || failing(&[bug]).next().is_some()
+    };
+    let bugs = names_bugs(name).then(|| bugs_named(name))?;
+    match bugs.iter().position(has_own) {
+        Some(0) => None,
+        Some(other) => Some(format!(
+            "{} has no counterexample, and was not tested. These traces show {}, which that name also selects.",
+            bugs[0], bugs[other]
+        )),
+        None => {
+            Some(format!("{name} has no counterexample. These traces only cite it, so a target without it may pass."))
+        }
+    }
 }
 
 /// The mutant of the trace, or of the counterexample whose twin it is.

@@ -88,8 +88,10 @@ fn agree_with_history(bugs: impl Iterator<Item = &'static Bug>) {
 #[test]
 fn a_bug_does_not_pass_by_the_traces_of_another_that_once_had_its_id() {
     assert!(replay("KAFKA-15479 --variant 3.6.0", 2).contains("those of PR-13561"));
-    replay("PR-13561 --variant 3.6.0", 0);
-    replay("KAFKA-15479", 0);
+    assert!(!replay("PR-13561 --variant 3.6.0", 0).contains("has no counterexample"));
+    for flags in ["", "--compatible-with 3.6.0"] {
+        assert!(replay(&format!("KAFKA-15479 {flags}"), 0).contains("was not tested. These traces show PR-13561"));
+    }
 }
 
 #[test]

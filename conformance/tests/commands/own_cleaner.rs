@@ -92,6 +92,14 @@ fn a_correct_log_passes_with_any_schedule() {
 
 #[test]
 #[ignore = "runs in the regression run"]
+fn each_other_correct_log_passes_with_its_schedule() {
+    for traits in &CORRECT[2..] {
+        assert_contains(&replay(SAMPLE, traits, 0), "judged by what a client can see");
+    }
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
 fn a_correct_log_passes_all_traces() {
     for traits in CORRECT {
         replay("--compatible-with kafka-4.4", traits, 0);
