@@ -1128,6 +1128,14 @@
   step: '5'
   message: 'answer: expected committed t-0, got error STALE_MEMBER_EPOCH'
   reason: Before 4.3 only the member epoch itself may commit, also for the owner (KIP-1251).
+- trace: compaction/row/a7-an-emptied-marker-gone
+  step: '5'
+  message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+- trace: compaction/row/a7-an-emptied-marker-kept
+  step: '5'
+  message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
 - pinned:
     count: 3109
     subjects_shown: true

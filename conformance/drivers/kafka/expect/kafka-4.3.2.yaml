@@ -943,6 +943,14 @@
   step: '2'
   message: 'answer: expected offsets 1 to 2, got error RECORD_LIST_TOO_LARGE'
   reason: UnifiedLog#append also applies segment.bytes to the response that a follower copies (KAFKA-17375).
+- trace: compaction/row/a7-an-emptied-marker-gone
+  step: '5'
+  message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+- trace: compaction/row/a7-an-emptied-marker-kept
+  step: '5'
+  message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
 - pinned:
     count: 3109
     subjects_shown: true
