@@ -13,8 +13,11 @@ install=(cargo install --quiet --force --root "$root" --target-dir "$root")
 if [ "$1" = git ]; then
   "${install[@]}" --locked --git "file://$work/$name" fencepost-model fencepost-conformance
 else
-  cargo package --quiet --workspace --no-verify --manifest-path "$work/$name/Cargo.toml" --target-dir "$work/$name/target"
-  for crate in fixtures reference core model conformance; do
+  # The workspace's other crates only run unit tests, and cannot be packaged.
+  crates=(fixtures reference core model conformance)
+  cargo package --quiet --no-verify "${crates[@]/#/--package=fencepost-}" \
+    --manifest-path "$work/$name/Cargo.toml" --target-dir "$work/$name/target"
+  for crate in "${crates[@]}"; do
     mkdir -p "$work/packages/$crate"
     tar -xmzf "$work/$name/target/package/fencepost-$crate"-*.crate --strip-components 1 -C "$work/packages/$crate"
   done
