@@ -3,6 +3,7 @@
 import argparse
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -78,8 +79,9 @@ def report(program: str, command: Sequence[str], *, keeps_mutant: bool = False) 
 
 @cache
 def question(program: str, configuration: str) -> Any:
-    """Returns the file that `--print-config` writes."""
-    return yaml.safe_load(subprocess.check_output([program, "check", configuration, "--print-config"]))
+    """Returns the file that `--print-config` writes, with the rules that it only lists in a comment."""
+    text = subprocess.check_output([program, "check", configuration, "--print-config"], text=True)
+    return yaml.safe_load(re.sub(r"^  # ([a-z_]+: \S+)$", r"  \1", text, flags=re.MULTILINE))
 
 
 def findings(model: str) -> dict[str, Any]:

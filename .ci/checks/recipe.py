@@ -28,7 +28,7 @@ SAMPLED_HARMLESS = ["classic", "gaps"]
 SETTINGS: dict[str, tuple[list[str], list[str]]] = {
     "replication": (["--set=replication.factor=3", "--set=min.insync.replicas=2"], []),
     # They need a restarted member, for which the model has no member id left.
-    "fencing": (["--set=members=3"], ["newer-epoch-accepted", "replaced-member-accepted"]),
+    "fencing": (["--set=members=3"], ["KAFKA-20601", "newer-epoch-accepted", "replaced-member-accepted"]),
     # They need a truncation, which the model has only with one replica.
     "compaction": (["--set=replication.factor=2"], ["clamp=compacted", "snapshot_replay=with-producers"]),
 }

@@ -119,6 +119,10 @@
   property: S8
   path: 0/0/0/0/1/2/0/1/1/0/0
 - about: old-files-deleted-last-first
+  configuration: compaction/delete-horizon-repaired+old-files-deleted-last-first/general:offsets=4:producers=1:rolls=3:grain=steps:crashes=true:replicas=2
+  property: S15
+  path: 0/3/7/3/7/3/7/5/1/1/1/4/1/1/5
+- about: old-files-deleted-last-first
   configuration: compaction/kafka-4.4+old-files-deleted-last-first/crash
   property: S15
   path: 0/0/4/0/4/3/4/0/0/0/4

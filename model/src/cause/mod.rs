@@ -299,13 +299,16 @@ impl Lab<'_> {
         cause.kafka_bug().is_some() && self.survives(case, &Repair::towards_kafka(&case.custom))
     }
 
-    /// A bug of the release whose events are on the path, and whose fix stops these steps. Other steps can then still fail
-    /// for another reason.
+    /// A bug of Kafka's history whose events are on the path, and whose fix stops these steps. Other steps can then still
+    /// fail for another reason. The cause is new unless the design is a release with that bug.
     fn fixed_event(&self, case: &Case, repairs: &[Repair]) -> Option<Cause> {
         repairs.iter().find_map(|repair| {
             let has_events = |bug: &&Bug| Trigger(&bug.trigger).is_on(&case.events());
-            let bug = repair.kafka_bugs(&case.custom).into_iter().find(has_events)?;
-            (!self.survives(case, [repair])).then(|| Cause::FixedInKafka(bug, repair.clone()))
+            let cause = match repair.kafka_bugs(&case.custom).into_iter().find(has_events) {
+                Some(bug) => Cause::FixedInKafka(bug, repair.clone()),
+                None => repair.historic_bugs(&case.custom).find(has_events).map(|_| Cause::Design(repair.clone()))?,
+            };
+            (!self.survives(case, [repair])).then_some(cause)
         })
     }
 }

@@ -57,6 +57,22 @@ fn an_unrelated_rule_does_not_excuse_an_unnamed_violation() {
     }
 }
 
+/// A full group is a known limit, but since KAFKA-20601 it takes a restarted static member back.
+#[test]
+fn a_known_limit_does_not_excuse_an_undone_fix_with_the_same_events() {
+    let folder = Folder::new();
+    for variant in ["fixed", "4.4"] {
+        let undone = "--rule KAFKA-20601=undone";
+        let bounds = "general:leaves=1:restarts=1:statics=a:max_size=2";
+        let output = expect(&folder, &format!("check fencing/{variant}/{bounds} {undone}"), 1, &["GROUP_MAX_SIZE"]);
+        assert!(!output.contains("The group is full"), "{output}");
+        let hunt = format!("hunt fencing/{variant} {undone} --effort 1 --fail-on new --until new");
+        expect(&folder, &hunt, 1, &["NEW: fenced-client-rejoins"]);
+    }
+    let full = "check fencing/fixed/general:outside=1:max_size=1";
+    expect(&folder, full, 1, &["The group is full"]);
+}
+
 /// On the finding's path, Kafka 3.0 keeps the tombstone, so only `clean-keys-unique` fails there.
 #[test]
 fn a_fix_is_not_blamed_for_a_finding_that_the_release_shows_by_another_property() {
