@@ -68,6 +68,12 @@ limits:
   - "Deletion|Aging|LocalRetentionMovesStart|ExpiresBySize|StartFound|Switch < UncleanElection < JoinsAboveLogStart"
   - "UncleanElection < LocalRetentionMovesStart < JoinsAboveLogStart"
 
+- cause: A restarted follower keeps the local log start of a history that an unclean election has dropped.
+  harm: lost or wrong records
+  # This is the previous limit after a crash has lowered the log start offset, so the fix of that crash does not help.
+  trigger: ["UncleanElection < Joins, StartForgotten < Joins"]
+  with: checkpoints_log_start=false
+
 - cause: A follower's lagging index still has a segment that the leader of another history has deleted.
   harm: lost or wrong records
   trigger: ["UncleanElection < StaleIndexTrusted"]

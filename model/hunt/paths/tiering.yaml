@@ -94,6 +94,10 @@
   configuration: tiering/tier-checked/general:outside=1:uploaded=1:writes=1:deletions=1:elections=2:unclean=true
   property: T2
   path: 0/4/0/4/4/0/0
+- about: limit-a-restarted-follower-keeps-the-local
+  configuration: tiering/tier-checked/general:outside=1:uploaded=1:writes=1:deletions=1:elections=1:unclean=true:crashes=1:rule.checkpoints_log_start=false
+  property: T2
+  path: 0/2/2/3/0/4/0
 - about: limit-the-winner-of-an-unclean-election
   configuration: tiering/tier-checked/unclean-marker
   property: T4

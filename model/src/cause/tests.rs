@@ -1,7 +1,7 @@
 //! A typo in a limit or a finding must not widen or disable it silently.
 
 use super::limits::Limits;
-use super::{Case, Cause, Lab, Repair, trigger_of};
+use super::{Case, Cause, Lab, Repair, repaired, trigger_of};
 use crate::engine::fair;
 use crate::engine::simulate::Random;
 use crate::findings::FINDINGS;
@@ -108,4 +108,17 @@ fn a_stuck_client_that_keeps_a_released_partition_is_a_known_stall() {
     let lab = Lab::quick(&registry);
     let (cause, _) = lab.lowered_with_cause(&case_of(&lab, name, fair::NAME, "0/0/4/1/0/0/0/5/1/2/1"));
     assert!(limit_of(&cause).starts_with("H4"), "{cause:?}");
+}
+
+#[test]
+fn a_forgotten_log_start_hides_the_events_of_a_limit_that_remains_with_its_fix() {
+    let bounds = "outside=1:uploaded=1:writes=1:deletions=1:elections=1:unclean=true:crashes=1";
+    let name = format!("tiering/fixed/general:{bounds}:rule.checkpoints_log_start=false");
+    let registry = Registry::shipped();
+    let lab = Lab::quick(&registry);
+    let case = case_of(&lab, &name, "T2", "0/2/2/3/0/4/0");
+    assert!(limit_of(&lab.cause(&case)).starts_with("A restarted follower keeps the local log start"));
+    let fixed = repaired(&case.question, [&Repair::rule("checkpoints_log_start", "true")]);
+    let remaining = lab.moved(&case, fixed).expect("the same steps still fail");
+    assert!(limit_of(&lab.cause(&remaining)).starts_with("A follower keeps the log start offset"));
 }
