@@ -73,6 +73,7 @@ limits:
   # This is the previous limit after a crash has lowered the log start offset, so the fix of that crash does not help.
   trigger: ["UncleanElection < Joins, StartForgotten < Joins"]
   with: checkpoints_log_start=false
+  remains_with: checkpoints_log_start=true
 
 - cause: A follower's lagging index still has a segment that the leader of another history has deleted.
   harm: lost or wrong records

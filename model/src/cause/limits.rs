@@ -33,6 +33,8 @@ pub(crate) struct Limit {
     trigger: Vec<String>,
     pub(crate) fix: Option<Repair>,
     pub(super) with: Option<Repair>,
+    /// The rule with which the same steps must still fail, for another limit.
+    pub(super) remains_with: Option<Repair>,
     pub(super) finding: Option<String>,
     pub(crate) report: Option<Report>,
 }

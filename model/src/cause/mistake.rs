@@ -162,7 +162,7 @@ fn first_cause(lab: &Lab<'_>, case: &Case) -> Cause {
         let is_false = cause.is_new() && lab.only_stalls(case, repair) || lab.outlives_its_fix(&cause, case);
         (!is_false && !cause.is_later_than(&case.question)).then_some(cause)
     });
-    first.unwrap_or_else(|| permitted.map_or_else(|| Cause::without_repair(case), Cause::Permitted))
+    first.unwrap_or_else(|| permitted.map_or_else(|| Cause::without_repair(lab, case), Cause::Permitted))
 }
 
 /// The bug of Kafka's history that a mutant or a changed rule has brought back.

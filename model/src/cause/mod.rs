@@ -72,6 +72,11 @@ fn bug_on_path(bugs: impl IntoIterator<Item = &'static Bug>, case: &Case) -> Opt
     bugs.into_iter().filter(fits).min_by_key(|bug| bug.violates.is_empty())
 }
 
+/// The first limit that the case's events alone show, and that no rule removes.
+fn plain_limit(case: &Case) -> Option<&'static Limit> {
+    Limit::fitting(case).find(|limit| limit.fix.is_none() && limit.remains_with.is_none())
+}
+
 impl Cause {
     pub(crate) fn repair(&self) -> Option<Repair> {
         match self {
@@ -116,7 +121,7 @@ impl Cause {
 
     /// The known limit that a violation with a new cause resembles. The repair may only move that limit to larger bounds.
     pub(crate) fn similar_limit(&self, case: &Case) -> Option<&'static Limit> {
-        if matches!(self, Self::Design(_)) { Self::without_repair(case).limit() } else { None }
+        plain_limit(case).filter(|_| matches!(self, Self::Design(_)))
     }
 
     /// The cause of a violation that `repair` removes. Of the causes with that fix whose triggers are on the path, the most
@@ -134,8 +139,13 @@ impl Cause {
     }
 
     /// The cause of a violation that no repair removes.
-    pub(crate) fn without_repair(case: &Case) -> Self {
-        Limit::fitting(case).find(|limit| limit.fix.is_none()).map_or(Self::Unknown, Self::Limit)
+    pub(crate) fn without_repair(lab: &Lab<'_>, case: &Case) -> Self {
+        let remains = |rule: &Repair| {
+            lab.moved(case, repaired(&case.question, [rule])).is_some_and(|other| plain_limit(&other).is_some())
+        };
+        Limit::fitting(case)
+            .find(|limit| limit.fix.is_none() && limit.remains_with.as_ref().is_none_or(remains))
+            .map_or(Self::Unknown, Self::Limit)
     }
 
     /// False if the repair may have removed the violation by accident. A fix can postpone a known limit until the bounds
@@ -273,7 +283,7 @@ impl Lab<'_> {
                 (Some(_), false) => {}
             }
         }
-        let limit = Cause::without_repair(case).limit().map(Cause::Limit);
+        let limit = Cause::without_repair(self, case).limit().map(Cause::Limit);
         let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
         // The repair has removed this violation if the one that remains has a known cause of its own.
         let beside_another = || {

@@ -31,7 +31,8 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
     listed.sort_unstable();
     assert!(limits.is_empty() || listed == properties, "`harms` of {protocol} must list each of {properties:?} once");
     for limit in limits {
-        check(&limit.cause, limit.trigger().names().collect(), &[limit.fix.as_ref(), limit.with.as_ref()]);
+        let rules = [&limit.fix, &limit.with, &limit.remains_with].map(Option::as_ref);
+        check(&limit.cause, limit.trigger().names().collect(), &rules);
         assert!(harms.contains_key(&limit.harm), "{}: `{}`", limit.cause, limit.harm);
         assert_eq!(limit.finding().map(|finding| finding.name), limit.finding.as_deref());
         assert_eq!(limits.iter().filter(|other| other.name() == limit.name()).count(), 1, "{}", limit.name());
@@ -121,4 +122,9 @@ fn a_forgotten_log_start_hides_the_events_of_a_limit_that_remains_with_its_fix()
     let fixed = repaired(&case.question, [&Repair::rule("checkpoints_log_start", "true")]);
     let remaining = lab.moved(&case, fixed).expect("the same steps still fail");
     assert!(limit_of(&lab.cause(&remaining)).starts_with("A follower keeps the log start offset"));
+
+    // These steps have the same events, but only a broken fix lets them fail with the rule.
+    let broken = case_of(&lab, &name.replace("fixed", "fixed+start-not-checkpointed"), "T6", "0/3/4/0/5/0");
+    assert!(super::Limit::fitting(&broken).any(|limit| limit.remains_with.is_some()));
+    assert!(lab.cause(&broken).is_new());
 }

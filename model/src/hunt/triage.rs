@@ -250,7 +250,7 @@ impl Hunt<'_> {
         match self.repairs.iter().find(stops) {
             Some(repair) => Cause::of_repair(repair, case),
             None if self.lab.survives(case, &self.repairs) => {
-                self.lab.permitted(case).map_or_else(|| Cause::without_repair(case), Cause::Permitted)
+                self.lab.permitted(case).map_or_else(|| Cause::without_repair(&self.lab, case), Cause::Permitted)
             }
             None => Cause::Several,
         }
