@@ -49,6 +49,8 @@ pub struct Custom<S = Arc<dyn Subject>> {
     pub rules: Vec<About>,
     /// If the question names a Kafka release, what the model has of it and where it is not faithful.
     pub assumptions: Option<String>,
+    /// Those of the assumptions that follow from the question's own rules and bounds, which even a short report states.
+    pub notes: Vec<String>,
     /// The plain rules in which the question differs from its configuration.
     pub changed_rules: Vec<(String, String)>,
     /// A sentence for each of the question's rules that has no effect.
@@ -65,6 +67,7 @@ impl<S> Custom<S> {
             bounds,
             rules: Vec::new(),
             assumptions: None,
+            notes: Vec::new(),
             changed_rules: Vec::new(),
             warnings: Vec::new(),
             equivalent: None,
@@ -72,8 +75,9 @@ impl<S> Custom<S> {
     }
 
     fn map(self, convert: impl FnOnce(S) -> Arc<dyn Subject>) -> Custom {
-        let Self { subject, protocol, bounds, rules, assumptions, changed_rules, warnings, equivalent } = self;
-        Custom { subject: convert(subject), protocol, bounds, rules, assumptions, changed_rules, warnings, equivalent }
+        let Self { subject, protocol, bounds, rules, assumptions, notes, changed_rules, warnings, equivalent } = self;
+        let subject = convert(subject);
+        Custom { subject, protocol, bounds, rules, assumptions, notes, changed_rules, warnings, equivalent }
     }
 }
 
@@ -254,6 +258,8 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     let (plain, mut checked) = (Question { rules: plain, ..question.clone() }, variant.rules.clone());
     apply(&plain, &mut P::keys(&mut bounds), &mut rule_keys(schema, &mut checked))?;
     let (mut rules, changed_rules) = (rules_of(&design, variant, schema)?, design.changes_from(&start));
+    let applied = family.own_fixes().filter(|fix| release.is_some() && design.has(fix) && !start.has(fix));
+    let applied: Vec<_> = applied.filter_map(|fix| fix.bug).collect();
     if name.mutant.is_some() && !start.planted.is_empty() {
         // The mutant stands for one of Kafka's bugs. It stays in the name unless a fix changes the design's mutants.
         if design.planted == std::mem::take(&mut start.planted) {
@@ -266,10 +272,10 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     release::check_planted(&design.planted, name.mutant).map_err(QuestionError::Invalid)?;
     P::validate(&bounds, mutant).map_err(QuestionError::Invalid)?;
     let mut described = (about(P::keys(&mut bounds)), about(rule_keys(schema, &mut rules)));
-    let assumptions = release.as_ref().and_then(|release| release.assumptions(&described.0));
-    let notes = notes.into_iter().chain(assumptions).chain(returned.as_ref().map(|bug| bug.note(planted.is_some())));
-    let assumptions =
-        notes.chain(P::blind_spot(&bounds).map(str::to_owned)).reduce(|all, note| format!("{all} {note}"));
+    let of_release = release.as_ref().and_then(|release| release.assumptions(&described.0, &applied));
+    let of_bounds = returned.iter().map(|bug| bug.note(planted.is_some()));
+    let of_bounds: Vec<_> = of_bounds.chain(P::blind_spot(&bounds).map(str::to_owned)).collect();
+    let assumptions = notes.iter().chain(&of_release).chain(&of_bounds).cloned().reduce(|all, one| all + " " + &one);
     if let Some(Returned { switch, shows, .. }) = planted {
         // The name must say that the feature is off, even where that is the default.
         bounds_of_release.iter_mut().filter(|key| key.name == *switch).for_each(|key| key.value = json!(true));
@@ -321,6 +327,7 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
         bounds: described.0,
         rules: described.1,
         assumptions,
+        notes: [notes, of_bounds].concat(),
         changed_rules,
         warnings,
         equivalent,

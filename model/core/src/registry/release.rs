@@ -132,12 +132,14 @@ impl Release {
     }
 
     /// What a report must say about this release, in one paragraph. `None` if the variant models it faithfully.
-    pub(super) fn assumptions(&self, bounds: &[About]) -> Option<String> {
+    /// The question has applied the fixes of the bugs in `removed`.
+    pub(super) fn assumptions(&self, bounds: &[About], removed: &[&Bug]) -> Option<String> {
         let (version, protocol) = (self.version, self.protocol);
         let bugs = || version.bugs().filter(|bug| bug.protocol == protocol && !bug.fixed.is_empty());
         let is_modelled = |bug: &Bug| !bug.rules.is_empty() || self.bugs.contains(&bug) && bug.is_modelled_in(version);
         let ids = |modelled: bool| {
-            let ids = bugs().filter(|bug| is_modelled(bug) == modelled).map(|bug| bug.id.as_str());
+            let ids = bugs().filter(|bug| is_modelled(bug) == modelled && !removed.contains(bug));
+            let ids = ids.map(|bug| bug.id.as_str());
             Some(ids.collect::<Vec<_>>().join(", ")).filter(|ids| !ids.is_empty())
         };
         let mut sentences =
