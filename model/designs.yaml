@@ -40,11 +40,11 @@ kips:
   KIP-101:
     promises:
       replication/high-watermark/lost-message:
-        bounds: "{brokers} brokers, {writes} record and {epochs} elections"
+        bounds: "{brokers} broker(s), {writes} record(s) and {epochs} election(s)"
         properties:
           no-acked-record-lost: the leader has every acknowledged record
       replication/high-watermark/power-failure-of-both:
-        bounds: "{brokers} brokers, {crashes} crashes and {epochs} elections"
+        bounds: "{brokers} broker(s), {crashes} crash(es) and {epochs} election(s)"
         properties:
           follower-log-is-prefix: a follower's log is a prefix
     reported:
@@ -53,7 +53,7 @@ kips:
   KIP-279:
     promises:
       "replication/kip-101/fast-fail-over:start.records=1":
-        bounds: "{brokers} brokers, {writes} new records and {epochs} elections"
+        bounds: "{brokers} broker(s), {writes} new record(s) and {epochs} election(s)"
         properties:
           logs-match-by-epoch: logs with the same epoch match
           follower-log-is-prefix: a follower's log is a prefix
@@ -62,6 +62,14 @@ kips:
       replication/fixed/disk-away: [future_replica=currents-offset]
       replication/fixed/epoch-that-the-current-replica-lost: [future_replica=asks-once]
       replication/fixed/middle-of-a-batch: [batch_cut=batch-base]
+    rejected:
+      no-epoch-to-high-watermark: [replication/kip-320-below-ibp-2.0+no-epoch-to-high-watermark/lost-message, P1d]
+      min-with-high-watermark: [replication/kip-320-below-ibp-2.0+min-with-high-watermark/lost-message, P1d]
+      unknown-epoch-to-high-watermark: [replication/kip-320+unknown-epoch-to-high-watermark/lost-message, P1d]
+      one-round: [replication/kip-320+one-round/several-elections, P3]
+      future-replica-marked: [replication/future-replica-marked/disk-away, P1c]
+      future-replica-asks-once: [replication/future-replica-asks-once/epoch-that-the-current-replica-lost, P2a]
+      batch-base-after-cut: [replication/batch-base-after-cut/middle-of-a-batch, P3]
     reported:
       replication/fast-fail-over: [kip-101, kip-279, kip-320]
       replication/disk-away: [future-replica-marked, fixed]
@@ -70,11 +78,11 @@ kips:
   KIP-320:
     promises:
       replication/kip-279/zombie-follower:
-        bounds: "{brokers} brokers, {writes} records and {epochs} elections"
+        bounds: "{brokers} broker(s), {writes} record(s) and {epochs} election(s)"
         properties:
           isr-has-committed: the ISR has every committed record
       consumer/no-epoch/lost-suffix:
-        bounds: "a consumer, {brokers} brokers and {unclean} unclean election"
+        bounds: "a consumer, {brokers} broker(s) and {unclean} unclean election(s)"
         properties:
           no-record-skipped: the consumer skips no record
           truncation-reported: the consumer reports a truncation
@@ -85,6 +93,12 @@ kips:
       consumer/kip-320/seek-to-offset: [detection=leader, detection=leader-not-after-seek]
       consumer/find-offsets/look-up-then-seek: [detection=leader memory=until-restart]
       consumer/kip-320/stored-no-policy: [lookup=seek-to-nearest]
+    rejected:
+      kip-320-first-try: [replication/kip-320-first-try/expected-epoch, P1c]
+      leader-detects: [consumer/leader-detects/replaced-record, P5-told]
+      leader-detects-not-after-seek: [consumer/leader-detects-not-after-seek/seek-to-offset, P5-told]
+      find-offsets: [consumer/find-offsets/look-up-then-seek, P5-told]
+      seek-to-nearest: [consumer/seek-to-nearest/stored-no-policy, P5-exception]
     reported:
       replication/zombie-follower: [kip-279, kip-320]
       replication/expected-epoch: [kip-279, kip-320, kip-320-first-try]
@@ -95,11 +109,11 @@ kips:
   KIP-534:
     promises:
       compaction/segment-mtime/late-first-round-reader:
-        bounds: "a consumer, {offsets} records, {keys} keys and {clock} points in time"
+        bounds: "a consumer, {offsets} record(s), {keys} key(s) and {clock} point(s) in time"
         properties:
           consumer-sees-deletion: a timely consumer sees each deletion
       compaction/segment-mtime/rounds-recur-merged:
-        bounds: "{offsets} records in merged segments, {keys} keys and {clock} points in time"
+        bounds: "{offsets} record(s) in merged segments, {keys} key(s) and {clock} point(s) in time"
         properties:
           tombstone-removed: cleaning removes an expired tombstone
           idle-log-drops-tombstones: an idle log drops expired tombstones
@@ -108,6 +122,11 @@ kips:
       compaction/kafka-4.4/idle: [worth=passed-horizon]
       compaction/kafka-3.9/frequent-rounds: [tombstones=checkpoint-pair, tombstones=checkpoint-list, tombstones=record-header]
       compaction/kafka-3.9/altered-retention: [tombstones=checkpoint-list, tombstones=record-header]
+    rejected:
+      checkpoint-pair: [compaction/checkpoint-pair/frequent-rounds, L2]
+      checkpoint-list: [compaction/checkpoint-list/altered-retention, S7]
+      record-header: [compaction/record-header/altered-retention, S7]
+      tombstones-only: [compaction/tombstones-only/markers, S7]
     reported:
       compaction/late-first-round: [segment-mtime, kafka-3.9]
       compaction/rounds-recur-merged: [segment-mtime, kafka-3.9]
@@ -117,7 +136,7 @@ kips:
   KIP-1251:
     promises:
       fencing/kafka-4.2/two-members-two-targets:
-        bounds: "{members} members, {partitions} partitions, {targets} new targets and {commits} commit per member"
+        bounds: "{members} member(s), {partitions} partition(s), {targets} new target(s) and {commits} commit(s) per member"
         properties:
           owner-commit-accepted: the owner's commit is accepted
           no-zombie-commit: a former owner's commit is rejected
@@ -125,6 +144,10 @@ kips:
       fencing/kafka-4.2/two-members-two-targets: [commit_check=assignment-epoch, commit_check=revocation-epoch]
       fencing/assignment-epoch-bumped/two-members-two-targets: [commit_check=revocation-epoch]
       fencing/kafka-4.2/one-commit-answer-lost: [commit_check=assignment-epoch, client=exclusion, client=listener]
+    rejected:
+      revocation-epoch: [fencing/revocation-epoch-bumped/two-members-two-targets, S4]
+      client-exclusion: [fencing/client-exclusion/one-commit-answer-lost, S4]
+      client-listener: [fencing/client-listener/one-commit-answer-lost, L4]
     reported:
       fencing/two-members-two-targets: [kafka-4.0, kafka-4.2, kafka-4.3, revocation-epoch-bumped, revocation-epoch-kept]
       fencing/one-commit-answer-lost: [kafka-4.2, kafka-4.3, client-exclusion, client-listener]

@@ -58,6 +58,7 @@ faults:
   idle rounds: ["watch=true:idempotence=true:rolls=3"]
 off:
   forgets: losing the cleaner's checkpoint
+more_events: "forgets=1"
 fixed: [above_watermark, values, other_writes]
 permits:
   altered:

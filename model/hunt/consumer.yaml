@@ -32,6 +32,7 @@ off:
   old_format: old message formats
   old_brokers: old brokers
   committed: commits without a leader epoch
+more_events: "old_brokers=true"
 fixed: [elected, offsets, start.committed, start.stored]
 permits:
   unclean: &replaced

@@ -39,6 +39,7 @@ faults:
   DeleteRecords: [deletions=1, deletions=2]
   topic deletion: [topic_deletion=true]
   resent requests: [resends=1, resends=2]
+more_events: "lossy=true:crashes=2"
 fixed: [replaces_disks]
 remaining: [deleted-records-return, elr-off-strands-partition, elr-on-strands-partition, elr-outlives-the-feature,
   reassignment-waits-after-election, resent-proposal]

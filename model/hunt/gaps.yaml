@@ -25,6 +25,7 @@ faults:
   cleaning rounds: [cleanings=1, cleanings=2]
 off:
   unclean: unclean elections
+more_events: "unclean=true"
 fixed: [epoch_records]
 permits:
   unclean:

@@ -42,6 +42,7 @@ off:
   unclean: unclean elections
   damages: damaged epoch checkpoints
   old_formats: old message formats
+more_events: "unclean=1"
 fixed: [offsets, flushed, batch, unnoticed, settles]
 permits:
   unclean:

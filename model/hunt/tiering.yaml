@@ -30,5 +30,6 @@ faults:
   switches of tiering: [switches=2, switches=3]
 off:
   unclean: unclean elections
+more_events: "unclean=true"
 fixed: []
 prices: {successor_ns: 1600, diagram_ns: 80, step_ns: 4000, question_ns: 450000}

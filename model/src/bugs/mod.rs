@@ -82,6 +82,17 @@ impl Known {
         }
     }
 
+    /// The ids of the features without which a cluster cannot have it.
+    pub(crate) fn features(self) -> Vec<&'static str> {
+        match self {
+            Self::Finding(finding) => finding.notes.features.to_vec(),
+            Self::Fixed(bug) => {
+                bug.features.iter().chain(bug.feature().map(|one| &one.id)).map(String::as_str).collect()
+            }
+            Self::Limit(limit, _) => limit.report.iter().flat_map(|one| &one.features).map(String::as_str).collect(),
+        }
+    }
+
     pub(crate) fn title(self) -> &'static str {
         match self {
             Self::Finding(finding) => finding.title,

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use fencepost_fixtures::variants::history::history;
+
 use super::{Case, Cause, Lab, Repair, bug_on_path, rejected_in, repaired};
 use crate::engine::path::Indices;
 use crate::engine::story::Story;
@@ -12,8 +14,13 @@ use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, Subject};
 
 const KAFKAS_BUG: &str = "is the bug";
+/// A fix can also change a harmless step, for example by adding an epoch to each request.
+const FIRST_DIFFERENCE: &str = "The runs with and without the fix first differ";
+const FIRST_VIOLATION: &str = "The first property fails";
+const NEVER_IN_KAFKA: &str = "Kafka never had this design.";
 
 pub(crate) struct Mistake {
+    pub(crate) cause: Cause,
     pub(crate) step: usize,
     /// What happens at that step, as in "The guarantee ends".
     lead: &'static str,
@@ -57,7 +64,7 @@ impl Mistake {
             lab.case(Question::parse(subject.name()).ok()?, subject.find_property(property).ok()?, script)
         });
         let cause = cause.or_else(|| case.as_ref().map(|case| first_cause(&lab, case))).unwrap_or(Cause::Unknown);
-        let cause = case.as_ref().and_then(|case| historic(&cause, case)).unwrap_or(cause);
+        let cause = case.as_ref().and_then(|case| cause.historic(&lab, case)).unwrap_or(cause);
         let with_one_change = || {
             let (repair, script) = (cause.repair()?, script.as_ref()?);
             let subject = registry.customize(&repaired(&case.as_ref()?.question, [&repair])).ok()?.subject;
@@ -82,7 +89,16 @@ impl Mistake {
             let violation = story.violation(step, Some(property)).map(|violation| story.explain(step, violation));
             contrast.or(violation).unwrap_or_else(|| "From here on, the steps differ with the fix.".to_owned())
         };
-        let rejected = case.as_ref().and_then(|case| rejection(case, &cause)).unwrap_or_default();
+        let mut rejected = case.as_ref().and_then(|case| rejection(case, &cause)).unwrap_or_default();
+        // A step is the bug if the runs agree before it, and it makes the violating decision that the fix does not make.
+        let decides = |fixed: &Story| story.frames[step].scene.events != fixed.frames[step].scene.events;
+        let blame = match fork {
+            Some((_, fixed)) if decides(fixed) && story.verdict(property).is_some_and(|one| one.since == step) => {
+                KAFKAS_BUG
+            }
+            Some(_) => FIRST_DIFFERENCE,
+            None => FIRST_VIOLATION,
+        };
         let (lead, step, why) = match &cause {
             Cause::Finding(finding) => {
                 let marked = finding.notes.mistake_event.zip(case.as_ref()).and_then(|(event, case)| {
@@ -91,11 +107,12 @@ impl Mistake {
                         .take(story.frames.len())
                         .rposition(|events| events.iter().any(|one| one == event))
                 });
-                (KAFKAS_BUG, marked.unwrap_or(step), finding.notes.mistake.map_or_else(observed, str::to_owned))
+                let lead = if marked.is_some() { KAFKAS_BUG } else { blame };
+                (lead, marked.unwrap_or(step), finding.notes.mistake.map_or_else(observed, str::to_owned))
             }
             Cause::FixedInKafka(bug, _) => {
                 let why = bug.mistake.as_ref().unwrap_or(&bug.title);
-                (KAFKAS_BUG, step, format!("{} ({}).", why.trim_end_matches('.'), bug.label()))
+                (blame, step, format!("{} ({}).", why.trim_end_matches('.'), bug.label()))
             }
             Cause::Limit(limit) => {
                 let events = if fork.is_none() { case.as_ref().map(Case::events) } else { None };
@@ -113,23 +130,29 @@ impl Mistake {
                     why,
                 )
             }
-            Cause::Design(Repair::Mutant(name)) => (
-                "The planted bug acts",
-                step,
-                case.as_ref().and_then(|case| summary(case, name)).unwrap_or_else(observed),
-            ),
+            Cause::Design(Repair::Mutant(name)) => {
+                // The explanation of a rejected design says more than its mutant's summary.
+                let summary = case.as_ref().and_then(|case| summary(case, name)).unwrap_or_else(observed);
+                let is_rejected = rejected.starts_with(NEVER_IN_KAFKA);
+                ("The planted bug acts", step, if is_rejected { std::mem::take(&mut rejected) } else { summary })
+            }
             // The first difference can be a harmless step, so it is not called the mistake.
             _ if fork.is_some() => {
                 let design = helps.map_or("", |fix| &fix.design);
                 let why = format!("{rejected}The run first differs at step {step} from the one {design}.");
                 let step = story.verdict(property).map_or(story.steps(), |violation| violation.since);
-                return Self { step, lead: "The property fails", why, instead: None, fix };
+                return Self { cause, step, lead: "The property fails", why, instead: None, fix };
             }
-            _ => ("The first property fails", step, observed()),
+            _ => (FIRST_VIOLATION, step, observed()),
         };
         let instead = helps.and_then(|fix| story.instead(&fix.story, step)).filter(|text| !text.starts_with(&why));
         let why = format!("{why} {rejected}").trim_end().to_owned();
-        Self { step, lead, why, instead, fix }
+        Self { cause, step, lead, why, instead, fix }
+    }
+
+    /// Calls the step the bug, because the caller knows that it is.
+    pub(crate) fn established(self) -> Self {
+        Self { lead: KAFKAS_BUG, ..self }
     }
 
     /// The words before [`Self::why`].
@@ -144,10 +167,13 @@ impl Mistake {
 
 /// Says that a KIP rejected the design, and explains its flaw. Ends in a space.
 fn rejection(case: &Case, cause: &Cause) -> Option<String> {
-    let rejected = rejected_in(&case.custom.rules);
-    let is_cause = |key: &&str| cause.repair().is_some_and(|repair| repair.changes(key));
+    let rejected = rejected_in(&case.custom);
+    let is_cause = |key: &&str| match cause.repair() {
+        Some(Repair::Mutant(name)) => key.strip_prefix('+') == Some(&name),
+        repair => repair.is_some_and(|repair| repair.changes(key)),
+    };
     Some(match rejected.iter().find(|(keys, _)| keys.iter().any(is_cause)) {
-        Some((_, flaw)) => format!("Kafka never had this design. {flaw} "),
+        Some((_, flaw)) => format!("{NEVER_IN_KAFKA} {flaw} "),
         None => format!("This design also has a rule that Kafka never had. {} ", rejected.first()?.1),
     })
 }
@@ -165,10 +191,20 @@ fn first_cause(lab: &Lab<'_>, case: &Case) -> Cause {
     first.unwrap_or_else(|| permitted.map_or_else(|| Cause::without_repair(lab, case), Cause::Permitted))
 }
 
-/// The bug of Kafka's history that a mutant or a changed rule has brought back.
-fn historic(cause: &Cause, case: &Case) -> Option<Cause> {
-    let Cause::Design(repair) = cause else { return None };
-    Some(Cause::FixedInKafka(bug_on_path(repair.historic_bugs(&case.custom), case)?, repair.clone()))
+impl Cause {
+    /// The bug of Kafka's history that a mutant or a changed rule has brought back, as the cause of the same violation.
+    pub(crate) fn historic(&self, lab: &Lab<'_>, case: &Case) -> Option<Self> {
+        let Self::Design(repair) = self else { return None };
+        if let Some(bug) = bug_on_path(repair.historic_bugs(&case.custom), case) {
+            return Some(Self::FixedInKafka(bug, repair.clone()));
+        }
+        // The repair can also be a bug's own key, or today's value of a rule that several fixes have changed.
+        let mut undone = history().bugs.iter().filter(|bug| self.brings_back(&bug.id, case));
+        undone.find_map(|bug| {
+            let fix = Repair::of_bug(bug).filter(|fix| !lab.survives(case, [fix]))?;
+            Some(Self::FixedInKafka(bug, fix))
+        })
+    }
 }
 
 /// The first step after which the property is not claimed.

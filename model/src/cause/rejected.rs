@@ -5,14 +5,19 @@ use std::sync::LazyLock;
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
 
-use crate::engine::keys::{About, text};
+use crate::engine::keys::text;
+use crate::registry::custom::Custom;
+use crate::registry::names::Name;
 
-/// The rejected designs among these rules, each with its rules' keys and its explanation.
-pub(crate) fn rejected_in(rules: &[About]) -> Vec<(Vec<&'static str>, &'static str)> {
+/// The rejected designs in a configuration, each with its rules' keys or `+MUTANT`, and its explanation.
+pub(crate) fn rejected_in(custom: &Custom) -> Vec<(Vec<&'static str>, &'static str)> {
     static REJECTED: LazyLock<IndexMap<String, String>> = LazyLock::new(|| {
         yaml::from_str(include_str!("rejected.yaml")).unwrap_or_else(|error| panic!("{}", error.message))
     });
-    let has = |rule: &str| rules.iter().any(|own| rule == format!("{}={}", own.name, text(&own.value)));
+    let has = |rule: &str| match rule.strip_prefix('+') {
+        Some(mutant) => Name::of(custom.subject.name()).mutant == Some(mutant),
+        None => custom.rules.iter().any(|own| rule == format!("{}={}", own.name, text(&own.value))),
+    };
     let present = REJECTED.iter().filter(|(design, _)| design.split(' ').all(has));
     present.map(|(design, why)| (design.split([' ', '=']).step_by(2).collect(), why.as_str())).collect()
 }

@@ -1,5 +1,16 @@
-# The rules of each design that a KIP rejected, separated by spaces, and what that design does wrong.
+# The rules of each design that a KIP rejected, separated by spaces, and what that design does wrong. `+NAME` is a mutant.
 
++no-epoch-to-high-watermark: >-
+  If the response has no epoch, the follower falls back to its high watermark instead of the leader's offset. That value
+  lags, so it drops a committed record while the inter-broker protocol is older than 2.0.
++min-with-high-watermark: >-
+  If the response has no epoch, the follower takes the smaller of the leader's offset and its own lagging high watermark,
+  so it drops a committed record.
++unknown-epoch-to-high-watermark: >-
+  A follower that cannot look up the response's epoch falls back to its lagging high watermark, which could drop a
+  committed record. The model never gets there, because a follower without epochs sends no request.
++one-round: >-
+  The follower truncates once, although it lacks the response's epoch, so it keeps records that diverge in an earlier epoch.
 future_replica=currents-offset: >-
   The future replica copies the current replica's truncation offset instead of comparing epochs, so it keeps a removed
   record if it misses a truncation.

@@ -261,6 +261,10 @@ fn run_of(
         bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
         file: own.and_then(|own| own.file.clone()),
         asked: own.and_then(|own| own.asked.clone()),
+        design: own.map(|own| own.design.clone()),
+        note: own.and_then(|own| own.note.clone()),
+        assumed: own.map(|own| own.custom.notes.clone()).unwrap_or_default(),
+        file_arguments: own.map(|own| own.arguments.clone()).filter(|arguments| !arguments.is_empty()),
         missing_evidence: own
             .filter(|_| telling.as_ref().is_none_or(|one| one.impossible.is_none()))
             .and_then(|own| own.missing_evidence(results, registry)),

@@ -44,6 +44,14 @@ pub(crate) struct Run {
     pub(crate) file: Option<PathBuf>,
     /// See [`OwnCheck::asked`](super::own::OwnCheck::asked).
     pub(crate) asked: Option<String>,
+    /// See [`OwnCheck::design`](super::own::OwnCheck::design).
+    pub(crate) design: Option<String>,
+    /// See [`OwnCheck::note`](super::own::OwnCheck::note).
+    pub(crate) note: Option<String>,
+    /// The assumptions that follow from the question's own rules and bounds.
+    pub(crate) assumed: Vec<String>,
+    /// Its file and the flags, as `show` and `explore` take them.
+    pub(crate) file_arguments: Option<String>,
     pub(crate) telling: Option<Telling>,
     /// Why a user's own configuration tested nothing, and what to change.
     pub(crate) missing_evidence: Option<String>,
@@ -100,6 +108,18 @@ impl Outcome {
 
     pub(crate) fn unexpected(&self, run: &Run) -> impl Iterator<Item = &Verdict> {
         self.verdicts(run).iter().filter(|verdict| !verdict.as_expected)
+    }
+
+    /// The sentences that every format prints about a run, also without `--verbose`.
+    pub(crate) fn notes(&self, run: &Run) -> Vec<String> {
+        let mut notes = Vec::from_iter(run.note.clone());
+        if let Some(Telling { story, impossible, .. }) = &run.telling
+            && self.unexpected(run).next().is_none()
+        {
+            notes.extend(impossible.iter().map(|one| format!("As expected: {}", one.text)));
+            notes.push(story.scope().to_owned());
+        }
+        notes
     }
 
     /// Each of the user's questions needs evidence of its own.
@@ -171,6 +191,9 @@ impl Outcome {
             }
             if !run.warnings.is_empty() {
                 summary["warnings"] = json!(run.warnings);
+            }
+            if let notes @ [_, ..] = &self.notes(run)[..] {
+                summary["notes"] = json!(notes);
             }
             if let Some(depth) = run.complete_depth {
                 summary["complete_depth"] = json!(depth);

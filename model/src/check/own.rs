@@ -25,8 +25,14 @@ pub(crate) struct OwnCheck {
     pub(crate) file: Option<PathBuf>,
     /// The name that the user typed and the keys that differ from it, unless the result's heading says the same.
     pub(crate) asked: Option<String>,
+    /// The question as the user wrote it, with the flags.
+    pub(crate) given: Question,
+    /// Its design in the user's words, as in "Kafka 4.4 with KIP-279 undone". Without a file, it starts with the typed name.
+    pub(crate) design: String,
+    /// What its name stands for, if that is not obvious.
+    pub(crate) note: Option<String>,
     pub(crate) story: Option<Story>,
-    /// For a file, its name and the flags, as another command takes them.
+    /// For a file, its name and the flags, as another command takes them. Otherwise empty.
     pub(crate) arguments: String,
 }
 
@@ -92,7 +98,7 @@ impl OwnCheck {
     }
 
     /// The first violation of a property under other rules. A story keeps to its steps.
-    fn violation(
+    pub(crate) fn violation(
         &self,
         lab: &Lab<'_>,
         question: &Question,

@@ -75,6 +75,19 @@ pub(crate) enum Engine {
     Stateright,
 }
 
+impl Engine {
+    /// Chooses the search, for every command. `states` is the size that the matrix has, if all threads can share the work.
+    pub(crate) fn strategy(self, states: Option<u64>) -> Strategy {
+        match self {
+            Self::Auto if states.is_none_or(|states| !(1..=EXPLICIT_STATES).contains(&states)) => {
+                Strategy::Beyond(SYMBOLIC_BEYOND_STATES)
+            }
+            Self::Symbolic | Self::Lean => Strategy::Symbolic,
+            Self::Auto | Self::Fencepost | Self::Stateright => Strategy::Explicit,
+        }
+    }
+}
+
 /// The search that decided a configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
@@ -185,13 +198,8 @@ fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told
     let (subject, limits) = (&told.item.subject, &options.limits);
     let smoke = (whole && subject.tier() == Tier::Smoke).then_some(SMOKE_LABEL_STATES);
     let full = (whole && options.all).then_some(FULL_LABEL_STATES);
-    let strategy = match engine {
-        Engine::Auto if !(1..=EXPLICIT_STATES).contains(&told.item.weight) => Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
-        Engine::Symbolic | Engine::Lean => Strategy::Symbolic,
-        _ => Strategy::Explicit,
-    };
     let request = Request {
-        strategy,
+        strategy: engine.strategy(Some(told.item.weight)),
         lean: engine == Engine::Lean,
         // The default configurations take a moment each.
         walks: engine == Engine::Auto && subject.tier() == Tier::Full,

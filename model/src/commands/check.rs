@@ -1,5 +1,6 @@
 //! `fencepost-model check`.
 
+use std::cell::LazyCell;
 use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -12,7 +13,7 @@ use indexmap::IndexSet;
 use super::announcer::Announcer;
 use super::expectations::with_causes;
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
-use super::named_bugs::NamedBugs;
+use super::named_bugs::{NamedBugs, Wanted};
 use super::overrides::Overrides;
 use super::reports::Reports;
 use super::{CliError, checkout, config_file, print, warn};
@@ -29,17 +30,19 @@ use crate::engine::program;
 use crate::engine::protocol::{Tier, Walks};
 use crate::engine::survey::StateSpace;
 use crate::matrix::Matrix;
-use crate::registry::custom::MAX_WALK_STEPS;
+use crate::registry::custom::{MAX_WALK_STEPS, Question};
 use crate::registry::{Registry, Subject, matches};
-use crate::render::check::{summary, table};
-use crate::route::bugs_named;
-use crate::story::shipped;
+use crate::render::check::summary::{Summary, View};
+use crate::render::check::{ci, table};
 
 /// Arguments of `check`.
 #[derive(Debug, Args)]
 #[expect(clippy::struct_excessive_bools, reason = "flags of a command line")]
 #[command(after_help = "\
 Examples:
+  fencepost-model check KIP-279                                    # before the KIP, with it, and in Kafka today
+  fencepost-model check KIP-279 --set preferred=1                  # the same within your own bounds
+  fencepost-model check stories/kip-279                            # a story
   fencepost-model check                                            # the default configurations
   fencepost-model check --all                                      # the large ones too
   fencepost-model check 'consumer/*/lost-suffix'                   # one scenario, all its variants
@@ -134,10 +137,10 @@ pub(super) struct Flags {
     /// Output format [default: summary on a terminal and for a KIP, a Jira id or a story, otherwise table]
     #[arg(long, value_enum, help_heading = "Reports")]
     format: Option<Format>,
-    /// In the summary, also list the bounds, the properties that hold, the faults that did not occur, and the paths
+    /// In the summary, also list the bounds, the properties that hold, all absent faults and the assumptions
     #[arg(short, long, help_heading = "Reports")]
     verbose: bool,
-    /// In a KIP's summary, also compare the designs that it rejected
+    /// In a KIP's summary, also say why each of its other designs was rejected
     #[arg(long, help_heading = "Reports")]
     alternatives: bool,
     #[arg(skip)]
@@ -160,30 +163,28 @@ enum Format {
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
-        let is_file = |argument: &mut String| is_question(argument, registry);
+        let is_file = |argument: &mut String| config_file::is_question(argument, registry);
         let files: Vec<_> = self.released.globs.extract_if(.., is_file).map(PathBuf::from).collect();
         self.flags.overrides.files.extend(files);
         let Flags { verbose, alternatives, format, junit, markdown, overrides, .. } = &self.flags;
         let has_report = self.released.report.is_some() || junit.is_some() || markdown.is_some();
-        let shows_more = *verbose || *alternatives || self.released.list || matches!(format, Some(Format::Table));
+        let shows_more = *verbose || self.released.list || matches!(format, Some(Format::Table));
         let is_brief = !has_report && !shows_more && overrides.files.is_empty();
-        self.flags.bugs =
-            NamedBugs::expand(&mut self.released.globs, self.flags.changes_question(), is_brief, registry)?;
+        let changes = overrides.applied_to(Question::default(), self.flags.walks());
+        let wanted = Wanted { changes, is_single: self.flags.print_config, is_brief, alternatives: *alternatives };
+        self.flags.bugs = NamedBugs::expand(&mut self.released.globs, &wanted, registry)
+            .inspect_err(|error| Reports::replace_earlier(&error.to_string()))?;
         run(&self.released, &self.flags, registry)
     }
-}
-
-/// True for a YAML file, a built-in story, or a folder whose name selects no configuration.
-fn is_question(argument: &str, registry: &Registry) -> bool {
-    let is_folder = Path::new(argument).is_dir()
-        && registry.select(&registry.expand(argument)).is_err()
-        && bugs_named(argument, registry).is_empty();
-    is_folder || config_file::is_yaml(Path::new(argument)) || shipped(argument).is_some()
 }
 
 impl Flags {
     fn changes_question(&self) -> bool {
         self.overrides.change_keys() || self.walks.is_some() || self.print_config
+    }
+
+    fn walks(&self) -> Option<Walks> {
+        self.walks.map(|number| Walks { seed: self.seed, number, steps: self.depth })
     }
 
     fn prints_summary(&self) -> bool {
@@ -194,7 +195,9 @@ impl Flags {
     /// Splits the arguments into globs over the registered configurations and the user's own configurations.
     fn select(&self, args: &CheckArgs, registry: &Registry) -> Result<Selected, CliError> {
         let changed = self.changes_question();
-        let (mut globs, mut names) = (Vec::new(), Vec::new());
+        let (rows, compared): (Vec<_>, Vec<_>) = self.bugs.compared.iter().partition(|name| is_row(name, registry));
+        let mut globs: Vec<_> = rows.into_iter().cloned().collect();
+        let mut names: Vec<_> = self.bugs.single.iter().map(String::as_str).collect();
         let arguments = args.globs.iter().map(|argument| registry.unaliased(argument));
         let is_name = |text: &str| (text.matches('/').count() >= 2 || text.contains(':')) && !text.contains(['*', '?']);
         let mut assumptions = IndexSet::new();
@@ -214,25 +217,32 @@ impl Flags {
                 continue;
             }
             registry.select(std::slice::from_ref(argument)).map_err(CheckError::from)?;
-            if !changed {
+            // A flag that changes nothing leaves a configuration its expected verdicts.
+            let is_idle = || is_row(argument, registry) && !self.overrides.change(argument, self.walks(), registry);
+            if !changed || !self.print_config && is_idle() {
                 globs.push(argument.clone());
-            } else if registry.find(argument).is_ok() {
+            } else if is_row(argument, registry) {
                 names.push(argument.as_str());
             } else {
                 return Err(CliError::Usage(NEEDS_NAME));
             }
         }
-        let walks = self.walks.map(|number| Walks { seed: self.seed, number, steps: self.depth });
-        let own = self.overrides.checks(&names, walks, registry).map_err(|error| match error {
+        let compared: Vec<_> = compared.into_iter().map(String::as_str).collect();
+        let mut own = Overrides::default().checks(&compared, None, registry)?;
+        own.extend(self.overrides.checks(&names, self.walks(), registry).map_err(|error| match error {
             CliError::Unknown(unknown) => CheckError::from(unknown).into(),
             other => other,
-        })?;
-        if changed && own.is_empty() {
+        })?);
+        if changed && own.is_empty() && globs.is_empty() {
             return Err(CliError::Usage(NEEDS_NAME));
         }
         assumptions.extend(own.iter().filter_map(|check| check.custom.assumptions.clone()));
         Ok(Selected { globs, own, assumptions: assumptions.into_iter().collect() })
     }
+}
+
+fn is_row(name: &str, registry: &Registry) -> bool {
+    registry.subjects().any(|subject| subject.name() == name)
 }
 
 struct Selected {
@@ -263,18 +273,17 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     let Some(mut outcome) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))? else {
         return Ok(None);
     };
-    let view = summary::View {
-        verbose: flags.verbose,
-        alternatives: flags.alternatives,
-        ..flags.bugs.judge(&mut outcome, registry)
-    };
+    let view =
+        View { verbose: flags.verbose, alternatives: flags.alternatives, ..flags.bugs.judge(&mut outcome, registry) };
     let are_stories = flags.format.is_none() && outcome.runs.iter().all(|run| run.telling.is_some());
+    // Only a summary explains its counterexamples, which takes further experiments.
+    let summary = LazyCell::new(|| Summary::new(&outcome, &view, registry, program()));
     let printed = print(if flags.prints_summary() || are_stories {
-        summary::text(&outcome, &view, program())
+        summary.text()
     } else {
         table::of_outcome(&outcome, program())
     });
-    let saved = reports.write(&outcome);
+    let saved = reports.write([&|| outcome.json(), &|| ci::junit(&summary), &|| ci::markdown(&summary)]);
     if !args.globs.is_empty() && !outcome.not_run.is_empty() {
         warn(&format!("large configurations that match but were not run: {}; add --all", outcome.not_run.len()));
     }
@@ -306,6 +315,9 @@ fn check(
         })?;
         return Ok(None);
     }
+    if flags.alternatives && flags.bugs.is_empty() {
+        warn("--alternatives has an effect only with the name of a KIP, and without --rule");
+    }
     if args.all && globs.is_empty() && !own.is_empty() {
         warn("--all has no effect on your own configurations; add '*' to run the registered ones too");
     }
@@ -333,8 +345,12 @@ fn check(
         limits: args.limits.limits(),
         spread: spread(args)?,
     };
-    let watcher =
-        Announcer::new(reports.clone(), args.bless, flags.prints_summary() && !flags.verbose, flags.bugs.compared());
+    let watcher = Announcer::new(
+        reports.clone(),
+        args.bless,
+        flags.prints_summary() && !flags.verbose,
+        flags.bugs.compared.clone(),
+    );
     let reports = reports.clone();
     let watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
     let matrix = |protocol: &str| match directory {

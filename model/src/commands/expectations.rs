@@ -4,7 +4,7 @@ use indexmap::IndexSet;
 
 use super::warn;
 use crate::cause::{Cause, Lab};
-use crate::check::causes::{Causes, name, shortest};
+use crate::check::causes::{Causes, name};
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::engine::limits::Limits;
 use crate::matrix::Matrix;
@@ -29,7 +29,7 @@ pub(super) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
             continue;
         }
         let has_name = |cause: &Cause| !cause.is_new() || is_asked && cause.repair().is_some();
-        let search = |question: &Question| shortest(&lab, question, index, &limits);
+        let search = |question: &Question| check.violation(&lab, question, index, &limits);
         let Causes { found, cut } = match search(&question) {
             Ok(Some(first)) => Causes::behind(first, &lab, &search, &|cause, _| has_name(cause)),
             other => Causes { found: Vec::new(), cut: other.err() },

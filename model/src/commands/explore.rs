@@ -12,7 +12,7 @@ use super::overrides::Overrides;
 use super::own_steps::OwnSteps;
 use super::scenario::{Request, Scenario};
 use super::selection::{self, Search, Selection, is_stored, without_stored_results};
-use super::{CliError, print, warn};
+use super::{CliError, advice, print, warn};
 use crate::engine::path::Indices;
 use crate::explorer::backend::Host;
 use crate::explorer::catalogue::Counterexample;
@@ -21,6 +21,7 @@ use crate::explorer::{address, backend, http, server};
 use crate::registry::{Registry, RenderError};
 use crate::render::show;
 use crate::render::steps::{counted, first_violations};
+use crate::route::Column;
 
 /// Arguments of `explore`.
 #[derive(Debug, Args)]
@@ -65,6 +66,9 @@ pub(super) struct Arguments {
     /// Serve this configuration for a parent process
     #[arg(long, hide = true)]
     backend: Option<String>,
+    /// With a KIP's name and --violates: the column of its table [default: the first one that fails]
+    #[arg(long, value_enum, help_heading = "Question")]
+    column: Option<Column>,
     #[command(flatten, next_help_heading = "Question")]
     overrides: Overrides,
     #[command(flatten, next_help_heading = "Question")]
@@ -75,7 +79,22 @@ pub(super) struct Arguments {
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+        self.serve(registry).map_err(|error| {
+            advice::with_properties(
+                error,
+                self.released.config.as_deref().unwrap_or_default(),
+                &self.overrides,
+                registry,
+            )
+        })
+    }
+
+    fn serve(&mut self, registry: &Registry) -> Result<u8, CliError> {
         self.released.config.iter_mut().for_each(|name| self.overrides.take_file(name));
+        let (name, violates) = (self.released.config.as_deref().unwrap_or_default(), self.released.violates.as_deref());
+        if let Some(cell) = selection::cell(name, (violates, self.column), &self.overrides, &self.limits, registry)? {
+            self.released.config = Some(cell);
+        }
         if let Some(name) = self.released.config.as_ref().filter(|name| !name.is_empty())
             && let [first, others @ ..] = &selection::modelled(name, selection::known(name, registry), registry)?[..]
         {

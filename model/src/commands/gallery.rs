@@ -6,6 +6,7 @@ use std::{fs, io};
 use clap::Args;
 use fencepost_fixtures::program::OutputFolder;
 
+use super::config_file::is_question;
 use super::limits::LimitArgs;
 use super::overrides::Overrides;
 use super::scenario::Scenario;
@@ -16,7 +17,7 @@ use crate::explorer::catalogue::{Counterexample, counterexamples, linked_finding
 use crate::explorer::manual;
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
 use crate::registry::{Registry, UnknownName, matches};
-use crate::route::bugs_named;
+use crate::route::{Rejected, bugs_named};
 
 #[derive(Debug, Args)]
 #[command(after_help = "\
@@ -27,7 +28,7 @@ pub(super) struct Arguments {
     /// The directory to write; it must be new, empty or an earlier gallery
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     out: PathBuf,
-    /// Only the KIPs, Jira ids, findings, trace ids or configurations that match; any other configuration is searched [default: all]
+    /// Only the KIPs, Jira ids, findings, files, trace ids or configurations that match; any other configuration is searched [default: all]
     #[arg(value_name = "GLOB")]
     globs: Vec<String>,
     #[command(flatten, next_help_heading = "Question")]
@@ -37,7 +38,9 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    pub(super) fn run(self, registry: &Registry) -> Result<u8, CliError> {
+    pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+        let files: Vec<_> = self.globs.extract_if(.., |argument| is_question(argument, registry)).collect();
+        self.overrides.files.extend(files.into_iter().map(PathBuf::from));
         self.check_folder().map_err(|source| CliError::File { path: self.out.clone(), source })?;
         let entries = self.select(registry)?;
         let mut folder = OutputFolder::open(&self.out)?;
@@ -56,7 +59,9 @@ impl Arguments {
         let mut all = Vec::new();
         for argument in &self.globs {
             let bugs = modelled(argument, bugs_named(argument, registry), registry)?;
-            all.extend(bugs.is_empty().then(|| argument.clone()));
+            all.extend(
+                bugs.is_empty().then(|| Rejected::named(argument).map_or(argument.clone(), |one| one.configuration)),
+            );
             for name in bugs.into_iter().map(Known::name) {
                 all.push(example(&name).filter(|_| self.overrides.change_keys()).map_or(name, |one| one.configuration));
             }

@@ -2,12 +2,14 @@
 
 use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use clap::Args;
 use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::{OutputFolder, Outputs};
 
+use super::hunted::Hunted;
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::overrides::warn_of_conflicts;
 use super::reports::Reports;
@@ -16,28 +18,34 @@ use crate::cause::{Case, Lab};
 use crate::check::causes::permitted_name;
 use crate::check::own::{Expected, ExpectedVerdict};
 use crate::engine::limits::Limits;
-use crate::engine::program;
-use crate::hunt::{FailOn, Hunt, Options, Outcome, report};
+use crate::hunt::{FailOn, Hunt, Label, Options, Outcome, conclusion, report};
 use crate::registry::Registry;
-use crate::registry::custom::{Question, key_and_value};
-use crate::registry::names::Name;
-use crate::registry::release::Release;
+use crate::registry::custom::key_and_value;
+use crate::route::with_meant_keys;
 
 /// The time after the limit in which the last violation may still be shrunk.
 const SHRINKING: Duration = Duration::from_secs(60);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 
 #[derive(Debug, Args)]
+#[expect(clippy::struct_excessive_bools, reason = "flags of a command line")]
 #[command(after_help = "\
 Examples:
+  fencepost-model hunt questions --more-events --fail-on new
   fencepost-model hunt replication/4.4 --set min.insync.replicas=3
   fencepost-model hunt fencing/fixed --rule unrevoked_exit=epoch-bumped --until new
   fencepost-model hunt replication/fixed --effort 60 --fail-on new --junit hunt.xml
   fencepost-model hunt compaction/kafka-4.4 --save questions")]
 pub(super) struct Arguments {
-    /// The variant to check
-    #[arg(value_name = "PROTOCOL/VARIANT[+MUTANT]")]
-    design: String,
+    /// PROTOCOL/VARIANT[+MUTANT], or question files or folders; a file gives its variant, its rules and its keys with Kafka's names
+    #[arg(value_name = "DESIGN|FILE", required_unless_present = "files")]
+    designs: Vec<String>,
+    /// Read a design from this question file, or from each one in this folder
+    #[arg(long = "config", value_name = "FILE", help_heading = "Question")]
+    files: Vec<PathBuf>,
+    /// Hunt each design again with the events that are otherwise off, such as unclean elections, and half the effort
+    #[arg(long, help_heading = "Question")]
+    more_events: bool,
     /// Pin a bound; the hunt chooses all others
     #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value, help_heading = "Question")]
     set: Vec<(String, String)>,
@@ -53,6 +61,9 @@ pub(super) struct Arguments {
     /// Do not replay the stored counterexamples, to measure what the searches find by themselves
     #[arg(long, help_heading = "Question")]
     no_stored_paths: bool,
+    /// Also say in full what was not covered, and what the model assumes
+    #[arg(short, long, help_heading = "Reports")]
+    verbose: bool,
     /// The causes for which the hunt exits with 1
     #[arg(long, value_enum, value_name = "CAUSES", default_value_t, help_heading = "Reports")]
     fail_on: FailOn,
@@ -86,34 +97,73 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    pub(super) fn run(&self, registry: &Registry) -> Result<Conclusion, CliError> {
+    pub(super) fn run(mut self, registry: &Registry) -> Result<Conclusion, CliError> {
+        let files: Vec<_> = self.designs.extract_if(.., |one| config_file::is_question(one, registry)).collect();
+        self.files.extend(files.into_iter().map(PathBuf::from));
         let paths = [&self.report, &self.junit, &self.markdown].map(Option::as_deref);
-        let reports = Reports::claim(paths, &mut Outputs::default())?;
-        let hunted = self.hunt(registry, &reports);
-        let (outcome, folder) = hunted.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
-        let printed = print(report::text(&outcome, program()));
-        let written = reports.write_texts(&report::files(&outcome, program()));
-        folder.zip(self.save.as_deref()).map_or(Ok(()), |(folder, root)| save(&outcome, folder, root, registry))?;
+        let files = self.files.iter().flat_map(|path| config_file::files_in(path).unwrap_or_default());
+        let reports = Reports::claim(paths, &mut Outputs::reading(files))?;
+        let mut printed = Ok(());
+        let hunted = self.hunt_all(registry, &reports, &mut |text| {
+            printed = std::mem::replace(&mut printed, Ok(())).and(print(text));
+        });
+        let (outcomes, folder) = hunted.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
+        let written = reports.write([&|| report::json(&outcomes), &|| report::junit(&outcomes, registry), &|| {
+            report::markdown(&outcomes, registry)
+        }]);
+        folder.zip(self.save.as_deref()).map_or(Ok(()), |(folder, root)| save(&outcomes, folder, root, registry))?;
         written?;
         printed?;
-        Ok(outcome.conclusion())
+        Ok(conclusion(&outcomes))
     }
 
-    fn hunt(&self, registry: &Registry, reports: &Reports) -> Result<(Outcome, Option<OutputFolder<'_>>), CliError> {
-        let mut question = Question::parse(&self.design)?;
-        if question.walks.is_some() {
-            return Err(CliError::Usage("hunt chooses its own walks; remove `walks=`"));
+    /// Prints each hunt's result as soon as it ends.
+    fn hunt_all(
+        &self,
+        registry: &Registry,
+        reports: &Reports,
+        print: &mut dyn FnMut(String),
+    ) -> Result<(Vec<Outcome>, Option<OutputFolder<'_>>), CliError> {
+        let (mut hunts, effort) = (Vec::new(), self.effort.map(u64::from));
+        for hunted in Hunted::all(&self.designs, &self.files, [&self.set, &self.rule], registry)? {
+            let more = if self.more_events { hunted.with_more_events(registry)? } else { None };
+            // A model without such events gets the second hunt's effort in its only one.
+            let rest = effort.map(|effort| effort.div_ceil(2)).filter(|_| self.more_events);
+            hunts.push((hunted, effort.map(|effort| effort + rest.filter(|_| more.is_none()).unwrap_or(0))));
+            hunts.extend(more.map(|more| (more, rest)));
         }
-        question.base = registry.least_bounds(&question.base)?;
-        // The hunt must not switch on a feature that the release lacks.
-        let Name { protocol, variant, .. } = Name::of(&question.base);
-        question
-            .bounds
-            .splice(..0, Release::of(protocol, variant).as_ref().map(Release::missing_bounds).unwrap_or_default());
-        question.bounds.extend_from_slice(&self.set);
-        question.rules.extend_from_slice(&self.rule);
+        // A wrong key must not cost the hunts before it.
+        hunts.iter().try_for_each(|(hunted, effort)| self.prepare(hunted, *effort, registry).map(drop))?;
+        let (mut outcomes, folder) = (Vec::new(), self.save.as_deref().map(OutputFolder::open).transpose()?);
+        for (hunted, effort) in hunts {
+            let (hunt, limits) = self.prepare(&hunted, effort, registry)?;
+            warn_of_conflicts(&self.set, &hunt.design);
+            let outcome = watch(hunt, hunted.label, limits.clone(), reports);
+            print(format!(
+                "{}{}",
+                if outcomes.is_empty() { "" } else { "\n" },
+                report::text(&outcome, registry, self.verbose)
+            ));
+            // A pass needs every hunt, even after the cause of --until.
+            let has_failed = conclusion(std::slice::from_ref(&outcome)).exit_code() != 0;
+            let is_over = has_failed && (outcome.has_found_wanted || limits.interrupted.load(Ordering::Relaxed));
+            outcomes.push(outcome);
+            if is_over {
+                break;
+            }
+        }
+        Ok((outcomes, folder))
+    }
+
+    /// The time limit starts now.
+    fn prepare<'a>(
+        &self,
+        hunted: &Hunted,
+        effort: Option<u64>,
+        registry: &'a Registry,
+    ) -> Result<(Hunt<'a>, Limits), CliError> {
+        let mut question = hunted.question.clone();
         question.unconditional |= self.unconditional;
-        let effort = self.effort.map(u64::from);
         let time_limit = self.time_limit.unwrap_or(effort.map_or(60, |effort| 600 + 20 * effort));
         let limits =
             LimitArgs { time_limit: Some(time_limit), state_limit: None, memory_limit: self.memory_limit }.limits();
@@ -125,44 +175,47 @@ impl Arguments {
             replays_stored: !self.no_stored_paths,
             until: self.until.clone(),
             fail_on: self.fail_on,
+            expected: hunted.expected.clone(),
         };
-        let hunt = Hunt::new(registry, question, options)?;
-        warn_of_conflicts(&self.set, &hunt.design);
-        hunt.design.warnings.iter().for_each(|warning| warn(warning));
-        let folder = self.save.as_deref().map(OutputFolder::open).transpose()?;
-
-        let (reports, deadline) = (reports.clone(), limits.deadline.and_then(|end| end.checked_add(SHRINKING)));
-        let limits = Limits { deadline, memory_bytes: None, ..limits };
-        let so_far = reports.clone();
-        let _watchdog = Watchdog::start(&limits, move |message| reports.fail(message, CUT_SHORT));
-        let flags = [("set", &self.set), ("rule", &self.rule)]
-            .into_iter()
-            .flat_map(|(flag, changes)| changes.iter().map(move |(key, value)| format!(" --{flag} {key}={value}")));
-        let design: String = std::iter::once(self.design.clone()).chain(flags).collect();
-        let (terminal, mut last) = (std::io::stderr().is_terminal(), Instant::now());
-        let bar = if terminal { indicatif::ProgressBar::new_spinner() } else { indicatif::ProgressBar::hidden() };
-        let outcome = hunt.run(design, &mut |line, news| {
-            for entry in news {
-                let (sentence, verdict) = report::found(entry);
-                so_far.add_violation(sentence, verdict);
-                let _ = bar.suspend(|| write!(std::io::stderr(), "{}", report::entry_text(entry, program())));
-            }
-            bar.set_message(line.to_owned());
-            if !terminal && last.elapsed() >= PROGRESS_INTERVAL {
-                let _ = writeln!(std::io::stderr(), "{line}");
-                last = Instant::now();
-            }
-        });
-        bar.finish_and_clear();
-        Ok((outcome, folder))
+        let hunt = Hunt::new(registry, question, options)
+            .map_err(|error| with_meant_keys(error, &hunted.question, registry))?;
+        Ok((hunt, limits))
     }
 }
 
-fn save(outcome: &Outcome, mut folder: OutputFolder<'_>, root: &Path, registry: &Registry) -> Result<(), CliError> {
-    let written = outcome.entries.iter().try_for_each(|entry| {
+/// Runs a hunt, and shows its progress.
+fn watch(hunt: Hunt<'_>, label: Label, limits: Limits, reports: &Reports) -> Outcome {
+    hunt.design.warnings.iter().for_each(|warning| warn(warning));
+    let (on_exit, deadline) = (reports.clone(), limits.deadline.and_then(|end| end.checked_add(SHRINKING)));
+    let limits = Limits { deadline, memory_bytes: None, ..limits };
+    let _watchdog = Watchdog::start(&limits, move |message| on_exit.fail(message, CUT_SHORT));
+    let (terminal, mut last) = (std::io::stderr().is_terminal(), Instant::now());
+    let bar = if terminal { indicatif::ProgressBar::new_spinner() } else { indicatif::ProgressBar::hidden() };
+    let outcome = hunt.run(label, &mut |line, news| {
+        for entry in news {
+            let (sentence, verdict) = report::found(entry);
+            reports.add_violation(sentence, verdict);
+            let _ = bar.suspend(|| write!(std::io::stderr(), "{}", report::news(entry)));
+        }
+        bar.set_message(line.to_owned());
+        if !terminal && last.elapsed() >= PROGRESS_INTERVAL {
+            let _ = writeln!(std::io::stderr(), "{line}");
+            last = Instant::now();
+        }
+    });
+    bar.finish_and_clear();
+    outcome
+}
+
+/// Several hunts can find the same cause, so each then has a numbered folder.
+fn save(outcomes: &[Outcome], mut folder: OutputFolder<'_>, root: &Path, registry: &Registry) -> Result<(), CliError> {
+    let mut entries =
+        outcomes.iter().zip(1..).flat_map(|(one, number)| one.entries.iter().map(move |entry| (entry, number)));
+    let written = entries.try_for_each(|(entry, number): (_, usize)| {
         if entry.case.is_stall() {
             return Ok(print(format!("Not saved: {}, because only a hunt looks for endless work\n", entry.name()))?);
         }
+        let root = if outcomes.len() > 1 { root.join(number.to_string()) } else { root.to_owned() };
         let file = root.join(format!("{}.yaml", entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-")));
         // A loss that the settings permit is no failure of `check` either.
         let is_permitted = entry.cause.permitted().is_some() && !entry.is_new();

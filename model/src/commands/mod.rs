@@ -1,5 +1,6 @@
 //! The subcommands of `fencepost-model`. Each file has one command's arguments and its `run`.
 
+mod advice;
 mod announcer;
 mod audit;
 pub(crate) mod check;
@@ -12,6 +13,7 @@ mod findings;
 mod gallery;
 mod graph;
 mod hunt;
+mod hunted;
 pub(crate) mod limits;
 mod listings;
 pub(crate) mod measure;
@@ -25,6 +27,7 @@ mod selection;
 pub(crate) mod show;
 pub(crate) mod simulate;
 mod starter;
+mod wording;
 
 use std::io::{self, Write};
 use std::path::PathBuf;

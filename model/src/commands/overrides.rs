@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, Args};
 
 use super::config_file::{ConfigFile, files_in, is_question_file};
-use super::{CliError, warn};
+use super::{CliError, warn, wording};
 use crate::check::idle_bounds::{blocked_faults, without_effect};
 use crate::check::own::{Expected, OwnCheck};
 use crate::engine::keys::text;
@@ -14,7 +14,7 @@ use crate::engine::protocol::Walks;
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question, key_and_value};
 use crate::render::scenario::quoted;
-use crate::route::question_named;
+use crate::route::{question_named, with_meant_keys};
 use crate::story::Story;
 
 #[derive(Debug, Default, Args)]
@@ -50,6 +50,25 @@ impl Overrides {
         !self.change_keys() && self.files.is_empty()
     }
 
+    /// The flags of a command that takes only files.
+    pub(super) fn of_files(files: Vec<PathBuf>) -> Self {
+        Self { files, ..Self::default() }
+    }
+
+    pub(super) fn applied_to(&self, mut question: Question, walks: Option<Walks>) -> Question {
+        question.bounds.extend_from_slice(&self.set);
+        question.rules.extend_from_slice(&self.rule);
+        question.walks = walks.or(question.walks);
+        question.unconditional |= self.unconditional;
+        question
+    }
+
+    /// False if the configuration with this name is the same with the flags.
+    pub(super) fn change(&self, name: &str, walks: Option<Walks>, registry: &Registry) -> bool {
+        let full_name = |question: &Question| Some(registry.customize(question).ok()?.subject.name().to_owned());
+        Question::parse(name).ok().is_none_or(|own| full_name(&own) != full_name(&self.applied_to(own.clone(), walks)))
+    }
+
     /// Applies the flags to the named configurations and to those in the files.
     pub(super) fn checks(
         &self,
@@ -57,45 +76,47 @@ impl Overrides {
         walks: Option<Walks>,
         registry: &Registry,
     ) -> Result<Vec<OwnCheck>, CliError> {
-        let changed = |mut question: Question| {
-            question.bounds.extend_from_slice(&self.set);
-            question.rules.extend_from_slice(&self.rule);
-            question.walks = walks.or(question.walks);
-            question.unconditional |= self.unconditional;
-            question
-        };
         let mut checks = Vec::new();
         for name in names {
-            let custom = registry.customize(&changed(question_named(name, registry)?))?;
+            let given = self.applied_to(question_named(name, registry)?, walks);
+            let custom = registry.customize(&given).map_err(|error| with_meant_keys(error, &given, registry))?;
             warn_of_conflicts(&[Question::parse(name)?.bounds, self.set.clone()].concat(), &custom);
             let is_renamed = name.split(':').next() != custom.subject.name().split(':').next();
-            let asked = is_renamed.then(|| asked(name, &custom, registry));
             checks.push(OwnCheck {
-                custom,
                 expected: Expected::default(),
                 file: None,
-                asked,
+                asked: is_renamed.then(|| asked(name, &custom, registry)),
+                design: wording::with_changes(name, self.changes()),
+                note: wording::meaning_of(name, registry),
                 story: None,
                 arguments: String::new(),
+                custom,
+                given,
             });
         }
         for path in self.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.iter().flatten() {
-            let file = ConfigFile::read(path)?;
-            let built = file.question(registry).and_then(|question| file.build(changed(question), registry));
-            let (story, custom) = built.map_err(|error| CliError::in_file(path, error))?;
-            let expected = file.expected(&custom, registry).map_err(|error| CliError::in_file(path, error))?;
+            let (file, in_file) = (ConfigFile::read(path)?, |error| CliError::in_file(path, error));
+            let given = self.applied_to(file.question(registry).map_err(in_file)?, walks);
+            let built = file.build(given.clone(), registry).map_err(|error| with_meant_keys(error, &given, registry));
+            let (story, custom) = built.map_err(in_file)?;
+            let expected = file.expected(&custom, registry).map_err(in_file)?;
             for warning in file.warnings(&custom) {
                 warn(&format!("{}: {warning}", path.display()));
             }
             warn_of_conflicts(&self.set, &custom);
             let asked = story.is_none().then(|| asked(&file.configuration, &custom, registry));
+            // Another command cannot read a pipe again, and takes no --walks.
+            let can_repeat = story.is_some() || path.is_file() && walks.is_none();
             checks.push(OwnCheck {
-                custom,
                 expected,
                 file: Some(path.clone()),
                 asked,
+                design: wording::design(&given, &custom, &self.set, registry),
+                note: wording::meaning_of(&file.configuration, registry),
                 story,
-                arguments: self.with_file(path),
+                arguments: if can_repeat { self.with_file(path) } else { String::new() },
+                custom,
+                given,
             });
         }
         for check in &mut checks {
@@ -103,6 +124,11 @@ impl Overrides {
             check.custom.warnings.extend(idle);
         }
         Ok(checks)
+    }
+
+    fn changes(&self) -> impl Iterator<Item = String> {
+        let keys = self.rule.iter().chain(&self.set).map(wording::change);
+        keys.chain(self.unconditional.then(|| "--unconditional".to_owned()))
     }
 
     fn with_file(&self, file: &Path) -> String {

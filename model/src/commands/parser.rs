@@ -7,8 +7,8 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use super::reports::Reports;
 use super::{
-    CliError, PROGRAM, audit, check, completions, exit_code, explore, export, findings, gallery, hunt, listings,
-    measure, show, simulate, warn,
+    CliError, PROGRAM, advice, audit, check, completions, exit_code, explore, export, findings, gallery, hunt,
+    listings, measure, show, simulate, warn,
 };
 use crate::embedded::MODELS;
 use crate::engine::{OTHER_PROGRAM, program};
@@ -39,12 +39,13 @@ struct Program {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Check configurations against their expected verdicts
+    /// Check a KIP, a story, a question file or a configuration
     ///
     /// Explores every state of each configuration and finds the shortest counterexample of each violated property. Fails
     /// if a state count, a violation or a counterexample's length differs from the matrix of expected verdicts.
     ///
-    /// The name of a KIP or a Jira issue compares the designs with and without its fix.
+    /// The name of a KIP or a Jira issue compares the designs with and without its fix, also within your own bounds.
+    /// With --rule, it stands only for the design before that fix.
     ///
     /// A configuration that is changed, or is not in the list, fails if any property is violated, or if it has
     /// neither a fault nor client activity, such as a write.
@@ -58,7 +59,7 @@ enum Command {
     Explore(explore::Arguments),
     /// List the bugs found in Kafka that apply to a release and to your settings
     Findings(findings::Arguments),
-    /// Look for violations in a variant, without naming any bounds
+    /// Look for violations in a design, without naming any bounds
     ///
     /// Searches small clusters exhaustively, with more and more faults, and samples larger ones with random walks. Reports
     /// one shrunk counterexample per cause, and what was not covered. Without a violation, it exits with 0 only if it
@@ -72,9 +73,9 @@ enum Command {
     Variants(listings::VariantArguments),
     /// Write the generated traces, or check that they match the models
     ///
-    /// Writes the shortest trace to each goal, unless it is a prefix of another trace. Removes a file only if an earlier
-    /// export wrote it, it is unchanged, and no goal produces it any more. An edited trace is saved as NAME.yaml.orig
-    /// before it is replaced. A run that is cut short writes nothing.
+    /// Writes the shortest trace to each goal, unless it is a prefix of another trace, which a pattern then also gets.
+    /// Removes a file only if an earlier export wrote it, it is unchanged, and no goal produces it any more. An edited
+    /// trace is saved as NAME.yaml.orig before it is replaced. A run that is cut short writes nothing.
     Export(export::ExportArgs),
     /// Print random behaviours as traces
     ///
@@ -151,10 +152,14 @@ pub fn main(registry: &Registry) -> ExitCode {
         if error.use_stderr() {
             Reports::reject_command_line(&error);
         }
+        if let Some(advice) = advice::for_command(&error, registry) {
+            warn(&advice);
+            std::process::exit(error.exit_code());
+        }
         error.exit()
     });
     ExitCode::from(run(parsed.command, registry).unwrap_or_else(|error| {
-        warn(&error.to_string());
+        warn(&advice::message(&error, registry));
         error.exit_code()
     }))
 }

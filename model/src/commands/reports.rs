@@ -12,7 +12,6 @@ use serde_json::Value;
 
 use super::limits::CUT_SHORT;
 use super::{CliError, warn};
-use crate::check::outcome::Outcome;
 use crate::engine::program;
 use crate::render::check::ci;
 
@@ -46,12 +45,16 @@ impl Reports {
 
     /// Replaces the earlier reports that this process's command line names, because the parser has rejected it.
     pub(super) fn reject_command_line(error: &clap::Error) {
+        Self::replace_earlier(error.to_string().lines().next().unwrap_or_default());
+    }
+
+    /// Replaces the earlier reports that this process's command line names by an error about its arguments.
+    pub(super) fn replace_earlier(message: &str) {
         let mut reports = Self::default();
         for (flag, path) in earlier_reports(&std::env::args_os().collect::<Vec<_>>(), &FLAGS) {
             reports.paths[flag % 3] = Some(path);
         }
-        let message = error.to_string();
-        reports.fail(message.lines().next().unwrap_or_default(), CliError::Usage("").exit_code());
+        reports.fail(message, CliError::Usage("").exit_code());
     }
 
     /// Adds a violation to the reports of a run that is still searching. It replaces a random walk's.
@@ -63,12 +66,12 @@ impl Reports {
         let _ = self.write_unfinished(&found);
     }
 
-    pub(super) fn write(&self, outcome: &Outcome) -> Result<(), CliError> {
-        let renderers: [fn(&Outcome, &str) -> String; 3] = [|outcome, _| outcome.json(), ci::junit, ci::markdown];
-        self.write_each(&|index, path| write_report(path, &renderers[index](outcome, program())))
+    /// Renders only the reports that the user has asked for.
+    pub(super) fn write(&self, renderers: [&dyn Fn() -> String; 3]) -> Result<(), CliError> {
+        self.write_each(&|index, path| write_report(path, &renderers[index]()))
     }
 
-    pub(super) fn write_texts(&self, texts: &[String; 3]) -> Result<(), CliError> {
+    fn write_texts(&self, texts: &[String; 3]) -> Result<(), CliError> {
         self.write_each(&|index, path| write_report(path, &texts[index]))
     }
 

@@ -6,12 +6,15 @@ use std::time::Instant;
 
 use fencepost_fixtures::open::{Document, corpus};
 use fencepost_fixtures::variants::history::history;
+use strum::VariantArray;
 
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
 use super::{CliError, warn};
 use crate::bugs::Known;
-use crate::cause::harm_rank;
+use crate::cause::{Lab, harm_rank};
+use crate::check::causes::shortest;
+use crate::check::plan::Engine;
 use crate::check::progress::Periodic;
 use crate::check::scope::{Standing, Unviolated};
 use crate::engine::limits::Limits;
@@ -19,9 +22,10 @@ use crate::engine::path::Indices;
 use crate::engine::program;
 use crate::engine::protocol::Tier;
 use crate::engine::runs::{Counted, Order, Shortest};
-use crate::engine::survey::{Request, Strategy, Survey, ones};
+use crate::engine::survey::{Request, Survey, ones};
 use crate::explorer::catalogue::Counterexample;
 use crate::findings::Finding;
+use crate::registry::custom::Question;
 use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, Subject, UnknownName};
 use crate::render::check::scope;
@@ -29,11 +33,7 @@ use crate::render::edits::first_edit;
 use crate::render::scenario::main_violation;
 use crate::render::show;
 use crate::render::unmodelled::{mentions, without_steps};
-use crate::route::{Example, bugs_named};
-
-/// `show` and `explore` switch to the symbolic (decision diagram) search after this many states. The state-by-state
-/// search finds most counterexamples before that.
-const SYMBOLIC_BEYOND_STATES: u64 = 10_000_000;
+use crate::route::{Column, Comparison, Example, Rejected, bugs_named};
 
 pub(super) struct Selection {
     pub(super) subject: Arc<dyn Subject>,
@@ -128,6 +128,56 @@ pub(super) fn configuration(
     Ok(changed(&name, overrides, registry)?.1)
 }
 
+/// The configuration of the cell that a KIP's name and a property select in the table of `check`. Without a column, that is
+/// the first one in which the property fails.
+pub(super) fn cell(
+    name: &str,
+    (violates, column): (Option<&str>, Option<Column>),
+    overrides: &Overrides,
+    limits: &LimitArgs,
+    registry: &Registry,
+) -> Result<Option<String>, CliError> {
+    let is_bug = (violates.is_some() || column.is_some()) && !known(name, registry).is_empty();
+    let kip = if is_bug { Comparison::of(name, &Question::default(), false, registry)? } else { None };
+    let Some(kip) = kip else {
+        return column.map_or(Ok(None), |_| Err(CliError::Usage("--column needs the name of a KIP that has a table")));
+    };
+    let mut rows = Vec::new();
+    for (table, promise) in kip.promises.iter().enumerate() {
+        let subject = registry.resolve(&promise.columns[0])?;
+        let index = violates.and_then(|property| subject.find_property(property).ok());
+        let is_row = |index: &usize| {
+            promise.wording.properties.contains_key(subject.property_name(subject.properties()[*index].id))
+        };
+        rows.extend(index.map(|index| (!is_row(&index), table, index)));
+    }
+    let found = rows.into_iter().min();
+    let Some((_, table, property)) = found.filter(|(is_other, table, _)| !is_other || *table > 0 || column.is_some())
+    else {
+        if found.is_some() {
+            return Ok(None);
+        }
+        let rows = kip.promises.iter().flat_map(|promise| &promise.wording.properties);
+        let rows: String = rows.flat_map(|(name, label)| ["\n  ", name, ": ", label]).collect();
+        let problem = violates
+            .map_or_else(|| "--column needs --violates".to_owned(), |it| format!("there is no property `{it}`"));
+        return Err(CliError::invalid(format!("{problem}; the table of {} has these rows:{rows}", kip.kip)));
+    };
+    let (columns, changes) = (&kip.promises[table].columns, overrides.applied_to(Question::default(), None));
+    let fails = |column: &Column| {
+        let question = Question::parse(&columns[*column as usize]).map(|own| overrides.applied_to(own, None));
+        let search = |question| shortest(&Lab::quick(registry), &question, property, &limits.without_signals());
+        question.is_ok_and(|question| !matches!(search(question), Ok(None)))
+    };
+    // With the KIP's own bounds, every row fails before it. A rule always changes that design.
+    let may_differ = column.is_none() && overrides.change_keys() && changes.rules.is_empty();
+    let first = Column::VARIANTS.iter().copied().filter(|_| may_differ).find(fails);
+    if let Some(later) = first.filter(|column| *column != Column::Before) {
+        warn(&format!("the property does not fail before {}, so this is --column {later}", kip.kip));
+    }
+    Ok(Some(columns[column.or(first).unwrap_or(Column::Before) as usize].clone()))
+}
+
 /// The bugs with this name, unless it already means a modelled finding or a file.
 pub(super) fn known(name: &str, registry: &Registry) -> Vec<Known> {
     if registry.finding(name).is_some() || Path::new(name).is_file() { Vec::new() } else { bugs_named(name, registry) }
@@ -163,10 +213,13 @@ pub(super) fn example(id: &str) -> Option<Example> {
     history().bugs.iter().find(|bug| bug.id == id && !Path::new(id).is_file()).and_then(Example::of)
 }
 
-/// The configuration, the property and the path of a known limit, or of a bug in Kafka's history.
+/// The configuration, the property and the path of a known limit, a rejected design, or a bug in Kafka's history.
 fn stored_steps(name: &str, registry: &Registry) -> Option<(String, String, Option<Indices>)> {
     if let [Known::Limit(limit, protocol)] = known(name, registry)[..] {
         return limit.steps(protocol).map(|steps| (steps.configuration, steps.property, steps.path.parse().ok()));
+    }
+    if let Some(design) = Rejected::named(name).filter(|one| registry.resolve(&one.configuration).is_ok()) {
+        return Some((design.configuration, design.property.to_owned(), None));
     }
     example(name).map(|one| (one.configuration, one.property.to_owned(), one.path))
 }
@@ -244,7 +297,7 @@ impl Search {
     pub(super) fn count(&self, subject: &dyn Subject, enough: &dyn Fn(&Survey) -> bool) -> (Counted, Option<Survey>) {
         let request = Request {
             enough,
-            strategy: Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
+            strategy: Engine::Auto.strategy(None),
             walks: true,
             ..Request::new(&self.limits, &self.progress)
         };

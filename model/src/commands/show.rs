@@ -11,7 +11,7 @@ use super::overrides::{Overrides, optional_with_file};
 use super::own_steps::OwnSteps;
 use super::scenario::{Request, Scenario};
 use super::selection::{self, Search, Selection, is_stored};
-use super::{CliError, print, warn};
+use super::{CliError, advice, print, warn};
 use crate::cause::{Cause, Mistake, Told};
 use crate::check::scope::Unviolated;
 use crate::engine::path::Indices;
@@ -29,7 +29,7 @@ use crate::render::scenario;
 use crate::render::show::{self, Format};
 use crate::render::steps::{self, Detail, paragraph};
 use crate::render::unmodelled::{mentions, without_steps};
-use crate::route::{Example, cause_of, lead_named, why_untraced};
+use crate::route::{Column, Example, cause_of, lead_named, mistake_in, why_untraced};
 use crate::story::stories_of;
 
 const NO_PICTURES: CliError = CliError::Usage("this configuration has no pictures");
@@ -60,6 +60,7 @@ pub struct ShowArgs {
     after_help = "\
 Examples:
   fencepost-model show KIP-279
+  fencepost-model show KIP-279 --violates isr-has-committed --column with
   fencepost-model show stories/kip-279 --rule KIP-279=applied
   fencepost-model show lost-ack
   fencepost-model show lost-ack --format svg > lost-ack.svg
@@ -75,6 +76,9 @@ pub(super) struct Arguments {
     /// Show the shortest violation of this property; without it, a configuration's violations are listed
     #[arg(long, value_name = "PROPERTY", help_heading = "Question")]
     violates: Option<String>,
+    /// With a KIP's name and --violates: the column of its table [default: the first one that fails]
+    #[arg(long, value_enum, help_heading = "Question")]
+    column: Option<Column>,
     /// Output format
     #[arg(long, value_enum, default_value = "text", help_heading = "Reports")]
     format: Output,
@@ -112,12 +116,21 @@ pub(super) fn run(args: &ShowArgs, registry: &Registry) -> Result<u8, CliError> 
     };
     let (what, violates) = (args.what.clone(), args.violates.clone());
     let (steps, overrides) = (OwnSteps::default(), Overrides::default());
-    Arguments { what, violates, format, verbose: false, steps, overrides, limits: LimitArgs::DEFAULT }.run(registry)
+    let limits = LimitArgs::DEFAULT;
+    Arguments { what, violates, column: None, format, verbose: false, steps, overrides, limits }.show_all(registry)
 }
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+        self.show_all(registry).map_err(|error| advice::with_properties(error, &self.what, &self.overrides, registry))
+    }
+
+    fn show_all(&mut self, registry: &Registry) -> Result<u8, CliError> {
         self.overrides.take_file(&mut self.what);
+        let cell = (self.violates.as_deref(), self.column);
+        if let Some(configuration) = selection::cell(&self.what, cell, &self.overrides, &self.limits, registry)? {
+            self.what = configuration;
+        }
         let Self { what, violates, steps, overrides, limits, .. } = &self;
         let request = Request { name: what, violates: violates.as_deref(), steps, overrides, limits };
         if let Some(scenario) = Scenario::requested(request, registry)? {
@@ -279,7 +292,7 @@ fn mistake(
 ) -> Option<Mistake> {
     let story = subject.story(path).filter(|story| story.has_pictures() && story.verdict(property).is_some())?;
     let cause = cause.or_else(|| cause_of(registry, subject, path, property));
-    Some(Mistake::of(registry, Told { subject, path, property, story: &story }, cause))
+    Some(mistake_in(registry, Told { subject, path, property, story: &story }, cause))
 }
 
 /// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.

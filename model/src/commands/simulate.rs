@@ -41,6 +41,7 @@ pub(super) struct Arguments {
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
+        self.overrides.take_file(&mut self.released.config);
         self.released.config = self.overrides.name(&self.released.config, registry)?;
         run(&self.released, registry)
     }

@@ -345,6 +345,7 @@ fn to_yaml(document: &open::Document) -> Result<String, ExportError> {
 /// A run that is cut short writes no file.
 pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportError> {
     known(registry, &options.globs)?;
+    let options = &with_covering_traces(registry, options)?;
     let mut directory = open(registry, options)?;
     let mut report = Report::default();
     let mut output = Output::default();
@@ -379,6 +380,18 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
         report.gaps = gaps::of_any(registry, &output.made, &options.directory);
     }
     Ok(report)
+}
+
+/// Also selects each trace that the directory lacks, and that covers a selected goal. `export --check` needs those.
+fn with_covering_traces(registry: &Registry, options: &Options) -> Result<Options, ExportError> {
+    let mut globs = options.globs.clone();
+    for entry in exporting(registry).filter(|_| !options.globs.is_empty()) {
+        let (selected, recorded) = (chosen(entry, &options.globs)?, Contained::read(options, entry.name)?.contained);
+        let covering: BTreeSet<_> = selected.iter().filter_map(|(goal, _)| recorded.get(goal.id.as_str())).collect();
+        let ids = entry.goals.iter().map(|goal| &goal.id).filter(|id| covering.contains(&id.to_string()));
+        globs.extend(ids.filter(|id| !file(&options.directory, id).exists()).map(ToString::to_string));
+    }
+    Ok(Options { globs, ..options.clone() })
 }
 
 /// Checks every output path before the searches start.

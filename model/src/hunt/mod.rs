@@ -16,10 +16,12 @@
 //! | `permitted` | the loss that a setting permits |
 //! | `stalls` | endless work |
 //! | `coverage` | what was exhausted, only sampled or never enabled |
+//! | `covered` | that coverage in words |
 //! | `report` | the result as text, JSON, `JUnit` and Markdown |
 
 mod base;
 mod coverage;
+mod covered;
 mod ladder;
 mod permitted;
 mod plan;
@@ -40,11 +42,13 @@ use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use self::base::Base;
 use self::coverage::{Coverage, Tally};
 use self::ladder::Ladder;
+pub(crate) use self::plan::more_events;
 use self::plan::{Change, Plan};
 use self::stored::Stored;
 pub(crate) use self::triage::Entry;
 use self::triage::Found;
 use crate::cause::{Lab, Repair};
+use crate::check::causes::is_among;
 use crate::engine::assertion::FailedAssertion;
 use crate::engine::limits::{Cut, Limits};
 use crate::registry::Registry;
@@ -62,6 +66,26 @@ pub(crate) struct Options {
     /// The hunt ends as soon as an entry has this name, or, for `new`, as soon as a cause is new.
     pub(crate) until: Option<String>,
     pub(crate) fail_on: FailOn,
+    /// The names of the causes that are not new, because the user expects them.
+    pub(crate) expected: Vec<String>,
+}
+
+/// What a report calls a hunt.
+#[derive(Clone)]
+pub(crate) struct Label {
+    /// The question file, or else the same as `design`. It stays the same if the file is edited.
+    pub(crate) name: String,
+    /// The design, as the arguments of `hunt`.
+    pub(crate) design: String,
+    /// What the hunt did not take from the design's files.
+    pub(crate) ignored: Vec<String>,
+}
+
+impl Label {
+    /// The label of a design that has no file.
+    pub(crate) fn of(design: &str) -> Self {
+        Self { name: design.to_owned(), design: design.to_owned(), ignored: Vec::new() }
+    }
 }
 
 /// The causes that fail a hunt.
@@ -75,8 +99,9 @@ pub(crate) enum FailOn {
 }
 
 pub(crate) struct Outcome {
-    /// The design, as the user named it.
-    pub(crate) design: String,
+    pub(crate) label: Label,
+    /// The assumptions that follow from the user's own rules and bounds.
+    notes: Vec<String>,
     /// If the design is a Kafka release, what its model assumes.
     pub(crate) assumptions: Vec<String>,
     /// The new causes, then the findings, then the known limits and permitted losses. Each group is sorted by harm.
@@ -92,20 +117,31 @@ pub(crate) struct Outcome {
     fail_on: FailOn,
     unconditional: bool,
     /// True if the hunt ended at the cause of `--until`.
-    has_found_wanted: bool,
+    pub(crate) has_found_wanted: bool,
+}
+
+/// Each hunt needs evidence of its own.
+pub(crate) fn conclusion(outcomes: &[Outcome]) -> Conclusion {
+    let mut ledger = Ledger::default();
+    for outcome in outcomes {
+        outcome.enter(&mut ledger);
+    }
+    ledger.close()
 }
 
 impl Outcome {
-    pub(crate) fn conclusion(&self) -> Conclusion {
-        let mut ledger = Ledger::default();
+    fn conclusion(&self) -> Conclusion {
+        conclusion(std::slice::from_ref(self))
+    }
+
+    fn enter(&self, ledger: &mut Ledger) {
         let has_failure = self.entries.iter().any(|entry| self.fails(entry));
-        ledger.require(&self.design, has_failure || self.has_found_wanted || self.coverage.has_evidence, || {
+        ledger.require(&self.label.name, has_failure || self.has_found_wanted || self.coverage.has_evidence, || {
             let limit = if self.effort.is_some() { "--effort" } else { "--time-limit" };
             format!("No search with the model's work was exhausted. Raise {limit}, or remove a --set that rules that work out.")
         });
         self.cut.iter().for_each(|_| ledger.mark(Cause::CutShort));
         self.entries.iter().filter(|entry| self.fails(entry)).for_each(|_| ledger.mark(Cause::Unexpected));
-        ledger.close()
     }
 
     /// A permitted loss is a violation only for a user who has dropped the conditions.
@@ -201,7 +237,7 @@ impl<'a> Hunt<'a> {
     }
 
     /// Calls `progress` about ten times per second, with a line of text and the new causes since its last call.
-    pub(crate) fn run(self, design: String, progress: &mut dyn FnMut(&str, &[Entry])) -> Outcome {
+    pub(crate) fn run(self, label: Label, progress: &mut dyn FnMut(&str, &[Entry])) -> Outcome {
         let (start, mut announced) = (Instant::now(), HashSet::new());
         std::thread::scope(|scope| {
             let (hunt, (running, ended)) = (&self, mpsc::channel::<()>());
@@ -225,13 +261,17 @@ impl<'a> Hunt<'a> {
             }
         });
         let (mut entries, work) = (self.entries(), self.work());
+        for entry in &mut entries {
+            entry.undone = entry.cause.historic(&self.lab, &entry.case).and_then(|cause| cause.kafka_bug());
+        }
         entries.sort_by_key(|entry| {
             let place = entry.cause.finding().map(crate::findings::Finding::rank);
             (!entry.is_new(), entry.cause.permitted().is_some(), place.is_none(), place, entry.harm())
         });
         Outcome {
             assumptions: Vec::from_iter(self.design.assumptions.clone()),
-            design,
+            notes: self.design.notes.clone(),
+            label,
             entries,
             coverage: Coverage::new(&self, &work.ladder, &work.tally),
             fail_on: self.options.fail_on,
@@ -256,9 +296,14 @@ impl<'a> Hunt<'a> {
             .map(|entry| Entry {
                 properties: found.properties_of(entry),
                 came_later: entry.cause.is_later_than(&self.question),
+                is_expected: self.expects(entry),
                 ..entry.clone()
             })
             .collect()
+    }
+
+    fn expects(&self, entry: &Entry) -> bool {
+        is_among(&self.options.expected, &entry.cause, &entry.case)
     }
 
     fn found(&self) -> MutexGuard<'_, Found> {
@@ -277,7 +322,7 @@ impl<'a> Hunt<'a> {
                     || entry.stands_for(until)
                     || entry.cause.brings_back(until, &entry.case)
                     || found.properties_of(entry).contains(&until.as_str())
-                    || until == "new" && entry.is_new()
+                    || until == "new" && entry.is_new() && !self.expects(entry)
             })
         };
         self.wanted.iter().any(wanted)

@@ -58,6 +58,11 @@ pub(super) fn pin(question: &mut Question, custom: &Custom) {
     }
 }
 
+/// The pins that switch on the model's events which are otherwise off.
+pub(crate) fn more_events(protocol: &str) -> Vec<(String, String)> {
+    Plan::stored(protocol).map(|plan| plan.more_events.0).unwrap_or_default()
+}
+
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(super) struct Plan {
@@ -72,6 +77,7 @@ pub(super) struct Plan {
     raises: IndexMap<String, Change>,
     pub(super) faults: IndexMap<String, Vec<Change>>,
     pub(super) off: IndexMap<String, String>,
+    more_events: Change,
     /// The keys that permit a loss. After [`Plan::new`], only those that the user has switched on.
     pub(super) permits: IndexMap<String, Permit>,
     fixed: Vec<String>,

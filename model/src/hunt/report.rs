@@ -6,28 +6,49 @@ use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 use serde_json::{Value, json};
 
 use super::base::Regression;
-use super::coverage::{Coverage, Size, StoredPaths};
 use super::searches::internal;
-use super::{Entry, Outcome};
+use super::{Entry, Label, Outcome, conclusion};
 use crate::cause::{Case, Cause};
 use crate::check::verdict::Answer;
 use crate::engine::fair::Stall;
+use crate::engine::program;
+use crate::registry::Registry;
 use crate::render::bug::kafka_bug;
-use crate::render::check::ci::code_block;
-use crate::render::check::table::grouped;
-use crate::render::check::{assumptions, paragraph, scope, wrapped};
+use crate::render::check::counterexample::Counterexample;
+use crate::render::check::markdown::{code_block, escaped, page, row};
+use crate::render::check::table::numbered;
+use crate::render::check::{assumptions, paragraph, scope};
 
-pub(crate) fn text(outcome: &Outcome, program: &str) -> String {
+pub(crate) fn text(outcome: &Outcome, registry: &Registry, verbose: bool) -> String {
     let mut out = format!("{}\n", headline(outcome));
+    out.extend(outcome.label.ignored.iter().map(|sentence| paragraph(sentence)));
     out.extend(outcome.failed_assertion.iter().map(ToString::to_string));
     for (number, entry) in (1..).zip(&outcome.entries) {
-        let _ = write!(out, "\n{number}. {}", entry_text(entry, program));
+        let _ =
+            write!(out, "\n{number}. {}\n{}", title(entry), details(entry, counterexample(entry, registry).as_ref()));
     }
-    out + "\n" + &coverage(outcome)
+    if verbose {
+        return out + "\n" + &coverage(outcome);
+    }
+    let covered = crate::drawing::canvas::wrap(&outcome.coverage.brief(), 100).join("\n");
+    let notes: String = outcome.notes.iter().map(|note| paragraph(note)).collect();
+    format!(
+        "{out}\n{covered}\n{notes}{}--verbose says what else was not covered.\n",
+        scope::warnings(&outcome.coverage.warnings)
+    )
 }
 
-pub(crate) fn entry_text(entry: &Entry, program: &str) -> String {
-    format!("{}\n{}", title(entry), details(entry, program))
+/// A new cause for the log of a hunt that goes on.
+pub(crate) fn news(entry: &Entry) -> String {
+    format!("{}\n  {}\n", title(entry), command(&entry.case))
+}
+
+/// Only a new cause has its steps in the report, because it has no page.
+fn counterexample(entry: &Entry, registry: &Registry) -> Option<Counterexample> {
+    let Entry { cause, case, .. } = entry;
+    let subject = case.custom.subject.as_ref();
+    (entry.is_new() && !case.is_stall())
+        .then(|| Counterexample::of(registry, subject, &case.path, case.property_id(), Some(cause.clone())))
 }
 
 /// What a hunt has found so far, for its progress line. A log repeats that line, so it names no cause.
@@ -59,16 +80,21 @@ fn headline(outcome: &Outcome) -> String {
         _ => found = format!("{found}, besides {permitted} losses that the settings permit,"),
     }
     let cut = outcome.cut.as_ref().map(|cut| format!(" Cut short: {cut}."));
-    let untested = outcome.conclusion().untested(&outcome.design).map(|advice| format!(" NOTHING TESTED: {advice}"));
+    let untested =
+        outcome.conclusion().untested(&outcome.label.name).map(|advice| format!(" NOTHING TESTED: {advice}"));
     let problem = cut.or(untested).unwrap_or_default();
     let length = match outcome.effort {
         Some(effort) => format!("with effort {} and", effort.as_secs()),
         None => format!("in {:.0} s, with", outcome.seconds),
     };
-    format!("{}: {found} {length} seed {}.{problem}", outcome.design, outcome.seed)
+    format!("{}: {found} {length} seed {}.{problem}", heading(&outcome.label), outcome.seed)
 }
 
-fn title(Entry { cause, case, regression, came_later, .. }: &Entry) -> String {
+fn heading(Label { name, design, .. }: &Label) -> String {
+    if name == design { name.clone() } else { format!("{name} ({design})") }
+}
+
+fn title(Entry { cause, case, regression, came_later, is_expected, undone, .. }: &Entry) -> String {
     let property = case.custom.subject.property_name(case.property_id());
     let title = match cause {
         _ if *came_later => {
@@ -78,12 +104,40 @@ fn title(Entry { cause, case, regression, came_later, .. }: &Entry) -> String {
         Cause::FixedInKafka(bug, _) => format!("{}: {}", kafka_bug(bug), bug.title),
         Cause::Limit(limit) => limit.title(),
         Cause::Permitted(when) => format!("Permitted by the settings: {property} is violated {when}"),
-        Cause::Design(_) | Cause::Several | Cause::Unknown => format!("NEW: {property} is violated"),
+        Cause::Design(_) | Cause::Several | Cause::Unknown => {
+            let reason = undone.map(|bug| format!(", because the design lacks the fix of {}", bug.id));
+            format!("{property} is violated{}", reason.unwrap_or_default())
+        }
     };
-    if regression.is_some() && !cause.is_new() { format!("NEW in this design: {title}") } else { title }
+    match regression {
+        _ if *is_expected => format!("Expected by the file: {title}"),
+        _ if cause.is_new() => format!("NEW: {title}"),
+        Some(_) => format!("NEW in this design: {title}"),
+        None => title,
+    }
 }
 
-fn details(Entry { cause, case, needs_fixes, regression, properties, .. }: &Entry, program: &str) -> String {
+fn details(entry: &Entry, counterexample: Option<&Counterexample>) -> String {
+    let case = &entry.case;
+    let steps = match stall(case) {
+        Some(stall) => {
+            numbered(&case.custom.subject.narrate(&case.path).expect("the hunt found this path"))
+                + &endless_steps(&stall)
+        }
+        None => counterexample.map(Counterexample::text).unwrap_or_default(),
+    };
+    format!("{}{steps}  {}\n", paragraph(&description(entry, counterexample.is_none())), command(case))
+}
+
+/// The command that shows the case's own steps.
+fn command(case: &Case) -> String {
+    let subject = &case.custom.subject;
+    let path = if case.shortest && !case.is_stall() { String::new() } else { format!(" --path {}", case.path) };
+    let property = (!case.is_stall()).then(|| format!(" --violates {}", subject.property_name(case.property_id())));
+    format!("{} show {}{}{path}", program(), subject.name(), property.unwrap_or_default())
+}
+
+fn description(Entry { cause, case, needs_fixes, regression, properties, .. }: &Entry, with_harm: bool) -> String {
     let (subject, id, steps) = (&case.custom.subject, case.property_id(), case.path.steps());
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };
     let stall = stall(case);
@@ -93,11 +147,8 @@ fn details(Entry { cause, case, needs_fixes, regression, properties, .. }: &Entr
         ),
         None => format!("{} fails in {steps} steps{length}.", subject.property_title(id)),
     }];
-    if cause.is_new() && stall.is_none() {
-        sentences.push(format!("Its promise is \"{}\".", case.statement()));
-    }
     let story = subject.story(&case.path);
-    if cause.limit().is_none() {
+    if with_harm && cause.limit().is_none() {
         sentences.extend(
             story.as_ref().and_then(|story| Some(story.violation(steps, Some(id))?.harm.as_ref()?.text.clone())),
         );
@@ -119,36 +170,11 @@ fn details(Entry { cause, case, needs_fixes, regression, properties, .. }: &Entr
     let limit = cause.similar_limit(case);
     sentences.extend(limit.map(|limit| format!("That may only delay a known limit: {}", limit.cause)));
     sentences.extend(needs_fixes.then(|| "It was seen only after other causes were fixed.".to_owned()));
-    if let Some(stall) = stall {
-        let command = format!("  {program} show {} --path {}\n", subject.name(), case.path);
-        return paragraph(&sentences.join(" ")) + &numbered_steps(case) + &endless_steps(&stall) + &command;
-    }
-    // A new cause has no page, so its own path must be visible.
-    let mut own_steps = String::new();
-    if (cause.is_new() || regression.is_some()) && !case.shortest {
-        sentences.push(
-            "The command prints a shortest violation, whose cause can differ from that of these steps.".to_owned(),
-        );
-        own_steps = numbered_steps(case);
-    }
-    format!(
-        "{}{own_steps}  {program} show {} --violates {}\n",
-        paragraph(&sentences.join(" ")),
-        subject.name(),
-        subject.property_name(id)
-    )
+    sentences.join(" ")
 }
 
 fn stall(case: &Case) -> Option<Stall> {
     case.is_stall().then(|| internal(&case.custom).stall(&case.path))?
-}
-
-fn numbered_steps(case: &Case) -> String {
-    let mut out = String::new();
-    for (number, step) in (1..).zip(case.custom.subject.narrate(&case.path).expect("the hunt found this path")) {
-        let _ = writeln!(out, "  {number:>4}  {step}");
-    }
-    out
 }
 
 fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String {
@@ -158,150 +184,140 @@ fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String {
 }
 
 fn coverage(outcome: &Outcome) -> String {
-    let Coverage {
-        sizes,
-        possible,
-        exhausted,
-        sampled_configurations,
-        walks,
-        fair_runs,
-        only_sampled,
-        never_enabled,
-        never_occurred,
-        never_varied,
-        never_checked,
-        stored_paths: StoredPaths { replayed, violating, searched, skipped, unfit },
-        warnings,
-        gaps,
-        ..
-    } = &outcome.coverage;
     let fixes = outcome.entries.iter().any(|entry| entry.cause.repair().is_some());
-    let mut out = String::new();
-    if *replayed > 0 {
-        let _ = writeln!(
-            out,
-            "Stored counterexamples: {replayed} replayed, {violating} still failing; {searched} brief searches in the others' bounds."
-        );
-    }
-    if *unfit > 0 {
-        let _ = writeln!(out, "Stored counterexamples that do not fit your settings: {unfit} not replayed.");
-    }
-    if *skipped > 0 {
-        let _ = writeln!(out, "Stored counterexamples that no longer fit the model: {skipped} skipped.");
-    }
-    let _ = writeln!(
-        out,
-        "Exhausted {} configurations with {} states{}:",
-        grouped(exhausted.len() as u64),
-        grouped(exhausted.values().fold(0, |sum, states| states.saturating_add(sum))),
-        if fixes { ", mostly with the fixes above" } else { "" },
-    );
-    for Size { bounds, combinations, complete, all_triples } in sizes {
-        let count = |faults: usize| combinations.get(faults).copied().unwrap_or(0);
-        let (more, [singles, pairs]) = (combinations.iter().skip(3).sum::<usize>(), possible);
-        let reach = match count(0) {
-            _ if *complete => "every combination of faults".to_owned(),
-            _ if *all_triples => {
-                format!("every three kinds of fault; {} sets in all", combinations.iter().sum::<usize>())
-            }
-            0 => "not exhausted".to_owned(),
-            _ => format!("{} of {singles} single faults, {} of {pairs} pairs, {more} larger sets", count(1), count(2)),
-        };
-        let _ = writeln!(out, "  {}: {reach}", if bounds.is_empty() { "the given bounds" } else { bounds });
-    }
-    if sizes.iter().any(|size| !size.complete) || *walks > 0 && !only_sampled.is_empty() {
-        let (walks, configurations) = (grouped(*walks), grouped(*sampled_configurations));
-        let _ = writeln!(
-            out,
-            "Only sampled: more faults and larger sizes, by {walks} walks on {configurations} configurations."
-        );
-        if !only_sampled.is_empty() {
-            out += &wrapped("  In no exhausted configuration:", 4, only_sampled.iter().cloned());
-        }
-    }
-    if *fair_runs > 0 {
-        let _ = writeln!(out, "Endless work: sampled by {} fair runs without further faults.", grouped(*fair_runs));
-    }
-    if !never_enabled.is_empty() {
-        out += &wrapped("Never enabled:", 2, never_enabled.iter().cloned());
-    }
-    if !never_occurred.is_empty() {
-        out += &wrapped("Enabled, but never occurred:", 2, never_occurred.iter().map(ToString::to_string));
-    }
-    if !never_varied.is_empty() {
-        out += &wrapped("Never varied:", 2, never_varied.iter().cloned());
-    }
-    if !never_checked.is_empty() {
-        out += &wrapped("Never checked:", 2, never_checked.iter().map(ToString::to_string));
-    }
-    if !gaps.is_empty() {
-        let _ = write!(out, "Properties:\n{gaps}");
-    }
-    out += &assumptions(&outcome.assumptions);
-    out + &scope::warnings(warnings) + "This says nothing about bounds that were not exhausted.\n"
+    let assumed = assumptions(&outcome.assumptions);
+    format!("{}{assumed}This says nothing about bounds that were not exhausted.\n", outcome.coverage.text(fixes))
 }
 
-/// The JSON, `JUnit` and Markdown reports.
-pub(crate) fn files(outcome: &Outcome, program: &str) -> [String; 3] {
-    let conclusion = outcome.conclusion();
-    let json = json!({
-        "version": env!("CARGO_PKG_VERSION"),
-        "design": outcome.design,
-        "assumptions": outcome.assumptions,
-        "verdicts": outcome.entries.iter().map(|entry| verdict(entry, outcome.fails(entry))).collect::<Vec<_>>(),
-        "coverage": outcome.coverage,
-        "warnings": outcome.coverage.warnings,
-        "cut": outcome.cut.is_some(),
-        "cut_by": outcome.cut,
-        "failed_assertion": outcome.failed_assertion,
-        "untested": conclusion.untested(&outcome.design),
-        "seconds": outcome.seconds,
-        "effort": outcome.effort.map(|effort| effort.as_secs()),
-        "seed": outcome.seed,
-        "exit_code": conclusion.exit_code(),
-    });
-    let (mut report, mut suite) = (Report::new(program), TestSuite::new(&outcome.design));
-    for entry in &outcome.entries {
-        // A cause that does not fail the hunt is not a pass either.
-        let mut status = if outcome.fails(entry) {
-            TestCaseStatus::non_success(NonSuccessKind::Failure)
-        } else {
-            TestCaseStatus::skipped()
-        };
-        status.set_message(title(entry)).set_description(details(entry, program));
-        suite.add_test_case(TestCase::new(entry.name(), status));
-    }
-    // With exit code 1, an entry shows the failure.
-    let mut status = if conclusion.exit_code() > 1 {
-        TestCaseStatus::non_success(NonSuccessKind::Error)
-    } else {
-        TestCaseStatus::success()
+/// The report of one hunt. Several hunts each have theirs under `hunts`.
+pub(crate) fn json(outcomes: &[Outcome]) -> String {
+    let of_one = |outcome: &Outcome| {
+        let conclusion = outcome.conclusion();
+        json!({
+            "version": env!("CARGO_PKG_VERSION"),
+            "name": outcome.label.name,
+            "design": outcome.label.design,
+            "ignored": outcome.label.ignored,
+            "assumptions": outcome.assumptions,
+            "verdicts": outcome.entries.iter().map(|entry| verdict(entry, outcome.fails(entry))).collect::<Vec<_>>(),
+            "coverage": outcome.coverage,
+            "warnings": outcome.coverage.warnings,
+            "cut": outcome.cut.is_some(),
+            "cut_by": outcome.cut,
+            "failed_assertion": outcome.failed_assertion,
+            "untested": conclusion.untested(&outcome.label.name),
+            "seconds": outcome.seconds,
+            "effort": outcome.effort.map(|effort| effort.as_secs()),
+            "seed": outcome.seed,
+            "exit_code": conclusion.exit_code(),
+        })
     };
-    status.set_message(headline(outcome));
-    if let Some(failed) = &outcome.failed_assertion {
-        status.set_description(failed.to_string());
-    }
-    let mut whole = TestCase::new("the run as a whole", status);
-    whole.set_system_out(coverage(outcome));
-    for warning in &outcome.coverage.warnings {
-        whole.add_property(("warning", warning.as_str()));
-    }
-    suite.add_test_case(whole);
-    report.add_test_suite(suite);
-    let result = match conclusion.exit_code() {
-        0 if outcome.entries.is_empty() => "no violation found",
-        0 if outcome.entries.iter().all(|entry| entry.cause.permitted().is_some()) => {
-            "only losses that the settings permit"
+    let mut hunts: Vec<_> = outcomes.iter().map(of_one).collect();
+    let verdicts: Vec<_> = hunts.iter().filter_map(|hunt| hunt["verdicts"].as_array()).flatten().cloned().collect();
+    let json = match hunts.len() {
+        1 => hunts.remove(0),
+        _ => json!({
+            "version": env!("CARGO_PKG_VERSION"),
+            "hunts": hunts,
+            "verdicts": verdicts,
+            "exit_code": conclusion(outcomes).exit_code(),
+        }),
+    };
+    format!("{json:#}\n")
+}
+
+/// One suite per hunt, and one test per cause.
+pub(crate) fn junit(outcomes: &[Outcome], registry: &Registry) -> String {
+    let mut report = Report::new(program());
+    for outcome in outcomes {
+        let mut suite = TestSuite::new(&outcome.label.name);
+        for entry in &outcome.entries {
+            // A cause that does not fail the hunt is not a pass either.
+            let mut status = if outcome.fails(entry) {
+                TestCaseStatus::non_success(NonSuccessKind::Failure)
+            } else {
+                TestCaseStatus::skipped()
+            };
+            status.set_message(title(entry)).set_description(details(entry, counterexample(entry, registry).as_ref()));
+            suite.add_test_case(TestCase::new(entry.name(), status));
         }
+        // With exit code 1, an entry shows the failure.
+        let mut status = if outcome.conclusion().exit_code() > 1 {
+            TestCaseStatus::non_success(NonSuccessKind::Error)
+        } else {
+            TestCaseStatus::success()
+        };
+        status.set_message(headline(outcome));
+        if let Some(failed) = &outcome.failed_assertion {
+            status.set_description(failed.to_string());
+        }
+        let mut whole = TestCase::new("the run as a whole", status);
+        whole.set_system_out(coverage(outcome));
+        whole.add_properties(outcome.coverage.warnings.iter().map(|warning| ("warning", warning.as_str())));
+        whole.add_properties(outcome.label.ignored.iter().map(|sentence| ("note", sentence.as_str())));
+        suite.add_test_case(whole);
+        report.add_test_suite(suite);
+    }
+    report.to_string().expect("writing XML to a string cannot fail")
+}
+
+/// A table of the hunts, then the worst cause of each that fails, and then all causes and the coverage, folded.
+pub(crate) fn markdown(outcomes: &[Outcome], registry: &Registry) -> String {
+    let entries = || outcomes.iter().flat_map(|outcome| &outcome.entries);
+    let result = match conclusion(outcomes).exit_code() {
+        0 if entries().next().is_none() => "no violation found",
+        0 if entries().all(|entry| entry.cause.permitted().is_some()) => "only losses that the settings permit",
         0 => "no new cause found",
         2 => "FAILED, nothing was tested",
         4 => "FAILED, cut short",
         _ => "FAILED",
     };
-    let warned = if outcome.coverage.warnings.is_empty() { "" } else { "; see the warnings" };
-    let mut markdown = format!("## Hunt: {result}{warned}\n\n");
-    code_block(&mut markdown, &text(outcome, program));
-    [format!("{json:#}\n"), report.to_string().expect("writing XML to a string cannot fail"), markdown]
+    let warned = if outcomes.iter().all(|one| one.coverage.warnings.is_empty()) { "" } else { "; see the warnings" };
+    let (mut rows, mut sections, mut folded, mut shown) = (String::new(), Vec::new(), String::new(), Vec::new());
+    for outcome @ Outcome { label, entries, coverage: covered, .. } in outcomes {
+        let failing: Vec<_> = entries.iter().filter(|entry| outcome.fails(entry)).collect();
+        let problem = (outcome.conclusion().exit_code() > 1).then(|| headline(outcome));
+        let failure = problem.or_else(|| failing.first().map(|worst| title(worst)));
+        rows += &row(&label.name, failure.as_deref(), &format!("Found {}. {}", so_far(entries), covered.brief()));
+        sections.extend(outcome.failed_assertion.iter().map(|failed| code_block(&failed.to_string()) + "\n"));
+        // The second hunt of a design finds the same causes again.
+        let key = |entry: &Entry| (entry.case.custom.protocol, entry.name());
+        let failing: Vec<_> = failing.into_iter().filter(|entry| !shown.contains(&key(entry))).collect();
+        shown.extend(failing.iter().map(|entry| key(entry)));
+        sections.extend(failing.split_first().map(|(worst, others)| section(label, worst, others, registry)));
+        sections.extend(covered.warnings.iter().map(|one| format!("- {}: {}\n\n", escaped(&label.name), escaped(one))));
+        let ignored: String = label.ignored.iter().map(|sentence| paragraph(sentence)).collect();
+        let causes: String = entries
+            .iter()
+            .flat_map(|entry| {
+                [
+                    title(entry),
+                    "\n".to_owned(),
+                    paragraph(&description(entry, true)),
+                    format!("  {}\n", command(&entry.case)),
+                ]
+            })
+            .collect();
+        let _ = writeln!(folded, "{}\n{ignored}{causes}{}", headline(outcome), coverage(outcome));
+    }
+    page(&format!("Hunt: {result}{warned}"), &rows, sections, &folded)
+}
+
+fn section(label: &Label, worst: &Entry, others: &[&Entry], registry: &Registry) -> String {
+    let mut out = format!("### {}\n\n{}\n\n", escaped(&heading(label)), escaped(&title(worst)));
+    let _ = match counterexample(worst, registry) {
+        Some(steps) => writeln!(
+            out,
+            "{}\n\n{}To see it:\n\n{}",
+            escaped(&description(worst, false)),
+            steps.markdown(),
+            code_block(&command(&worst.case))
+        ),
+        None => writeln!(out, "{}", code_block(&details(worst, None))),
+    };
+    let others: Vec<_> = others.iter().map(|entry| escaped(&entry.name())).collect();
+    out.extend((!others.is_empty()).then(|| format!("These causes also fail the hunt: {}.\n\n", others.join(", "))));
+    out
 }
 
 /// An entry, with the keys that a violation has in the report of `check`.
@@ -323,6 +339,7 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
         "cause": entry.name(),
         "properties": entry.properties,
         "new": entry.is_new(),
+        "expected_by_file": entry.is_expected,
         "regression": entry.regression.is_some(),
         "stored": entry.is_stored,
         "finding": entry.cause.reported_finding().filter(|_| !entry.came_later).map(|finding| finding.name),
@@ -338,7 +355,6 @@ mod tests {
     use crate::cause::{Lab, Repair};
     use crate::embedded::{Model, records};
     use crate::engine::fair;
-    use crate::registry::Registry;
     use crate::registry::custom::Question;
 
     /// The endless truncation of KAFKA-15608.
@@ -353,24 +369,22 @@ mod tests {
         let case = lab.case(question, fair::PROPERTY, &script).expect("a stall");
         assert!(!lab.survives(&case, [&Repair::rule("moved_epoch", "kept")]));
         let entry = Entry::new(Cause::Unknown, case);
-        let text = entry_text(&entry, "fencepost-model");
+        let text = format!("{}\n{}", title(&entry), details(&entry, None));
         let (head, repeated) = text.split_once("only these steps repeat").expect("a loop");
         assert!(head.starts_with("NEW: work-ends") && repeated.contains("fetch from offset"), "{text}");
         assert!(verdict(&entry, true)["stall"]["goal"].as_str().is_some_and(|goal| goal.starts_with("every running")));
     }
 
     #[test]
-    fn a_new_cause_lists_its_steps_unless_show_prints_them() {
+    fn the_command_of_a_cause_has_its_path_unless_that_is_the_shortest() {
         let (registry, name) = (Registry::shipped(), "tiering/kafka-4.4/expiry");
         let (lab, question) = (Lab::quick(&registry), Question::parse(name).expect("a name"));
         let subject = registry.resolve(name).expect("a configuration");
         let case = lab.searched(question, subject.find_property("T5").expect("a property"), &lab.limits);
         let mut case = case.expect("a violation");
-        let last = subject.narrate(&case.path).expect("a path").pop().expect("a step");
         for shortest in [true, false] {
             case.shortest = shortest;
-            let entry = Entry::new(Cause::Unknown, case.clone());
-            assert_eq!(details(&entry, "fencepost-model").contains(&last), !shortest);
+            assert_eq!(command(&case).ends_with(&format!("--path {}", case.path)), !shortest);
         }
     }
 }

@@ -7,6 +7,8 @@
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
+use fencepost_fixtures::variants::history::Bug;
+
 use super::Hunt;
 use super::base::Regression;
 use super::plan::Change;
@@ -36,6 +38,7 @@ pub(super) enum Care {
 
 /// A cause, with the most harmful violation that was found for it.
 #[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about a cause")]
 pub(crate) struct Entry {
     pub(crate) cause: Cause,
     pub(crate) case: Case,
@@ -46,6 +49,10 @@ pub(crate) struct Entry {
     pub(crate) is_stored: bool,
     /// In a report, true if the cause is a bug that came after the hunted release. The release is then not blamed for it.
     pub(crate) came_later: bool,
+    /// In a report, true if a question file of the design expects this cause.
+    pub(crate) is_expected: bool,
+    /// In the final report, the bug of Kafka's history whose fix the user has undone.
+    pub(crate) undone: Option<&'static Bug>,
     /// In a report, the names of all properties that the cause was seen to violate. That of `case` comes first.
     pub(crate) properties: Vec<&'static str>,
 }
@@ -59,6 +66,8 @@ impl Entry {
             regression: None,
             is_stored: false,
             came_later: false,
+            is_expected: false,
+            undone: None,
             properties: Vec::new(),
         }
     }
@@ -78,7 +87,7 @@ impl Entry {
     }
 
     pub(crate) fn is_new(&self) -> bool {
-        self.cause.is_new() || self.regression.is_some()
+        (self.cause.is_new() || self.regression.is_some()) && !self.is_expected
     }
 
     /// The bounds that differ from the least ones.

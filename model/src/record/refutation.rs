@@ -10,7 +10,7 @@ use crate::bugs::{Known, lines};
 use crate::cause::{Case, Repair, trigger_of};
 use crate::engine::keys::{is_on, text};
 use crate::engine::limits::Limits;
-use crate::hunt::{Entry, FailOn, Hunt, Options, keys_that_are_off};
+use crate::hunt::{Entry, FailOn, Hunt, Label, Options, keys_that_are_off};
 use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::{GENERAL, Registry};
@@ -51,9 +51,10 @@ fn hunt(registry: &Registry, name: &str) -> Vec<Entry> {
         replays_stored: true,
         until: None,
         fail_on: FailOn::Any,
+        expected: Vec::new(),
     };
     let hunt = Question::parse(name).and_then(|question| Hunt::new(registry, question, options));
-    let outcome = hunt.unwrap_or_else(|error| panic!("{name}: {error}")).run(name.to_owned(), &mut |_, _| {});
+    let outcome = hunt.unwrap_or_else(|error| panic!("{name}: {error}")).run(Label::of(name), &mut |_, _| {});
     assert!(outcome.cut.is_none() && outcome.seconds > 0.0, "the hunt of {name} did not finish");
     println!("{name}: {} causes", outcome.entries.len());
     outcome.entries

@@ -27,6 +27,9 @@ pub(crate) struct Kip {
     /// Base configurations, each with the rules that its alternatives change.
     #[serde(default)]
     pub(super) alternatives: IndexMap<String, Vec<String>>,
+    /// The name of each rejected design, with the configuration and the id of the property that show its flaw.
+    #[serde(default)]
+    pub(crate) rejected: IndexMap<String, [String; 2]>,
     /// For each `PROTOCOL/BOUNDS`, the variants that the reports must have, because a release had them.
     pub(super) reported: IndexMap<String, Vec<String>>,
 }
@@ -34,7 +37,8 @@ pub(crate) struct Kip {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Wording {
-    /// The main bounds in words. `{key}` stands for that bound's value, summed over the brokers.
+    /// The main bounds in words. `{key}` stands for that bound's value, summed over the brokers, and `(s)`
+    /// for the plural ending of the noun after it.
     pub(crate) bounds: String,
     /// The name of each property that the KIP is about, with its row's label.
     pub(crate) properties: IndexMap<String, String>,

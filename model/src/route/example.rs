@@ -13,7 +13,7 @@ use crate::engine::path::Indices;
 use crate::registry::custom::{Question, QuestionError};
 use crate::registry::names::Name;
 use crate::registry::release::Release;
-use crate::registry::{Registry, variant_of_release};
+use crate::registry::{Registry, Subject, variant_of_release};
 
 #[derive(Debug)]
 pub(crate) struct Example {
@@ -42,6 +42,11 @@ impl Example {
 
     pub(crate) fn cause(&self) -> Cause {
         Cause::FixedInKafka(self.bug, self.fix.clone())
+    }
+
+    /// True if `subject` is the example's own configuration.
+    pub(crate) fn is_in(&self, subject: &dyn Subject, registry: &Registry) -> bool {
+        registry.resolve(&self.configuration).is_ok_and(|own| own.name() == subject.name())
     }
 
     /// The last release at which the design changes while it has the bug. `None` if it was fixed before its first release.
@@ -75,10 +80,8 @@ impl Example {
         )
     }
 
-    /// The full names of the configuration with the bug and with its fix.
-    pub(crate) fn pair(&self, registry: &Registry) -> Result<[String; 2], QuestionError> {
-        let buggy = registry.customize(&Question::parse(&self.configuration)?)?;
-        let fixed = registry.customize(&repaired(&Question::parse(&self.configuration)?, [&self.fix]))?;
-        Ok([buggy, fixed].map(|custom| custom.subject.name().to_owned()))
+    /// The full name of a configuration with the bug's fix.
+    pub(crate) fn with_fix(&self, buggy: &str, registry: &Registry) -> Result<String, QuestionError> {
+        Ok(registry.customize(&repaired(&Question::parse(buggy)?, [&self.fix]))?.subject.name().to_owned())
     }
 }

@@ -5,10 +5,12 @@
 //! | `example` | the counterexample of a bug in Kafka's history |
 //! | `designs` | the overview and the KIPs' comparisons, from `model/designs.yaml` |
 //! | `kip` | the configurations of one KIP's comparison |
+//! | `nouns` | the words for the bounds |
 
 mod designs;
 mod example;
 mod kip;
+mod nouns;
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
@@ -16,12 +18,13 @@ use fencepost_fixtures::variants::history::history;
 
 pub(crate) use self::designs::{Design, designs, releases_and_fix};
 pub(crate) use self::example::Example;
-pub(crate) use self::kip::{Comparison, Promise};
+pub(crate) use self::kip::{Column, Comparison, Promise, Rejected, changed};
+pub(crate) use self::nouns::{inflected, not_tried, total, tried, with_meant_keys};
 use crate::bugs::Known;
-use crate::cause::{Cause, Lab, known_cause, stored_cause};
+use crate::cause::{Case, Cause, Lab, Mistake, Told, known_cause, stored_cause};
 use crate::engine::keys::text;
 use crate::engine::path::Indices;
-use crate::findings::FINDINGS;
+use crate::findings::{FINDINGS, Finding};
 use crate::registry::custom::{Question, QuestionError};
 use crate::registry::names::Name;
 use crate::registry::release::fixes;
@@ -57,31 +60,66 @@ pub(crate) fn question_named(name: &str, registry: &Registry) -> Result<Question
         Known::Limit(limit, protocol) => Some(limit.steps(protocol)?.configuration),
         Known::Finding(_) => None,
     });
-    match configuration {
+    match configuration.or_else(|| Some(Rejected::named(base)?.configuration)) {
         Some(configuration) => Question::parse(&(configuration + changes)),
         None if bugs.is_empty() => Question::parse(name),
         None => Err(QuestionError::Invalid(format!("no model has a configuration that shows {base}"))),
     }
 }
 
-/// The known cause of a path's violation, however the user has arrived at that path. A bug's own steps have that bug.
+/// The known cause of a path's violation, however the user has arrived at that path.
 pub(crate) fn cause_of(registry: &Registry, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Cause> {
-    let (lab, index) = (Lab::quick(registry), subject.find_property(property).ok()?);
-    let case = lab.case(Question::parse(subject.name()).ok()?, index, &subject.internal()?.script(path))?;
-    let steps = (subject.name(), path.to_string());
-    let steps = (steps.0, steps.1.as_str());
-    let finding = FINDINGS.iter().find(|one| {
-        one.properties.contains(&property) && [(one.configuration, one.path), one.story()].contains(&steps)
-    });
+    let index = subject.find_property(property).ok()?;
+    recorded_cause(registry, subject, path, property).or_else(|| known_cause(registry, subject, index, path))
+}
+
+/// The cause that is known without a search. A bug's own steps have that bug.
+pub(crate) fn recorded_cause(
+    registry: &Registry,
+    subject: &dyn Subject,
+    path: &Indices,
+    property: &str,
+) -> Option<Cause> {
+    let (lab, case) = (Lab::quick(registry), case_of(registry, subject, path, property)?);
+    let finding = FINDINGS.iter().find(|one| one.properties.contains(&property) && is_own(one, subject, path));
     let example = || {
         let mut all = history().bugs.iter().filter(|bug| bug.protocol == case.custom.protocol).filter_map(Example::of);
-        let is_here =
-            |one: &Example| registry.resolve(&one.configuration).is_ok_and(|own| own.name() == subject.name());
-        all.find(|one| one.path.as_ref() == Some(path) && is_here(one) && !lab.survives(&case, [&one.fix]))
-            .map(|one| one.cause())
+        all.find(|one| {
+            one.path.as_ref() == Some(path) && one.is_in(subject, registry) && !lab.survives(&case, [&one.fix])
+        })
+        .map(|one| one.cause())
     };
     let stored = || stored_cause(subject.name(), property).filter(|cause| cause.fits(&case));
-    finding.map(Cause::Finding).or_else(example).or_else(stored).or_else(|| known_cause(registry, subject, index, path))
+    finding.map(Cause::Finding).or_else(example).or_else(stored)
+}
+
+/// The violation of the property at which the path arrives.
+pub(crate) fn case_of(registry: &Registry, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Case> {
+    let (question, script) = (Question::parse(subject.name()).ok()?, subject.internal()?.script(path));
+    Lab::quick(registry).case(question, subject.find_property(property).ok()?, &script)
+}
+
+fn is_own(finding: &Finding, subject: &dyn Subject, path: &Indices) -> bool {
+    [(finding.configuration, finding.path), finding.story()].contains(&(subject.name(), &path.to_string()))
+}
+
+/// Explains a violation, for every command and page. On a bug's own steps, its description is about the first step that
+/// differs with its fix, so that step is called the bug.
+pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, cause: Option<Cause>) -> Mistake {
+    let (mistake, Told { subject, path, property, .. }) = (Mistake::of(registry, told, cause), told);
+    let has_no_spare_step = || {
+        subject.internal().zip(subject.find_property(property).ok()).is_some_and(|(model, index)| {
+            model.replayed(&model.shortened(&model.script(path), index)).steps() >= path.steps()
+        })
+    };
+    let is_example = |one: Example| {
+        one.property == property
+            && one.is_in(subject, registry)
+            && one.path.as_ref().map_or_else(has_no_spare_step, |own| own == path)
+    };
+    let has_own_steps = mistake.cause.finding().is_some_and(|finding| is_own(finding, subject, path))
+        || mistake.cause.kafka_bug().and_then(Example::of).is_some_and(is_example);
+    if has_own_steps { mistake.established() } else { mistake }
 }
 
 /// The release within the bounds of `configuration`, even if their name means other bounds for that release.

@@ -3,6 +3,7 @@
 //! Each loss depends on one setting, so making a setting less safe can only add to the list.
 
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::history;
 use serde::Serialize;
 
 use super::{Effect, Settings};
@@ -55,7 +56,7 @@ const KINDS: [Kind; 5] = [
 #[derive(Debug, Serialize)]
 pub(crate) struct Loss {
     pub(crate) setting: &'static str,
-    pub(crate) action: &'static str,
+    pub(crate) action: String,
     pub(crate) harm: &'static str,
     /// The values that permit it, each with where it is set.
     pub(crate) values: Vec<String>,
@@ -71,17 +72,34 @@ impl Loss {
     }
 }
 
+/// The first release from this one on that no report tells its users to leave because of a loss.
+pub(crate) fn first_advisable(release: KafkaRelease) -> KafkaRelease {
+    let grave = history().bugs.iter().filter(|bug| !bug.backport_request.is_empty() && bug.affects(release));
+    grave
+        .filter_map(|bug| bug.fixed.iter().find(|fix| **fix > release))
+        .max()
+        .map_or(release, |fix| first_advisable(*fix))
+}
+
+/// The advice for a cluster without ELR, if it needs another release for that.
+fn upgrade_for_elr(release: KafkaRelease) -> Option<String> {
+    let since = history().features.iter().find(|feature| feature.id == "KIP-966").expect("the history has ELR").since;
+    let target = first_advisable(release.max(since));
+    (target != release).then(|| format!("Upgrade to {target} or later, and switch ELR on"))
+}
+
 impl Settings {
     /// The losses that the settings permit in `release`, and the settings that are unknown and may permit others.
     /// `installed` is the release that the cluster comes from, because an upgrade keeps the levels of features.
     pub(crate) fn losses(&self, release: KafkaRelease, installed: KafkaRelease) -> (Vec<Loss>, Vec<&'static str>) {
         let (mut losses, mut unknown) = (Vec::new(), Vec::new());
         for Kind { condition, action, harm, example } in KINDS {
+            let action = upgrade_for_elr(release).filter(|_| condition.starts_with(ELR)).unwrap_or(action.to_owned());
             let loss = |setting, values, assumed| Loss { setting, action, harm, values, assumed, check: example };
             let Some(check) = self.check(condition, Effect::Permits, release) else {
                 assert!(condition.starts_with(ELR), "every release has the other settings");
                 let values = vec![format!("Kafka {release}, which has no ELR")];
-                losses.push(Loss { action: "Upgrade to 4.x, and switch ELR on", ..loss(ELR, values, false) });
+                losses.push(loss(ELR, values, false));
                 continue;
             };
             let before = self.check(condition, Effect::Permits, installed);

@@ -26,7 +26,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::IndexMap;
 
 pub(crate) use self::condition::{Check, Effect, exception};
-pub(crate) use self::losses::Loss;
+pub(crate) use self::losses::{Loss, first_advisable};
 pub(crate) use self::mode::Mode;
 pub(crate) use self::returns::Returns;
 pub(crate) use self::table::Setting;

@@ -113,7 +113,7 @@ test("replication: a story opens at its violation, and its page has the fix", as
   const { url, nextUrl } = await explore(t, "stories/kip-101", "--open");
   await withPage(url, (page) => page.locator("svg .offending").first().waitFor());
   await withPage(await nextUrl(), async (page) => {
-    assert.match(await page.innerText("#why"), /is the bug.*KAFKA-1211/s);
+    assert.match(await page.innerText("#why"), /first differ at step \d+.*KAFKA-1211/s);
     assert.equal(await page.innerText("#with-fix"), "With the fix");
     await screenshot(page, "story");
   });

@@ -105,7 +105,12 @@ fn a_hunt_shows_the_loss_that_a_setting_permits_and_passes() {
     let hunt = "hunt replication/fixed --rule watermark_check=at-once --set unclean.leader.election.enable=true \
                 --set moves=none --set outages=0 --set resends=0 --until permitted-after-an-unclean-election --effort 5";
     let title = "Permitted by the settings: no-acked-record-lost is violated after an unclean election";
-    let text = expect(&folder, &format!("{hunt} --json r.json --junit j --save saved"), 0, &[title, "--unconditional"]);
+    let text = expect(
+        &folder,
+        &format!("{hunt} --verbose --json r.json --junit j --save saved"),
+        0,
+        &[title, "--unconditional"],
+    );
     assert!(!text.contains("NEW") && !text.contains("Warning") && !read(&folder, "j").contains("<failure"), "{text}");
     let entry = folder.report()["verdicts"][0].take();
     assert!(entry["new"] == false && entry["steps"].to_string().contains("unclean"), "{entry}");

@@ -125,7 +125,7 @@ fn a_limit_keeps_the_violation_of_a_walk_and_says_that_it_may_not_be_the_shortes
     let verdict =
         report["verdicts"].as_array().expect("verdicts").iter().find(|one| one["name"] == "clean-keys-unique");
     assert_eq!(verdict.expect(&text)["shortest"], false);
-    assert!(["j", "m"].iter().all(|name| read(&folder, name).contains("A random walk found these steps")));
+    assert!(["j", "m"].iter().all(|name| read(&folder, name).contains("on a random walk; perhaps fewer")));
     expect(&folder, &format!("show {DEEP} --violates clean-keys-unique {limit}"), 0, &["A random walk found"]);
     assert!(
         !expect(&folder, &format!("check {DEEP} {limit} --engine fencepost"), 4, &[]).contains("clean-keys-unique")

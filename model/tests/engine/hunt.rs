@@ -23,7 +23,7 @@ fn a_hunt_shrinks_a_new_violation_to_a_question_that_every_command_accepts() {
     let folder = Folder::new();
     let flags = "--no-stored-paths --time-limit 600 --report r.json --junit j --markdown m --save saved";
     let hunt = format!("hunt fencing/fixed+revoked-at-once --until revoked-at-once {flags}");
-    let text = expect(&folder, &hunt, 1, &["NEW", "without the mutant revoked-at-once", "Never enabled"]);
+    let text = expect(&folder, &hunt, 1, &["NEW", "without the mutant revoked-at-once", "Not tried"]);
     // Besides the numbered entry of the result, the cause is printed as soon as it is found.
     assert!(text.contains("\n1. NEW: ") && text.contains("\nNEW: "), "{text}");
     assert!(read(&folder, "j").contains("<failure") && read(&folder, "m").contains("FAILED"));
@@ -83,7 +83,7 @@ fn a_violation_that_the_fixed_variant_has_in_larger_bounds_says_so() {
 #[test]
 fn a_hunt_without_a_violation_claims_only_what_it_searched() {
     let words = ["no violation", "Only sampled", "Never enabled", "unclean elections", "says nothing"];
-    let text = hunt_briefly(&Folder::new(), "hunt replication/fixed --set writes=0 --set start.records=0");
+    let text = hunt_briefly(&Folder::new(), "hunt replication/fixed --set writes=0 --set start.records=0 --verbose");
     assert!(words.iter().all(|word| text.contains(word)), "{text}");
 }
 

@@ -149,7 +149,7 @@ fn an_edit_of_a_printed_file_takes_effect_or_is_refused() {
     expect(&folder, "check replication/kafka-4.4/fast-fail-over --print-config > q.yaml", 0, &[]);
     for (old, new, code, part) in [
         ("configuration: replication/kafka-4.4", "configuration: replication/kip-101", 2, "Delete `printed_from`"),
-        ("\nrules:", "\nrules:\n  KIP-279: undone", 1, "truncation=kip101"),
+        ("\nrules:", "\nrules:\n  KIP-279: undone", 1, "Kafka 4.4 with KIP-279 undone\n"),
         ("\nrules:", "\nrules:\n  KIP-101: undone", 1, "also undoes the fix of KAFKA-6361"),
         ("truncation: on-fetch", "KIP-101: undone\n  truncation: kip279", 0, "overrides KIP-101=undone"),
     ] {

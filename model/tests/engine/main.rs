@@ -1,6 +1,8 @@
 //! Tests of the checker and its commands, mostly on a toy protocol.
 
 mod added;
+mod advice;
+mod answers;
 mod assertions;
 mod browser;
 mod caching;
@@ -10,6 +12,7 @@ mod classic;
 mod cli;
 mod controller;
 mod counterexamples;
+mod designs;
 mod early;
 mod evidence;
 mod export;

@@ -137,7 +137,7 @@ fn an_edited_printed_file_has_the_bugs_that_its_first_bounds_did_not_reach() {
     let edited =
         read(&folder, "q.yaml").replace("fail_overs: 0", "fail_overs: 1").replace("sessions: 1", "sessions: 0");
     std::fs::write(folder.0.path().join("q.yaml"), edited).expect("a file");
-    expect(&folder, "check --config q.yaml --format summary", 1, &["fencing/4.3.0/starter-2", "KAFKA-20634"]);
+    expect(&folder, "check --config q.yaml --format summary", 1, &["Kafka 4.3.0", "KAFKA-20634"]);
 }
 
 #[test]

@@ -108,7 +108,7 @@ fn a_bug_is_confirmed_only_by_a_finished_run() {
 #[test]
 fn a_passing_question_is_short_unless_verbose() {
     let (folder, check) = (Folder::new(), "check replication/fixed/visible-end --format summary 2>/dev/null");
-    assert_eq!(expect(&folder, check, 0, &["No violation", "Checked replication/fixed/"]).lines().count(), 4);
+    assert_eq!(expect(&folder, check, 0, &["No violation", "ok    replication/fixed/"]).lines().count(), 4);
     expect(&folder, &format!("{check} --verbose"), 0, &["Impossible:", "Holds:"]);
 }
 
@@ -178,7 +178,7 @@ fn the_other_kips_fit_one_screen() {
 #[test]
 #[ignore = "runs in the regression run"]
 fn the_alternatives_show_what_each_costs_or_gains() {
-    let text = words(&expect(&Folder::new(), "check KIP-320 KIP-534 KIP-1251 --alternatives", 0, &[]));
+    let text = words(&expect(&Folder::new(), "check KIP-320 KIP-534 KIP-1251 --alternatives --verbose", 0, &[]));
     for row in [
         "rule detection validation leader truncation-reported fails in 13 fails in 9",
         "segment-mtime tombstones=record-header: Kafka bug KAFKA-8522, fixed in 3.1.0 (marker-removed)",
@@ -193,7 +193,7 @@ fn the_alternatives_show_what_each_costs_or_gains() {
 fn a_kip_keeps_its_released_rows_and_compares_equal_bounds() {
     let folder = Folder::new();
     let check = "check KIP-101 KIP-279 KIP-320 KIP-534 KIP-1251 --time-limit 0";
-    let text = expect(&folder, &format!("{check} --alternatives"), 4, &["rejected design", "rule detection"]);
+    let text = expect(&folder, &format!("{check} --alternatives --verbose"), 4, &["rejected design", "rule detection"]);
     assert!(!text.contains("  bound ") && !text.contains("rule late_fetch"), "{text}");
     expect(&folder, "check KIP-279 --time-limit 0 --json r.json", 4, &["did not confirm that KIP-279"]);
     for row in ["kip-101/fast-fail-over", "kip-320/fast-fail-over", "future-replica-marked/disk-away"] {

@@ -18,14 +18,14 @@ use serde_json::{Value, json};
 
 pub(super) use self::printing::{print, print_story};
 pub(super) use self::schema::schema;
-use super::CliError;
+use super::{CliError, advice};
 use crate::check::causes;
 use crate::check::own::{Expected, ExpectedVerdict};
 use crate::engine::keys::{About, text};
 use crate::engine::protocol::Walks;
 use crate::registry::custom::{Custom, Question, QuestionError};
 use crate::registry::{GENERAL, Registry};
-use crate::route::question_named;
+use crate::route::{bugs_named, question_named};
 use crate::story::{Story, Timing, Written, shipped};
 
 const MAX_BYTES: u64 = 1 << 20;
@@ -86,8 +86,16 @@ impl<'de> Visitor<'de> for Entries {
     }
 }
 
-pub(super) fn is_yaml(path: &Path) -> bool {
+fn is_yaml(path: &Path) -> bool {
     path.extension().is_some_and(|end| end.eq_ignore_ascii_case("yaml") || end.eq_ignore_ascii_case("yml"))
+}
+
+/// True for a YAML file, a built-in story, or a folder whose name selects no configuration.
+pub(super) fn is_question(argument: &str, registry: &Registry) -> bool {
+    let is_folder = Path::new(argument).is_dir()
+        && registry.select(&registry.expand(argument)).is_err()
+        && bugs_named(argument, registry).is_empty();
+    is_folder || is_yaml(Path::new(argument)) || shipped(argument).is_some()
 }
 
 /// Returns `path` itself, or the YAML files in that folder and its subfolders, in order. Hidden names are left out.
@@ -149,6 +157,9 @@ impl ConfigFile {
     pub(super) fn read(path: &Path) -> Result<Self, CliError> {
         let text = contents(path)?;
         yaml::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| {
+            if let Some(advice) = advice::for_file(path, &text) {
+                return CliError::invalid(format!("{}: {advice}", path.display()));
+            }
             let place = error.place.map(|place| format!(":{}:{}", place.line, place.column)).unwrap_or_default();
             CliError::invalid(format!("{}{place}: {}", path.display(), error.message))
         })
@@ -244,7 +255,9 @@ impl ConfigFile {
             }
             let start = value.to_ascii_lowercase().find(BECAUSE);
             let verdict = ExpectedVerdict::parse(value[..start.unwrap_or(value.len())].trim_end());
-            let (verdict, property) = (verdict.ok_or_else(|| invalid(VERDICTS))?, custom.subject.find_property(key)?);
+            let unknown = |error| QuestionError::Invalid(format!("{error}\n{}", advice::properties(custom.protocol)));
+            let (verdict, property) =
+                (verdict.ok_or_else(|| invalid(VERDICTS))?, custom.subject.find_property(key).map_err(unknown)?);
             if let Some(start) = start {
                 if !verdict.is_failure() {
                     return Err(invalid("a failure, so it cannot have a cause"));

@@ -8,6 +8,7 @@ use indexmap::IndexMap;
 use super::advice;
 use super::assessment::{Assessment, Entry, Given, Group, ReleaseSource};
 use super::text::{by_feature, undecided};
+use crate::settings::first_advisable;
 
 /// The number of pieces of advice under each heading, and of names in a line.
 pub(super) const MOST: usize = 3;
@@ -115,8 +116,9 @@ fn later_fixes(assessment: &Assessment) -> String {
         .map(|entry| (entry.name, entry.bug.fixed_in()))
         .filter(|(_, fixed)| !fixed.is_empty() && !assessment.release.has_fix(fixed))
         .unzip();
-    // The earliest release that has all the fixes.
-    let Some(target) = fixes.iter().flatten().filter(|one| fixes.iter().all(|fixed| one.has_fix(fixed))).min() else {
+    // The earliest release that has all the fixes, and that its own report does not tell its users to leave.
+    let targets = fixes.iter().flatten().copied().map(first_advisable);
+    let Some(target) = targets.filter(|one| fixes.iter().all(|fixed| one.has_fix(fixed))).min() else {
         return String::new();
     };
     format!("Kafka has fixed these bugs by {target}: {}.\n", some(&names))

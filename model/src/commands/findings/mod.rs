@@ -146,6 +146,11 @@ impl Arguments {
             let is_name = !text.is_empty() && !text.contains(char::is_whitespace);
             let message = match KafkaRelease::named(&text) {
                 Some(release) => format!("`{text}` is a release; use --release {release}"),
+                None if Path::new(&text).is_file() => {
+                    format!(
+                        "`{text}` is a file; give Kafka's settings to --config, and a question or a story to `check`"
+                    )
+                }
                 None if is_name => UnknownName::new("finding", &text, Known::all().map(Known::name)).to_string(),
                 None => "no known bug has these words or this symptom; try fewer words".to_owned(),
             };

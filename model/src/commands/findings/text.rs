@@ -90,12 +90,8 @@ pub(super) fn by_feature<'a>(
 ) -> IndexMap<String, Vec<&'a Entry>> {
     let mut groups = IndexMap::<_, Vec<_>>::new();
     for entry in entries {
-        let needed = entry.finding().map_or(&[][..], |finding| finding.notes.features);
-        let of_model = match entry.bug {
-            Known::Fixed(bug) => bug.feature().map(|feature| feature.id.as_str()),
-            _ => None,
-        };
-        let missing = old.missing_features().filter(|one| needed.iter().chain(&of_model).any(|id| *id == one.id));
+        let needed = entry.bug.features();
+        let missing = old.missing_features().filter(|one| needed.contains(&one.id.as_str()));
         let heading = missing.max_by_key(|feature| feature.since).map(|one| format!("With {} ({})", one.title, one.id));
         groups
             .entry(heading.unwrap_or_else(|| "In features that both releases have".to_owned()))

@@ -4,99 +4,127 @@ use std::collections::HashMap;
 use std::fmt::Write;
 use std::time::Duration;
 
-use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 use serde_json::{Value, json};
 
-use super::explanation::{Explained, established, headline, unexpected};
-use super::summary;
+use super::answer::{Answer, Caveat};
+use super::details::established;
+use super::markdown::{code_block, escaped, page, row};
+use super::summary::{self, Summary};
 use super::table::notices;
-use crate::check::outcome::{Outcome, Run};
 
-/// Keeps the Markdown well below the 1 MiB that GitHub accepts for a job summary.
-const MARKDOWN_BYTES: usize = 500_000;
-const SAMPLED: &str = "sampled";
-const UNCHECKED: &str = "not checked";
-const WARNING: &str = "warning";
+/// A longer description of the harm does not fit a table's cell.
+const LONGEST_HARM: usize = 120;
 
-/// One suite per protocol and one test per configuration.
-pub(crate) fn junit(outcome: &Outcome, program: &str) -> String {
-    let (mut report, conclusion) = (Report::new(program), outcome.conclusion());
-    let mut repeats = HashMap::new();
-    for runs in outcome.runs.chunk_by(|a, b| a.protocol == b.protocol) {
-        let mut suite = TestSuite::new(runs[0].protocol);
+/// One suite per protocol and one test per question.
+pub(crate) fn junit(summary: &Summary<'_>) -> String {
+    let Summary { outcome, answers, program, .. } = summary;
+    let (mut report, mut repeats) = (Report::new(*program), HashMap::new());
+    for answers in answers.chunk_by(|a, b| a.run.protocol == b.run.protocol) {
+        let mut suite = TestSuite::new(answers[0].run.protocol);
         suite.add_properties(outcome.assumptions.iter().map(|text| ("assumptions", text.as_str())));
-        for run in runs {
+        for answer @ Answer { run, .. } in answers {
             let mut status = TestCaseStatus::success();
-            if let Some(first) = outcome.unexpected(run).next() {
-                let kind = if run.unviolated.is_none() { NonSuccessKind::Error } else { NonSuccessKind::Failure };
-                let details: String =
-                    outcome.unexpected(run).map(|verdict| unexpected(run, verdict, program)).collect();
-                status = TestCaseStatus::non_success(kind);
-                status.set_message(headline(run, first)).set_description(details);
-            } else if let Some(advice) = conclusion.untested(&run.heading()) {
-                status = TestCaseStatus::non_success(NonSuccessKind::Error);
-                status.set_message(format!("nothing was tested: {advice}"));
+            if let Some(failure) = answer.failure() {
+                let is_decided = run.unviolated.is_some() && outcome.unexpected(run).next().is_some();
+                status = TestCaseStatus::non_success(if is_decided {
+                    NonSuccessKind::Failure
+                } else {
+                    NonSuccessKind::Error
+                });
+                status.set_message(failure).set_description(summary::question(outcome, answer, false));
             }
-            let mut case = TestCase::new(run.subject.name(), status);
+            // An edit of a file changes its configuration's name, and a dashboard would then lose the test's history.
+            let (name, class) = match run.file {
+                Some(_) => (answer.name.as_str(), format!("{} ({})", run.protocol, answer.name)),
+                None => (run.subject.name(), run.protocol.to_owned()),
+            };
             // Dashboards show only one of the tests that have the same class and name.
-            let file = run.file.as_ref().map(|file| format!(" ({})", printable(&file.display().to_string())));
-            let class = format!("{}{}", run.protocol, file.unwrap_or_default());
-            let count = *repeats.entry(run.heading()).and_modify(|count| *count += 1).or_insert(1);
-            let class = if count > 1 { format!("{class} #{count}") } else { class };
-            case.set_classname(class).set_time(Duration::from_secs_f64(outcome.verdicts(run)[0].seconds));
-            for (name, caveat) in caveats(run) {
-                case.add_property((name, caveat.as_str()));
-            }
+            let count = *repeats.entry(name).and_modify(|count| *count += 1).or_insert(1);
+            let mut case = TestCase::new(name, status);
+            case.set_classname(if count > 1 { format!("{class} #{count}") } else { class });
+            case.set_time(Duration::from_secs_f64(outcome.verdicts(run)[0].seconds));
+            case.add_properties(answer.caveats.iter().map(|(kind, text)| (kind.to_string(), text.clone())));
             case.set_system_out(established(outcome, run));
             suite.add_test_case(case);
         }
         report.add_test_suite(suite);
     }
     // A stale matrix or an unreached label fails the check although every configuration may pass.
-    let looks_green = conclusion.exit_code() != 0 && report.failures + report.errors == 0;
+    let looks_green = outcome.conclusion().exit_code() != 0 && report.failures + report.errors == 0;
     if looks_green || outcome.report.cut || !outcome.report.stale.is_empty() || !outcome.report.dead.is_empty() {
-        let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
-        status.set_message(result(&conclusion)).set_description(notices(&outcome.report, program));
-        let mut suite = TestSuite::new("check");
-        suite.add_test_case(TestCase::new("the run as a whole", status));
-        report.add_test_suite(suite);
+        report.add_test_suite(whole_run(NonSuccessKind::Failure, &result(summary), &notices(&outcome.report, program)));
     }
     report.to_string().expect("writing XML to a string cannot fail")
 }
 
-/// The summary, then the unexpected counterexamples in full.
-pub(crate) fn markdown(outcome: &Outcome, program: &str) -> String {
-    let has = |kind: &str| outcome.runs.iter().any(|run| caveats(run).any(|(name, _)| name == kind));
+fn whole_run(kind: NonSuccessKind, message: &str, description: &str) -> TestSuite {
+    let (mut status, mut suite) = (TestCaseStatus::non_success(kind), TestSuite::new("check"));
+    status.set_message(message).set_description(description);
+    suite.add_test_case(TestCase::new("the run as a whole", status));
+    suite
+}
+
+/// A table of the questions, then each failure, and then the details, folded.
+pub(crate) fn markdown(summary: &Summary<'_>) -> String {
+    let Summary { outcome, answers, .. } = summary;
+    let has = |kind: Caveat| answers.iter().flat_map(|answer| &answer.caveats).any(|(own, _)| *own == kind);
     let sampled = if outcome.runs.iter().all(|run| run.subject.walks().is_some()) {
         "only sampled: not violated on random walks"
     } else {
         "some configurations were only sampled"
     };
     let notes = [
-        (SAMPLED, sampled),
-        (UNCHECKED, "some properties were not checked in every state"),
-        (WARNING, "see the warnings"),
+        (Caveat::Sampled, sampled),
+        (Caveat::Unchecked, "some properties were not checked in every state"),
+        (Caveat::Warning, "see the warnings"),
     ];
-    let (conclusion, mut explained) = (outcome.conclusion(), Explained::default());
-    let notes = notes.into_iter().filter(|(kind, _)| conclusion.exit_code() == 0 && has(kind));
-    let heading: Vec<_> = std::iter::once(result(&conclusion)).chain(notes.map(|(_, note)| note)).collect();
-    let mut out = format!("## Model check: {}\n\n", heading.join("; "));
+    let notes = notes.into_iter().filter(|(kind, _)| outcome.conclusion().exit_code() == 0 && has(*kind));
+    let title = notes.fold(format!("Model check: {}", result(summary)), |title, (_, note)| format!("{title}; {note}"));
+    let rows: String = summary.alone().map(table_row).collect();
+    let others =
+        Some(summary.problems() + &summary.comparisons() + &summary.rest(false)).filter(|text| !text.is_empty());
+    let failures = answers.iter().filter(|one| one.counterexample.is_some() || !one.passes && summary.is_alone(one));
+    let passes = summary.alone().filter(|one| one.passes).map(|one| caveats(one, &format!("{}: ", one.name)));
+    let passes = Some(passes.collect::<String>()).filter(|list| !list.is_empty());
+    let sections = others.map(|text| code_block(&text) + "\n").into_iter().chain(failures.map(section));
     // A report is read later, when nobody can add --verbose.
-    let view = summary::View { verbose: true, ..summary::View::default() };
-    code_block(&mut out, &summary::text(outcome, &view, program));
-    for run in &outcome.runs {
-        let details = explained.unexpected(outcome, run, program).concat();
-        if out.len() + details.len() > MARKDOWN_BYTES {
-            return out + "\nMore results are in the JSON report.\n";
-        }
-        if !details.is_empty() {
-            out.push_str("\n### Unexpected result\n\n");
-            code_block(&mut out, &details);
-        }
+    let details = answers.iter().filter(|one| one.run.resolved.is_some() || one.run.named);
+    let details: String = details.map(|one| established(outcome, one.run)).collect();
+    let details = details + &super::assumptions(&outcome.assumptions);
+    page(&title, &rows, sections.chain(passes.map(|list| list + "\n")), &details)
+}
+
+fn table_row(answer: &Answer<'_>) -> String {
+    let harm = answer.counterexample.as_ref().map(|one| one.harm.clone()).filter(|harm| harm.len() <= LONGEST_HARM);
+    let covered = match (&answer.run.telling, answer.not_tried.join(", ")) {
+        (Some(telling), _) => format!("a story of {}", crate::render::steps::counted(telling.story.lines().count())),
+        (None, absent) if absent.is_empty() => answer.tried.join(", "),
+        (None, absent) => format!("{}; not tried: {absent}", answer.tried.join(", ")).trim_start_matches("; ").into(),
+    };
+    row(&answer.name, harm.or_else(|| answer.failure()).as_deref(), &covered)
+}
+
+fn section(answer: &Answer<'_>) -> String {
+    let mut out = format!("### {}\n\n", escaped(&answer.heading));
+    let worst = answer.counterexample.iter().map(|_| answer.violations[0].line());
+    for line in answer.problems.iter().chain(&answer.untested).cloned().chain(worst) {
+        let _ = writeln!(out, "{}\n", escaped(&line));
     }
+    out.extend(answer.run.failed_assertion.iter().map(|failed| code_block(&failed.to_string()) + "\n"));
+    out.extend(answer.counterexample.iter().map(super::counterexample::Counterexample::markdown));
+    let others = answer.other_violations(false).into_iter().map(|line| format!("- {}\n", escaped(&line)));
+    let list: String = others.chain([caveats(answer, "")]).collect();
+    out.extend((!list.is_empty()).then(|| list + "\n"));
+    out.extend(answer.commands.first().map(|(label, command)| format!("{label}\n\n{}\n", code_block(command))));
     out
+}
+
+/// A list of what qualifies an answer. The title already says that a run was sampled.
+fn caveats(answer: &Answer<'_>, start: &str) -> String {
+    let listed = answer.caveats.iter().filter(|(kind, _)| *kind != Caveat::Sampled);
+    listed.flat_map(|(_, text)| ["- ".to_owned(), escaped(start), escaped(text), "\n".to_owned()]).collect()
 }
 
 /// The reports of a run that has not ended, or has ended with an error. They replace those of an earlier run, which may be
@@ -106,42 +134,21 @@ pub(crate) fn failure(program: &str, message: &str, exit_code: u8, found: &[(Str
     let json =
         json!({"verdicts": verdicts, "error": message, "exit_code": exit_code, "version": env!("CARGO_PKG_VERSION")});
     let sentences: String = found.iter().map(|(sentence, _)| printable(sentence) + "\n").collect();
-    let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
-    status.set_message(printable(message)).set_description(sentences.as_str());
-    let (mut report, mut suite) = (Report::new(program), TestSuite::new("check"));
-    suite.add_test_case(TestCase::new("the run as a whole", status));
-    report.add_test_suite(suite);
-    let mut markdown = "## Model check: FAILED, did not finish\n\n".to_owned();
-    code_block(&mut markdown, &format!("{message}\n{sentences}"));
+    let mut report = Report::new(program);
+    report.add_test_suite(whole_run(NonSuccessKind::Error, &printable(message), &sentences));
+    let markdown =
+        page("Model check: FAILED, did not finish", "", [code_block(&format!("{message}\n{sentences}"))], "");
     [format!("{json:#}\n"), report.to_string().expect("writing XML to a string cannot fail"), markdown]
 }
 
-/// What a passing run did not establish, as `JUnit` properties.
-fn caveats(run: &Run) -> impl Iterator<Item = (&'static str, String)> {
-    let warnings = run.warnings.iter().map(|warning| (WARNING, warning.clone()));
-    let gaps = run.unviolated.iter().flat_map(|rest| {
-        let sampled = rest.sampled.then(|| (SAMPLED, "not violated on random walks, which prove nothing".to_owned()));
-        sampled.into_iter().chain(rest.unchecked.iter().map(|left| {
-            let names: Vec<_> = left.properties.iter().map(|id| run.property_name(id)).collect();
-            (UNCHECKED, format!("{}: {}", left.when, names.join(", ")))
-        }))
-    });
-    gaps.chain(warnings)
-}
-
-/// Appends `text` as an indented Markdown code block. A fenced block could be closed early by backticks in the text.
-pub(crate) fn code_block(out: &mut String, text: &str) {
-    for line in text.lines() {
-        let _ = writeln!(out, "    {}", printable(line));
-    }
-}
-
-fn result(conclusion: &Conclusion) -> &'static str {
-    match conclusion.exit_code() {
-        0 => "passed",
-        2 => "FAILED, a question tested nothing",
-        3 => "FAILED, the matrix is stale",
-        4 => "FAILED, cut short",
-        _ => "FAILED",
+fn result(Summary { outcome, answers, .. }: &Summary<'_>) -> String {
+    let failed = answers.iter().filter(|answer| !answer.passes).count();
+    match outcome.conclusion().exit_code() {
+        0 => "passed".to_owned(),
+        2 => "FAILED, a question tested nothing".to_owned(),
+        3 => "FAILED, the matrix is stale".to_owned(),
+        4 => "FAILED, cut short".to_owned(),
+        _ if failed > 0 && answers.len() > 1 => format!("FAILED in {failed} of {} questions", answers.len()),
+        _ => "FAILED".to_owned(),
     }
 }

@@ -5,7 +5,8 @@ use std::fmt::Write;
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::{IndexMap, IndexSet};
 
-use super::{COLUMNS, hanging, paragraph, scope, single};
+use super::answer::in_words;
+use super::{COLUMNS, hanging, paragraph, scope};
 use crate::cause::rejected_in;
 use crate::check::outcome::{Outcome, Run};
 use crate::check::scope::Standing;
@@ -46,7 +47,7 @@ fn design(run: &Run) -> Vec<String> {
 fn kind(run: &Run) -> &'static str {
     match &design(run)[..] {
         [only] if KafkaRelease::named(only).is_some_and(|release| release.to_string() == *only) => "release",
-        _ if run.resolved.as_ref().is_some_and(|custom| !rejected_in(&custom.rules).is_empty()) => "rejected design",
+        _ if run.resolved.as_ref().is_some_and(|custom| !rejected_in(custom).is_empty()) => "rejected design",
         _ => "design",
     }
 }
@@ -162,7 +163,7 @@ fn notes(outcome: &Outcome, runs: &[&Run]) -> String {
     for run in runs {
         let mut causes = IndexMap::<_, Vec<_>>::new();
         for verdict in outcome.verdicts(run) {
-            if let Some(cause) = single::cause(run, verdict) {
+            if let Some(cause) = run.causes.get(verdict.property.as_str()).and_then(|cause| in_words(cause, true)) {
                 causes.entry(cause).or_default().push(run.property_name(&verdict.property));
             }
         }

@@ -1,17 +1,21 @@
 //! A KIP on one screen: the answer, and then its promises before it, with it, and in Kafka today.
 
+use std::fmt::Write;
+
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::Bug;
-use indexmap::IndexSet;
+use indexmap::{IndexMap, IndexSet};
+use strum::VariantArray;
 
 use super::comparison;
 use super::summary::View;
 use super::{hanging, paragraph};
 use crate::bugs::Known;
-use crate::cause::Cause;
+use crate::cause::{Cause, rejected_in};
 use crate::check::outcome::{Outcome, Run};
-use crate::engine::keys;
-use crate::route::{Comparison, Promise, kafka_bugs_named};
+use crate::registry::custom::Question;
+use crate::render::scenario::quoted;
+use crate::route::{Column, Comparison, Promise, Rejected, inflected, kafka_bugs_named, total};
 
 /// The width of the column of properties.
 const FIRST: usize = 45;
@@ -22,31 +26,36 @@ pub(super) fn bugs(kip: &Comparison) -> Vec<&'static Bug> {
     all.filter_map(|known| if let Known::Fixed(bug) = known { Some(bug) } else { None }).collect()
 }
 
-pub(super) fn text(outcome: &Outcome, kip: &Comparison, view: &View) -> String {
+pub(super) fn text(outcome: &Outcome, kip: &Comparison, view: &View, program: &str) -> String {
     let runs_of = |names: &[String]| -> Option<Vec<&Run>> {
         names.iter().map(|name| outcome.runs.iter().find(|run| run.subject.name() == name)).collect()
     };
     let (bugs, today) = (bugs(kip), format!("Kafka {}", KafkaRelease::latest()));
     let mut out: String = bugs.iter().map(|bug| answer(kip.kip, bug, view)).collect();
-    let (mut causes, mut notes) = (IndexSet::new(), IndexSet::new());
+    let (mut causes, mut notes) = (IndexMap::new(), IndexSet::new());
     for promise in &kip.promises {
         let Some(runs) = runs_of(&promise.columns) else { continue };
         out += &bounds(promise, &runs);
         out.extend(view.verbose.then(|| comparison::title(runs[0])));
         out += &row("", ["before".to_owned(), format!("with {}", kip.kip), today.clone()]);
         out += &rows(outcome, promise, &runs, &bugs, &mut causes, view.verbose);
+        let fails = |name: &&String| cell_of(outcome, runs[0], name).starts_with("fails");
+        if let Some((name, changes)) = promise.wording.properties.keys().find(fails).zip(promise.changes.as_ref()) {
+            let _ = writeln!(out, "  To see one: {program} show {} --violates {name}{}", kip.kip, flags(Some(changes)));
+        }
         notes.extend(view.verbose.then(|| changes(&runs, [kip.kip, &today])));
         let is_decided = |run: &&Run| {
-            let rows = promise.wording.properties.keys().filter_map(|name| run.subject.find_property(name).ok());
-            rows.map(|index| comparison::cell(outcome, run, run.subject.properties()[index].id))
-                .all(|cell| cell == "holds" || cell.starts_with("fails"))
+            let mut cells = promise.wording.properties.keys().map(|name| cell_of(outcome, run, name));
+            cells.all(|cell| cell == "holds" || cell.starts_with("fails"))
         };
-        if view.verbose || !runs.iter().all(is_decided) {
+        if view.verbose || promise.changes.is_some() || !runs.iter().all(is_decided) {
             notes.extend(comparison::left_open(&runs));
         }
     }
-    out.push('\n');
-    out.extend(causes.iter().zip(1..).map(|(cause, number)| hanging(&format!("  [{number}] "), cause)));
+    out.extend((!causes.is_empty() || !view.alternatives).then_some('\n'));
+    for ((cause, cell), number) in causes.iter().zip(1..) {
+        let _ = writeln!(out, "{}      {program} show {}{cell}", hanging(&format!("  [{number}] "), cause), kip.kip);
+    }
     if view.verbose {
         out += &paragraph(
             "The first two columns are designs, which can have the fixes for other bugs, including our proposed ones.",
@@ -54,11 +63,16 @@ pub(super) fn text(outcome: &Outcome, kip: &Comparison, view: &View) -> String {
     }
     out.extend(notes);
     if view.alternatives {
-        out.push('\n');
-        let tables = kip.alternatives.iter().filter_map(|names| runs_of(names));
+        out += &rejected(outcome, kip, program);
+        let tables = kip.alternatives.iter().filter(|_| view.verbose).filter_map(|names| runs_of(names));
         out.extend(tables.map(|runs| comparison::table(outcome, &runs)));
     }
     out
+}
+
+fn cell_of(outcome: &Outcome, run: &Run, property: &str) -> String {
+    let index = run.subject.find_property(property).expect("a promise names a property");
+    comparison::cell(outcome, run, run.subject.properties()[index].id)
 }
 
 fn answer(kip: &str, bug: &Bug, view: &View) -> String {
@@ -68,14 +82,45 @@ fn answer(kip: &str, bug: &Bug, view: &View) -> String {
     hanging("", &format!("{doubt}{kip} fixes {name}: {}.", bug.title.trim_end_matches(&format!(" ({kip})"))))
 }
 
+/// The user's changes as the flags of `show`, each after a space.
+fn flags(changes: Option<&Question>) -> String {
+    let bounds = changes.iter().flat_map(|all| &all.bounds);
+    let bounds = bounds.map(|(key, value)| format!(" --set {}", quoted(&format!("{key}={value}"))));
+    bounds.chain(changes.filter(|all| all.unconditional).map(|_| " --unconditional".to_owned())).collect()
+}
+
 fn bounds(promise: &Promise, runs: &[&Run]) -> String {
-    let words =
-        runs[0].resolved.iter().flat_map(|custom| &custom.bounds).fold(promise.wording.bounds.clone(), |words, key| {
-            let sum: u64 = keys::text(&key.value).split(',').filter_map(|part| part.parse::<u64>().ok()).sum();
-            words.replace(&format!("{{{}}}", key.name), &sum.to_string())
-        });
-    let extent = if runs.iter().all(|run| run.unviolated.is_some()) { "every order" } else { "only some orders" };
-    format!("\n{}", hanging("", &format!("Checked {extent} of events for {words}.")))
+    let counted = |part: &str| match part.split_once('}').zip(runs[0].resolved.as_ref()) {
+        Some(((key, words), custom)) => format!("{}{}", total(custom, key), inflected(words, total(custom, key) != 1)),
+        None => part.to_owned(),
+    };
+    let words: String = promise.wording.bounds.split('{').map(counted).collect();
+    let extent = match runs[0].subject.walks() {
+        _ if runs.iter().any(|run| run.unviolated.is_none()) => "only some orders".to_owned(),
+        Some(walks) => format!("only {} random orders", walks.number),
+        None => "every order".to_owned(),
+    };
+    let changes = flags(promise.changes.as_ref()).replace(" --set", "");
+    let with = if changes.is_empty() { "" } else { ", with" };
+    format!("\n{}", hanging("", &format!("Checked {extent} of events for {words}{with}{changes}.")))
+}
+
+/// Each rejected design with its result and its flaw.
+fn rejected(outcome: &Outcome, kip: &Comparison, program: &str) -> String {
+    if kip.rejected.is_empty() {
+        return format!("\nThe models have no design that {} rejected.\n", kip.kip);
+    }
+    let (mut out, mut first) = (format!("\nDesigns that {} rejected:\n", kip.kip), None);
+    let width = kip.rejected.iter().map(|one| one.name.len()).max().unwrap_or(0);
+    for Rejected { name, configuration, property, changes } in &kip.rejected {
+        let Some(run) = outcome.runs.iter().find(|run| run.subject.name() == configuration) else { continue };
+        let result = comparison::cell(outcome, run, property);
+        // A design can build on an earlier one, which has a row of its own.
+        let (_, flaw) = run.resolved.iter().flat_map(rejected_in).next_back().expect("a rejected design has a flaw");
+        out += &hanging(&format!("  {name:width$}  {result:11}  "), flaw);
+        first = first.or_else(|| result.starts_with("fails").then(|| format!("{name}{}", flags(changes.as_ref()))));
+    }
+    out + &first.map(|name| format!("To see one: {program} show {name}\n")).unwrap_or_default()
 }
 
 fn other_cause(cause: Option<&Cause>) -> String {
@@ -93,29 +138,32 @@ fn row(label: &str, cells: impl IntoIterator<Item = String>) -> String {
     format!("{}\n", line.trim_end())
 }
 
-/// A violation that none of the KIP's `bugs` explains gets the number of its entry in `causes`.
+/// A violation that none of the KIP's `bugs` explains gets the number of its entry in `causes`. Each entry has the flags
+/// that open its first cell.
 fn rows(
     outcome: &Outcome,
     promise: &Promise,
     runs: &[&Run],
     bugs: &[&Bug],
-    causes: &mut IndexSet<String>,
+    causes: &mut IndexMap<String, String>,
     verbose: bool,
 ) -> String {
     let violations = |run: &Run| outcome.verdicts(run).iter().filter(|verdict| verdict.is_violation());
     let (mut out, subject) = (String::new(), &runs[0].subject);
     for (name, label) in &promise.wording.properties {
         let property = &subject.properties()[subject.find_property(name).expect("a promise names a property")];
-        let cell = |run: &&Run| {
+        let cell = |(run, column): (&&Run, &Column)| {
             let result = comparison::cell(outcome, run, property.id);
             let is_own = run.causes.get(property.id).and_then(Cause::kafka_bug).is_some_and(|bug| bugs.contains(&bug));
             if is_own || violations(run).all(|one| one.property != property.id) {
                 return result;
             }
-            let cause = other_cause(run.causes.get(property.id));
-            format!("{result} [{}]", causes.insert_full(cause).0 + 1)
+            let entry = causes.entry(other_cause(run.causes.get(property.id)));
+            let number = entry.index() + 1;
+            entry.or_insert_with(|| format!(" --violates {name} --column {column}{}", flags(promise.changes.as_ref())));
+            format!("{result} [{number}]")
         };
-        out += &row(label, runs.iter().map(cell));
+        out += &row(label, runs.iter().zip(Column::VARIANTS).map(cell));
         out.extend(verbose.then(|| hanging("      ", &format!("{name}: {}", property.statement))));
     }
     if !verbose {

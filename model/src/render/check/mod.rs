@@ -1,12 +1,17 @@
 //! The result of `check` in each of its formats.
+//!
+//! `answer` decides what each question's result means. `summary` and `ci` only format those answers, and hunts use the same
+//! `counterexample` and `markdown`. `details` has the paragraphs of the table format, which `--verbose` adds to a summary.
 
+pub(crate) mod answer;
 pub(crate) mod ci;
 mod comparison;
-mod explanation;
+pub(crate) mod counterexample;
+mod details;
 mod kip;
+pub(crate) mod markdown;
 mod overview;
 pub(crate) mod scope;
-mod single;
 pub(crate) mod summary;
 pub mod table;
 
@@ -26,6 +31,13 @@ pub(crate) fn hanging(start: &str, text: &str) -> String {
     }
     let lines = crate::drawing::canvas::wrap(text, COLUMNS - start.len());
     format!("{start}{}\n", lines.join(&format!("\n{}", " ".repeat(start.len()))))
+}
+
+/// Lists the first `most` items, and counts the others as in "2 other faults".
+pub(crate) fn first_of(items: &[impl ToString], most: usize, others: &str) -> Vec<String> {
+    let shown = if items.len() > most + 1 { most } else { items.len() };
+    let rest = (shown < items.len()).then(|| format!("{} {others}", items.len() - shown));
+    items[..shown].iter().map(ToString::to_string).chain(rest).collect()
 }
 
 /// What the models of the named releases assume. Empty if no release needs that.

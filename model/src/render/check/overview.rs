@@ -1,12 +1,18 @@
-//! The summary of the whole default check: the main bugs that Kafka has released, and what fixed them.
+//! The summary of many configurations: the main bugs that Kafka has released and what fixed them, or each protocol in short.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
+
+use indexmap::IndexMap;
 
 use super::{COLUMNS, wrapped};
 use crate::check::outcome::{Outcome, Run};
+use crate::check::verdict::{Answer, Verdict};
 use crate::drawing::canvas::wrap;
 use crate::embedded::MODELS;
+use crate::findings::FINDINGS;
 use crate::registry::names::Name;
+use crate::registry::shipped::Shipped;
 use crate::route::{Design, designs, kafka_bugs_named, releases_and_fix};
 
 /// Each protocol's bugs, if the check ran all their configurations.
@@ -49,4 +55,45 @@ pub(super) fn rest(outcome: &Outcome) -> String {
         "The models are small. In {partial} of {all} configurations, some properties were not checked after an event such as an unclean election{sampled}. --verbose has the details."
     );
     format!("{also}{}\n\n", wrap(&limits, COLUMNS).join("\n"))
+}
+
+/// One protocol's findings, the properties that each variant violates, and what the runs left open.
+pub(super) fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
+    let fixed =
+        Shipped::named(runs[0].protocol).map(|shipped| shipped.fixed).filter(|name| !name.starts_with("kafka-"));
+    let (mut violated, mut mutants) = (IndexMap::<_, BTreeSet<_>>::new(), IndexMap::new());
+    for (run, verdict) in runs.iter().flat_map(|run| outcome.verdicts(run).iter().map(move |verdict| (run, verdict))) {
+        match Name::of(run.subject.name()) {
+            Name { mutant: Some(mutant), .. } if matches!(verdict.expected, Answer::FailsIn(_)) => {
+                *mutants.entry(mutant).or_insert(true) &= verdict.as_expected;
+            }
+            Name { mutant: None, variant, .. } if verdict.is_violation() => {
+                let name = if Some(variant) == fixed { "fixed" } else { variant };
+                violated.entry(name).or_default().insert(run.property_name(&verdict.property).to_owned());
+            }
+            _ => {}
+        }
+    }
+    let (all, caught) = (mutants.len(), mutants.values().filter(|is_caught| **is_caught).count());
+    let mutants = if all == 0 { String::new() } else { format!("; {caught} of {all} mutants fail as expected") };
+    let is_shown = |run: &&Run, finding: &crate::findings::Finding| {
+        finding.shows_in(run.subject.name()) && outcome.verdicts(run).iter().any(Verdict::is_violation)
+    };
+    let findings = FINDINGS.iter().filter(|finding| runs.iter().any(|run| is_shown(run, finding)));
+    let sampled =
+        runs.iter().filter(|run| run.subject.walks().is_some()).map(|run| Name::of(run.subject.name()).bounds);
+    let left = runs.iter().flat_map(|run| &run.unviolated).flat_map(|rest| &rest.unchecked).map(|left| left.when);
+    let mut lists = vec![
+        ("Kafka bugs:".to_owned(), findings.map(|finding| finding.name.to_owned()).collect()),
+        ("Only sampled:".to_owned(), sampled.map(str::to_owned).collect()),
+        ("Some properties were not checked".to_owned(), left.map(str::to_owned).collect()),
+    ];
+    lists.extend(violated.into_iter().map(|(variant, names)| (format!("{variant} violates"), names)));
+    lists.retain(|(_, items)| !items.is_empty());
+    let lists: String = lists.into_iter().map(|(start, items)| wrapped(&format!("  {start}"), 6, items)).collect();
+    format!("{}: {}{mutants}\n{lists}", runs[0].protocol, configurations(runs.len()))
+}
+
+pub(super) fn configurations(count: usize) -> String {
+    if count == 1 { "1 configuration".to_owned() } else { format!("{count} configurations") }
 }

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use anstyle::{AnsiColor, Style};
 use fencepost_fixtures::program::ledger::Conclusion;
 
-use super::explanation::{Explained, established, unchecked, warnings};
+use super::details::{Explained, established, unchecked, warnings};
 use super::paragraph;
 use crate::check::outcome::Outcome;
 use crate::check::plan::Decider;

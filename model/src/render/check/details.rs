@@ -1,4 +1,4 @@
-//! What one configuration's result means, and what to run next.
+//! The paragraphs about one configuration in the table format. A summary has some of them with `--verbose`.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -11,7 +11,6 @@ use super::table::grouped;
 use crate::cause::{Cause, harm_rank};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::plan::Decider;
-use crate::check::story::Telling;
 use crate::check::verdict::{Answer, Verdict};
 use crate::engine::keys::{is_on, text};
 use crate::engine::limits::Cut;
@@ -65,9 +64,8 @@ fn known_cause(run: &Run, verdict: &Verdict) -> Option<String> {
 }
 
 /// Explains an unexpected verdict. A new violation comes with its counterexample.
-pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String {
-    let (subject, configuration) = (run.subject.as_ref(), &verdict.configuration);
-    let mut out = String::new();
+fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String {
+    let (subject, mut out) = (run.subject.as_ref(), String::new());
     for difference in &verdict.differences {
         if run.telling.is_some() {
             out += &paragraph(difference);
@@ -83,40 +81,51 @@ pub(super) fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String 
                 let shown = path.parse().and_then(|path| show::text(subject, &path, Some(&verdict.property)));
                 out.push_str(&shown.expect("the search found this path"));
             }
-            out.push_str(&commands(run, verdict, program));
+            out.extend(known_cause(run, verdict));
+            if run.sampled.contains(&verdict.property.as_str()) {
+                out += "A random walk found these steps. The search was cut short before it had the shortest path.\n";
+            }
+            out += &labelled(&commands(run, verdict, run.arguments(), program));
         }
         _ if verdict.is_summary() && run.failed_assertion.is_some() => {
             out.extend(run.failed_assertion.iter().map(ToString::to_string));
         }
         // Give advice on a search that hit a limit only if it got beyond the initial state.
-        (Answer::Cut(cut), _) if verdict.is_summary() && verdict.unique > 1 => {
+        (Answer::Cut(_), _) if verdict.is_summary() && verdict.unique > 1 => {
             let _ = writeln!(out, "  {}", headline(run, verdict));
-            if cut != Cut::Panicked && verdict.simulated.is_none() && run.telling.is_none() {
-                let _ =
-                    writeln!(out, "  To sample deeper states: {program} check {configuration} --walks 10000 --seed 1");
-            }
+            out.extend(sampling(run, verdict, program).map(|(label, command)| format!("  {label} {command}\n")));
         }
         _ => {}
     }
     if out.is_empty() { out } else { format!("{}:\n{out}", run.heading()) }
 }
 
-/// The commands that open and save a counterexample.
-pub(super) fn commands(run: &Run, verdict: &Verdict, program: &str) -> String {
+/// The command that goes on where a limit has ended the search.
+pub(super) fn sampling(run: &Run, summary: &Verdict, program: &str) -> Option<(&'static str, String)> {
+    let is_cut = matches!(summary.found, Answer::Cut(cut) if cut != Cut::Panicked) && summary.unique > 1;
+    (is_cut && summary.simulated.is_none() && run.telling.is_none()).then(|| {
+        ("To sample deeper states:", format!("{program} check {} --walks 10000 --seed 1", summary.configuration))
+    })
+}
+
+/// The commands that open and save a counterexample, each after its label. `arguments` name the configuration.
+pub(super) fn commands(run: &Run, verdict: &Verdict, arguments: &str, program: &str) -> Vec<(&'static str, String)> {
     let name = run.property_name(&verdict.property);
-    let mut arguments = format!("{} --violates {name}", run.arguments());
-    let mut out = known_cause(run, verdict).unwrap_or_default();
+    let mut arguments = format!("{arguments} --violates {name}");
     if run.sampled.contains(&verdict.property.as_str()) {
-        out += "A random walk found these steps. The search was cut short before it had the shortest path.\n";
         // Those commands take the same walks, and show their violation once a limit ends their own search.
         let _ = write!(arguments, " --time-limit {:.0}", (2.0 * verdict.seconds).ceil());
     }
-    let _ = writeln!(out, "Explore it:   {program} explore {arguments}");
+    let mut all = vec![("Explore it:", format!("{program} explore {arguments}"))];
     let path = verdict.path.as_ref().and_then(|path| path.parse().ok());
     if path.is_some_and(|path| show::yaml(run.subject.as_ref(), &path, &verdict.property).is_ok()) {
-        let _ = writeln!(out, "Save it:      {program} show {arguments} --format yaml > {}.yaml", name.to_lowercase());
+        all.push(("Save it:", format!("{program} show {arguments} --format yaml > {}.yaml", name.to_lowercase())));
     }
-    out
+    all
+}
+
+pub(super) fn labelled(commands: &[(&str, String)]) -> String {
+    commands.iter().map(|(label, command)| format!("{label:13} {command}\n")).collect::<Vec<_>>().concat()
 }
 
 /// An unexpected verdict in one line.
@@ -157,7 +166,7 @@ pub(super) fn established(outcome: &Outcome, run: &Run) -> String {
         format!("{} {} steps{expected}", run.property_name(&verdict.property), verdict.found)
     };
     let violated = list("Violated", outcome.verdicts(run)[1..].iter().map(violation));
-    format!("{}\n{}{violated}{}", title(run), verdict_line(outcome, run), scope(outcome, run))
+    format!("{}\n{}{violated}{}", title(run), paragraph(&verdict_line(outcome, run, &[])), scope(outcome, run))
 }
 
 /// The run's heading. Users select a fixed variant as `fixed`, so it explains the name that the variant has of its own.
@@ -171,14 +180,14 @@ pub(super) fn title(run: &Run) -> String {
     }
 }
 
-/// The result of one configuration in a sentence.
-pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
+/// The result of one configuration in a sentence, which lists what it `tried`.
+pub(super) fn verdict_line(outcome: &Outcome, run: &Run, tried: &[String]) -> String {
     let summary = &outcome.verdicts(run)[0];
     let states = grouped(summary.unique);
     let searched = match (summary.found, summary.simulated) {
         (Answer::Cut(_), _) => format!("the first {states} states"),
         (_, Some(walks)) => format!("{} random walks through {states} states", grouped(walks.number)),
-        (_, None) if matches!(run.decider, Decider::Symbolic { .. }) => {
+        (_, None) if matches!(run.decider, Decider::Symbolic { .. }) && tried.is_empty() => {
             format!("all {states} states (symbolic search)")
         }
         (_, None) if matches!(run.decider, Decider::Lean { .. }) => {
@@ -191,15 +200,18 @@ pub(super) fn verdict_line(outcome: &Outcome, run: &Run) -> String {
         (_, None) if run.telling.is_some() => format!("all {states} states of the story"),
         (_, None) => format!("all {states} states"),
     };
+    let tried = if tried.is_empty() { String::new() } else { format!(": {}", tried.join(", ")) };
     let partly = run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
     let violations = outcome.verdicts(run).iter().filter(|verdict| verdict.is_violation());
-    paragraph(&match violations.count() {
-        0 if summary.simulated.is_some() => format!("No violation in {searched}. They prove nothing."),
-        0 if partly => format!("No violation in {searched}, but some properties were not checked in all of them."),
-        0 => format!("No violation in {searched}."),
-        1 => format!("1 property is violated. Checked {searched}."),
-        count => format!("{count} properties are violated. Checked {searched}."),
-    })
+    match violations.count() {
+        0 if summary.simulated.is_some() => format!("No violation in {searched}{tried}. They prove nothing."),
+        0 if partly && tried.is_empty() => {
+            format!("No violation in {searched}, but some properties were not checked in all of them.")
+        }
+        0 => format!("No violation in {searched}{tried}."),
+        1 => format!("1 property is violated. Checked {searched}{tried}."),
+        count => format!("{count} properties are violated. Checked {searched}{tried}."),
+    }
 }
 
 /// The bounds of a finished run, the properties that it did not violate, and what it left out.
@@ -212,32 +224,24 @@ pub(super) fn scope(outcome: &Outcome, run: &Run) -> String {
     let held = if unviolated.sampled { "Not violated" } else { "Holds" };
     out += &scope::names(run.subject.as_ref(), held, unviolated.throughout());
     out += &scope::names(run.subject.as_ref(), "Not exercised", unviolated.not_exercised.iter().copied());
-    out + &caveats(outcome, run)
+    out += &scope::unchecked(run.subject.as_ref(), unviolated);
+    out += &scope::warnings(&run.warnings);
+    out.extend(remarks(outcome, run).iter().map(|remark| paragraph(remark)));
+    out
 }
 
-/// The conditions that a finished run left, and its warnings.
-pub(super) fn caveats(outcome: &Outcome, run: &Run) -> String {
-    let Some(unviolated) = &run.unviolated else { return String::new() };
+/// A run's notes, and what its count of states shows.
+pub(super) fn remarks(outcome: &Outcome, run: &Run) -> Vec<String> {
     let (summary, violations) = outcome.verdicts(run).split_first().expect("every run has a summary");
-    let mut out = scope::unchecked(run.subject.as_ref(), unviolated);
+    let mut all = outcome.notes(run);
     if run.decider == (Decider::Symbolic { other_count: true }) {
-        out +=
-            &paragraph("A step that reads two actors violates a property, so --engine fencepost counts more states.");
+        all.push("A step that reads two actors violates a property, so --engine fencepost counts more states.".into());
     }
-    out += &scope::warnings(&run.warnings);
-    if let Some(Telling { story, impossible, .. }) =
-        run.telling.as_ref().filter(|_| outcome.unexpected(run).next().is_none())
-    {
-        out.extend(impossible.iter().map(|one| paragraph(&format!("As expected: {}", one.text))));
-        out += &paragraph(story.scope());
+    let is_counted = run.unviolated.is_some() && !matches!(run.decider, Decider::Reduced | Decider::Story);
+    if violations.is_empty() && is_counted && adds_no_states(run, summary) {
+        all.push("The state count equals that of the unchanged bounds. Another bound may block your change.".into());
     }
-    if violations.is_empty()
-        && !matches!(run.decider, Decider::Reduced | Decider::Story)
-        && adds_no_states(run, summary)
-    {
-        out += &paragraph("The state count equals that of the unchanged bounds. Another bound may block your change.");
-    }
-    out
+    all
 }
 
 /// The warnings of a configuration whose whole result is not shown.

@@ -1,0 +1,169 @@
+//! The designs that the arguments of `hunt` name: a variant, or each distinct design among some question files.
+
+use std::path::PathBuf;
+
+use fencepost_fixtures::program::printable;
+use indexmap::IndexMap;
+
+use super::expectations::with_causes;
+use super::overrides::Overrides;
+use super::wording::own_rules;
+use super::{CliError, advice};
+use crate::check::own::OwnCheck;
+use crate::engine::limits::Limits;
+use crate::hunt::{Label, more_events};
+use crate::registry::Registry;
+use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
+use crate::registry::release::Release;
+use crate::render::check::first_of;
+use crate::route::question_named;
+
+type Changes = [(String, String)];
+
+#[derive(Clone)]
+pub(super) struct Hunted {
+    pub(super) label: Label,
+    /// Its bounds are the pins.
+    pub(super) question: Question,
+    /// The causes that its files expect.
+    pub(super) expected: Vec<String>,
+}
+
+impl Hunted {
+    /// `set` and `rule` are the flags.
+    pub(super) fn all(
+        names: &[String],
+        files: &[PathBuf],
+        [set, rule]: [&Changes; 2],
+        registry: &Registry,
+    ) -> Result<Vec<Self>, CliError> {
+        let mut all = IndexMap::<_, Self>::new();
+        let checks = Overrides::of_files(files.to_vec()).checks(&[], None, registry)?;
+        let variants = names.iter().map(|name| Self::named(name, registry));
+        for hunted in variants.chain(checks.iter().map(|check| Self::of_file(check, registry))) {
+            let mut hunted = hunted?;
+            hunted.question.bounds.extend_from_slice(set);
+            hunted.question.rules.extend_from_slice(rule);
+            let is_named = hunted.label.name == hunted.label.design;
+            hunted.label.design += &(flags("set", set) + &flags("rule", rule));
+            if is_named {
+                hunted.label.name.clone_from(&hunted.label.design);
+            }
+            let first = all.entry(hunted.identity(registry)?).or_insert_with(|| hunted.clone());
+            if first.label.name != hunted.label.name {
+                first.label.ignored.push(format!("{} has the same design.", hunted.label.name));
+                first.label.ignored.extend(hunted.label.ignored);
+                first.expected.extend(hunted.expected);
+            }
+        }
+        Ok(all.into_values().collect())
+    }
+
+    fn named(design: &str, registry: &Registry) -> Result<Self, CliError> {
+        let mut question = Question::parse(design)?;
+        if question.walks.is_some() {
+            return Err(CliError::Usage("hunt chooses its own walks; remove `walks=`"));
+        }
+        question.base = registry.least_bounds(&question.base).map_err(|error| {
+            // A bug's name has a design, which the user can copy.
+            let base = question_named(design, registry).unwrap_or_default().base;
+            let variant = base.rsplit_once('/').filter(|(variant, _)| registry.least_bounds(variant).is_ok());
+            match (advice::meaning(design, registry), variant) {
+                (Some(meaning), _) => CliError::invalid(meaning),
+                (None, Some((variant, _))) => {
+                    CliError::invalid(format!("{error}, so name `{variant}`, or a question file"))
+                }
+                (None, None) => error.into(),
+            }
+        })?;
+        // The hunt must not switch on a feature that the release lacks.
+        let Name { protocol, variant, .. } = Name::of(&question.base);
+        let missing = Release::of(protocol, variant).as_ref().map(Release::missing_bounds).unwrap_or_default();
+        question.bounds.splice(..0, missing);
+        Ok(Self { label: Label::of(design), question, expected: Vec::new() })
+    }
+
+    /// A file's other bounds are small so that its search ends. As pins, they would only hide violations.
+    fn of_file(check: &OwnCheck, registry: &Registry) -> Result<Self, CliError> {
+        let OwnCheck { given, custom, file, .. } = check;
+        let (variant, bounds) = given.base.rsplit_once('/').unwrap_or((&given.base, ""));
+        let mut hunted = Self::named(variant, registry)?;
+        let is_setting = |name: &str| custom.bounds.iter().any(|key| key.has_kafka_name(name));
+        let (settings, others): (Vec<_>, Vec<_>) = given.bounds.iter().cloned().partition(|(name, _)| is_setting(name));
+        hunted.label.design += &(flags("set", &settings) + &flags("rule", &own_rules(given, registry)));
+        hunted.label.name = file.iter().map(|file| printable(&file.display().to_string())).collect();
+        hunted.question.bounds.extend(settings);
+        hunted.question.rules.clone_from(&given.rules);
+        hunted.expected = with_causes(check, registry, &Limits::default()).causes.into_values().flatten().collect();
+
+        let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() })?;
+        let is_changed = |name: &str, value: &_| start.bound(name).as_ref() != Some(value);
+        let keys = custom.bounds.iter().filter(|key| others.iter().any(|(name, _)| key.is_named(name)));
+        let keys: Vec<_> = keys.filter(|key| is_changed(&key.name, &key.value)).collect();
+        let mut ignored =
+            vec![if check.story.is_some() { "`steps`".to_owned() } else { format!("the bounds `{bounds}`") }];
+        ignored.extend(first_of(
+            &keys.iter().map(|key| format!("`{}`", key.name)).collect::<Vec<_>>(),
+            8,
+            "other keys",
+        ));
+        ignored.extend(given.walks.map(|_| "`walks`".to_owned()));
+        ignored.extend((given.unconditional && !given.has_starter_bounds()).then(|| "`unconditional`".to_owned()));
+        let hints =
+            keys.iter().filter_map(|key| Some(format!(" To keep `{}`, write `{}`.", key.name, key.kafka_name?.0)));
+        let sentence =
+            format!("Ignored in {}: {}.{}", hunted.label.name, ignored.join(", "), hints.collect::<String>());
+        hunted.label.ignored.push(sentence);
+        Ok(hunted)
+    }
+
+    /// The design without its pins.
+    fn general(&self, registry: &Registry) -> Result<Custom, CliError> {
+        let Question { base, rules, .. } = self.question.clone();
+        let general = registry.customize(&Question { base: base.clone(), ..Question::default() })?;
+        // A pin among the rules may be valid only in a larger size.
+        let is_rule = |(name, _): &(String, String)| !general.bounds.iter().any(|key| key.has_kafka_name(name));
+        let rules = rules.into_iter().filter(is_rule).collect();
+        Ok(registry.customize(&Question { base, rules, ..Question::default() })?)
+    }
+
+    /// The value of each pinned key.
+    fn pins(&self, general: &Custom) -> Vec<(String, String)> {
+        let Question { bounds, rules, .. } = &self.question;
+        let pin = |key: &crate::engine::keys::About| {
+            let in_rules = rules.iter().rfind(|(name, _)| key.has_kafka_name(name));
+            let (name, value) = in_rules.or_else(|| bounds.iter().rfind(|(name, _)| key.is_named(name)))?;
+            Some((key.name.clone(), key.translated(name, value)))
+        };
+        general.bounds.iter().filter_map(pin).collect()
+    }
+
+    /// Equal for two spellings of one design. The variant matters by itself, because it decides which causes are new.
+    fn identity(&self, registry: &Registry) -> Result<String, CliError> {
+        let base = registry.resolve(&self.question.base)?;
+        let general = self.general(registry)?;
+        Ok(format!("{} {:?} {:?}", base.name(), general.changed_rules, self.pins(&general)))
+    }
+
+    /// The same design with the events that are otherwise off, unless its own keys decide those. Returns `None` if there are none.
+    pub(super) fn with_more_events(&self, registry: &Registry) -> Result<Option<Self>, CliError> {
+        let general = self.general(registry)?;
+        let (mut events, pins) = (more_events(general.protocol), self.pins(&general));
+        events.retain(|(key, _)| pins.iter().all(|(pinned, _)| pinned != key));
+        let mut more = self.clone();
+        more.label.design += &flags("set", &events);
+        more.label.name = if self.label.name == self.label.design {
+            more.label.design.clone()
+        } else {
+            format!("{}, more events", self.label.name)
+        };
+        more.label.ignored.clear();
+        more.question.bounds.extend_from_slice(&events);
+        Ok((!events.is_empty()).then_some(more))
+    }
+}
+
+fn flags(flag: &str, changes: &Changes) -> String {
+    changes.iter().flat_map(|(key, value)| [" --", flag, " ", key, "=", value]).collect()
+}

@@ -1,0 +1,62 @@
+//! A question's design in the words that the user wrote.
+
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::design::FIXED;
+
+use crate::bugs::Known;
+use crate::engine::keys::text;
+use crate::registry::Registry;
+use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
+use crate::route::{Example, bugs_named};
+
+/// As in "KIP-279 undone" or "brokers=3".
+pub(super) fn change((key, value): &(String, String)) -> String {
+    if ["undone", "applied"].contains(&value.as_str()) { format!("{key} {value}") } else { format!("{key}={value}") }
+}
+
+pub(super) fn with_changes(name: &str, changes: impl Iterator<Item = String>) -> String {
+    match changes.collect::<Vec<_>>().join(", ") {
+        none if none.is_empty() => name.to_owned(),
+        changes => format!("{name} with {changes}"),
+    }
+}
+
+/// The variant of a file, with its mutant, its rules, its keys with Kafka's names and the bounds of `flags`.
+pub(super) fn design(given: &Question, custom: &Custom, flags: &[(String, String)], registry: &Registry) -> String {
+    let Name { variant, mutant, .. } = Name::of(&given.base);
+    let variant = match KafkaRelease::named(variant) {
+        Some(release) if !variant.contains('.') => format!("Kafka {release}"),
+        Some(_) => format!("Kafka {}", variant.trim_start_matches("kafka-")),
+        None if variant == FIXED => "the fixed variant".to_owned(),
+        None => format!("the variant {variant}"),
+    };
+    let rules = own_rules(given, registry);
+    let is_setting = |name: &str| custom.bounds.iter().any(|key| key.has_kafka_name(name));
+    let settings = last_values(&given.bounds).filter(|pair| is_setting(&pair.0) || flags.contains(pair));
+    let mutant = mutant.map(|name| format!("the mutant {name}"));
+    with_changes(&variant, mutant.into_iter().chain(rules.iter().chain(settings).map(change)))
+}
+
+fn last_values(pairs: &[(String, String)]) -> impl Iterator<Item = &(String, String)> {
+    let is_last =
+        |(index, (key, _)): &(usize, &(String, String))| pairs[index + 1..].iter().all(|(later, _)| later != key);
+    pairs.iter().enumerate().filter(is_last).map(|(_, pair)| pair)
+}
+
+/// The rules of a question, without those that only repeat its variant's, as a printed file does.
+pub(super) fn own_rules(given: &Question, registry: &Registry) -> Vec<(String, String)> {
+    let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() });
+    let start = start.map(|custom| custom.rules).unwrap_or_default();
+    let repeats =
+        |(name, value): &&(String, String)| start.iter().any(|rule| rule.is_named(name) && text(&rule.value) == *value);
+    last_values(&given.rules).filter(|pair| !repeats(pair)).cloned().collect()
+}
+
+/// Says which design the name of a bug in Kafka's history stands for, where it is only one.
+pub(super) fn meaning_of(name: &str, registry: &Registry) -> Option<String> {
+    let name = name.split(':').next().filter(|name| !name.contains('/'))?;
+    let mut bugs = bugs_named(name, registry).into_iter();
+    let example = bugs.find_map(|bug| if let Known::Fixed(bug) = bug { Example::of(bug) } else { None })?;
+    Some(format!("Only one design ran. {name} starts from the design before its fix, {}.", example.configuration))
+}

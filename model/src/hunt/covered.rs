@@ -1,0 +1,110 @@
+//! A hunt's coverage in words.
+
+use std::fmt::Write;
+
+use super::coverage::{Coverage, Size, StoredPaths};
+use crate::render::check::table::grouped;
+use crate::render::check::{first_of, scope, wrapped};
+
+impl Coverage {
+    /// What was tried, and the main faults that were only sampled or not tried.
+    pub(super) fn brief(&self) -> String {
+        let [exhausted, walks] = [self.exhausted.len() as u64, self.walks].map(grouped);
+        let mut out = format!("Exhausted {exhausted} small configurations, and sampled {walks} walks.");
+        let absent: Vec<_> = self.never_enabled.iter().map(String::as_str).chain(self.never_occurred.clone()).collect();
+        let sampled: Vec<_> = self.only_sampled.iter().map(String::as_str).collect();
+        for (title, faults) in
+            [("Only sampled", sampled), ("Not tried", absent)].iter().filter(|(_, all)| !all.is_empty())
+        {
+            let _ = write!(out, " {title}: {}.", first_of(faults, 2, "others").join(", "));
+        }
+        out
+    }
+
+    /// Everything that was not covered. `fixes` is true if the searches had the fixes of the causes that were found.
+    pub(super) fn text(&self, fixes: bool) -> String {
+        let Self {
+            sizes,
+            possible,
+            exhausted,
+            sampled_configurations,
+            walks,
+            fair_runs,
+            only_sampled,
+            never_enabled,
+            never_occurred,
+            never_varied,
+            never_checked,
+            stored_paths: StoredPaths { replayed, violating, searched, skipped, unfit },
+            warnings,
+            gaps,
+            ..
+        } = self;
+        let mut out = String::new();
+        if *replayed > 0 {
+            let _ = writeln!(
+                out,
+                "Stored counterexamples: {replayed} replayed, {violating} still failing; {searched} brief searches in the others' bounds."
+            );
+        }
+        if *unfit > 0 {
+            let _ = writeln!(out, "Stored counterexamples that do not fit your settings: {unfit} not replayed.");
+        }
+        if *skipped > 0 {
+            let _ = writeln!(out, "Stored counterexamples that no longer fit the model: {skipped} skipped.");
+        }
+        let _ = writeln!(
+            out,
+            "Exhausted {} configurations with {} states{}:",
+            grouped(exhausted.len() as u64),
+            grouped(exhausted.values().fold(0, |sum, states| states.saturating_add(sum))),
+            if fixes { ", mostly with the fixes of the causes" } else { "" },
+        );
+        for Size { bounds, combinations, complete, all_triples } in sizes {
+            let count = |faults: usize| combinations.get(faults).copied().unwrap_or(0);
+            let (more, [singles, pairs]) = (combinations.iter().skip(3).sum::<usize>(), possible);
+            let reach = match count(0) {
+                _ if *complete => "every combination of faults".to_owned(),
+                _ if *all_triples => {
+                    format!("every three kinds of fault; {} sets in all", combinations.iter().sum::<usize>())
+                }
+                0 => "not exhausted".to_owned(),
+                _ => format!(
+                    "{} of {singles} single faults, {} of {pairs} pairs, {more} larger sets",
+                    count(1),
+                    count(2)
+                ),
+            };
+            let _ = writeln!(out, "  {}: {reach}", if bounds.is_empty() { "the given bounds" } else { bounds });
+        }
+        if sizes.iter().any(|size| !size.complete) || *walks > 0 && !only_sampled.is_empty() {
+            let (walks, configurations) = (grouped(*walks), grouped(*sampled_configurations));
+            let _ = writeln!(
+                out,
+                "Only sampled: more faults and larger sizes, by {walks} walks on {configurations} configurations."
+            );
+            if !only_sampled.is_empty() {
+                out += &wrapped("  In no exhausted configuration:", 4, only_sampled.iter().cloned());
+            }
+        }
+        if *fair_runs > 0 {
+            let _ = writeln!(out, "Endless work: sampled by {} fair runs without further faults.", grouped(*fair_runs));
+        }
+        if !never_enabled.is_empty() {
+            out += &wrapped("Never enabled:", 2, never_enabled.iter().cloned());
+        }
+        if !never_occurred.is_empty() {
+            out += &wrapped("Enabled, but never occurred:", 2, never_occurred.iter().map(ToString::to_string));
+        }
+        if !never_varied.is_empty() {
+            out += &wrapped("Never varied:", 2, never_varied.iter().cloned());
+        }
+        if !never_checked.is_empty() {
+            out += &wrapped("Never checked:", 2, never_checked.iter().map(ToString::to_string));
+        }
+        if !gaps.is_empty() {
+            let _ = write!(out, "Properties:\n{gaps}");
+        }
+        out + &scope::warnings(warnings)
+    }
+}

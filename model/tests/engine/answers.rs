@@ -1,0 +1,217 @@
+//! A name keeps its meaning under every flag, and every format gives the same answer.
+
+use std::fs;
+
+use serde_json::Value;
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+const UNDONE: &str = "configuration: replication/kafka-4.4/fast-fail-over\nrules: {KIP-279: undone}";
+const STORY: &str = "configuration: replication/1.1\nset: {start.records: 1}
+steps: [{hold: [A, B]}, {produce: A}, {elect: B}, {produce: B}, {elect: A}, {produce: A}]";
+
+pub(crate) fn with_files(files: &[(&str, &str)]) -> Folder {
+    let folder = Folder::new();
+    for (name, text) in files {
+        fs::write(folder.0.path().join(name), text).expect("written");
+    }
+    folder
+}
+
+pub(crate) fn words(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+fn verdicts(folder: &Folder, arguments: &str) -> (i32, Vec<[Value; 4]>) {
+    let (code, _) = folder.run(&format!("check {arguments} --json r.json"));
+    let keys = |one: &Value| ["configuration", "property", "found", "as_expected"].map(|key| one[key].clone());
+    (code, folder.report()["verdicts"].as_array().expect("a list").iter().map(keys).collect())
+}
+
+fn assert_idle_flags_change_nothing(names: &[(&str, &str, i32)], flags: &[&str]) {
+    let folder = with_files(&[("q.yaml", UNDONE)]);
+    for (name, bound, code) in names {
+        let plain = verdicts(&folder, name);
+        assert!(plain.0 == *code && plain.1.len() > 1, "{name}: {plain:?}");
+        for flag in flags.iter().map(|flag| flag.replace("BOUND", bound)) {
+            assert_eq!(verdicts(&folder, &format!("{name} {flag}")), plain, "{name} {flag}");
+        }
+    }
+}
+
+/// A KIP, a ticket, a finding, a release, a story and a file, each with a bound at its own value and its exit code.
+const NAMES: [(&str, &str, i32); 6] = [
+    ("KIP-279", "start.leader=A", 0),
+    ("KAFKA-13141", "replication.factor=2", 0),
+    ("late-answer", "recreations=0", 0),
+    ("replication/1.1/fast-fail-over", "brokers=2", 1),
+    ("stories/kip-279", "min.insync.replicas=1", 0),
+    ("q.yaml", "unclean.leader.election.enable=false", 1),
+];
+
+#[test]
+fn a_bound_that_changes_nothing_changes_no_verdict() {
+    assert_idle_flags_change_nothing(&NAMES, &["--set BOUND"]);
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn no_other_flag_that_changes_nothing_changes_a_verdict() {
+    let kips = [
+        ("KIP-101", "brokers=2", 0),
+        ("KIP-320", "fails=0", 0),
+        ("KIP-534", "keys=2", 0),
+        ("KIP-1251", "members=2", 0),
+    ];
+    assert_idle_flags_change_nothing(&kips, &["--set BOUND"]);
+    assert_idle_flags_change_nothing(&NAMES, &["--walks 0", "--threads 1", "--verbose", "--engine fencepost"]);
+}
+
+#[test]
+fn a_kip_keeps_its_table_within_your_own_bounds_conditions_and_walks() {
+    let folder = Folder::new();
+    for (arguments, heading) in [
+        ("KIP-279 --set preferred=1", "2 elections, with preferred=1."),
+        ("KIP-279:writes=2", "every order of events for 2 brokers, 4 new records"),
+        ("KIP-279 --unconditional", "with --unconditional."),
+        ("KIP-279 --walks 3000", "only 3000 random orders"),
+    ] {
+        expect(&folder, &format!("check {arguments}"), 0, &["KIP-279 fixes KAFKA-6361", heading, "with KIP-279"]);
+    }
+    expect(&folder, "check KAFKA-13141 --set expires=true", 0, &["expires=true", "With its fix alone"]);
+    expect(&folder, "check KIP-279 --rule KIP-320=applied --format summary", 1, &["Only one design ran", "kip-101/"]);
+}
+
+#[test]
+fn a_bound_applies_to_those_tables_of_a_kip_that_have_it() {
+    let folder = Folder::new();
+    for (bound, model) in [("elapses=5", "consumer"), ("preferred=B", "consumer"), ("preferred=2", "replication")] {
+        let text = expect(&folder, &format!("check KIP-320 --list --set {bound}"), 0, &[bound]);
+        assert!(text.lines().filter(|line| line.contains(bound)).all(|line| line.contains(&format!(" {model}/"))));
+    }
+    expect(&folder, "check KIP-320 --set brokers=4", 2, &["KIP-320 in consumer/", "2 to 3"]);
+}
+
+#[test]
+fn bounds_that_do_not_show_the_bug_test_nothing() {
+    let folder = Folder::new();
+    for arguments in ["KIP-279 --set chosen=1", "KAFKA-6361 --set chosen=1", "KIP-1251 --set targets=0"] {
+        let text = expect(&folder, &format!("check {arguments} --junit j"), 2, &["too small to show the bug"]);
+        assert!(!text.contains("PASS") && read(&folder, "j").contains("<error"), "{text}");
+    }
+    expect(&folder, "check KIP-279 --walks 1 --depth 2", 2, &["walks do not show the bug"]);
+}
+
+/// Opens each failing cell of the KIP's tables, and compares the lengths.
+fn assert_cells_open(kip: &str, flags: &str) {
+    let folder = Folder::new();
+    let table = expect(&folder, &format!("check {kip} {flags} --verbose 2>/dev/null"), 0, &[]);
+    let lines: Vec<_> = table.lines().take_while(|line| !line.starts_with("ok ")).collect();
+    let rows = lines.windows(2).filter(|pair| pair[0].get(45..).is_some_and(|cells| cells.contains("fails in ")));
+    let mut opened = 0;
+    for pair in rows {
+        let property = pair[1].trim().split(':').next().expect("--verbose names a row's property");
+        for (cell, column) in pair[0].as_bytes()[45..].chunks(18).zip(["", "--column with", "--column latest"]) {
+            let cell = String::from_utf8_lossy(cell);
+            let Some(steps) = cell.strip_prefix("fails in ").and_then(|rest| rest.split(' ').next()) else { continue };
+            let show = format!("show {kip} --violates {property} {column} {flags}");
+            expect(&folder, &show, 0, &[&format!("fails in {steps} steps")]);
+            opened += 1;
+        }
+    }
+    assert!(opened >= 2, "{table}");
+}
+
+#[test]
+fn every_failing_cell_opens_by_the_kips_name() {
+    assert_cells_open("KIP-279", "--set preferred=1");
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn every_failing_cell_of_the_other_kips_opens() {
+    for kip in ["KIP-101", "KIP-320", "KIP-534", "KIP-1251"] {
+        assert_cells_open(kip, "");
+    }
+}
+
+#[test]
+fn a_failure_has_one_counterexample_and_the_explanation_of_show_in_every_format() {
+    let folder =
+        with_files(&[("q.yaml", UNDONE), ("ok.yaml", "configuration: replication/4.4\nsteps: [{produce: A}]")]);
+    let text = expect(&folder, "check q.yaml ok.yaml --format summary --junit j --markdown m 2>/dev/null", 1, &[]);
+    let shown = words(&expect(&folder, "show q.yaml --violates isr-has-committed", 0, &[]));
+    let explanation = &shown[shown.find("at step 8.").expect("a step")..shown.find("Here A").expect("a contrast")];
+    for report in [&text, &read(&folder, "j").replace("&apos;", "'"), &read(&folder, "m").replace("**", "")] {
+        assert!(words(report).contains(explanation) && report.contains("Kafka 4.4 with KIP-279 undone"), "{report}");
+        assert_eq!(report.matches(" 1  A appends").count(), 1, "{report}");
+    }
+    assert!(!text.contains("show ok.yaml"), "{text}");
+    assert!(read(&folder, "m").lines().take_while(|line| !line.starts_with("<details>")).count() < 40);
+    assert!(read(&folder, "j").contains("<testcase name=\"q.yaml\""));
+}
+
+#[test]
+fn a_failure_names_an_undone_fix_however_the_model_plants_its_bug() {
+    let folder = Folder::new();
+    for (bounds, fix, bug) in [("wiped-replica", "KIP-903", "KIP-903"), ("lost-message", "KIP-101", "KAFKA-1211")] {
+        let check = format!("check replication/kafka-4.4/{bounds} --rule {fix}=undone --format summary");
+        expect(&folder, &check, 1, &[&format!("with {fix} undone"), &format!("{bug}, fixed in")]);
+    }
+}
+
+#[test]
+fn a_step_is_called_the_bug_only_where_that_is_established() {
+    let folder = with_files(&[("s.yaml", STORY)]);
+    expect(&folder, "show KIP-279 --violates isr-has-committed", 0, &["Step 9 is the bug."]);
+    for steps in ["s.yaml", "s.yaml --format html", "stories/kip-320-consumer"] {
+        let text = expect(&folder, &format!("show {steps}"), 0, &["without the fix first differ at step"]);
+        assert!(!text.contains(" is the bug."), "{text}");
+    }
+}
+
+#[test]
+fn a_pass_says_what_was_tried_and_keeps_its_assumptions_for_verbose() {
+    let folder = with_files(&[("s.yaml", STORY)]);
+    let check = "check replication/3.9.1/general --set writes=0,1 --set chosen=1 --set unclean=1 --format summary";
+    let text = expect(&folder, check, 0, &["2 brokers, 1 record (none at the first leader), 1 election."]);
+    assert!(text.contains("Not tried: broker crashes, unclean elections") && !text.contains("ZooKeeper"), "{text}");
+    let text = expect(&folder, "check s.yaml --rule KIP-279=applied --verbose", 0, &["Kafka 1.1 with KIP-279 applied"]);
+    assert!(text.contains("KAFKA-7415") && !text.contains("KAFKA-6361"), "{text}");
+}
+
+#[test]
+fn markup_in_a_files_name_stays_text() {
+    let folder = with_files(&[("a|<b>_c_.yaml", "configuration: fencing/fixed/general:commits=1")]);
+    expect(&folder, "check . --markdown m", 0, &[]);
+    assert!(read(&folder, "m").contains(r"| ./a\|\<b\>\_c_.yaml | ok |"), "{}", read(&folder, "m"));
+}
+
+fn assert_rejected_designs_open(kip: &str, least: usize) {
+    let folder = Folder::new();
+    let text = expect(&folder, &format!("check {kip} --alternatives 2>/dev/null"), 0, &[]);
+    let rows =
+        text.lines().skip_while(|line| !line.starts_with("Designs that")).filter(|line| line.contains("  fails in "));
+    let rows: Vec<Vec<_>> = rows.map(|line| line.split_whitespace().collect()).collect();
+    assert!(rows.len() >= least, "{text}");
+    for row in rows {
+        let shown = words(&expect(&folder, &format!("show {}", row[0]), 0, &[&format!("fails in {} steps", row[3])]));
+        assert!(shown.contains(&row[4..].join(" ")), "{row:?}: {shown}");
+    }
+}
+
+#[test]
+fn a_rejected_design_has_its_flaw_and_opens_by_its_name() {
+    let text = expect(&Folder::new(), "check PR-4882 --alternatives --time-limit 0", 4, &["min-with-high-watermark"]);
+    assert!(words(&text).contains("falls back to its high watermark"), "{text}");
+    expect(&Folder::new(), "show no-epoch-to-high-watermark", 0, &["fails in 15 steps", "Kafka never had this design"]);
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn every_rejected_design_opens_with_the_same_flaw() {
+    for (kip, least) in [("KIP-279", 6), ("KIP-320", 5), ("KIP-534", 4), ("KIP-1251", 2)] {
+        assert_rejected_designs_open(kip, least);
+    }
+}
