@@ -8,7 +8,7 @@ use minijinja::{Environment, UndefinedBehavior, Value, context};
 use super::catalogue::Counterexample;
 use super::{index, manual};
 use crate::bugs::Setup;
-use crate::cause::{Cause, Mistake, Told};
+use crate::cause::{Cause, Told};
 use crate::check::scope::{Standing, Unviolated};
 use crate::engine::path::Indices;
 use crate::engine::program;
@@ -16,7 +16,7 @@ use crate::findings::Finding;
 use crate::registry::{Registry, RenderError, Subject};
 use crate::render::bug::run_or_read;
 use crate::render::scenario;
-use crate::route::why_untraced;
+use crate::route::{mistake_in, why_untraced};
 use crate::story::stories_of;
 
 /// Appears in every page, so that a gallery can be told from a user's files.
@@ -119,7 +119,7 @@ impl<'a> Pages<'a> {
         let story = subject.story(&path).ok_or_else(unfit)?;
         let verdict = story.verdict(property).ok_or_else(unfit)?;
         let told = Told { subject: subject.as_ref(), path: &path, property, story: &story };
-        let mistake = Mistake::of(self.1, told, entry.cause.clone());
+        let mistake = mistake_in(self.1, told, entry.cause.clone());
         let fix = mistake.fix.as_ref();
         let mut runs = vec![context! {
             is_fixed => false,

@@ -68,8 +68,13 @@ fn a_story_its_trace_and_its_path_get_one_explanation() {
     let value = |key: &str| trace.lines().find_map(|line| line.trim().strip_prefix(key)).expect("a header");
     for steps in ["s.yaml", "t.yaml", &format!("{} --path {}", value("configuration: "), value("path: "))] {
         for format in ["text", "html"] {
-            let parts =
-                ["owner-commit-accepted", "Step 6 is the bug", "KIP-1251, fixed", "With the fix", "STALE_MEMBER_EPOCH"];
+            let parts = [
+                "owner-commit-accepted",
+                "first differ at step 6",
+                "KIP-1251, fixed",
+                "With the fix",
+                "STALE_MEMBER_EPOCH",
+            ];
             assert!(!expect(&folder, &format!("show {steps} --format {format}"), 0, &parts).contains("was edited"));
         }
     }
