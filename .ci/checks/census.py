@@ -64,10 +64,8 @@ def run(command: list[str], mutant: int | None) -> Run:
 def controls(program: Path, model: str) -> list[tuple[str, list[str], Run]]:
     """Returns each command for the model, after the result that its catch has, and with its run without a mutant."""
     design, starter = Design(model, FIXED), program.with_name(f"{model}.yaml")
-    starter.write_text(json.dumps(recipe.starter_question(design)))
-    commands = [(JOB, [str(program), "check", f"--config={starter}"])]
-    for hunt in recipe.hunts_of_the_guide(design):
-        commands.append((JOB, [str(program), *recipe.with_effort(hunt, 1), "--until=new"]))
+    starter.write_text(json.dumps(recipe.question_of(design)))
+    commands = [(JOB, [str(program), *command, f"--config={starter}"]) for command in (["check"], recipe.hunt(1))]
     commands.append((CHECK, [str(program), "check", f"{model}/*"]))
     runs = [(catch, command, run(command, None)) for catch, command in commands]
     for _, command, control in runs:

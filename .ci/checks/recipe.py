@@ -1,17 +1,16 @@
 """Measures which regressions turn the CI job of docs/ci.md red.
 
-It reads the job from that page, and changes the design in one way at a time. Only exit code 1 counts as red.
+It reads the job from that page, and changes its question file in one way at a time. Only exit code 1 counts as red.
 """
 
 import argparse
 import json
 import re
-import shlex
 import sys
 import tempfile
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
 import designs
@@ -42,33 +41,32 @@ class Change:
     designs: tuple[Design, ...]
 
 
-def hunts_of_the_guide(design: Design) -> list[list[str]]:
-    """Returns the job's hunts for the design, with the option that the action adds."""
+def effort_of_the_guide() -> int:
     blocks = (yaml.safe_load(block) for block in re.findall(r"^```yaml\n(.*?)^```", GUIDE, re.DOTALL | re.MULTILINE))
-    job = next(block for block in blocks if "jobs" in block)["jobs"]["fencepost"]
-    text = job["steps"][-1]["with"]["hunts"]
-    for key, value in next(row for row in job["strategy"]["matrix"]["include"] if row["model"] == design.model).items():
-        text = text.replace(f"${{{{ matrix.{key} }}}}", value)
-    return [["hunt", design.name, *shlex.split(line)[1:], *design.flags, "--fail-on=new"] for line in text.splitlines()]
+    steps = [step for block in blocks for job in block.get("jobs", {}).values() for step in job["steps"]]
+    (inputs,) = (step["with"] for step in steps if "/actions/check@" in step.get("uses", ""))
+    if set(inputs) != {"questions", "hunt-effort"}:
+        sys.exit("this script measures a job that has only the inputs questions and hunt-effort")
+    return int(inputs["hunt-effort"])
 
 
-def with_effort(hunt: list[str], effort: int | None) -> list[str]:
-    place = hunt.index("--effort") + 1
-    return [*hunt[:place], str(effort or hunt[place]), *hunt[place + 1 :]]
+def question_of(design: Design) -> dict[str, Any]:
+    """Returns the guide's question file with the design."""
+    bounds = re.findall(r"echo 'configuration: \w+/\S+/(\S+)'", GUIDE)[0]
+    return {"configuration": f"{design.name}/{bounds}", "rules": dict(rule.split("=") for rule in design.rules)}
 
 
-def starter_question(design: Design) -> dict[str, Any]:
-    """Returns the guide's question with the design's mutant."""
-    variant, bounds = re.findall(r"echo 'configuration: \w+/(\S+)/(\S+)'", GUIDE)[0]
-    return {"configuration": f"{replace(design, variant=variant).name}/{bounds}"}
-
-
-def check_starter(program: str, design: Design) -> int:
-    """Returns the exit code of the guide's question with the design's rules and mutant."""
+def run_job(program: str, design: Design, command: list[str], *, keeps_mutant: bool = False) -> Any:
+    """Returns the report of one of the job's commands, which learns the design only from the question file."""
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
-        json.dump(starter_question(design), file)
+        json.dump(question_of(design), file)
         file.flush()
-        return int(report(program, ["check", f"--config={file.name}", *design.flags])["exit_code"])
+        return report(program, [*command, f"--config={file.name}"], keeps_mutant=keeps_mutant)
+
+
+def hunt(effort: int | None) -> list[str]:
+    """Returns the action's hunt, which here stops at its first new cause."""
+    return ["hunt", f"--effort={effort or effort_of_the_guide()}", "--more-events", "--fail-on=new", "--until=new"]
 
 
 def rules_of(program: str, model: str, variant: str) -> dict[str, str]:
@@ -117,14 +115,15 @@ def exit_codes(args: argparse.Namespace, change: Change) -> Iterator[int]:
     # A hunt replays the stored paths first, whatever its effort. So a failure in that phase is one of the real job.
     for only_replays in [False] if change.kind == HARMLESS else [True, False]:
         for design in change.designs:
-            for hunt in hunts_of_the_guide(design):
-                command = [*with_effort(hunt, 1 if only_replays else args.effort), "--until=new"]
-                result = report(args.program, command, keeps_mutant=keeps_mutant)
-                new = [one for one in result.get("verdicts", []) if one["new"] and (one["stored"] or not only_replays)]
-                if change.kind == HARMLESS or any(needs_the_change(args.program, design, entry) for entry in new):
-                    yield result["exit_code"]
+            command = hunt(1 if only_replays else args.effort)
+            result = run_job(args.program, design, command, keeps_mutant=keeps_mutant)
+            new = [one for one in result.get("verdicts", []) if one["new"] and (one["stored"] or not only_replays)]
+            if change.kind == HARMLESS or any(needs_the_change(args.program, design, entry) for entry in new):
+                yield result["exit_code"]
         if only_replays or change.kind == HARMLESS:
-            yield check_starter(args.program, change.designs[0])
+            # An old variant would fail the check by itself.
+            current = [design for design in change.designs if design.variant in (FIXED, KAFKA)]
+            yield from (run_job(args.program, design, ["check"])["exit_code"] for design in current)
 
 
 def is_redundant(program: str, change: Change) -> bool:
@@ -152,9 +151,7 @@ def misses_under_settings(args: argparse.Namespace, model: str) -> list[str]:
     pins, excused = SETTINGS[model]
 
     def is_red(design: Design, *, keeps_mutant: bool = False) -> bool:
-        hunts = ([*with_effort(hunt, args.effort), *pins, "--until=new"] for hunt in hunts_of_the_guide(design))
-        results = (report(args.program, hunt, keeps_mutant=keeps_mutant) for hunt in hunts)
-        entries = (entry for result in results for entry in result.get("verdicts", []))
+        entries = run_job(args.program, design, [*hunt(args.effort), *pins], keeps_mutant=keeps_mutant)["verdicts"]
         return any(entry["new"] and needs_the_change(args.program, design, entry) for entry in entries)
 
     if is_red(Design(model, FIXED)):

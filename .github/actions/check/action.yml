@@ -3,6 +3,8 @@ description: Check question files and hunt for new violations, with JUnit report
 inputs:
   questions:
     description: Question files, or folders of them, separated by white space. Quotes group words, and nothing is expanded.
+  hunt-effort:
+    description: Set this to also hunt each distinct design among the questions, for about this many CPU-seconds. A second hunt, with half that effort, adds the events that are otherwise off. Only a new cause fails the job.
   hunts:
     description: The arguments of one hunt per line, such as `replication/fixed --effort 20`. Only a new cause fails the job, which includes a known one that your rules add.
   out:
@@ -48,6 +50,7 @@ runs:
       run: bash "$GITHUB_ACTION_PATH/run.sh"
       env:
         INPUT_QUESTIONS: ${{ inputs.questions }}
+        INPUT_HUNT_EFFORT: ${{ inputs.hunt-effort }}
         INPUT_HUNTS: ${{ inputs.hunts }}
         INPUT_OUT: ${{ inputs.out }}
         INPUT_PROGRAM: ${{ inputs.program }}

@@ -11,6 +11,10 @@ if [ "${#questions[@]}" = 0 ] && [ "${#hunts[@]}" = 0 ]; then
   echo "::error::Set at least one of the inputs questions and hunts."
   exit 2
 fi
+if [ "${#questions[@]}" = 0 ] && [ -n "${INPUT_HUNT_EFFORT:-}" ]; then
+  echo "::error::The input hunt-effort takes its designs from the input questions."
+  exit 2
+fi
 program=${INPUT_PROGRAM:-$(install_program model)}
 out=${INPUT_OUT:?}
 codes=()
@@ -21,13 +25,22 @@ report() {
   [ ! -f "$out/$1.md" ] || cat "$out/$1.md" >>"$GITHUB_STEP_SUMMARY"
 }
 
+# add_saved FOLDER: the gallery also gets the question files that a hunt has saved.
+add_saved() {
+  [ -z "$(find "$1" -name '*.yaml' -print -quit 2>/dev/null)" ] || questions+=("--config=$1")
+}
+
 [ "${#questions[@]}" = 0 ] || report check check --format=summary "${questions[@]}"
+if [ -n "${INPUT_HUNT_EFFORT:-}" ]; then
+  report designs hunt "${questions[@]}" "--effort=$INPUT_HUNT_EFFORT" --more-events --fail-on=new "--save=$out/designs"
+  add_saved "$out/designs"
+fi
 for number in "${!hunts[@]}"; do
   split_words hunts "${hunts[number]}"
   saved=$out/hunt-$((number + 1))
   [[ " ${words[*]}" == *" --fail-on"[\ =]* ]] || words+=(--fail-on=new)
   report "${saved##*/}" hunt "${words[@]}" "--save=$saved"
-  ! compgen -G "$saved/*.yaml" >/dev/null || questions+=("--config=$saved")
+  add_saved "$saved"
 done
 if [ "${#questions[@]}" != 0 ]; then
   quoted "$program" gallery "${questions[@]}" "--out=$out/gallery" || echo "::warning::The gallery is missing or incomplete."
