@@ -130,12 +130,14 @@ pub(super) fn meant_keys<'a>(custom: &'a Custom, name: &str) -> Option<Vec<&'a A
     };
     let wanted = Some(format!(" {}", stems(name))).filter(|words| words.len() > " in ".len())?;
     let mentions = |text: &str| format!(" {}", stems(text)).contains(&wanted);
-    // A report can also say "new records".
-    let is_noun = |noun: &str| [noun, &format!("new {noun}")].iter().any(|one| mentions(&inflected(one, false)));
-    if let Some([_, _, counted, others]) = nouns_of(custom.protocol).find(|[_, noun, ..]| is_noun(noun)) {
+    let faults = custom.subject.observed().unwrap_or_default().faults;
+    // A report can also say "new records", but "new replicas" are a fault.
+    let is_fault = faults.iter().any(|fault| stems(fault.words) == stems(name));
+    let is_noun = |noun: &str| mentions(noun) || !is_fault && mentions(&format!("new {noun}"));
+    let noun = nouns_of(custom.protocol).find(|[_, noun, ..]| is_noun(&inflected(noun, false)));
+    if let Some([_, _, counted, others]) = noun {
         return Some(keys_among(custom, counted).chain(keys_among(custom, others)).collect());
     }
-    let faults = custom.subject.observed().unwrap_or_default().faults;
     let by_fault = |key: &&About| faults.iter().any(|fault| fault.key == key.name && mentions(fault.words));
     let by_help = custom.bounds.iter().filter(|key| mentions(&key.help));
     [custom.bounds.iter().filter(by_fault).collect::<Vec<_>>(), by_help.collect()]
