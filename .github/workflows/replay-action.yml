@@ -16,7 +16,8 @@ jobs:
       - id: fencepost
         uses: ./.github/actions/replay
         with:
-          driver: python3 conformance/drivers/python/fencing_functions.py
+          command: test
+          driver: python3 conformance/drivers/python/coordinator.py
           arguments: --protocol fencing
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}

@@ -1,6 +1,9 @@
 name: fencepost replay
-description: Replay fencepost's traces on a Kafka-compatible broker or a driver, with a JUnit report and a job summary.
+description: Test a Kafka-compatible broker or a driver, with a JUnit report and a job summary, and upload each failing history.
 inputs:
+  command:
+    description: Set this to `test`, which runs every judge that fits the target. `replay` runs only the traces.
+    default: replay
   bootstrap:
     description: HOST:PORT of a running broker. Set either this or driver.
   driver:
@@ -8,19 +11,27 @@ inputs:
   command-config:
     description: The path of a file of Kafka client properties for TLS and SASL.
   compatible-with:
-    description: The Kafka release to compare with. The default for a broker is the newest that fencepost knows.
+    description: A Kafka release. The target must then respond as that release does, and may have its known bugs.
   expect:
     description: An expectation list.
+  saved:
+    description: For `test`, the files or folders with your saved histories and traces, separated by white space.
+  out:
+    description: The folder in which a run saves its failures, as history-*.yaml and fuzz-*.yaml.
+    default: .
+  artifact:
+    description: The name under which those files are uploaded if the run fails. Give each job of a matrix its own.
+    default: fencepost-failures
   arguments:
-    description: More arguments for replay, separated by white space. Quotes group words, and nothing is expanded.
+    description: More arguments for the command, separated by white space. Quotes group words, and nothing is expanded.
   fuzz:
-    description: With a driver, also run this many seeded random sequences per protocol. A difference is saved as fuzz-*.yaml.
+    description: For `replay` with a driver, also run this many seeded random sequences per protocol.
   promises:
-    description: Also run fuzz --promises for these protocols, separated by white space, or for `all` that the target has. A failure is saved as history-*.yaml.
+    description: For `replay`, also run fuzz --promises for these protocols, separated by white space, or for `all` that the target has.
   promises-arguments:
     description: More arguments for fuzz --promises, such as --allow or --count. They are split as those of `arguments` are.
   traces:
-    description: Set this to false to replay no traces. There is no JUnit report then.
+    description: For `replay`, set this to false to replay no traces. There is no JUnit report then.
     default: 'true'
   junit:
     description: The path for the JUnit report.
@@ -64,6 +75,9 @@ runs:
       shell: bash
       run: bash "$GITHUB_ACTION_PATH/run.sh"
       env:
+        INPUT_COMMAND: ${{ inputs.command }}
+        INPUT_SAVED: ${{ inputs.saved }}
+        INPUT_OUT: ${{ inputs.out }}
         INPUT_BOOTSTRAP: ${{ inputs.bootstrap }}
         INPUT_DRIVER: ${{ inputs.driver }}
         INPUT_COMMAND_CONFIG: ${{ inputs.command-config }}
@@ -77,3 +91,13 @@ runs:
         INPUT_JUNIT: ${{ inputs.junit }}
         INPUT_PROGRAM: ${{ inputs.program }}
         INPUT_REVISION: ${{ steps.sources.outputs.revision }}
+    # Another job may have taken the name, which must not hide the result of the test.
+    - if: ${{ failure() && steps.replay.outputs.out != '' }}
+      uses: actions/upload-artifact@v7
+      continue-on-error: true
+      with:
+        name: ${{ inputs.artifact }}
+        path: |
+          ${{ steps.replay.outputs.out }}/history-*.yaml
+          ${{ steps.replay.outputs.out }}/fuzz-*.yaml
+        if-no-files-found: ignore

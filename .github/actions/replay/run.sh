@@ -8,6 +8,14 @@ if [ "${INPUT_BOOTSTRAP:+set}" = "${INPUT_DRIVER:+set}" ]; then
   echo "::error::Set exactly one of the inputs bootstrap and driver."
   exit 2
 fi
+if [[ ${INPUT_COMMAND:=replay} != test && ($INPUT_COMMAND != replay || -n ${INPUT_SAVED:-}) ]]; then
+  echo "::error::The input command must be test or replay, and the input saved needs test."
+  exit 2
+fi
+if [[ $INPUT_COMMAND = test && (-n ${INPUT_FUZZ:-}${INPUT_PROMISES:-}${INPUT_PROMISES_ARGUMENTS:-} || ${INPUT_TRACES:-true} != true) ]]; then
+  echo "::error::The command test chooses its own judges. Remove the inputs fuzz, promises, promises-arguments and traces."
+  exit 2
+fi
 if [[ -n ${INPUT_FUZZ:-} && (-z ${INPUT_DRIVER:-} || ! $INPUT_FUZZ =~ ^[1-9][0-9]*$) ]]; then
   echo "::error::The input fuzz needs the input driver, and must be a positive number of sequences."
   exit 2
@@ -22,8 +30,13 @@ split_words promises "${INPUT_PROMISES:-}"
 protocols=("${words[@]}")
 split_words promises-arguments "${INPUT_PROMISES_ARGUMENTS:-}"
 promises_arguments=("${words[@]}")
-split_words arguments "${INPUT_ARGUMENTS:-}"
+split_words saved "${INPUT_SAVED:-}"
 arguments=("${words[@]}")
+split_words arguments "${INPUT_ARGUMENTS:-}"
+arguments+=("${words[@]}")
+# The upload accepts no path with `.` or `..` in it.
+out=$(realpath -m "${INPUT_OUT:-.}")
+echo "out=$out" >>"$GITHUB_OUTPUT"
 option() { [ -z "$2" ] || arguments+=("$1=$2"); }
 default_option() { [[ " ${arguments[*]}" =~ \ $1[\ =] ]] || option "$1" "$2"; }
 target_options() {
@@ -36,6 +49,7 @@ target_options() {
 fuzz() {
   local arguments=("${@:2}") timeout code=0
   default_option --variant "${INPUT_COMPATIBLE_WITH:-}"
+  default_option --out "$out"
   for timeout in --start-timeout --step-timeout; do
     [[ ! " ${words[*]}" =~ \ ${timeout}[\ =]([^ ]+) ]] || default_option "$timeout" "${BASH_REMATCH[1]}"
   done
@@ -50,9 +64,10 @@ option --compatible-with "${INPUT_COMPATIBLE_WITH:-}"
 option --expect "${INPUT_EXPECT:-}"
 option --junit "${INPUT_JUNIT:-}"
 option --markdown "$GITHUB_STEP_SUMMARY"
+[ "$INPUT_COMMAND" != test ] || default_option --out "$out"
 
 status=0
-[ "$INPUT_TRACES" = false ] || quoted "$program" replay "${arguments[@]}" || status=$?
+[ "$INPUT_TRACES" = false ] || quoted "$program" "$INPUT_COMMAND" "${arguments[@]}" || status=$?
 [ -z "${INPUT_FUZZ:-}" ] || fuzz "The seeded fuzz run" --seed=0 "--count=$INPUT_FUZZ"
 for protocol in "${protocols[@]}"; do
   arguments=(--promises "${promises_arguments[@]}")
