@@ -87,8 +87,14 @@ impl Seen {
         self.results.sort_by(|one, other| one.id.cmp(&other.id));
         let view =
             View { hello, settings: Settings::default(), release: None, variant: oracle(protocol), is_broker: false };
-        let request = Request { view, protocols: &[protocol], bugs: BTreeMap::new(), names_traces: is_filtered };
-        request.judge_kips(&[], &Observed::all(&self.traces, &self.results, &self.annotations))
+        let request = Request {
+            view,
+            protocols: &[protocol],
+            bugs: BTreeMap::new(),
+            names_traces: is_filtered,
+            lacks_exact_traces: false,
+        };
+        request.judge_kips(&[], &Observed::all(&self.traces, &self.results, &self.annotations), &[])
     }
 }
 

@@ -7,7 +7,7 @@ from typing import Protocol
 import records
 from broker import FOREVER_MS
 from fetch_sessions import FINAL, FollowerSession
-from vocabulary import NOT_YET_LEADER, TIMESTAMPS, error_name, wait_for
+from vocabulary import NOT_YET_LEADER, TIMESTAMPS, Broken, error_name, wait_for
 from wire import Client, Json
 
 CLIENT = -1
@@ -100,6 +100,12 @@ class Clients:
                 return {"records": []}
         [topic] = body.get("Responses") or body["Topics"]
         [part] = topic.get("Partitions") or topic["PartitionResponses"]
+        name = topic.get("Name") or topic.get("Topic") or topic["TopicId"]
+        index = next(part[key] for key in ("PartitionIndex", "Partition", "Index") if key in part)
+        if name not in (self.topic, self.topic_id) or index != 0:
+            # Kafka's clients discard such a response.
+            which = "the requested topic" if name in (self.topic, self.topic_id) else "another topic"
+            raise Broken(f"the response to `{pending.kind}` names partition {index} of {which}")
         if part["ErrorCode"]:
             return {"error": error_name(part["ErrorCode"])}
         if pending.kind == "produce":

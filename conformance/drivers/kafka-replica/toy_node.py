@@ -69,8 +69,10 @@ class Partition:
 def serve(request: wire.Request) -> None:
     [topic] = request.body.get("Topics") or request.body["TopicData"]
     [asked] = topic.get("Partitions") or topic["PartitionData"]
-    parts = [PARTITIONS[topic.get("Topic") or topic["Name"]].answer(request.api, asked)]
-    request.respond(dict.fromkeys(("Responses", "Topics"), [{"Partitions": parts, "PartitionResponses": parts}]))
+    name = topic.get("Topic") or topic["Name"]
+    parts = [PARTITIONS[name].answer(request.api, asked)]
+    result = {"Name": name, "Topic": name, "Partitions": parts, "PartitionResponses": parts}
+    request.respond(dict.fromkeys(("Responses", "Topics"), [result]))
 
 
 def main() -> None:

@@ -1,4 +1,4 @@
-"""A driver for `fuzz --promises` (docs/testing-a-coordinator.md). Replace `Coordinator` with calls to yours.
+"""A driver for `fencepost-conformance test` (docs/testing-a-coordinator.md). Replace `Coordinator` with calls to yours.
 
 This coordinator keeps every promise, although its assignor, its epochs and its errors are not Kafka's.
 """
@@ -49,6 +49,9 @@ class Coordinator:
             self.members[request["member"]] = Member()
         member = self.member(request)
         if request["epoch"] > member.epoch:
+            raise KafkaError("FENCED_MEMBER_EPOCH")
+        # An older epoch follows a lost response. But if the member has lost a partition since, it may still consume it.
+        if request["epoch"] < member.epoch and not set(request["owned"] or []).issubset(member.granted):
             raise KafkaError("FENCED_MEMBER_EPOCH")
         member.topics = request.get("topics", member.topics)
         share = self.share(member)

@@ -2,6 +2,7 @@
 
 import json
 import sys
+from collections.abc import Callable
 from typing import Any
 
 Json = dict[str, Any]
@@ -33,8 +34,8 @@ class Replica:
         del self.log[offset:]
         self.high_watermark, self.kept_below = min(self.high_watermark, offset), min(self.kept_below, offset)
 
-    def fetch(self, name: str, leader: "Replica") -> None:
-        """One request and its response."""
+    def fetch(self, name: str, leader: "Replica", in_flight: Callable[[], None] = lambda: None) -> None:
+        """One request and its response. `in_flight` runs after the leader has handled the request."""
         last_epoch = self.log[-1][1] if self.log else -1
         epoch, end = leader.end_of(last_epoch)
         if epoch < last_epoch or end < len(self.log):
@@ -43,14 +44,30 @@ class Replica:
         if name in leader.positions:
             leader.positions[name] = len(self.log)
         leader.commit()
+        in_flight()
         self.log += leader.log[len(self.log) :]
         self.high_watermark = leader.high_watermark
 
 
-def snapshot(follower: Replica, leader: Replica) -> Json:
-    """Only the feature `high_watermarks` needs this."""
-    marks = {"high_watermark": follower.high_watermark, "leader_high_watermark": leader.high_watermark}
-    return {"records": list(follower.log), **marks}
+def follow(name: str, follower: Replica, leader: Replica, record: Json, rounds: int) -> Json:
+    snapshots: list[Json] = []
+
+    def snapshot() -> None:
+        """Only the feature `high_watermarks` needs this."""
+        marks = {"high_watermark": follower.high_watermark, "leader_high_watermark": leader.high_watermark}
+        if (state := {"records": list(follower.log), **marks}) not in snapshots[-1:]:
+            snapshots.append(state)
+
+    follower.kept_below = len(follower.log)
+    snapshot()
+    follower.apply(record)
+    for _ in range(rounds):
+        before = len(snapshots)
+        follower.fetch(name, leader, snapshot)
+        snapshot()
+        if len(snapshots) == before:
+            break
+    return {"records": follower.log, "kept_below": follower.kept_below, "snapshots": snapshots}
 
 
 def perform(replicas: dict[str, Replica], rounds: int, name: str, operation: Json) -> Json:
@@ -68,16 +85,7 @@ def perform(replicas: dict[str, Replica], rounds: int, name: str, operation: Jso
             for _ in range(rounds):
                 replicas[name].fetch(name, replicas[source])
         case {"follow": record}:
-            follower, leader = replicas[name], replicas[record["leader"]]
-            follower.kept_below, snapshots = len(follower.log), [snapshot(follower, leader)]
-            follower.apply(record)
-            for _ in range(rounds):
-                follower.fetch(name, replicas[record["leader"]])
-                if (state := snapshot(follower, leader)) == snapshots[-1]:
-                    break
-                snapshots.append(state)
-            answer = {"records": follower.log, "kept_below": follower.kept_below, "snapshots": snapshots}
-            return {"ok": {"answer": answer}}
+            return {"ok": {"answer": follow(name, replicas[name], replicas[record["leader"]], record, rounds)}}
         case _:
             return {"skipped": "this driver has only four operations"}
     return {"ok": {}}

@@ -1,4 +1,4 @@
-//! The flags of `replay` and `fuzz` for a broker's address.
+//! The flags of `test`, `replay` and `fuzz` for a broker's address.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -17,7 +17,7 @@ const SHUTDOWN_SECONDS: u64 = 60;
 pub(super) struct BootstrapArgs {
     /// Test a running broker through the Kafka protocol (see docs/testing-a-broker.md)
     #[arg(long, visible_alias = "bootstrap-server", value_name = "HOST:PORT", value_delimiter = ',')]
-    #[arg(conflicts_with_all = ["target", "variant", "at"])]
+    #[arg(conflicts_with = "target")]
     bootstrap: Vec<String>,
     /// Kafka client properties for TLS (PEM) and SASL (PLAIN, SCRAM)
     #[arg(long, value_name = "FILE", requires = "bootstrap", help_heading = "Broker")]
@@ -41,13 +41,16 @@ pub(super) struct BootstrapArgs {
 pub(super) struct CoordinatorArgs {
     /// Judge the group coordinator of a running broker (see docs/testing-a-coordinator.md)
     #[arg(long, visible_alias = "bootstrap-server", value_name = "HOST:PORT", value_delimiter = ',')]
-    #[arg(requires = "promises", conflicts_with_all = ["target", "mutant"], help_heading = "Broker")]
+    #[arg(requires = "promises", conflicts_with_all = ["target", "mutant"])]
+    #[arg(hide_short_help = true, help_heading = "Broker")]
     bootstrap: Vec<String>,
     /// Kafka client properties for TLS (PEM) and SASL (PLAIN, SCRAM)
-    #[arg(long, value_name = "FILE", requires = "bootstrap", help_heading = "Broker")]
+    #[arg(long, value_name = "FILE", requires = "bootstrap")]
+    #[arg(hide_short_help = true, help_heading = "Broker")]
     command_config: Option<PathBuf>,
     /// The highest version of an API to use, such as `OffsetFetch=7`, or `off` to do without the API (repeatable)
-    #[arg(long, value_name = "API=VERSION", value_delimiter = ',', requires = "bootstrap", help_heading = "Broker")]
+    #[arg(long, value_name = "API=VERSION", value_delimiter = ',', requires = "bootstrap")]
+    #[arg(hide_short_help = true, help_heading = "Broker")]
     max_version: Vec<VersionCap>,
 }
 

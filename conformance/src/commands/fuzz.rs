@@ -2,7 +2,6 @@
 
 mod promises;
 
-use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 
@@ -12,16 +11,17 @@ use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::program::{Outputs, interruption_flag, printable, write_new_file};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_reference::{coordinator, replica, storage};
-use indicatif::ProgressBar;
 
 use super::bootstrap::CoordinatorArgs;
+use super::histories::{unknown, with_seeds};
 use super::output::{cannot_write, conclude, enter_error, print, print_or_enter};
 use super::target::{TargetArgs, launcher};
-use crate::fuzz::{Campaign, Difference, Fuzzer, Subject};
+use crate::fuzz::campaign::{Campaign, Difference};
+use crate::fuzz::{Fuzzer, Subject};
 use crate::replay::design::{Choice, Played, unknown_variant};
 use crate::replay::replayer::Verdict;
-use crate::report::diagnosis::KipResult;
-use crate::report::kips::kips_of;
+use crate::report::kips::judge_histories;
+use crate::report::promises::Judged;
 use crate::report::{printable_lines, printable_path, terminal};
 use crate::targets::{Feature, Hello};
 
@@ -30,11 +30,9 @@ use crate::targets::{Feature, Hello};
 /// Runs sequences of operations on both: for fencing, compaction, replication's controller and tiered storage. The
 /// first difference in each is shrunk and saved as a trace for `replay`. See docs/fuzzing.md.
 ///
-/// With --promises, it plays random histories instead, and judges only what the protocol promises. That suits any
-/// implementation. Each broken promise is shrunk and saved for --repeat.
+/// `test` judges an implementation that is no port of Kafka, and runs fewer seeds of this with --compatible-with.
 ///
 /// Examples:
-///   fencepost-conformance fuzz --promises --protocol fencing --count 20
 ///   fencepost-conformance fuzz --target reference --variant kafka-4.4 --seed 1 --count 10
 ///
 /// Exit codes: 0 passed, 1 a difference or a broken promise, 2 usage or driver error, or something was not tested,
@@ -53,8 +51,7 @@ pub(super) struct FuzzArgs {
     /// The seed of the first sequence; each further sequence uses the next number
     #[arg(long, value_name = "N", default_value_t = 0)]
     seed: u64,
-    /// Number of seeds per protocol [default: 1000, or 200 for a log with its own cleaner; with --promises, it depends
-    /// on the protocol]
+    /// Number of seeds per protocol [default: 1000, or 200 for a log with its own cleaner]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
     count: Option<u64>,
     /// Plant this bug in the target; the reference supports that
@@ -63,14 +60,22 @@ pub(super) struct FuzzArgs {
     /// The folder for the trace of a difference
     #[arg(long, value_name = "DIR", default_value = ".")]
     out: PathBuf,
-    /// Judge only the protocol's promises, so that the target need not respond exactly as Kafka does
-    #[arg(long, help_heading = "Promises")]
+    /// Play only the random histories of `test`, which judge what the protocol promises
+    #[arg(long, hide_short_help = true, help_heading = "Promises")]
     promises: bool,
     /// Let this promise be broken or untested (repeatable)
-    #[arg(long, value_name = "PROMISE", value_delimiter = ',', requires = "promises", help_heading = "Promises")]
+    #[arg(
+        long,
+        value_name = "PROMISE",
+        value_delimiter = ',',
+        requires = "promises",
+        hide_short_help = true,
+        help_heading = "Promises"
+    )]
     allow: Vec<String>,
     /// Play this saved history instead of random ones
-    #[arg(long, value_name = "FILE", requires = "promises", conflicts_with_all = ["seed", "count"], help_heading = "Promises")]
+    #[arg(long, value_name = "FILE", requires = "promises", conflicts_with_all = ["seed", "count"])]
+    #[arg(hide_short_help = true, help_heading = "Promises")]
     repeat: Option<PathBuf>,
     #[command(flatten)]
     broker: CoordinatorArgs,
@@ -85,24 +90,12 @@ impl FuzzArgs {
         self.protocol.as_ref().is_none_or(|name| protocol_value(subject).matches(name, false))
     }
 
-    /// One result for each KIP of the selected protocols that the target has.
-    fn all_kips(&self, hello: &Hello, mut judged: Vec<KipResult>) -> Vec<KipResult> {
+    /// Prints one line for each KIP of the selected protocols that the target has.
+    fn print_kips(&self, hello: &Hello, judged: &[Judged]) -> Result<(), String> {
         let selected = Subject::ALL.into_iter().filter(|subject| self.selects(*subject)).map(Subject::protocol);
         let protocols: Vec<_> = selected.filter(|protocol| hello.protocols.contains(protocol)).collect();
-        let result = |name: &'static str| match judged.iter().position(|kip| kip.name == name) {
-            Some(index) => judged.remove(index),
-            None => KipResult::left_to_replay(name),
-        };
-        kips_of(&protocols).into_iter().map(result).collect()
+        judge_histories(&protocols, judged).iter().try_for_each(|kip| print(&(printable(&kip.sentence()) + "\n")))
     }
-
-    fn seeds(&self, count: u64) -> impl Iterator<Item = u64> {
-        (0..count).map(|index| self.seed.wrapping_add(index))
-    }
-}
-
-fn unknown(kind: &str, name: &str, known: BTreeSet<&str>) -> String {
-    format!("unknown {kind} `{name}`; choose from {}", Vec::from_iter(known).join(", "))
 }
 
 /// The name `replication` selects only its controller.
@@ -111,7 +104,7 @@ fn protocol_value(subject: Subject) -> PossibleValue {
 }
 
 /// The design that `name` selects, or the reason why the subject's operations cannot run under it.
-fn design_of(subject: Subject, name: &str) -> Result<Played, String> {
+pub(super) fn design_of(subject: Subject, name: &str) -> Result<Played, String> {
     let played = Choice::new(Some(name), &[]).design(subject.protocol())?;
     let lacks = |feature| played.design.release.is_some_and(|release| !release.has(feature));
     match subject {
@@ -123,7 +116,7 @@ fn design_of(subject: Subject, name: &str) -> Result<Played, String> {
 }
 
 /// The features that the subject's operations need, and their names.
-fn needs(subject: Subject) -> (&'static [Feature], &'static str) {
+pub(super) fn needs(subject: Subject) -> (&'static [Feature], &'static str) {
     match subject {
         Subject::Fencing | Subject::Compaction => (&[], ""),
         Subject::Controller => {
@@ -209,29 +202,25 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
         name,
         design: String::new(),
         mutant,
+        is_thorough: false,
+        truncates: false,
         cancelled: &cancelled,
     };
-    let mut kips = Vec::new();
+    let mut judged = Vec::new();
     for protocol in protocols.into_iter().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
         fuzzer.subject = protocol;
         fuzzer.design = design_of(protocol, name)?.name;
         let count = arguments.count.unwrap_or(if fuzzer.has_own_cleaner() { OWN_CLEANER_SEEDS } else { SEQUENCES });
-        let bar = ProgressBar::new(count);
-        let campaign = fuzzer.run(&mut bar.wrap_iter(arguments.seeds(count)));
-        bar.finish_and_clear();
+        let campaign = with_seeds(arguments.seed, count, |seeds| fuzzer.run(seeds));
         let campaign = campaign.map_err(|fault| fault.with_standard_error())?;
-        kips.extend(fuzzer.kip(&campaign));
+        judged.push(fuzzer.judged(&campaign, &[], None));
         report(arguments, protocol, name, campaign, ledger);
     }
     let _ = fuzzer.target.bye();
     if arguments.target.is_reference() {
         return Ok(());
     }
-    print_kips(&arguments.all_kips(&fuzzer.hello, kips))
-}
-
-fn print_kips(kips: &[KipResult]) -> Result<(), String> {
-    kips.iter().try_for_each(|kip| print(&(printable(&kip.sentence()) + "\n")))
+    arguments.print_kips(&fuzzer.hello, &judged)
 }
 
 fn mutants(subject: Subject) -> Vec<&'static str> {
@@ -243,7 +232,8 @@ fn mutants(subject: Subject) -> Vec<&'static str> {
 }
 
 fn report(arguments: &FuzzArgs, protocol: Subject, variant: &str, campaign: Campaign, ledger: &mut Ledger) {
-    let Campaign { agreed, operations, inconclusive, difference, .. } = campaign;
+    let Campaign { agreed, operations, inconclusive, mut differences, .. } = campaign;
+    let difference = differences.pop();
     let skipped = inconclusive.values().sum::<u64>();
     let mut lines =
         vec![format!("{protocol} ({variant}): {agreed} agreed, {skipped} inconclusive, {operations} operations")];
@@ -252,7 +242,7 @@ fn report(arguments: &FuzzArgs, protocol: Subject, variant: &str, campaign: Camp
     ledger.require(protocol.name(), agreed > 0 || difference.is_some(), || {
         format!("no {protocol} sequence was compared; select another protocol with --protocol, or extend the driver")
     });
-    if let Some(Difference { seed, original_steps, trace, verdict }) = difference {
+    if let Some(Difference { seed, original_steps, trace, verdict, .. }) = difference {
         let (cause, details) = match &verdict {
             Verdict::Failed(failure) => (Cause::Unexpected, terminal::failure(&trace.header().id, failure)),
             Verdict::Broken(breakdown) => (Cause::Broken, breakdown.fault.with_standard_error()),

@@ -6,6 +6,7 @@
 mod bootstrap;
 pub(crate) mod completions;
 mod fuzz;
+mod histories;
 mod input;
 pub(crate) mod list;
 mod named_bugs;
@@ -16,6 +17,7 @@ mod serve;
 pub(crate) mod show;
 pub(crate) mod smoke;
 mod target;
+mod test;
 pub(crate) mod verify_log;
 
 use clap::{CommandFactory, Parser, Subcommand};
@@ -27,10 +29,10 @@ use output::fail;
 /// How long a command may take to write its reports after a signal.
 const SHUTDOWN_SECONDS: u64 = 10;
 
-/// Replay traces of Kafka's protocols on an implementation and report where it differs
+/// Test an implementation of Kafka's protocols
 ///
-/// A trace lists the inputs that an implementation receives and the responses that it must give.
-/// The project's traces are built into this program.
+/// Start with `test`. It runs every judge that fits your driver or your broker's address: built-in
+/// traces, which list inputs and the responses that they need, and random histories.
 ///
 /// Protocols:
 ///   replication  leader epochs, the ISR and the high watermark
@@ -39,8 +41,8 @@ const SHUTDOWN_SECONDS: u64 = 10;
 ///   fencing      offset commits in consumer groups and classic groups
 ///
 /// Examples:
-///   fencepost-conformance replay                                # test the reference implementation
-///   fencepost-conformance replay --target 'python3 driver.py'   # test yours through a driver
+///   fencepost-conformance test --target 'python3 driver.py'   # test yours through a driver
+///   fencepost-conformance replay                              # replay the traces on the reference implementation
 #[derive(Debug, Parser)]
 #[command(name = "fencepost-conformance", version, max_term_width = 120, verbatim_doc_comment)]
 pub struct Cli {
@@ -50,11 +52,13 @@ pub struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
+    Test(Box<test::TestArgs>),
     Replay(Box<replay::ReplayArgs>),
     Serve(serve::ServeArgs),
     VerifyLog(verify_log::VerifyLogArgs),
     List(list::ListArgs),
     Show(show::ShowArgs),
+    #[command(hide = true)]
     Smoke(smoke::SmokeArgs),
     Fuzz(fuzz::FuzzArgs),
     Completions(completions::CompletionsArgs),
@@ -79,6 +83,7 @@ pub fn main() -> Exit {
     limit_shutdown(SHUTDOWN_SECONDS);
     // A command that judges something takes its exit code from the ledger.
     let conclusion = match cli.command {
+        Command::Test(arguments) => test::test(&arguments),
         Command::Replay(arguments) => replay::replay(&arguments),
         Command::Serve(arguments) => serve::run(&arguments),
         Command::Fuzz(arguments) => fuzz::run(&arguments),

@@ -1,14 +1,18 @@
 //! Concludes a replay on a user's target: the result of each named bug and of each KIP, and the release that it is like.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use fencepost_fixtures::TraceId;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::variants::design::Fix;
 
 use super::reporting::Outcome;
-use crate::replay::bugs::{bugs_of, fixes, protocol_of};
+use crate::replay::bugs::{bugs_of, fixes, is_own_trace, protocol_of};
+use crate::replay::design::Choice;
 use crate::replay::observed::Observed;
 use crate::replay::presence::Presence;
+use crate::replay::replayer::Verdict;
+use crate::replay::standard::{Demand, Standard, records_a_bug};
 use crate::report::diagnosis::{BugResult, Diagnosis, KipStatus};
 use crate::report::kips::Request;
 
@@ -22,8 +26,8 @@ pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], request: &Req
             Err(why) => notes.push(format!("{} was not tested, because {why}.", fix.name)),
         }
     }
-    let kips = request.judge_kips(&bugs, &observed);
-    let diagnosis = Diagnosis { bugs, kips };
+    let kips = request.judge_kips(&bugs, &observed, subjects.tested.as_ref().map_or(&[], |tested| &tested.judged));
+    let diagnosis = Diagnosis { bugs, kips, has_bugs_first: false };
     // The responses in a streamed trace cannot be compared again.
     assessment.fingerprints.retain(|_| observed.len() == assessment.run.results.len());
     for fingerprint in &mut assessment.fingerprints {
@@ -50,6 +54,58 @@ pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], request: &Req
         }
     }
     subjects.diagnosis = diagnosis;
+}
+
+/// The result of each named bug in the chosen design. A trace is deciding if the bug's fix changes its responses.
+pub(super) fn conclude_on_reference(
+    outcome: &mut Outcome,
+    traces: &[Document],
+    demands: &BTreeMap<TraceId, Vec<Demand>>,
+    choice: &Choice<'_>,
+) {
+    let results: BTreeMap<_, _> = outcome.assessment.run.results.iter().map(|result| (&result.id, result)).collect();
+    let mut bugs = Vec::new();
+    for (argument, ids) in &outcome.subjects.arguments {
+        let named = bugs_of(argument);
+        let name = match named[..] {
+            [] => continue,
+            [fix] => fix.name,
+            [first, ..] => {
+                first.aliases.iter().copied().find(|it| it.eq_ignore_ascii_case(argument)).unwrap_or(first.name)
+            }
+        };
+        // A trace that another argument has selected too has the worse of two verdicts.
+        let own = ids.iter().filter(|id| demands.get(*id).is_some_and(|all| all.len() == 1));
+        let (presence, shown, reason): (_, Vec<_>, _) = if choice.is_empty() {
+            let records_it = |id: &&TraceId| {
+                named.iter().any(|fix| is_own_trace(fix, id.as_str()))
+                    && traces.iter().any(|trace| trace.header().id == **id && records_a_bug(trace))
+                    && results.get(id).is_some_and(|result| result.verdict == Some(Verdict::Passed))
+            };
+            let reason = "the reference reproduces it, because each trace runs under its own design".to_owned();
+            (Presence::Present, own.filter(records_it).cloned().collect(), reason)
+        } else {
+            let is_compared = |id: &&TraceId| matches!(demands[*id][0].standard, Standard::Fixed(_));
+            let deciding = own.filter(is_compared).filter_map(|id| results.get(id).filter(|it| it.was_compared()));
+            let (mut failed, passed): (Vec<_>, Vec<_>) = deciding.copied().partition(|it| it.failure().is_some());
+            failed.sort_by_key(|result| result.failure().map(|failure| failure.steps));
+            let (count, design) = (failed.len() + passed.len(), choice.title());
+            let annotations = failed.iter().filter_map(|result| outcome.annotations.get(&result.id));
+            let harm =
+                annotations.filter_map(|it| it.cause.as_ref()?.headline()).next().map(|harm| format!("; {harm}"));
+            let reason =
+                format!("{design} fails {} of {count} deciding traces{}", failed.len(), harm.unwrap_or_default());
+            let is_whole =
+                ids.iter().all(|id| results.get(id).is_none_or(|it| it.verdict.is_some() && it.failure().is_none()));
+            let (presence, shown) = if is_whole { (Presence::Absent, passed) } else { (Presence::Present, failed) };
+            (presence, shown.iter().map(|result| result.id.clone()).collect(), reason)
+        };
+        if !shown.is_empty() && outcome.errors.is_empty() {
+            let traces = shown.into_iter().take(if presence == Presence::Present { usize::MAX } else { 1 }).collect();
+            bugs.push(BugResult { name, result: presence, reason, traces });
+        }
+    }
+    outcome.subjects.diagnosis = Diagnosis { bugs, kips: Vec::new(), has_bugs_first: true };
 }
 
 /// The argument's undecided bugs. Each has a flag that is true if the run has still shown that the argument's fix is missing.

@@ -13,7 +13,9 @@ use fencepost_fixtures::program::interruption_flag;
 use fencepost_fixtures::program::ledger::Conclusion;
 
 pub use self::arguments::ReplayArgs;
+pub(super) use self::arguments::protocol;
 use self::arguments::{Demands, HoldAgainst};
+pub(super) use self::judge::judge_plainly;
 use self::judge::run_target;
 use super::input::Input;
 use super::named_bugs;
@@ -30,8 +32,8 @@ use crate::replay::standard::{Demand, Standard, records_a_bug};
 use crate::report::{Assessment, Subjects, some_ids};
 
 pub(super) fn replay(arguments: &ReplayArgs) -> Conclusion {
-    let properties = arguments.broker.command_config();
-    run_and_report(&arguments.report, arguments.target_name(), &arguments.traces, properties, || run(arguments))
+    let properties = Vec::from_iter(arguments.broker.command_config());
+    run_and_report(&arguments.report, arguments.target_name(), &arguments.traces, &properties, || run(arguments))
 }
 
 fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
@@ -106,6 +108,11 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     let mut outcome = Outcome { assessment, annotations, subjects, target_noun, filtered, errors: input.errors, notes };
     if let Some(hello) = target.get().filter(|_| !arguments.is_reference()) {
         named_bugs::conclude(&mut outcome, &traces, &arguments.request(hello, &demands));
+        for kip in &mut outcome.subjects.diagnosis.kips {
+            kip.is_partial = true;
+        }
+    } else if arguments.is_reference() && arguments.standard().is_none() {
+        named_bugs::conclude_on_reference(&mut outcome, &traces, &demands, &arguments.choice());
     }
     Ok(outcome)
 }

@@ -80,16 +80,17 @@ pub(super) struct Outcome {
 
 /// Checks the output paths, calls `run`, compares its results with the expectation list, and writes the reports.
 ///
-/// `traces` are the command's trace arguments, and `other_input` is a further file that it reads. Reports call the
+/// `traces` are the command's trace arguments, and `other_inputs` are further files that it reads. Reports call the
 /// target `name` if `run` fails.
 pub(super) fn run_and_report(
     arguments: &ReportArgs,
     name: &str,
     traces: &[String],
-    other_input: Option<&Path>,
+    other_inputs: &[&Path],
     run: impl FnOnce() -> Result<Outcome, Vec<String>>,
 ) -> Conclusion {
-    let (files, mut errors) = claim_outputs(arguments, traces.iter().map(Path::new).chain(other_input));
+    let (files, mut errors) =
+        claim_outputs(arguments, traces.iter().map(Path::new).chain(other_inputs.iter().copied()));
     if errors.is_empty() {
         // A run that is killed must not leave the report of an earlier one.
         let assessment = Assessment::new(Run::empty(name), false);

@@ -19,7 +19,7 @@ use super::target::seconds;
 use crate::replay::compatibility::Release;
 use crate::replay::design::Choice;
 use crate::replay::selection::select_open;
-use crate::report::diagnosis::{KipResult, KipStatus};
+use crate::report::diagnosis::{KipResult, Weight};
 use crate::report::{Assessment, Subjects};
 use crate::scenarios;
 use crate::serve::group::Plan;
@@ -100,7 +100,7 @@ pub(super) struct ServeArgs {
 
 pub(super) fn run(arguments: &ServeArgs) -> Conclusion {
     let play = if arguments.group { play_scenarios } else { play };
-    run_and_report(&arguments.report, TARGET_NAME, &arguments.traces, None, || play(arguments))
+    run_and_report(&arguments.report, TARGET_NAME, &arguments.traces, &[], || play(arguments))
 }
 
 impl ServeArgs {
@@ -131,8 +131,8 @@ fn play_scenarios(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     let served = serve::group::run(&scenarios, &arguments.options(FIXED_VARIANT, &cancelled), plan, &|| bar.inc(1));
     bar.finish_and_clear();
     let mut subjects = Subjects::of_scenarios(&arguments.traces, &scenarios);
-    let reason = "it changes only the coordinator, which `fuzz --promises` tests";
-    subjects.diagnosis.kips.push(KipResult::new("KIP-1251", KipStatus::NotTested, reason));
+    let reason = "it changes only the coordinator, which `fencepost-conformance test` judges".to_owned();
+    subjects.diagnosis.kips.push(KipResult::decide("KIP-1251", [(Weight::Nothing, reason)], Vec::new()));
     Ok(outcome(served, subjects, !arguments.traces.is_empty()))
 }
 

@@ -5,6 +5,7 @@ use clap::Args;
 use super::list::selected;
 use super::output::{fail, finish};
 use crate::exit::Exit;
+use crate::replay::bugs::names_bugs;
 use crate::report::show::{Form, render};
 
 /// Show a trace as numbered steps, a sequence diagram or YAML
@@ -28,6 +29,11 @@ pub(super) fn run(arguments: &ShowArgs) -> Exit {
         Ok(fixtures) => fixtures,
         Err(exit) => return exit,
     };
+    let name = &arguments.trace;
+    if arguments.format == Form::Text && fixtures.len() > 1 && names_bugs(name) {
+        let advice = format!("`list {name}` names them, and `fencepost-model show {name}` shows the bug");
+        return finish(&format!("{name} selects {} traces. {advice}.\n", fixtures.len()), Exit::AsExpected);
+    }
     let mut text = String::new();
     for (index, fixture) in fixtures.iter().enumerate() {
         if index > 0 {

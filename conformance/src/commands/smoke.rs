@@ -78,7 +78,7 @@ fn render(checks: &[Check], style: Style) -> String {
     let left_out = checks.iter().filter(|check| matches!(check.result, Checked::LeftOut(_))).count();
     let _ = writeln!(text, "{right} of {} passed, {left_out} skipped.", checks.len());
     if right + left_out == checks.len() && checks.iter().any(Check::is_evidence) {
-        let _ = writeln!(text, "Next: fencepost-conformance replay --target '...'");
+        let _ = writeln!(text, "Next: fencepost-conformance test --target '...'");
     }
     text
 }

@@ -2,7 +2,17 @@
 
 use std::ops::RangeInclusive;
 
+use proptest::strategy::{Strategy, ValueTree};
+use proptest::test_runner::{Config, RngSeed, TestRunner};
+
 pub(super) type Roll = [u8; 16];
+
+/// The random bytes of a history.
+pub(super) fn rolls(seed: u64, count: usize) -> Vec<Roll> {
+    let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
+    let strategy = proptest::collection::vec(proptest::arbitrary::any::<Roll>(), count);
+    strategy.new_tree(&mut runner).expect("the strategy rejects nothing").current()
+}
 
 pub(super) struct Dice<'a> {
     roll: &'a Roll,

@@ -117,7 +117,7 @@ impl Lifetimes {
 }
 
 /// Some cleaners work only after a write, but only a cleaning without one can remove the log's last batch.
-fn cleanings(dice: &mut Dice<'_>, mut end: i64) -> Vec<Value> {
+pub(super) fn cleanings(dice: &mut Dice<'_>, mut end: i64) -> Vec<Value> {
     let (mut operations, writes) = (Vec::new(), dice.one_in(2));
     for _ in 0..dice.pick(&[1, 2, 3]) {
         operations.extend(writes.then(|| json!({ "append": { "records": [{ "key": "x", "value": "v" }] } })));

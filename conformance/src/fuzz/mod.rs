@@ -5,42 +5,46 @@
 //! trace, and the ordinary replayer compares the target with that trace.
 
 mod admission;
+pub(crate) mod campaign;
 mod compaction;
 mod controller;
 mod dice;
+mod edges;
 mod fencing;
-mod kips;
 mod lifetimes;
 pub(crate) mod promises;
 mod round;
 mod tiering;
 mod workload;
 
-use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::Document;
-use fencepost_fixtures::trace::{Header, Origin};
+use fencepost_fixtures::trace::{Header, Origin, Trace};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 
+use self::campaign::{Campaign, Difference, NEEDS_KIP_1251};
 use self::dice::{Limits, Roll};
 use self::workload::{Recording, record};
 use crate::protocols::adapter::base_name;
+use crate::protocols::with_trace;
+use crate::replay::annotation::Annotated;
+use crate::replay::cause::Promise;
 use crate::replay::design::FUZZED_WITH;
 use crate::replay::document::replay_annotated;
 use crate::replay::fingerprint::oracle;
 use crate::replay::recording;
-use crate::replay::replayer::{Replay, Verdict};
+use crate::replay::replayer::Verdict;
 use crate::targets::implementation::{Implementation, Launcher};
-use crate::targets::{Fault, FaultKind, Hello, Kind, Settings};
+use crate::targets::{Fault, FaultKind, Feature, Hello, Kind, Settings};
 
 /// The length of a sequence in rolls (arrays of random bytes). The first chooses the configuration, and the others
 /// choose operations.
 const ROLLS: std::ops::RangeInclusive<usize> = 1..=60;
-/// A roll of `lifetimes` makes up to a dozen operations.
+/// A roll of `lifetimes` or `edges` makes up to a dozen operations.
 const LIFETIME_ROLLS: std::ops::RangeInclusive<usize> = 8..=24;
 const SHRINK_ATTEMPTS: usize = 1000;
 /// Reading the state costs more than an operation, so the search compares it only this often and at the end.
@@ -89,83 +93,100 @@ pub(crate) struct Fuzzer<'a> {
     pub(crate) design: String,
     /// The mutant to plant in the target.
     pub(crate) mutant: Option<&'a str>,
+    /// True for `test`, which goes on after a broken promise, and also accepts the responses of the fixed variant.
+    pub(crate) is_thorough: bool,
+    /// True if the log can be truncated, although `hello` may lack the feature `followers`.
+    pub(crate) truncates: bool,
     pub(crate) cancelled: &'a AtomicBool,
 }
 
-#[derive(Default)]
-pub(crate) struct Campaign {
-    pub(crate) agreed: u64,
-    pub(crate) operations: usize,
-    /// The number of sequences that the target could not run, by reason.
-    pub(crate) inconclusive: BTreeMap<String, u64>,
-    pub(crate) difference: Option<Difference>,
-    /// True if one of the agreed sequences needs KIP-1251.
-    needs_kip_1251: bool,
-}
-
-pub(crate) struct Difference {
-    pub(crate) seed: u64,
-    pub(crate) original_steps: usize,
-    pub(crate) trace: Document,
-    /// `Failed` or `Broken`.
-    pub(crate) verdict: Verdict,
+/// The sequences of one seed. Only a log with its own cleaner gets more than the first. A released one never changes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Theme {
+    General,
+    Lifetimes,
+    Edges,
 }
 
 /// What stays the same while a sequence shrinks.
 struct Sequence {
     header: Header,
-    /// True for the second workload of a log with its own cleaner.
-    has_lifetimes: bool,
+    theme: Theme,
+    /// What the target gets in this sequence.
+    hello: Hello,
 }
 
 impl Fuzzer<'_> {
-    /// True for a log that is judged by its reads. Each seed then has two sequences, and each of them costs more.
+    /// True for a log that is judged by its reads. Each seed then has three sequences, and each of them costs more.
     pub(crate) fn has_own_cleaner(&self) -> bool {
         self.subject == Subject::Compaction && self.hello.has_own_cleaner()
     }
 
-    /// Runs the sequences of each seed, up to the first difference.
+    /// Runs the sequences of each seed, up to the first difference or, if it is thorough, the first fault.
     pub(crate) fn run(&mut self, seeds: &mut dyn Iterator<Item = u64>) -> Result<Campaign, Fault> {
         let mut campaign = Campaign::default();
         let interval = if self.subject == Subject::Tiering { 1 } else { STATE_INTERVAL };
-        let workloads: &[bool] = if self.has_own_cleaner() { &[false, true] } else { &[false] };
-        for (seed, has_lifetimes) in seeds.flat_map(|seed| workloads.iter().map(move |it| (seed, *it))) {
-            let sequence = Sequence { header: self.header(seed), has_lifetimes };
-            let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
-            let length = if has_lifetimes { LIFETIME_ROLLS } else { ROLLS };
+        let themes = &[Theme::General, Theme::Lifetimes, Theme::Edges][..if self.has_own_cleaner() { 3 } else { 1 }];
+        for (seed, theme) in seeds.flat_map(|seed| themes.iter().map(move |it| (seed, *it))) {
+            let sequence = self.sequence(seed, theme);
+            let rng_seed = RngSeed::Fixed(if theme == Theme::Edges { !seed } else { seed });
+            let mut runner = TestRunner::new(Config { rng_seed, ..Config::default() });
+            let length = if theme == Theme::General { ROLLS } else { LIFETIME_ROLLS };
             let strategy = proptest::collection::vec(proptest::arbitrary::any::<Roll>(), length);
             let mut tree = strategy.new_tree(&mut runner).expect("the strategy rejects nothing");
-            let (trace, replay, _) = self.attempt(&sequence, &tree.current(), interval, usize::MAX)?;
+            let (trace, Annotated { replay, annotation }, _) =
+                self.attempt(&sequence, &tree.current(), interval, usize::MAX)?;
             campaign.operations += replay.operations;
-            match replay.verdict {
+            for promise in &annotation.tested {
+                *campaign.situations.entry(promise.name()).or_default() += 1;
+            }
+            let promise = annotation.promise();
+            let is_alike = |it: &&mut Difference| it.promise.map(Promise::name) == promise.map(Promise::name);
+            match (replay.verdict, campaign.differences.iter_mut().find(is_alike)) {
                 _ if self.cancelled.load(Ordering::Relaxed) => break,
-                Verdict::Passed => {
+                (Verdict::Passed, _) => {
                     campaign.agreed += 1;
-                    campaign.needs_kip_1251 = campaign.needs_kip_1251 || self.needs_kip_1251(&trace);
+                    if !campaign.situations.contains_key(NEEDS_KIP_1251) && self.needs_kip_1251(&trace) {
+                        campaign.situations.insert(NEEDS_KIP_1251, 1);
+                    }
                 }
-                Verdict::Inconclusive(reason) => *campaign.inconclusive.entry(reason).or_default() += 1,
-                verdict => {
+                (Verdict::Inconclusive(reason), _) => *campaign.inconclusive.entry(reason).or_default() += 1,
+                (Verdict::Failed(_), Some(earlier)) => earlier.count += 1,
+                (verdict, _) => {
                     // Shrinking a hang or a crash would cost a timeout or a restart per attempt.
-                    let shrunk = matches!(verdict, Verdict::Failed(_)).then(|| self.shrink(&sequence, &mut tree));
+                    let is_failure = matches!(verdict, Verdict::Failed(_));
+                    let shrunk = is_failure.then(|| self.shrink(&sequence, &mut tree, promise));
                     let (trace, verdict) = shrunk.flatten().unwrap_or((trace, verdict));
-                    let trace = self.replayable(&trace, &verdict).unwrap_or(trace);
-                    campaign.difference = Some(Difference { seed, original_steps: replay.operations, trace, verdict });
-                    break;
+                    let trace = self.replayable(&sequence, &trace, &verdict).unwrap_or(trace);
+                    let original_steps = replay.operations;
+                    campaign.differences.push(Difference { seed, original_steps, trace, verdict, promise, count: 1 });
+                    if !(self.is_thorough && self.has_own_cleaner() && is_failure) {
+                        break;
+                    }
                 }
             }
         }
         Ok(campaign)
     }
 
+    fn sequence(&self, seed: u64, theme: Theme) -> Sequence {
+        let mut hello = self.hello.clone();
+        // The other themes truncate inside batches and transactions, which needs the declaration.
+        hello.features.extend((self.truncates && theme == Theme::Edges).then_some(Feature::Followers));
+        // The controller's steps need no brokers, and a target would start them to show their state.
+        hello.kinds.retain(|kind| self.subject != Subject::Controller || *kind != Kind::State);
+        Sequence { header: self.header(seed), theme, hello }
+    }
+
     /// By default, `replay` gives a log with its own cleaner only the fixed variant's traces. Returns such a trace with
     /// the same failure, if there is one.
-    fn replayable(&mut self, trace: &Document, verdict: &Verdict) -> Option<Document> {
+    fn replayable(&mut self, sequence: &Sequence, trace: &Document, verdict: &Verdict) -> Option<Document> {
         if !self.has_own_cleaner() || !matches!(verdict, Verdict::Failed(_)) {
             return None;
         }
         let fixed = with_fixed_responses(trace)?;
         let settings = Settings { variant: Some(&self.design), slip: self.mutant, only: None };
-        (replay_annotated(&fixed, &self.hello, self.target.as_mut(), settings).replay.verdict == *verdict)
+        (replay_annotated(&fixed, &sequence.hello, self.target.as_mut(), settings).replay.verdict == *verdict)
             .then_some(fixed)
     }
 
@@ -197,64 +218,62 @@ impl Fuzzer<'_> {
         rolls: &[Roll],
         state_interval: usize,
         max_steps: usize,
-    ) -> Result<(Document, Replay, Limits), Fault> {
-        let header = &sequence.header;
-        let recording = Recording {
-            header,
-            design: &self.design,
-            rolls,
-            features: &self.hello.features,
-            state_interval,
-            max_steps,
-        };
+    ) -> Result<(Document, Annotated, Limits), Fault> {
+        let Sequence { header, theme, hello } = sequence;
+        let recording =
+            Recording { header, design: &self.design, rolls, features: &hello.features, state_interval, max_steps };
         let mut limits = Limits::default();
         let trace = match self.subject {
             Subject::Fencing => record::<fencing::Group>(&recording, &mut limits).map(Document::Fencing),
             Subject::Controller => record::<controller::Requests>(&recording, &mut limits).map(Document::Replication),
             Subject::Tiering => record::<tiering::Tiers>(&recording, &mut limits).map(Document::Replication),
-            Subject::Compaction if sequence.has_lifetimes => {
-                record::<lifetimes::Lifetimes>(&recording, &mut limits).map(Document::Compaction)
+            Subject::Compaction => match theme {
+                Theme::General => record::<compaction::Log>(&recording, &mut limits),
+                Theme::Lifetimes => record::<lifetimes::Lifetimes>(&recording, &mut limits),
+                Theme::Edges => record::<edges::Edges>(&recording, &mut limits),
             }
-            Subject::Compaction => record::<compaction::Log>(&recording, &mut limits).map(Document::Compaction),
+            .map(Document::Compaction),
         };
         let mut trace =
             trace.map_err(|fault| Fault::broken(format!("the reference cannot run {}: {fault}", header.id)))?;
         let settings = Settings { variant: Some(&self.design), slip: self.mutant, only: None };
-        let mut hello = self.hello.clone();
-        // The controller's steps need no brokers, and a target would start them to show their state.
-        hello.kinds.retain(|kind| self.subject != Subject::Controller || *kind != Kind::State);
-        let mut played = replay_annotated(&trace, &hello, self.target.as_mut(), settings);
+        let mut played = replay_annotated(&trace, hello, self.target.as_mut(), settings);
         // `replay` asks such a log for the fixed variant's responses, so they must not fail here.
-        if self.has_own_cleaner()
+        if (self.has_own_cleaner() || self.is_thorough)
             && let Some(at) = played.failure().map(|it| it.at).filter(|_| played.annotation.promise().is_none())
             && let Some(fixed) = with_fixed_responses(&trace)
         {
-            let again = replay_annotated(&fixed, &hello, self.target.as_mut(), settings);
+            let again = replay_annotated(&fixed, hello, self.target.as_mut(), settings);
             if again.failure().is_none_or(|it| it.at > at) {
                 (trace, played) = (fixed, again);
             }
         }
         // A random sequence is about all of its steps, and not about the state after the last one.
-        let replay = if played.agrees() { Replay { verdict: Verdict::Passed, ..played.replay } } else { played.replay };
-        if matches!(&replay.verdict, Verdict::Broken(broken) if broken.fault.kind != FaultKind::Interrupted)
+        if played.agrees() {
+            played.replay.verdict = Verdict::Passed;
+        }
+        if matches!(&played.replay.verdict, Verdict::Broken(broken) if broken.fault.kind != FaultKind::Interrupted)
             && let Ok(mut restarted) = self.launcher.launch()
             && restarted.hello().is_ok()
         {
             self.target = restarted;
         }
-        Ok((trace, replay, limits))
+        Ok((trace, played, limits))
     }
 
-    /// The first wrong step, if it is among the first `max_steps`.
-    fn failure(&mut self, sequence: &Sequence, rolls: &[Roll], max_steps: usize) -> Option<(usize, Limits)> {
+    /// The first wrong step, if it is among the first `max_steps` and breaks the same promise.
+    fn failure(
+        &mut self,
+        sequence: &Sequence,
+        rolls: &[Roll],
+        max_steps: usize,
+        promise: Option<Promise>,
+    ) -> Option<(usize, Limits)> {
         if self.cancelled.load(Ordering::Relaxed) {
             return None;
         }
-        let (_, replay, limits) = self.attempt(sequence, rolls, 1, max_steps).ok()?;
-        match replay.verdict {
-            Verdict::Failed(failure) => Some((failure.at.step, limits)),
-            _ => None,
-        }
+        let (_, played, limits) = self.attempt(sequence, rolls, 1, max_steps).ok()?;
+        played.failure().filter(|_| played.annotation.promise() == promise).map(|failure| (failure.at.step, limits))
     }
 
     /// Returns `None` if the difference does not repeat.
@@ -262,9 +281,10 @@ impl Fuzzer<'_> {
         &mut self,
         sequence: &Sequence,
         tree: &mut dyn ValueTree<Value = Vec<Roll>>,
+        promise: Option<Promise>,
     ) -> Option<(Document, Verdict)> {
         let mut rolls = tree.current();
-        let (mut steps, mut limits) = self.failure(sequence, &rolls, usize::MAX)?;
+        let (mut steps, mut limits) = self.failure(sequence, &rolls, usize::MAX, promise)?;
         let mut still_fails = true;
         for _ in 0..SHRINK_ATTEMPTS {
             if !(if still_fails { tree.simplify() } else { tree.complicate() }) {
@@ -273,7 +293,7 @@ impl Fuzzer<'_> {
             let candidate = tree.current();
             // Most changes to a random byte lead to the same operations, so the target need not run them again.
             still_fails = limits.choose_alike(&rolls, &candidate);
-            if !still_fails && let Some(failure) = self.failure(sequence, &candidate, steps) {
+            if !still_fails && let Some(failure) = self.failure(sequence, &candidate, steps, promise) {
                 ((steps, limits), still_fails) = (failure, true);
             }
             if still_fails {
@@ -283,20 +303,25 @@ impl Fuzzer<'_> {
         // Try again to remove each `Roll`. proptest tries that only once, before it simplifies the remaining ones.
         while let Some(smaller) = (1..rolls.len()).rev().find_map(|index| {
             let fewer = [&rolls[..index], &rolls[index + 1..]].concat();
-            self.failure(sequence, &fewer, usize::MAX).map(|(step, _)| (fewer, step))
+            self.failure(sequence, &fewer, usize::MAX, promise).map(|(step, _)| (fewer, step))
         }) {
             (rolls, steps) = smaller;
         }
-        let (trace, replay, _) = self.attempt(sequence, &rolls, 1, steps).ok()?;
-        matches!(replay.verdict, Verdict::Failed(_)).then_some((trace, replay.verdict))
+        // A log with its own cleaner passes a trace only if that ends with a read, so the last operation stays.
+        let lengths = [usize::MAX, steps];
+        lengths[usize::from(!self.has_own_cleaner())..].iter().find_map(|&steps| {
+            let (trace, played, _) = self.attempt(sequence, &rolls, 1, steps).ok()?;
+            (played.failure().is_some() && played.annotation.promise() == promise)
+                .then_some((trace, played.replay.verdict))
+        })
     }
 }
 
 /// The same operations with the responses of the fixed variant.
 fn with_fixed_responses(trace: &Document) -> Option<Document> {
-    let fixed = oracle(Protocol::Compaction)?;
-    let Document::Compaction(mut trace) = recording::record(trace, fixed)? else { return None };
+    let recorded = recording::record(trace, oracle(trace.header().protocol)?)?;
     // The reference would replay the trace with the design of the original command.
-    trace.header.origin = Origin::Written { source: "random operations".to_owned() };
-    Some(Document::Compaction(trace))
+    let origin = Origin::Written { source: "random operations".to_owned() };
+    let header = Header { origin, ..recorded.header().clone() };
+    Some(with_trace!(recorded, |trace, _, wrap| wrap(Trace { header, ..trace })))
 }

@@ -19,6 +19,9 @@ pub(crate) type Annotations = BTreeMap<TraceId, Annotation>;
 #[derive(Clone, Debug, Default, PartialEq)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct Annotation {
+    pub(crate) source: Source,
+    /// The promises that the trace has tested, if the log was judged by what a client can see.
+    pub(crate) tested: BTreeSet<Promise>,
     /// The reason, if the replayer found the trace inconclusive.
     pub(crate) reason: Option<Reason>,
     /// The cause, if the trace failed.
@@ -57,6 +60,17 @@ pub(crate) struct Annotation {
     pub(crate) skipped: Vec<Place>,
     /// The state that the target could not show in this trace, beyond what its `hello` says.
     pub(crate) unseen: BTreeSet<Unseen>,
+}
+
+/// What a result stands for. Only `test` has results that are no traces.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Source {
+    #[default]
+    Trace,
+    /// A basic check of the driver. Its pass is no evidence for a protocol.
+    Smoke,
+    /// A promise in random histories, or a saved history.
+    Promise,
 }
 
 /// A replay with its annotation.

@@ -82,7 +82,7 @@ pub(crate) fn protocol_of(fix: &Fix) -> Protocol {
 }
 
 /// True for the bug's counterexamples and their twins.
-pub(super) fn is_own_trace(fix: &Fix, id: &str) -> bool {
+pub(crate) fn is_own_trace(fix: &Fix, id: &str) -> bool {
     INDEX.get(fix.name).is_some_and(|entry| entry.traces.iter().any(|own| own == id))
         || exported_for(id).is_some_and(|(bug, _)| bug == fix.name)
 }

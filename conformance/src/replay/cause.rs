@@ -60,11 +60,26 @@ pub(crate) enum Promise {
     RetentionHonoured,
     KeyStaysDeleted,
     TombstoneRemoved,
+    /// The tombstone goes after a far longer time. With KAFKA-8522, it never goes.
+    TombstoneRemovedInTime,
     ValueRemoved,
 }
 
 impl Promise {
-    pub(crate) fn breach(self) -> &'static str {
+    /// The name in the reports of `test`, and for `--allow`.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::ReadsAreExact => "reads-are-exact",
+            Self::RecordKept => "record-kept",
+            Self::TimestampsKept => "timestamps-kept",
+            Self::RetentionHonoured => "retention-honoured",
+            Self::KeyStaysDeleted => "key-stays-deleted",
+            Self::TombstoneRemoved | Self::TombstoneRemovedInTime => "tombstone-removed",
+            Self::ValueRemoved => "value-removed",
+        }
+    }
+
+    pub(crate) const fn breach(self) -> &'static str {
         match self {
             Self::ReadsAreExact => "a read fails, or returns a record that the consumer must not see",
             Self::RecordKept => "a record is lost",
@@ -72,6 +87,7 @@ impl Promise {
             Self::RetentionHonoured => "a tombstone or a marker is removed before delete.retention.ms has passed",
             Self::KeyStaysDeleted => "a deleted key has its value again",
             Self::TombstoneRemoved => "an expired tombstone is not removed",
+            Self::TombstoneRemovedInTime => "an expired tombstone is not removed in time",
             Self::ValueRemoved => "a replaced value is not removed",
         }
     }

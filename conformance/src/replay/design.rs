@@ -217,9 +217,13 @@ impl<'a> Choice<'a> {
         if self.is_empty() {
             return format!("Each trace of {name} ran under its own design. --variant tests one design for the fix.");
         }
+        format!("Compared {} with itself plus the fix of {name}.", self.title())
+    }
+
+    /// The variant with its changed rules.
+    pub(crate) fn title(&self) -> String {
         let start = self.variant.unwrap_or("each trace's own design").to_owned();
-        let design = self.rules.iter().fold(start, |design, (key, value)| format!("{design} {key}={value}"));
-        format!("Compared {design} with itself plus the fix of {name}.")
+        self.rules.iter().fold(start, |design, (key, value)| format!("{design} {key}={value}"))
     }
 
     fn start(&self, protocol: Protocol) -> Result<Design, String> {

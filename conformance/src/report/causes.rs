@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use fencepost_fixtures::TraceId;
 
-use super::Summary;
 use super::abridge::first_difference;
-use crate::replay::annotation::Annotation;
+use super::{Summary, some_ids};
+use crate::replay::annotation::{Annotation, Source};
 use crate::replay::cause::{self, Severity};
 use crate::replay::compatibility::Release;
 use crate::replay::reason::Reason;
@@ -24,11 +24,26 @@ pub(super) struct Cause<'a> {
     pub(super) headline: String,
     pub(super) rule: String,
     pub(super) severity: Severity,
+    /// The harm in words, if the failure has one.
+    pub(super) harm: Option<String>,
 }
 
 impl<'a> Summary<'a> {
     pub(super) fn annotation(&self, result: &TraceResult) -> Option<&'a Annotation> {
         self.annotations.get(&result.id)
+    }
+
+    pub(super) fn source(&self, result: &TraceResult) -> Source {
+        self.annotation(result).map_or(Source::Trace, |annotation| annotation.source)
+    }
+
+    /// The first lines of a report of `test`: each cause that fails the run, with the broken promises first.
+    pub(super) fn harms(&self) -> Vec<String> {
+        let mut causes = if self.subjects.tested.is_some() { self.causes() } else { Vec::new() };
+        causes.retain(|cause| self.fails_the_run(cause.shortest));
+        causes.sort_by_key(|cause| (self.source(cause.shortest) != Source::Promise, cause.harm.is_none()));
+        let line = |cause: &Cause<'_>| format!("{} ({})", cause.headline, some_ids(cause.traces.iter().copied(), 1));
+        causes.iter().map(line).collect()
     }
 
     pub(super) fn remarks(&self, result: &TraceResult) -> Vec<String> {
@@ -47,9 +62,11 @@ impl<'a> Summary<'a> {
                 let traces = failures.iter().map(|(result, _)| &result.id).collect();
                 let severity = self.annotation(shortest).map_or(Severity::Other, Annotation::severity);
                 let harm = self.annotation(shortest).and_then(|annotation| annotation.cause.as_ref()?.headline());
-                let headline = harm.map_or_else(|| first_difference(failure), str::to_owned);
+                let harm = if self.source(shortest) == Source::Trace { harm } else { Some(failure.doing.as_str()) };
+                let harm = harm.map(str::to_owned);
+                let headline = harm.clone().unwrap_or_else(|| first_difference(failure));
                 let rule = self.rule(shortest).unwrap_or_else(|| headline.clone());
-                Cause { shortest, failure, traces, headline, rule, severity }
+                Cause { shortest, failure, traces, headline, rule, severity, harm }
             });
         causes.collect()
     }

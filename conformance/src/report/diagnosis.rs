@@ -1,4 +1,4 @@
-//! What a run has shown of each bug and each KIP.
+//! What a run has shown of each bug and each KIP. [`KipResult::decide`] alone decides the line of a KIP.
 
 use fencepost_fixtures::TraceId;
 use serde::Serialize;
@@ -11,6 +11,8 @@ pub(crate) struct Diagnosis {
     /// The bugs that the user has named.
     pub(crate) bugs: Vec<BugResult>,
     pub(crate) kips: Vec<KipResult>,
+    /// True if the report starts with the bugs.
+    pub(crate) has_bugs_first: bool,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -29,6 +31,26 @@ pub(crate) struct KipResult {
     pub(crate) result: KipStatus,
     pub(crate) reason: String,
     pub(crate) bugs: Vec<BugResult>,
+    /// True if the command runs only some of the judges that `test` runs.
+    #[serde(rename = "partial", skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_partial: bool,
+    #[serde(skip)]
+    weight: Weight,
+}
+
+/// What one judge has seen of a KIP, and a clause that says so.
+pub(crate) type Evidence = (Weight, String);
+
+/// An earlier one outweighs all later ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Weight {
+    /// The target has the harm that the KIP removes.
+    Broken,
+    /// A failure without a diagnosis, or a lost result, may hide that harm.
+    Doubt,
+    Kept,
+    /// The judge did not reach what the KIP is about.
+    Nothing,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -40,7 +62,7 @@ pub(crate) enum KipStatus {
 }
 
 impl BugResult {
-    fn sentence(&self) -> String {
+    pub(super) fn sentence(&self) -> String {
         // A bug without a ticket has the name of its KIP, and "KIP-1251 is present" would say the opposite.
         let prefix = if self.name.starts_with("KIP-") { "The bug of " } else { "" };
         format!("{prefix}{} is {}: {}.", self.name, self.result, self.reason)
@@ -48,33 +70,21 @@ impl BugResult {
 }
 
 impl KipResult {
-    /// A result that rests on no named bug.
-    pub(crate) fn new(name: &'static str, result: KipStatus, reason: impl Into<String>) -> Self {
-        Self { name, result, reason: reason.into(), bugs: Vec::new() }
-    }
-
-    /// The result for a KIP that a run of `fuzz` has not decided.
-    pub(crate) fn left_to_replay(name: &'static str) -> Self {
-        Self::new(name, KipStatus::NotTested, format!("`replay {name}` selects the traces that test it"))
-    }
-
-    /// One present bug breaks the KIP, and it is kept only if all are absent.
-    pub(crate) fn of_bugs(name: &'static str, bugs: Vec<BugResult>) -> Option<Self> {
-        let worst_first = [
-            (Presence::Present, KipStatus::Broken),
-            (Presence::Undecided, KipStatus::NotTested),
-            (Presence::Absent, KipStatus::Kept),
-        ];
-        let (presence, result) = worst_first.into_iter().find(|(own, _)| bugs.iter().any(|bug| bug.result == *own))?;
-        let mut worst = bugs.iter().filter(|bug| bug.result == presence);
-        let reason = if presence == Presence::Undecided {
-            worst.next()?.reason.clone()
-        } else {
-            let names =
-                worst.map(|bug| format!("{} is {presence}", if bug.name == name { "its bug" } else { bug.name }));
-            names.collect::<Vec<_>>().join(", and ")
+    /// The weightiest evidence decides. Without any, the line points to the KIP's traces.
+    pub(crate) fn decide(
+        name: &'static str,
+        evidence: impl IntoIterator<Item = Evidence>,
+        bugs: Vec<BugResult>,
+    ) -> Self {
+        let weightiest = evidence.into_iter().min_by_key(|(weight, _)| *weight);
+        let (weight, reason) =
+            weightiest.unwrap_or_else(|| (Weight::Nothing, format!("`replay {name}` selects the traces that test it")));
+        let result = match weight {
+            Weight::Broken => KipStatus::Broken,
+            Weight::Kept => KipStatus::Kept,
+            Weight::Doubt | Weight::Nothing => KipStatus::NotTested,
         };
-        Some(Self { name, result, reason, bugs })
+        Self { name, result, reason, bugs, is_partial: false, weight }
     }
 
     /// KIP-320 for a consumer under `serve`. One missed truncation breaks it, whatever the consumer's mistake is.
@@ -82,31 +92,31 @@ impl KipResult {
         let signs: Vec<_> = annotations.iter().filter_map(|(id, annotation)| Some((id, annotation.sign?))).collect();
         let missed = signs.iter().find(|(_, sign)| *sign == Sign::AsBug).map(|(id, _)| *id);
         let (presence, traces) = decide(&[signs]);
-        let (result, reason) = match (missed, presence, traces.first()) {
-            (Some(id), ..) => (KipStatus::Broken, format!("the consumer misses the truncation in {id}")),
-            (_, Presence::Absent, Some(id)) => {
-                (KipStatus::Kept, format!("the consumer notices truncations, as in {id}"))
-            }
-            (.., Some(id)) => (KipStatus::NotTested, format!("the consumer fails {id} in another way")),
-            (.., None) => (KipStatus::NotTested, "no decided play has a truncation that needs it".to_owned()),
+        let evidence = match (missed, presence, traces.first()) {
+            (Some(id), ..) => (Weight::Broken, format!("the consumer misses the truncation in {id}")),
+            (_, Presence::Absent, Some(id)) => (Weight::Kept, format!("the consumer notices truncations, as in {id}")),
+            (.., Some(id)) => (Weight::Nothing, format!("the consumer fails {id} in another way")),
+            (.., None) => (Weight::Nothing, "no decided play has a truncation that needs it".to_owned()),
         };
-        Self::new("KIP-320", result, reason)
+        Self::decide("KIP-320", [evidence], Vec::new())
     }
 
     pub(crate) fn sentence(&self) -> String {
-        let has_failures = self.bugs.iter().any(|bug| bug.result == Presence::Undecided && !bug.traces.is_empty());
-        let result = match self.result {
-            KipStatus::Kept => "kept",
-            KipStatus::Broken => "broken",
-            KipStatus::NotTested if has_failures => "not tested conclusively",
-            KipStatus::NotTested => "not tested",
+        let (result, caveat) = match self.weight {
+            Weight::Kept if self.is_partial => {
+                ("kept", " This rests on part of the evidence; `test` runs every judge.")
+            }
+            Weight::Kept => ("kept", ""),
+            Weight::Broken => ("broken", ""),
+            Weight::Doubt => ("not tested conclusively", ""),
+            Weight::Nothing => ("not tested", ""),
         };
-        format!("{} is {result}: {}.", self.name, self.reason)
+        format!("{} is {result}: {}.{caveat}", self.name, self.reason)
     }
 }
 
 impl Diagnosis {
-    pub(super) const NONE: Self = Self { bugs: Vec::new(), kips: Vec::new() };
+    pub(super) const NONE: Self = Self { bugs: Vec::new(), kips: Vec::new(), has_bugs_first: false };
 
     pub(super) fn lines(&self) -> impl Iterator<Item = String> {
         self.bugs.iter().map(BugResult::sentence).chain(self.kips.iter().map(KipResult::sentence))

@@ -49,7 +49,7 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
     let inconclusive =
         summary.inconclusive().into_iter().map(|(reason, ids)| json!({ "reason": reason, "count": ids.len() }));
     let protocols: BTreeMap<_, _> = summary.protocols().map(|(protocol, totals)| (protocol.name(), totals)).collect();
-    let head = json!({
+    let mut head = json!({
         "version": env!("CARGO_PKG_VERSION"),
         "target": run.hello,
         "exit": summary.exit().number(),
@@ -70,6 +70,9 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
         "known_bugs": summary.known_bugs().iter().map(|result| &result.id).collect::<Vec<_>>(),
         "inconclusive_reasons": inconclusive.collect::<Vec<_>>(),
     });
+    if let Some(tested) = &summary.subjects.tested {
+        (head["histories"], head["not_tested"]) = (json!(tested.judged), json!(tested.left_out));
+    }
     let traces = Traces(summary, assessment.planned().collect());
     let faults = Traces(summary, assessment.faults().collect());
     serde_json::to_string_pretty(&Report { head, traces, faults }).expect("all keys are strings") + "\n"

@@ -5,6 +5,7 @@ use fencepost_fixtures::program::printable;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 
 use super::{Assessment, Summary, printable_lines};
+use crate::replay::annotation::Source;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
 
@@ -19,7 +20,12 @@ pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
     let mut report = Report::new(format!("fencepost-conformance: {}", printable(&run.hello.title())));
     report.set_time(run.elapsed);
     report.add_test_suites(run_suite(summary));
-    let notes: Vec<_> = summary.notes.iter().cloned().chain(summary.subjects.diagnosis.lines()).collect();
+    let mut notes = summary.notes.clone();
+    if let Some(tested) = &summary.subjects.tested {
+        notes.extend(tested.judged.iter().flat_map(|judged| judged.table(&tested.excuse)));
+        notes.extend(tested.left_out.iter().map(|sentence| format!("Not tested: {sentence}")));
+    }
+    notes.extend(summary.subjects.diagnosis.lines());
     for protocol in Protocol::ALL {
         let mut suite = TestSuite::new(protocol.name());
         let cases = summary.reported().filter(|result| result.protocol == protocol);
@@ -38,7 +44,7 @@ fn run_suite(summary: &Summary<'_>) -> Option<TestSuite> {
     let problems = summary.problems();
     let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
     status.set_message(printable(problems.first()?)).set_description(printable_lines(&problems.join("\n")));
-    let mut case = TestCase::new("replay", status);
+    let mut case = TestCase::new(if summary.subjects.tested.is_some() { "test" } else { "replay" }, status);
     case.set_classname("run");
     let mut suite = TestSuite::new("run");
     suite.add_test_case(case);
@@ -64,6 +70,9 @@ fn case(summary: &Summary<'_>, result: &TraceResult) -> TestCase {
     };
     let status = match &result.verdict {
         Some(Verdict::Passed) => TestCaseStatus::success(),
+        Some(Verdict::Failed(failure)) if summary.source(result) != Source::Trace => {
+            failed(NonSuccessKind::Failure, &failure.doing, &summary.remarks(result).join("\n"))
+        }
         Some(Verdict::Failed(failure)) => {
             let before = failure.before.iter().map(|step| format!("{} {} -> {}", step.step, step.doing, step.answered));
             let lines: Vec<String> =

@@ -1,17 +1,20 @@
-//! Judges each bug and each KIP by a target's results in the built-in traces.
+//! Weighs a target's results in traces and in histories as evidence about each bug and each KIP.
 
 use std::collections::BTreeMap;
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::design::Fix;
 
-use super::diagnosis::{BugResult, KipResult, KipStatus};
+use super::diagnosis::{BugResult, Evidence, KipResult, Weight};
+use super::promises::Judged;
 use super::some_ids;
+use crate::replay::annotation::Annotation;
 use crate::replay::attribution::Controls;
 use crate::replay::bugs::{fixes, ids_of, protocol_of};
 use crate::replay::cause::Promise;
 use crate::replay::observed::{Observed, View};
 use crate::replay::presence::Presence;
+use crate::replay::reason::Reason;
 use crate::replay::replayer::Verdict;
 use crate::replay::standard::{Standard, records_a_bug};
 
@@ -32,48 +35,114 @@ pub(crate) struct Request<'a> {
     /// The named bugs, each with what its traces were compared with.
     pub(crate) bugs: BTreeMap<&'static str, &'a Standard>,
     pub(crate) names_traces: bool,
+    /// True if `test` has left out the traces that need Kafka's exact responses.
+    pub(crate) lacks_exact_traces: bool,
 }
 
-/// The KIPs that fix a bug in one of these protocols.
-pub(crate) fn kips_of(protocols: &[Protocol]) -> Vec<&'static str> {
+/// What a judge's histories can show of one KIP. A *situation* is something that the judge counts.
+#[derive(Debug)]
+pub(crate) struct Criterion {
+    pub(crate) kip: &'static str,
+    /// The KIP is kept if all of these situations have occurred.
+    pub(crate) kept_in: &'static [&'static str],
+    /// Those situations in words. It is empty if the histories can only break the KIP.
+    pub(crate) cases: &'static str,
+    /// The outcome of the KIP's bug, and that of its fix. The first breaks the KIP, unless the second occurs too.
+    pub(crate) outcomes: Option<[&'static str; 2]>,
+    /// A breach of these promises can hide the result.
+    pub(crate) hidden_by: &'static [&'static str],
+}
+
+impl Criterion {
+    fn weigh(&self, judged: &Judged) -> Option<Evidence> {
+        let has = |situation: &str| judged.situations.get(situation).is_some_and(|count| *count > 0);
+        let mut broken = judged.promises.iter().filter(|it| it.broken > 0).map(|it| it.promise.name);
+        Some(if let Some([bug, _]) = self.outcomes.filter(|[bug, fix]| has(bug) && !has(fix)) {
+            (Weight::Broken, bug.to_owned())
+        } else if let Some(promise) = broken.find(|name| self.hidden_by.contains(name)) {
+            (Weight::Doubt, format!("repair {promise} first, because its breach can hide the result"))
+        } else if judged.fault.is_some() {
+            (Weight::Doubt, "the target failed in a history".to_owned())
+        } else if self.cases.is_empty() {
+            return None;
+        } else if let Some(gap) = &judged.gap {
+            (Weight::Nothing, gap.clone())
+        } else if !self.kept_in.is_empty() && self.kept_in.iter().all(|situation| has(situation)) {
+            (Weight::Kept, format!("the target was right in each case of {}", self.cases))
+        } else {
+            (Weight::Nothing, format!("no history had {}", self.cases))
+        })
+    }
+}
+
+fn of_histories(name: &str, judged: &[Judged]) -> impl Iterator<Item = Evidence> {
+    judged.iter().flat_map(move |it| it.kips.iter().filter(move |own| own.kip == name).filter_map(|own| own.weigh(it)))
+}
+
+/// One present bug breaks the KIP, and it is kept only if all are absent.
+fn of_bugs(name: &str, bugs: &[BugResult]) -> Option<Evidence> {
+    let weigh = |bug: &BugResult| match bug.result {
+        Presence::Present => (0, Weight::Broken),
+        Presence::Undecided if !bug.traces.is_empty() => (1, Weight::Doubt),
+        Presence::Undecided => (2, Weight::Nothing),
+        Presence::Absent => (3, Weight::Kept),
+    };
+    let worst = bugs.iter().min_by_key(|bug| weigh(bug))?;
+    let alike = bugs.iter().filter(|bug| bug.result == worst.result);
+    let names = alike.map(|bug| format!("{} is {}", if bug.name == name { "its bug" } else { bug.name }, bug.result));
+    let reason =
+        if worst.result == Presence::Undecided { worst.reason.clone() } else { Vec::from_iter(names).join(", and ") };
+    Some((weigh(worst).1, reason))
+}
+
+/// The lines of `fuzz`, which replays no trace: one for each KIP of these protocols.
+pub(crate) fn judge_histories(protocols: &[Protocol], judged: &[Judged]) -> Vec<KipResult> {
     let applies = |kip: &&str| Fix::named(fixes(), kip).iter().any(|fix| protocols.contains(&protocol_of(fix)));
-    KIPS.into_iter().map(|(name, _)| name).filter(applies).collect()
+    let mut kips: Vec<_> = (KIPS.into_iter().map(|(name, _)| name).filter(applies))
+        .map(|name| KipResult::decide(name, of_histories(name, judged), Vec::new()))
+        .collect();
+    for kip in &mut kips {
+        kip.is_partial = true;
+    }
+    kips
 }
 
 impl Request<'_> {
     /// One result for each KIP of the run's protocols. `named` has the bugs that were judged already.
-    pub(crate) fn judge_kips(&self, named: &[BugResult], observed: &[Observed<'_>]) -> Vec<KipResult> {
-        KIPS.into_iter().filter_map(|kip| self.judge_kip(kip, named, observed)).collect()
+    pub(crate) fn judge_kips(
+        &self,
+        named: &[BugResult],
+        observed: &[Observed<'_>],
+        judged: &[Judged],
+    ) -> Vec<KipResult> {
+        let judge = |(name, promise): (&'static str, Option<Promise>)| {
+            let own = Fix::named(fixes(), name);
+            let known = |fix: &Fix| named.iter().find(|bug| bug.name == fix.name).cloned();
+            let bugs: Vec<_> =
+                own.iter().filter_map(|fix| known(fix).or_else(|| self.judge(fix, observed).ok())).collect();
+            let mut evidence = Vec::from_iter(self.of_traces(name, &own, &bugs));
+            let breach = promise.filter(|_| observed.iter().any(|trace| trace.annotation.promise() == promise));
+            evidence.extend(breach.map(|promise| (Weight::Broken, promise.breach().to_owned())));
+            evidence.extend(of_histories(name, judged));
+            (!evidence.is_empty()).then(|| KipResult::decide(name, evidence, bugs))
+        };
+        KIPS.into_iter().filter_map(judge).collect()
     }
 
     /// `None` if the KIP belongs to none of the run's protocols.
-    fn judge_kip(
-        &self,
-        (name, promise): (&'static str, Option<Promise>),
-        named: &[BugResult],
-        observed: &[Observed<'_>],
-    ) -> Option<KipResult> {
-        let own = Fix::named(fixes(), name);
-        let known = |fix: &Fix| named.iter().find(|bug| bug.name == fix.name).cloned();
-        let bugs = own.iter().filter_map(|fix| known(fix).or_else(|| self.judge(fix, observed).ok())).collect();
-        let Some(mut kip) = KipResult::of_bugs(name, bugs) else {
+    fn of_traces(&self, name: &str, own: &[&Fix], bugs: &[BugResult]) -> Option<Evidence> {
+        let Some((weight, mut reason)) = of_bugs(name, bugs) else {
             // A broker has every protocol, although its address does not show them all.
             let reason = self.why_left_out(own[0]).filter(|_| self.view.is_broker && self.protocols.is_empty())?;
-            return Some(KipResult { name, result: KipStatus::NotTested, reason, bugs: Vec::new() });
+            return Some((Weight::Nothing, reason));
         };
-        let breach = promise.filter(|_| observed.iter().any(|trace| trace.annotation.promise() == promise));
-        if let Some(promise) = breach.filter(|_| kip.result != KipStatus::Broken) {
-            (kip.result, kip.reason) = (KipStatus::Broken, promise.breach().to_owned());
+        if weight == Weight::Kept && own.iter().any(|fix| self.is_partial(fix)) {
+            reason += ", as far as the selected traces show";
         }
-        if kip.result == KipStatus::Kept {
-            if own.iter().any(|fix| self.is_partial(fix)) {
-                kip.reason += ", as far as the selected traces show";
-            }
-            if own.iter().all(|fix| self.why_left_out(fix).is_some()) {
-                kip.reason += ", but only the leader's part was tested";
-            }
+        if weight == Weight::Kept && own.iter().all(|fix| self.why_left_out(fix).is_some()) {
+            reason += ", but only the leader's part was tested";
         }
-        Some(kip)
+        Some((weight, reason))
     }
 
     /// The error says why the bug does not concern this run.
@@ -101,7 +170,12 @@ impl Request<'_> {
         let shown = some_ids(traces.iter(), 1);
         let reaches_leader =
             self.view.is_broker && (self.protocols.is_empty() || self.protocols.contains(&Protocol::Consumer));
+        let lost = observed.iter().find(|it| ids.contains(it.result.id.as_str()) && is_lost(it));
         let reason = match result {
+            Presence::Absent if lost.is_some() => {
+                (result, traces) = (Presence::Undecided, Vec::from_iter(lost.map(|it| it.result.id.clone())));
+                format!("some of its traces have no result, such as {}", traces[0])
+            }
             // The traces that were left out could tell the bug from another mistake.
             Presence::Present if self.is_partial(fix) => {
                 result = Presence::Undecided;
@@ -127,6 +201,9 @@ impl Request<'_> {
     fn advice(&self, fix: &Fix, controls: &Controls<'_>, traces: &[&Observed<'_>]) -> String {
         if self.is_partial(fix) {
             return format!("`replay {}` selects the traces that test it", fix.name);
+        }
+        if self.lacks_exact_traces && traces.is_empty() && !self.view.is_broker {
+            return "only Kafka's exact responses show it, which --compatible-with compares".to_owned();
         }
         let declined = traces.iter().find_map(|trace| match &trace.result.verdict {
             Some(Verdict::Inconclusive(why)) if controls.can_rule_out(trace.written, self.view.hello) => {
@@ -155,4 +232,10 @@ impl Request<'_> {
             Some(format!("the target does not have the protocol {protocol}"))
         }
     }
+}
+
+/// True if a crash, a time-out or the end of the run has cost the trace its result.
+fn is_lost(Observed { result, annotation, .. }: &Observed<'_>) -> bool {
+    matches!(result.verdict, None | Some(Verdict::Broken(_)))
+        || matches!(annotation, Annotation { reason: Some(Reason::Lost(_)), .. })
 }

@@ -5,8 +5,9 @@ use std::fmt::{self, Write as _};
 use fencepost_fixtures::program::printable;
 
 use super::causes::Cause;
-use super::{Assessment, Summary, some_ids};
+use super::{Assessment, Summary, Tested, some_ids};
 use crate::exit::Exit;
+use crate::replay::annotation::Source;
 use crate::replay::replayer::Verdict;
 
 /// The most bytes in each of the sections. GitHub drops a summary of more than 1 MiB.
@@ -36,6 +37,7 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         Exit::AsExpected => writeln!(out, "**Passed** (exit 0)")?,
         exit => writeln!(out, "**Failed** (exit {}): {}", exit.number(), summary.reasons_for_exit())?,
     }
+    section(out, "", summary.harms().iter().map(|harm| format!("- {}", cell(harm))))?;
     section(out, "", summary.problems().iter().map(|problem| format!("- {}", cell(problem))))?;
     section(out, "", summary.coverage().iter().map(|sentence| format!("- {}", cell(sentence))))?;
     writeln!(out, "\n| planned | passed | failed | inconclusive | not run |")?;
@@ -52,6 +54,7 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
     )?;
     section(out, "", summary.subjects.diagnosis.lines().map(|line| format!("- {}", cell(&line))))?;
     write_failures(out, summary)?;
+    summary.subjects.tested.iter().try_for_each(|tested| write_promises(out, tested))?;
     if let Some((sentence, traces)) = summary.describe_known_bugs() {
         writeln!(out, "\n{sentence}")?;
         section(out, "", traces.iter().map(|result| format!("- `{}`: {}", result.id, cell(&result.title))))?;
@@ -77,10 +80,14 @@ fn write_failures(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
         let message = cell(&breakdown.fault.with_standard_error());
         Some(format!("| `{}` | broken | {place} | {message} | {} | {} | |", result.id, listed(result), group.len()))
     });
-    let failed = summary.causes().into_iter().map(|Cause { shortest, failure, traces, rule, .. }| {
-        let message = cell(&[vec![failure.message()], summary.remarks(shortest)].concat().join("; "));
+    let failed = summary.causes().into_iter().map(|Cause { shortest, failure, traces, rule, harm, .. }| {
+        let is_promise = summary.source(shortest) == Source::Promise;
+        let details =
+            if is_promise { Vec::new() } else { [vec![failure.message()], summary.remarks(shortest)].concat() };
+        let message = cell(&[Vec::from_iter(harm), details].concat().join("; "));
         let (id, at, count) = (&shortest.id, failure.at, traces.len());
         let at = match (at.step, at.within) {
+            _ if summary.source(shortest) != Source::Trace => String::new(),
             (step @ 1.., Some(request)) => format!("after step {step}, request {request} that must be rejected"),
             _ => at.to_string(),
         };
@@ -89,6 +96,23 @@ fn write_failures(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
     let heading = "| trace | verdict | where | what | listed | traces with this cause | rule |\n\
                    | --- | --- | --- | --- | --- | ---: | --- |\n";
     section(out, heading, broken.chain(failed))
+}
+
+fn write_promises(out: &mut String, Tested { judged, excuse, left_out, .. }: &Tested) -> fmt::Result {
+    let results = || judged.iter().flat_map(|judged| judged.promises.iter().map(move |result| (judged, result)));
+    let rows = results().map(|(judged, result)| {
+        format!("| {} | `{}` | {} |", cell(judged.title()), result.promise.name, cell(&result.phrase()))
+    });
+    section(out, "| histories | promise | result |\n| --- | --- | --- |\n", rows)?;
+    let examples = results().filter_map(|(_, result)| {
+        let breach = result.failure()?;
+        let saved = breach.saved.as_ref().map(|path| format!(" It is saved as {}.", cell(path))).unwrap_or_default();
+        let head = format!("- `{}`: {}.{saved}", result.promise.name, cell(&breach.message));
+        Some(breach.requests.iter().fold(head, |text, request| text + "\n  - " + &cell(request.trim())))
+    });
+    section(out, "", examples)?;
+    section(out, "", judged.iter().flat_map(|it| it.remarks(excuse)).map(|remark| format!("- {}", cell(&remark))))?;
+    section(out, "Not tested:\n\n", left_out.iter().map(|sentence| format!("- {}", cell(sentence))))
 }
 
 /// Writes as many rows as fit. Writes nothing if there are none.

@@ -14,6 +14,7 @@ pub mod json;
 pub mod junit;
 pub(crate) mod kips;
 pub mod markdown;
+pub(crate) mod promises;
 pub mod show;
 mod subjects;
 mod summary;
@@ -26,7 +27,7 @@ use crate::replay::annotation::Annotations;
 use crate::replay::expectations::Checked;
 use crate::replay::fingerprint::{Fingerprint, fingerprints, records_a_fault};
 use crate::replay::runner::{Run, Totals, TraceResult};
-pub(crate) use subjects::Subjects;
+pub(crate) use subjects::{Subjects, Tested};
 pub(crate) use summary::{Summary, some_ids};
 
 /// A run with the conclusions that reports and the exit code are based on.

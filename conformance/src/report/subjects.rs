@@ -11,7 +11,8 @@ use fencepost_fixtures::{Protocol, ReadError, TraceId};
 
 use super::Summary;
 use super::diagnosis::Diagnosis;
-use crate::replay::annotation::loss;
+use super::promises::Judged;
+use crate::replay::annotation::{Source, loss};
 use crate::replay::bugs::names_bugs;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
@@ -32,6 +33,20 @@ pub(crate) struct Subjects {
     /// The named bugs that are undecided. The flag is true if the KIP or alias that named the bug is broken anyway.
     pub(crate) undecided: BTreeSet<(String, bool)>,
     pub(crate) diagnosis: Diagnosis,
+    /// Only `test` has this.
+    pub(crate) tested: Option<Tested>,
+}
+
+/// What `test` has judged besides traces, and what it has left out.
+#[derive(Debug, Default)]
+pub(crate) struct Tested {
+    pub(crate) judged: Vec<Judged>,
+    /// The end of the line about an excused bug.
+    pub(crate) excuse: String,
+    /// Each sentence names something that the run did not test, and says how to test it.
+    pub(crate) left_out: Vec<String>,
+    /// The protocols that need evidence although no judge fits them, each with the advice.
+    pub(crate) unfit: Vec<(Protocol, String)>,
 }
 
 impl Subjects {
@@ -42,6 +57,7 @@ impl Subjects {
         files: BTreeMap::new(),
         undecided: BTreeSet::new(),
         diagnosis: Diagnosis::NONE,
+        tested: None,
     };
 
     /// Reads the traces that `arguments` name, and adds each argument: an id, a pattern, a folder or a file.
@@ -97,8 +113,14 @@ impl Summary<'_> {
     pub(super) fn require_evidence(&self, ledger: &mut Ledger) {
         // A failure of a trace that is newer than the expectation list cannot fail the run, so it cannot pass it either.
         let is_evidence = |result: &TraceResult| {
-            result.verdict == Some(Verdict::Passed) || (result.was_compared() && !self.is_new(result))
+            let is_pass = result.verdict == Some(Verdict::Passed);
+            if is_pass { self.source(result) != Source::Smoke } else { result.was_compared() && !self.is_new(result) }
         };
+        if let Some(Tested { judged, unfit, .. }) = &self.subjects.tested {
+            let has_failed = self.new_failures().next().is_some();
+            judged.iter().for_each(|judged| judged.require(ledger, has_failed));
+            unfit.iter().for_each(|(protocol, advice)| ledger.require(protocol.name(), false, || advice.clone()));
+        }
         let has_evidence = self.assessment.planned().any(is_evidence);
         ledger.require("the run", has_evidence, || {
             let other = if self.target_noun == "driver" { "the target's hello" } else { "the reasons in this report" };

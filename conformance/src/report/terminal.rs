@@ -7,8 +7,9 @@ use fencepost_fixtures::program::ledger::Cause;
 use fencepost_fixtures::program::printable;
 
 use super::abridge::abridged;
-use super::{Assessment, Summary, printable_lines, some_ids};
+use super::{Assessment, Summary, Tested, printable_lines, some_ids};
 use crate::exit::Exit;
+use crate::replay::annotation::Source;
 use crate::replay::replayer::{Breakdown, Failure, Verdict};
 use crate::replay::runner::TraceResult;
 
@@ -78,6 +79,7 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
     let assessment = summary.assessment;
     let run = &assessment.run;
     let hello = &run.hello;
+    write_opening(out, summary, style)?;
     let kinds: Vec<String> = hello.kinds.iter().map(ToString::to_string).collect();
     let protocols: Vec<&str> = hello.protocols.iter().map(|protocol| protocol.name()).collect();
     writeln!(out, "{} ({}): {}", printable(&hello.title()), kinds.join(", "), protocols.join(", "))?;
@@ -97,6 +99,7 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
     }
     write_causes(out, summary, style)?;
     writeln!(out)?;
+    summary.subjects.tested.iter().try_for_each(|tested| write_promises(out, tested))?;
     write_totals(out, assessment, summary.target_noun)?;
     if !style.verbose {
         write_inconclusive(out, summary)?;
@@ -112,18 +115,42 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
     for note in &summary.notes {
         writeln!(out, "{}", printable(note))?;
     }
+    let left_out = summary.subjects.tested.as_ref().map_or(&[][..], |tested| &tested.left_out);
+    if !left_out.is_empty() {
+        writeln!(out, "Not tested:")?;
+        left_out.iter().try_for_each(|sentence| writeln!(out, "  - {}", printable(sentence)))?;
+    }
     for problem in summary.conclusion().problems() {
         let label = if problem.cause == Cause::Stale { "stale" } else { "error" };
         writeln!(out, "{} {}", style.bad(label), printable(&problem.message.replace("\n  ", ". ")))?;
     }
     write_new_failures(out, summary, style)?;
-    for line in summary.subjects.diagnosis.lines() {
+    let diagnosis = &summary.subjects.diagnosis;
+    for line in diagnosis.lines().skip(if diagnosis.has_bugs_first { diagnosis.bugs.len() } else { 0 }) {
         writeln!(out, "{}", printable(&line))?;
     }
     match summary.exit() {
         Exit::AsExpected => writeln!(out, "exit 0"),
         exit => writeln!(out, "exit {}  {}", exit.number(), summary.reasons_for_exit()),
     }
+}
+
+/// The answer to the user's question: the result of each named bug, or the harms that `test` has found.
+fn write_opening(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
+    let diagnosis = &summary.subjects.diagnosis;
+    for bug in diagnosis.bugs.iter().filter(|_| diagnosis.has_bugs_first) {
+        writeln!(out, "{}", printable(&bug.sentence()))?;
+    }
+    let harms = summary.harms();
+    for harm in harms.iter().take(CAUSES_SHOWN) {
+        writeln!(out, "{} {}", style.bad("FAIL"), printable(harm))?;
+    }
+    if harms.is_empty() { Ok(()) } else { writeln!(out) }
+}
+
+fn write_promises(out: &mut String, tested: &Tested) -> fmt::Result {
+    let mut lines = tested.judged.iter().flat_map(|judged| judged.table(&tested.excuse));
+    lines.try_for_each(|line| writeln!(out, "{}", printable(&line)))
 }
 
 /// Ends the current line. Only `--verbose` lists the traces.
@@ -160,7 +187,9 @@ fn write_causes(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::R
         } else {
             write_result(out, summary, cause.shortest, style)?;
         }
-        writeln!(out, "    rule      {}", printable(&cause.rule))?;
+        if summary.source(cause.shortest) == Source::Trace {
+            writeln!(out, "    rule      {}", printable(&cause.rule))?;
+        }
         if cause.traces.len() > 1 {
             let others = some_ids(cause.traces[1..].iter().copied(), if style.verbose { usize::MAX } else { 2 });
             // Different bugs of a client can have the same outcome.
@@ -194,9 +223,15 @@ fn write_result(out: &mut String, summary: &Summary<'_>, result: &TraceResult, s
         Some(Verdict::Failed(failure)) => {
             let shown = summary.annotation(result).and_then(|annotation| annotation.steps_shown);
             let failure = if style.verbose { failure } else { &abridged(failure) };
-            write_failure(out, &result.id, failure, shown.unwrap_or(STEPS_BEFORE), style)?;
+            let label = if summary.source(result) == Source::Trace {
+                write_failure(out, &result.id, failure, shown.unwrap_or(STEPS_BEFORE), style)?;
+                "note      "
+            } else {
+                writeln!(out, "{id}   {}   {}", style.bad("FAIL"), printable(&failure.doing))?;
+                ""
+            };
             for remark in summary.remarks(result) {
-                writeln!(out, "    note      {}", printable(&remark))?;
+                writeln!(out, "    {label}{}", printable(&remark))?;
             }
             let listed = match (&assessment.checked, assessment.is_listed(result)) {
                 (_, true) => "yes: the expectation list has this failure",

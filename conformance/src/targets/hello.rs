@@ -108,6 +108,15 @@ impl Hello {
         self.unseen.contains(&Unseen::Cleaner)
     }
 
+    /// Lets the target's log be judged by what a client can see.
+    pub(crate) fn assume_own_cleaner(&mut self) {
+        self.unseen.insert(Unseen::Cleaner);
+    }
+
+    pub(crate) fn with(&self, feature: Feature) -> Self {
+        Self { features: self.features.iter().copied().chain([feature]).collect(), ..self.clone() }
+    }
+
     /// Widens the `hello` of a Rust target, which declares its own cleaner by a method.
     pub(crate) fn of_released(hello: &released::Hello, has_own_cleaner: bool) -> Self {
         let mut hello = hello.widen();

@@ -1,37 +1,73 @@
-//! A broker's coordinator for `fuzz --promises`. Requests go out as they are: the broker's own assignor decides, and no
+//! A broker's coordinator for the random histories. Requests go out as they are: the broker's own assignor decides, and no
 //! epoch is translated.
+//!
+//! If the effect of a request is unknown, the step fails with [`FaultKind::Died`], and the judge drops its history.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
-use fencepost_fixtures::Protocol;
-use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
+use fencepost_fixtures::names::{Epoch, MemberName, TopicName, TopicPartition};
 use fencepost_fixtures::open::fencing::{Answer, Configure, Expire, Fencing, Heartbeat, Leave, Operation, TxnCommit};
-use kafka_protocol::messages::TxnOffsetCommitRequest;
+use fencepost_fixtures::{Protocol, TraceId};
+use kafka_protocol::ResponseError;
 use kafka_protocol::messages::consumer_group_heartbeat_request::TopicPartitions;
 use kafka_protocol::messages::consumer_group_heartbeat_response::Assignment;
+use kafka_protocol::messages::{ConsumerGroupHeartbeatRequest, TxnOffsetCommitRequest};
 
 use super::names::Names;
 use super::offsets::{TXN_MEMBER_SINCE, V1_TXN_COMMIT_VERSION};
 use super::{Group, Plan};
 use crate::bootstrap::Cluster;
+use crate::bootstrap::client::Coordinator;
 use crate::bootstrap::client::error::{Error, Result, check, error_named, is_retriable};
 use crate::bootstrap::partition::Partition;
 use crate::replay::runner::lock;
 use crate::targets::implementation::{Implementation, OpenTarget};
-use crate::targets::{Action, Answered, Fault, Feature, Hello, Input, Prepared, Ready, Reply, Reset, Target, v0};
+use crate::targets::{
+    Action, Answered, Fault, FaultKind, Feature, Hello, Input, Prepared, Ready, Reply, Reset, Target, v0,
+};
+
+/// For each trace id and each set of topics, the broker's topics by the history's name for each partition.
+type Topics = BTreeMap<(TraceId, BTreeMap<TopicName, u16>), Result<BTreeMap<TopicPartition, Partition>>>;
+
+/// These errors say that the broker's settings or ACLs forbid the request, and nothing about its coordinator.
+const FORBIDDEN: [ResponseError; 3] = [
+    ResponseError::GroupMaxSizeReached,
+    ResponseError::TopicAuthorizationFailed,
+    ResponseError::TransactionalIdAuthorizationFailed,
+];
+
+impl Cluster {
+    /// The reason, if the broker does not offer the consumer protocol (KIP-848).
+    pub(crate) fn lacks_consumer_protocol(&self) -> Option<String> {
+        match lock(&self.pool).profile() {
+            Err(error @ (Error::MissingApi(_) | Error::Setup { error: ResponseError::UnsupportedVersion, .. })) => {
+                Some(error.to_string())
+            }
+            _ => None,
+        }
+    }
+
+    pub(crate) fn assignment_interval(&self) -> Duration {
+        lock(&self.pool).profile().map(|profile| profile.assignment_interval).unwrap_or_default()
+    }
+
+    /// True if a heartbeat with a subscription also has an empty pattern.
+    pub(crate) fn sends_empty_pattern(&self) -> bool {
+        self.namespace.client.supports::<ConsumerGroupHeartbeatRequest>(1..=1).unwrap_or_default()
+    }
+}
 
 pub(crate) struct Direct<'a> {
     cluster: &'a Cluster,
     /// An empty plan, because nothing steers the assignor.
     plan: Plan,
-    /// The topics of all histories, by the history's name for each partition.
-    topics: Option<Result<BTreeMap<TopicPartition, Partition>>>,
+    topics: Topics,
 }
 
 impl<'a> Direct<'a> {
     pub(crate) fn new(cluster: &'a Cluster) -> Self {
-        Self { cluster, plan: Plan::default(), topics: None }
+        Self { cluster, plan: Plan::default(), topics: Topics::new() }
     }
 }
 
@@ -55,18 +91,22 @@ impl Implementation for Direct<'_> {
 struct History<'a> {
     cluster: &'a Cluster,
     plan: &'a Plan,
-    topics: &'a mut Option<Result<BTreeMap<TopicPartition, Partition>>>,
+    topics: &'a mut Topics,
     group: Option<Group<'a>>,
     /// The time at which each member sent its last accepted heartbeat.
     heartbeats: BTreeMap<MemberName, Instant>,
 }
 
 impl History<'_> {
-    fn start(&mut self, configure: &Configure) -> Result<()> {
+    fn start(&mut self, Reset { trace, configure, .. }: &Reset<'_, Fencing>) -> Result<()> {
         let Cluster { namespace, pool, .. } = self.cluster;
         lock(pool).profile()?;
-        let topics = self.topics.get_or_insert_with(|| lock(pool).whole_topics(&configure.topics)).clone()?;
-        let without_topics = Configure { topics: BTreeMap::new(), ..configure.clone() };
+        let topics = self
+            .topics
+            .entry(((*trace).clone(), configure.topics.clone()))
+            .or_insert_with(|| lock(pool).whole_topics(&configure.topics))
+            .clone()?;
+        let without_topics = Configure { topics: BTreeMap::new(), ..(*configure).clone() };
         let mut group = Group::start(namespace, pool, self.plan, &without_topics)?;
         group.names = Names::of_whole_topics(group.names.group.clone(), topics);
         self.group.insert(group).names.require_topic_ids()
@@ -77,14 +117,36 @@ impl History<'_> {
             unreachable!("the judge sends only operations, after a reset")
         };
         let (now, oldest) = (Instant::now(), self.heartbeats.values().min().copied());
-        let result = group.client.clone().retry(|| {
-            let result = group.send_directly(operation, input);
-            let Err(Error::Response(name)) = &result else { return result };
-            let Some(error) = error_named(name).filter(|error| is_retriable(*error)) else { return result };
-            if matches!(operation, Operation::Heartbeat(_) | Operation::Leave(_) | Operation::Expire(_)) {
-                return Err(Error::Lost(format!("the broker returned {name}, so the heartbeat's effect is unknown")));
+        let (client, mut may_have_moved) = (group.client.clone(), false);
+        // A commit or a fetch can be sent twice. A heartbeat cannot, because the first may have taken effect.
+        let is_heartbeat = matches!(operation, Operation::Heartbeat(_) | Operation::Leave(_));
+        let unknown = |why: String| Err(Error::Lost(format!("{why}, so the effect of a heartbeat is unknown")));
+        let result = client.retry(|| {
+            if std::mem::replace(&mut may_have_moved, true) {
+                group.coordinator = client.coordinator(Coordinator::Group, &group.names.group)?;
             }
-            check(error.code()).and(result)
+            let result = group.send_directly(operation, input);
+            match &result {
+                Err(Error::Response(name)) => match error_named(name) {
+                    Some(error) if FORBIDDEN.contains(&error) => {
+                        Err(Error::Unsupported(format!("the broker returned {name}")))
+                    }
+                    Some(error @ ResponseError::CoordinatorLoadInProgress) => check(error.code()).and(result),
+                    Some(error) if is_retriable(error) && is_heartbeat => {
+                        unknown(format!("the broker returned {name}"))
+                    }
+                    Some(error) if is_retriable(error) => check(error.code()).and(result),
+                    _ => result,
+                },
+                Err(Error::Fault(fault))
+                    if matches!(fault.kind, FaultKind::Died | FaultKind::NotStarted)
+                        && is_heartbeat
+                        && client.cluster().is_ok() =>
+                {
+                    unknown("the connection to the coordinator failed".to_owned())
+                }
+                _ => result,
+            }
         });
         if oldest.zip(group.session_timeout()).is_some_and(|(oldest, timeout)| oldest.elapsed() > timeout) {
             return Err(Error::Lost("the history took longer than the broker's session timeout".to_owned()));
@@ -102,6 +164,7 @@ impl History<'_> {
     /// The reason to skip a request that the broker lacks. A time-out is a fault, because it must not end in a pass.
     fn reason(&self, error: Error) -> std::result::Result<String, Fault> {
         match error {
+            Error::Fault(fault) if fault.kind == FaultKind::Died => Err(Fault { kind: FaultKind::Broken, ..fault }),
             Error::Fault(fault) => Err(fault),
             lost if lost.loses_the_trace() => Err(Fault::broken(lost.to_string())),
             other => Ok(self.cluster.namespace.anonymize(&other.to_string())),
@@ -115,7 +178,7 @@ impl Target<Fencing> for History<'_> {
     }
 
     fn reset(&mut self, reset: &Reset<'_, Fencing>) -> std::result::Result<Ready, Fault> {
-        match self.start(reset.configure) {
+        match self.start(reset) {
             Ok(()) => Ok(Ready::Ok(Prepared::default())),
             Err(error) => self.reason(error).map(Ready::Skipped),
         }
@@ -125,6 +188,9 @@ impl Target<Fencing> for History<'_> {
         Ok(Reply::new(match self.apply(input) {
             Ok(answered) => answered,
             Err(Error::Response(name)) => Answered::Error(name),
+            Err(lost) if lost.loses_the_trace() => {
+                return Err(Fault::new(FaultKind::Died, self.cluster.namespace.anonymize(&lost.to_string())));
+            }
             Err(other) => Answered::Skipped(self.reason(other)?),
         }))
     }
@@ -138,6 +204,9 @@ impl Group<'_> {
             Operation::Expire(Expire { member: Some(member), .. }) => {
                 let removed = self.client.remove_member(&self.names.group, &self.names.member(member), None);
                 removed.map(|()| Answered::Nothing)
+            }
+            Operation::TxnCommit(_) if !self.profile.clone()?.has_transactions => {
+                Err(Error::unsupported("the broker starts no transaction"))
             }
             Operation::TxnCommit(commit) => {
                 let newest = V1_TXN_COMMIT_VERSION + i16::from(self.client.has_transaction_protocol_2()?);
@@ -166,17 +235,16 @@ impl Group<'_> {
             .with_topic_partitions(owned);
         let response = self.send_heartbeat(&request, None)?;
         self.resources.members.insert((self.names.group.clone(), request.member_id.to_string(), None));
-        let assigned = response.assignment.map(|assignment| self.partitions_of(&assignment)).transpose()?;
+        let assigned = response.assignment.map(|assignment| self.partitions_of(&assignment));
         Ok(Answer { epoch: Some(Epoch(response.member_epoch)), assigned: Some(assigned), ..Answer::default() })
     }
 
-    fn partitions_of(&self, assignment: &Assignment) -> Result<BTreeSet<TopicPartition>> {
+    /// A partition of another topic has that topic's id in its name.
+    fn partitions_of(&self, assignment: &Assignment) -> BTreeSet<TopicPartition> {
         let name = |id, index: i32| {
-            let mut all = self.names.topics.iter();
-            let found = all.find(|(name, topic)| topic.topic_id == id && i32::from(name.partition) == index);
-            found
-                .map(|(name, _)| name.clone())
-                .ok_or_else(|| Error::malformed("an assignment with an unknown partition"))
+            let own = self.names.topics.iter().find(|(_, topic)| topic.topic_id == id);
+            let topic = own.map_or_else(|| format!("topic-{id}"), |(name, _)| name.topic.clone());
+            TopicPartition::new(&topic, index.try_into().unwrap_or(u16::MAX))
         };
         let topics = assignment.topic_partitions.iter();
         topics.flat_map(|topic| topic.partitions.iter().map(move |index| name(topic.topic_id, *index))).collect()

@@ -32,6 +32,9 @@ pub(super) struct Member {
 impl Group<'_> {
     pub(super) fn heartbeat(&mut self, heartbeat: &Heartbeat, at: Place) -> Result<Answer> {
         let profile = self.profile.clone()?;
+        if !profile.has_range {
+            return Err(Error::unsupported("the trace needs the `range` assignor; add it to group.consumer.assignors"));
+        }
         self.names.require_topic_ids()?;
         if self.plan.ends_at == Some(at) {
             return Err(Error::unsupported("no subscriptions force this sequence of target assignments"));

@@ -38,12 +38,19 @@ pub(crate) struct Pool {
 
 /// Properties of the broker's group coordinator.
 #[derive(Clone, Copy)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(super) struct Profile {
     pub(super) session_timeout: Option<Duration>,
     /// The broker ignores a new subscription unless the heartbeat has all fields. One trace reports that bug. Working
     /// around it lets the other traces run.
     pub(super) needs_full_heartbeats: bool,
     pub(super) can_describe: bool,
+    /// The traces need the `range` assignor, and the histories none.
+    pub(super) has_range: bool,
+    /// False if the broker has no transaction coordinator, for example because it has too few nodes for that topic.
+    pub(super) has_transactions: bool,
+    /// How long the broker may delay a new assignment, unless a group's own setting turns that off.
+    pub(super) assignment_interval: Duration,
 }
 
 impl Pool {
@@ -164,10 +171,7 @@ impl Pool {
                 .with_member_id(text("probe"))
                 .with_subscribed_topic_names(Some(vec![text(&self.namespace.new_name())]))
         };
-        let join = subscribe()
-            .with_rebalance_timeout_ms(REBALANCE_TIMEOUT_MS)
-            .with_topic_partitions(Some(Vec::new()))
-            .with_server_assignor(Some(text("range")));
+        let join = subscribe().with_rebalance_timeout_ms(REBALANCE_TIMEOUT_MS).with_topic_partitions(Some(Vec::new()));
         let joined = send(&join)?;
         let member = joined.member_id.filter(|id| !id.is_empty()).unwrap_or_else(|| join.member_id.clone());
         let mut resources = Resources::new(&self.namespace);
@@ -185,11 +189,23 @@ impl Pool {
         }
         let described = members.map(single).transpose()?;
 
+        let with_range = join.with_member_id(text("range-probe")).with_server_assignor(Some(text("range")));
+        let has_range = optional(send(&with_range))?.is_some();
+        resources.members.extend(has_range.then(|| (group.clone(), with_range.member_id.to_string(), None)));
+
         // A new cluster loads its transaction coordinator on first use. Sessions must not expire meanwhile.
-        optional(Producer::init(client, Some(self.namespace.new_name())))?;
-        let timeout = optional(client.broker_setting("group.consumer.session.timeout.ms"))?.flatten();
+        let has_transactions = optional(Producer::init(client, Some(self.namespace.new_name())))?.is_some();
+        let duration = |key| -> Result<_> {
+            Ok(optional(client.broker_setting(key))?
+                .flatten()
+                .and_then(|ms| ms.parse().ok())
+                .map(Duration::from_millis))
+        };
         Ok(Profile {
-            session_timeout: timeout.and_then(|ms| ms.parse().ok()).map(Duration::from_millis),
+            session_timeout: duration("group.consumer.session.timeout.ms")?,
+            assignment_interval: duration("group.consumer.assignment.interval.ms")?.unwrap_or_default(),
+            has_range,
+            has_transactions,
             needs_full_heartbeats: described
                 .is_some_and(|member| Some(member.subscribed_topic_names) != change.subscribed_topic_names),
             can_describe,

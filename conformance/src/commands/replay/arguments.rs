@@ -25,6 +25,7 @@ use crate::targets::{Hello, Settings};
 ///
 /// A trace passes, fails at its first wrong step, or is inconclusive if the target cannot show the
 /// result of the decisive step. Pass `-` to stream traces from `fencepost-model simulate`.
+/// The traces are only a part of what `test` runs, and many of them need Kafka's exact responses.
 ///
 /// Examples:
 ///   fencepost-conformance replay 'fencing/epoch-check/*' --verbose
@@ -52,13 +53,13 @@ pub struct ReplayArgs {
     #[command(flatten)]
     pub(super) broker: BootstrapArgs,
     /// The variant, `fixed` or a Kafka release to run, if the target supports several [default: each trace's own variant]
-    #[arg(long, value_name = "VARIANT", help_heading = "Traces")]
+    #[arg(long, value_name = "VARIANT", conflicts_with = "bootstrap", help_heading = "Traces")]
     pub(super) variant: Option<String>,
     /// Change one of the reference's rules, or a fix, as in KIP-279=undone
     #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value, help_heading = "Traces")]
     rule: Vec<(String, String)>,
     /// Replay only this broker's steps; messages from other brokers come from the trace
-    #[arg(long, value_name = "BROKER", help_heading = "Traces")]
+    #[arg(long, value_name = "BROKER", conflicts_with = "bootstrap", help_heading = "Traces")]
     pub(super) at: Option<BrokerName>,
     /// Number of traces to replay in parallel [default: 1, or 8 with --bootstrap]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), help_heading = "Target")]
@@ -159,6 +160,7 @@ impl ReplayArgs {
             protocols: &self.protocol,
             bugs: demands.flat_map(|it| it.bugs.iter().map(|fix| (fix.name, &it.standard))).collect(),
             names_traces: !self.traces.is_empty(),
+            lacks_exact_traces: false,
         }
     }
 
@@ -169,7 +171,7 @@ impl ReplayArgs {
 
 pub(super) type Demands = BTreeMap<TraceId, Vec<Demand>>;
 
-fn protocol() -> impl TypedValueParser<Value = Protocol> {
+pub(in crate::commands) fn protocol() -> impl TypedValueParser<Value = Protocol> {
     PossibleValuesParser::new(Protocol::ALL.map(Protocol::name))
         .map(|name| Protocol::ALL.into_iter().find(|protocol| protocol.name() == name).expect("a possible value"))
 }

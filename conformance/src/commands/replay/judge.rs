@@ -96,14 +96,27 @@ fn judge_driver(
     let settings = chosen.as_ref().map_or(settings, |chosen| chosen.settings(arguments.is_reference(), settings));
     let mut play =
         |document: &Document, settings: Settings<'_>| replay_annotated(document, hello, implementation, settings);
-    if let Some(release) = standard.release() {
+    match (standard, &chosen) {
+        (Standard::Patched(fixes), Some(chosen)) => {
+            fixes.applied_to(document.header().protocol, chosen).judge(document, hello, settings, &mut play)
+        }
+        (Standard::Extended(fixes), _) => fixes.judge_extended(document, |trace| play(trace, settings)),
+        _ => judge_plainly(standard.release(), document, hello, implementation, settings),
+    }
+}
+
+/// Compares a driver with a release, or else with the trace's own responses.
+pub(in crate::commands) fn judge_plainly(
+    release: Option<Release>,
+    document: &Document,
+    hello: &Hello,
+    implementation: &mut dyn Implementation,
+    settings: Settings<'_>,
+) -> Annotated {
+    let mut play =
+        |document: &Document, settings: Settings<'_>| replay_annotated(document, hello, implementation, settings);
+    if let Some(release) = release {
         return release.judge(document, hello, settings, &mut play);
-    }
-    if let (Standard::Patched(fixes), Some(chosen)) = (standard, &chosen) {
-        return fixes.applied_to(document.header().protocol, chosen).judge(document, hello, settings, &mut play);
-    }
-    if let Standard::Extended(fixes) = standard {
-        return fixes.judge_extended(document, |trace| play(trace, settings));
     }
     let mut played = play(document, settings);
     played.annotation.kafka_fails_too =

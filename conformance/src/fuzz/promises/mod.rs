@@ -1,51 +1,120 @@
-//! `fuzz --promises`: plays random histories on a target, and judges only what the protocol promises (docs/fuzzing.md).
+//! Plays random or saved histories on a target, and judges only what the protocol promises (docs/testing.md).
 //!
 //! A history lists intentions, and never a response. A step that is impossible does nothing, so every part of a history
 //! is a history, it runs on any implementation, and shrinking is deletion. Each protocol has a [`Judge`].
+//!
+//! | Subject | File |
+//! |---|---|
+//! | a run of many histories, and the repetition of a saved one | `run` |
+//! | shrinking | `shrink` |
+//! | the format of a saved history | `file` |
 
 pub(crate) mod coordinator;
 pub(crate) mod file;
 pub(crate) mod replicas;
+mod run;
+mod shrink;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::design::Design;
+use fencepost_fixtures::yaml::YamlError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::report::diagnosis::KipResult;
+use self::coordinator::Coordinator;
+use self::file::Saved;
+use self::replicas::Replicas;
+use super::Subject;
+use crate::report::kips::Criterion;
+use crate::report::promises::{Breach, Judged, Promise};
 use crate::targets::implementation::Implementation;
-use crate::targets::{Fault, FaultKind, Hello, Settings};
+use crate::targets::{Fault, FaultKind, Feature, Hello, Settings};
 
-pub(crate) struct Promise {
-    /// The name in reports and for `--allow`.
-    pub(crate) name: &'static str,
-    /// What a history must contain to test the promise. It completes "it needs ...".
-    pub(crate) needs: &'static str,
-    /// True if a driver may leave out what the promise needs. Any other promise fails the run if it stays untested.
-    pub(crate) is_optional: bool,
-}
+/// After one stall, a group gets this many times the longest time in which the broker has converged.
+const STALL_FACTOR: u32 = 3;
+const SHORTEST_PATIENCE: Duration = Duration::from_millis(100);
 
 /// Generates and judges the histories of one protocol.
 pub(crate) trait Judge {
     /// One entry of a saved history: a map with one key.
     type Step: Clone + Serialize + DeserializeOwned;
 
-    /// The default of `--count`.
-    const COUNT: u64;
+    const SUBJECT: Subject;
+    /// What a driver must declare.
+    const FEATURES: &'static [Feature];
+    /// The default of `--count` for `fuzz`, and for `test`.
+    const COUNTS: [u64; 2];
     const PROMISES: &'static [Promise];
+    const KIPS: &'static [Criterion];
 
-    fn generate(seed: u64, hello: &Hello) -> Vec<Self::Step>;
+    /// The histories of one seed. A released seed keeps its histories, so new inputs go into a further one.
+    fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Self::Step>>;
     /// Resets the target, and plays one history.
     fn play(history: &[Self::Step], stage: &mut Stage<'_>) -> Result<Played, Fault>;
-    /// One result for each KIP of the protocol.
-    fn kips(tally: &Tally<Self::Step>) -> Vec<KipResult>;
-
+    /// The bugs of this design that the judge recognises.
+    fn bugs(design: &Design) -> BTreeSet<&'static str>;
+    /// True if this history, which breaks `promise`, would also test it after a repair.
+    fn tests(promise: &str, history: &[Self::Step], played: &Played, stage: &Stage<'_>) -> bool;
     /// Tries to show the breach of a shrunk history with fewer requests.
-    fn abridge(_promise: &str, _example: &mut Example<Self::Step>, _stage: &mut Stage<'_>) -> Result<(), Fault> {
-        Ok(())
+    fn abridge(promise: &str, example: &mut Example<Self::Step>, stage: &mut Stage<'_>) -> Result<(), Fault>;
+}
+
+/// A [`Judge`], without the type of its steps.
+#[derive(Clone, Copy)]
+pub(crate) struct Mode {
+    pub(crate) subject: Subject,
+    pub(crate) features: &'static [Feature],
+    pub(crate) counts: [u64; 2],
+    pub(crate) promises: &'static [Promise],
+    pub(crate) bugs: fn(&Design) -> BTreeSet<&'static str>,
+    /// Parses the text of a saved history, and returns its length.
+    parse: fn(&str) -> Result<usize, YamlError>,
+    pub(crate) random: fn(&mut Stage<'_>, &mut dyn Iterator<Item = u64>, &mut Output<'_>) -> Judged,
+    pub(crate) repeat: fn(&mut Stage<'_>, &Saved) -> Judged,
+}
+
+impl Mode {
+    pub(crate) fn all() -> [Self; 2] {
+        [Self::of::<Coordinator>(), Self::of::<Replicas>()]
     }
+
+    fn of<J: Judge>() -> Self {
+        Self {
+            subject: J::SUBJECT,
+            features: J::FEATURES,
+            counts: J::COUNTS,
+            promises: J::PROMISES,
+            bugs: J::bugs,
+            parse: |text| file::steps::<J::Step>(text).map(|steps| steps.len()),
+            random: run::random::<J>,
+            repeat: run::repeat::<J>,
+        }
+    }
+
+    pub(crate) fn protocol(&self) -> Protocol {
+        self.subject.protocol()
+    }
+}
+
+/// Where a run saves its failures.
+pub(crate) struct Output<'a> {
+    pub(crate) folder: &'a Path,
+    /// One message for each file that could not be written.
+    pub(crate) errors: Vec<String>,
+}
+
+/// What differs if the target is a broker's address.
+#[derive(Clone, Copy)]
+pub(crate) struct Address {
+    /// How long a group may take to converge. A driver gets no time, because it does nothing between two requests.
+    pub(crate) patience: Duration,
+    /// True if each subscription is sent with an empty pattern.
+    pub(crate) sends_pattern: bool,
 }
 
 /// The target, and how it is judged.
@@ -54,136 +123,118 @@ pub(crate) struct Stage<'a> {
     pub(crate) hello: &'a Hello,
     /// The settings for `reset`.
     pub(crate) settings: Settings<'a>,
-    /// The rules of `--variant`, which decide the findings that are excused.
-    pub(crate) design: &'a crate::replay::design::Played,
+    /// The Kafka bugs that the target may have.
+    pub(crate) excused: BTreeSet<&'static str>,
     /// The values of `--allow`.
     pub(crate) allowed: &'a [String],
-    /// How long the target may take to converge. It is zero for a driver, which does nothing between two requests.
-    pub(crate) patience: Duration,
+    pub(crate) address: Option<Address>,
     pub(crate) cancelled: &'a AtomicBool,
+    pub(crate) progress: Progress,
+}
+
+/// What a run has reached so far.
+#[derive(Default)]
+pub(crate) struct Progress {
+    /// The promise for which the history is shrunk, or was saved.
+    focus: Option<&'static str>,
+    /// The number of this repetition. By address, each has its own topics.
+    repetition: usize,
+    /// True once a group has used all its time without converging.
+    has_stalled: bool,
+    /// The longest time in which a group has converged.
+    slowest: Duration,
 }
 
 /// What one history has shown.
 #[derive(Default)]
 pub(crate) struct Played {
-    pub(crate) operations: usize,
+    operations: usize,
     /// How often each promise was tested. A judge may count other situations too.
-    pub(crate) tested: BTreeMap<&'static str, u64>,
-    /// The first breach of each promise.
-    pub(crate) breaches: BTreeMap<&'static str, Breach>,
-    /// The findings of Kafka's that occurred and were excused.
-    pub(crate) excused: BTreeSet<&'static str>,
+    tested: BTreeMap<&'static str, u64>,
+    /// The first breach of each promise, or the first that is no known bug.
+    breaches: BTreeMap<&'static str, Breach>,
+    /// The excused bugs that occurred, each with the promise that it breaks.
+    excused: BTreeMap<&'static str, &'static str>,
     /// What the target skipped, with its reason.
-    pub(crate) skipped: BTreeSet<String>,
+    skipped: BTreeSet<String>,
+    /// An allowed promise for which a step was left out.
+    left_out: Option<&'static str>,
+    end: End,
+    /// The longest time in which the group has converged.
+    slowest: Duration,
 }
 
-pub(crate) struct Breach {
-    /// What went wrong, as a clause.
-    pub(crate) message: String,
-    /// The requests up to the breach, each with its response.
-    pub(crate) requests: Vec<String>,
+#[derive(Default, PartialEq, Eq)]
+enum End {
+    #[default]
+    Complete,
+    /// The group did not converge in its time. The flag is true if that was after the last step.
+    Stalled(bool),
+    /// A breach or a skipped request has left some steps unplayed.
+    Early,
+    /// The target has refused the set-up, for this reason.
+    Refused(String),
+    /// The effect of a request is unknown, for this reason.
+    Dropped(String),
 }
 
 pub(crate) struct Example<S> {
-    pub(crate) seed: u64,
-    pub(crate) history: Vec<S>,
-    pub(crate) breach: Breach,
+    seed: u64,
+    history: Vec<S>,
+    breach: Breach,
+    /// See [`Judge::tests`].
+    is_test: bool,
 }
 
-/// What all histories of a run have shown.
-pub(crate) struct Tally<S> {
-    pub(crate) histories: u64,
-    pub(crate) operations: usize,
-    pub(crate) tested: BTreeMap<&'static str, u64>,
-    /// For each broken promise, the number of histories that broke it, and the first of them.
-    pub(crate) broken: BTreeMap<&'static str, (u64, Example<S>)>,
-    /// The number of histories with each excused finding.
-    pub(crate) excused: BTreeMap<&'static str, u64>,
-    pub(crate) skipped: BTreeSet<String>,
-    /// The history in which the target crashed or hung. That ends the run.
-    pub(crate) fault: Option<Example<S>>,
-}
+impl Played {
+    fn count(&mut self, situation: &'static str) {
+        *self.tested.entry(situation).or_default() += 1;
+    }
 
-impl<S> Tally<S> {
-    pub(crate) fn count(&self, situation: &str) -> u64 {
-        self.tested.get(situation).copied().unwrap_or_default()
+    fn has(&self, situation: &str) -> bool {
+        self.tested.contains_key(situation)
+    }
+
+    /// Notes a breach, unless it is one of the `excused` bugs. Returns true if it is now the promise's example.
+    fn breach(
+        &mut self,
+        promise: &'static str,
+        bug: Option<&'static str>,
+        excused: &BTreeSet<&str>,
+        describe: impl FnOnce() -> (String, Vec<String>),
+    ) -> bool {
+        if let Some(bug) = bug.filter(|bug| excused.contains(bug)) {
+            self.excused.insert(bug, promise);
+            return false;
+        }
+        let is_better = self.breaches.get(promise).is_none_or(|first| first.bug.is_some() && bug.is_none());
+        if is_better {
+            let (message, requests) = describe();
+            self.breaches.insert(promise, Breach { message, requests, bug, saved: None });
+        }
+        is_better
     }
 }
 
 impl Stage<'_> {
-    pub(crate) fn allows(&self, promise: &str) -> bool {
+    fn allows(&self, promise: &str) -> bool {
         self.allowed.iter().any(|name| name == promise)
     }
 
-    /// Plays every history, also after a breach, because one bug must not hide another.
-    pub(crate) fn run<J: Judge>(&mut self, histories: impl Iterator<Item = (u64, Vec<J::Step>)>) -> Tally<J::Step> {
-        let mut tally = Tally {
-            histories: 0,
-            operations: 0,
-            tested: BTreeMap::new(),
-            broken: BTreeMap::new(),
-            excused: BTreeMap::new(),
-            skipped: BTreeSet::new(),
-            fault: None,
-        };
-        for (seed, history) in histories {
-            let played = match self.play::<J>(&history) {
-                Ok(played) => played,
-                Err(_) if self.cancelled.load(Ordering::Relaxed) => break,
-                Err(fault) => {
-                    let breach = Breach { message: fault.with_standard_error(), requests: Vec::new() };
-                    tally.fault = Some(Example { seed, history, breach });
-                    break;
-                }
-            };
-            tally.histories += 1;
-            tally.operations += played.operations;
-            tally.skipped.extend(played.skipped);
-            for (situation, count) in played.tested {
-                *tally.tested.entry(situation).or_default() += count;
-            }
-            for finding in played.excused {
-                *tally.excused.entry(finding).or_default() += 1;
-            }
-            for (promise, breach) in played.breaches {
-                let first = || (0, Example { seed, history: history.clone(), breach });
-                tally.broken.entry(promise).or_insert_with(first).0 += 1;
-            }
-        }
-        tally
+    /// A run waits out only its first stall.
+    fn patience(&self) -> Duration {
+        let full = self.address.map_or(Duration::ZERO, |address| address.patience);
+        let short = SHORTEST_PATIENCE.max(self.progress.slowest * STALL_FACTOR);
+        if self.progress.has_stalled { full.min(short) } else { full }
     }
 
     fn play<J: Judge>(&mut self, history: &[J::Step]) -> Result<Played, Fault> {
         if self.cancelled.load(Ordering::Relaxed) {
             return Err(Fault::new(FaultKind::Interrupted, "the run was interrupted"));
         }
-        J::play(history, self)
+        let played = J::play(history, self)?;
+        self.progress.slowest = self.progress.slowest.max(played.slowest);
+        self.progress.has_stalled |= matches!(played.end, End::Stalled(_));
+        Ok(played)
     }
-
-    /// Deletes steps while the history still breaks `promise`. A fault leaves the example valid.
-    pub(crate) fn shrink<J: Judge>(&mut self, promise: &str, example: &mut Example<J::Step>) -> Result<(), Fault> {
-        minimize(&mut example.history, &mut example.breach, |steps| Ok(self.play::<J>(steps)?.breaches.remove(promise)))
-    }
-}
-
-/// Deletes ever shorter runs of items while `attempt` still finds a breach, and keeps the last one.
-fn minimize<T: Clone>(
-    items: &mut Vec<T>,
-    breach: &mut Breach,
-    mut attempt: impl FnMut(&[T]) -> Result<Option<Breach>, Fault>,
-) -> Result<(), Fault> {
-    let mut size = items.len().div_ceil(2);
-    while size > 0 {
-        let before = items.len();
-        for start in (0..before).step_by(size).rev() {
-            let mut shorter = items.clone();
-            shorter.drain(start..shorter.len().min(start + size));
-            if let Some(found) = attempt(&shorter)? {
-                (*items, *breach) = (shorter, found);
-            }
-        }
-        // One deletion can make another possible, also of two steps that undo each other.
-        size = if size == 1 && items.len() < before { 2 } else { size / 2 };
-    }
-    Ok(())
 }

@@ -111,6 +111,9 @@ const FENCING_CHECKS: [(&str, &str, CheckFunction); 9] = [
     ),
 ];
 
+/// The first checks expect none of Kafka's choices, unless the driver claims its functions.
+const CHECKS_OF_ANY_COORDINATOR: usize = 3;
+
 const START: (&str, &str) = (
     "the driver starts and answers hello",
     "read a line of JSON from standard input, write one line to standard output and flush it; everything else belongs on standard error",
@@ -124,6 +127,18 @@ const END: (&str, &str) = ("the driver exits on bye", "exit with code 0 on `{\"c
 /// Runs the checks of each protocol that the driver declares, on one instance of it.
 #[must_use]
 pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
+    run_checks(launcher, None).into_iter().map(|(_, check)| check).collect()
+}
+
+/// The checks of `test` for these protocols, each with its protocol. They accept any correct implementation, unless
+/// `is_exact` asks for the epochs and errors of Kafka's coordinator.
+pub(crate) fn smoke_of(launcher: &dyn Launcher, protocols: &[Protocol], is_exact: bool) -> Vec<(Protocol, Check)> {
+    let checks = run_checks(launcher, Some((protocols, is_exact)));
+    let first = protocols.first().copied().unwrap_or(Protocol::Fencing);
+    checks.into_iter().map(|(protocol, check)| (protocol.unwrap_or(first), check)).collect()
+}
+
+fn run_checks(launcher: &dyn Launcher, test: Option<(&[Protocol], bool)>) -> Vec<(Option<Protocol>, Check)> {
     let started = launcher
         .launch()
         .and_then(|mut implementation| Ok(Conversation { hello: implementation.open_hello()?, implementation }));
@@ -131,9 +146,13 @@ pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
     if protocols.is_empty() {
         protocols.insert(Protocol::Fencing);
     }
+    protocols.retain(|protocol| test.is_none_or(|(selected, _)| selected.contains(protocol)));
     let result = started.as_ref().map_or_else(|fault| Checked::Wrong(fault.with_standard_error()), |_| Checked::Right);
-    let (mut checks, mut conversation) = (vec![Check { claim: START.0, to_do: START.1, result }], started.ok());
-    let mut run = |(claim, to_do), check: &dyn Fn(&mut Conversation) -> Result<(), Stop>| {
+    let (mut checks, mut conversation) = (vec![(None, Check { claim: START.0, to_do: START.1, result })], started.ok());
+    if let (Some(conversation), Some(_)) = (&mut conversation, test) {
+        conversation.hello.assume_own_cleaner();
+    }
+    let mut run = |protocol, (claim, to_do), check: &dyn Fn(&mut Conversation) -> Result<(), Stop>| {
         let result = match conversation.as_mut().map(check) {
             None => Checked::NotReached,
             Some(Ok(())) => Checked::Right,
@@ -144,18 +163,22 @@ pub fn smoke(launcher: &dyn Launcher) -> Vec<Check> {
                 Checked::Wrong(fault.with_standard_error())
             }
         };
-        checks.push(Check { claim, to_do, result });
+        checks.push((protocol, Check { claim, to_do, result }));
     };
-    run(DECLARES, &names_something);
+    run(None, DECLARES, &names_something);
     if protocols.contains(&Protocol::Fencing) {
-        for (claim, to_do, check) in FENCING_CHECKS {
-            run((claim, to_do), &check);
+        let count =
+            if test.is_some_and(|(_, is_exact)| !is_exact) { CHECKS_OF_ANY_COORDINATOR } else { FENCING_CHECKS.len() };
+        for (claim, to_do, check) in &FENCING_CHECKS[..count] {
+            run(Some(Protocol::Fencing), (claim, to_do), check);
         }
     }
-    for sample in samples::ALL.iter().filter(|sample| protocols.contains(&sample.protocol)) {
-        run((sample.claim, sample.to_do), &|conversation| sample.check(conversation));
+    for sample in
+        samples::ALL.iter().filter(|it| protocols.contains(&it.protocol) && (test.is_none() || it.fits_any_design()))
+    {
+        run(Some(sample.protocol), (sample.claim, sample.to_do), &|conversation| sample.check(conversation));
     }
-    run(END, &|conversation| Ok(conversation.implementation.bye()?));
+    run(None, END, &|conversation| Ok(conversation.implementation.bye()?));
     checks
 }
 
@@ -293,6 +316,7 @@ fn decides(conversation: &mut Conversation) -> Result<(), Stop> {
     conversation.needs(Kind::Function)?;
     match conversation.decide(5)? {
         Decision::Outcome(fencepost_fixtures::open::fencing::Outcome::Accepted(_)) => Ok(()),
+        Decision::Skipped(reason) => Err(Stop::LeftOut(format!("the driver skips `epoch_check`: {reason}"))),
         other => Err(Stop::Wrong(format!("a heartbeat with the member's epoch was not accepted: {other:?}"))),
     }
 }
@@ -301,6 +325,7 @@ fn decides_against(conversation: &mut Conversation) -> Result<(), Stop> {
     conversation.needs(Kind::Function)?;
     match conversation.decide(6)? {
         Decision::Error(error) if error == "FENCED_MEMBER_EPOCH" => Ok(()),
+        Decision::Skipped(reason) => Err(Stop::LeftOut(format!("the driver skips `epoch_check`: {reason}"))),
         other => Err(Stop::Wrong(format!("a heartbeat with a newer epoch was not refused: {other:?}"))),
     }
 }

@@ -57,6 +57,11 @@ impl Sample {
         Self { protocol, prefix: "", kind, claim, to_do }
     }
 
+    /// True for the samples that choose their own trace, which compares only what a client sees.
+    pub(super) fn fits_any_design(&self) -> bool {
+        !self.prefix.is_empty()
+    }
+
     fn accepts(&self, document: &Document) -> bool {
         let holds_for = |variant| document.header().holds_for.iter().any(|name| Some(name.as_str()) == variant);
         let has_kind = with_trace!(document, |trace| match (&trace.body, self.kind) {

@@ -6,13 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
-use strum::VariantArray as _;
 
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partition, Partitions};
 use super::{
-    FORMER_OWNER_REFUSED, OLDER_OWNER_ACCEPTED, OLDER_OWNER_REFUSED, OLDER_REVOKING_REFUSED, OLDER_ZOMBIE_ACCEPTED,
-    OLDER_ZOMBIE_REFUSED, OWNER_ACCEPTED, STORED,
+    FORMER_OWNER_REFUSED, KIP_1251, OLDER_OWNER_ACCEPTED, OLDER_OWNER_REFUSED, OLDER_ZOMBIE_REFUSED, OWNER_ACCEPTED,
+    STORED,
 };
 
 const PRODUCER: &str = "p";
@@ -51,7 +50,7 @@ pub(super) struct Situation {
 
 pub(super) struct Commits {
     sent: Sent,
-    /// The number of the last commit, which is also its offset.
+    /// The number of the last commit, which is also its offset unless the history chooses one.
     pub(super) number: i64,
     /// Each commit that could be in flight, with the situation in which it was last delivered.
     pub(super) in_flight: BTreeMap<Commit, Option<Situation>>,
@@ -59,15 +58,13 @@ pub(super) struct Commits {
     transactional: BTreeSet<Name>,
     /// The operations with which an owner has succeeded. Until then, a refusal proves nothing.
     working: BTreeSet<&'static str>,
-    /// The grants that the coordinator has asked back.
-    revoked: BTreeSet<usize>,
     stored: BTreeMap<Partition, i64>,
 }
 
 impl Commits {
     pub(super) fn new(sent: Sent) -> Self {
-        let (transactional, working, revoked) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
-        Self { sent, number: 0, in_flight: BTreeMap::new(), transactional, working, revoked, stored: BTreeMap::new() }
+        let (transactional, working) = (BTreeSet::new(), BTreeSet::new());
+        Self { sent, number: 0, in_flight: BTreeMap::new(), transactional, working, stored: BTreeMap::new() }
     }
 }
 
@@ -96,8 +93,6 @@ impl Group<'_> {
 
     pub(super) fn deliver_commits(&mut self) -> Result<(), Stop> {
         for (&member, state) in self.members.iter().filter(|(_, it)| !it.client.owned.is_empty()) {
-            let revoked = state.client.owned.iter().filter(|(partition, _)| !state.known.assigned.contains(partition));
-            self.commits.revoked.extend(revoked.map(|(_, grant)| *grant));
             let singles = state.client.owned.iter().map(|(&partition, &grant)| [(partition, grant)].into());
             for partitions in singles.chain([state.client.owned.clone()]) {
                 self.commits.in_flight.entry(Commit { member, epoch: state.client.epoch, partitions }).or_default();
@@ -111,7 +106,7 @@ impl Group<'_> {
         due.sort_by_key(|(commit, now)| (!now.taken.is_empty(), commit.partitions.len()));
         let before = self.exchanges.len();
         for (commit, now) in due {
-            self.deliver(&commit, false)?;
+            self.deliver(&commit, None, false)?;
             self.commits.in_flight.insert(commit, Some(now));
         }
         if self.exchanges.len() > before { self.check_offsets() } else { Ok(()) }
@@ -121,19 +116,28 @@ impl Group<'_> {
     pub(super) fn commit_owned(&mut self, member: Name, is_transactional: bool) -> Result<(), Stop> {
         self.commits.transactional.remove(&member);
         self.commits.transactional.extend(is_transactional.then_some(member));
+        self.commit_all(member, None, is_transactional)
+    }
+
+    /// Commits what the member owns, with this offset.
+    pub(super) fn commit_offset(&mut self, member: Name, offset: i64) -> Result<(), Stop> {
+        self.commit_all(member, Some(offset), false)
+    }
+
+    fn commit_all(&mut self, member: Name, offset: Option<i64>, aborts: bool) -> Result<(), Stop> {
         let client = &self.members[&member].client;
         let commit = Commit { member, epoch: client.epoch, partitions: client.owned.clone() };
         if commit.partitions.is_empty() || self.situation(&commit).is_none() {
             return Ok(());
         }
-        self.deliver(&commit, is_transactional)?;
+        self.deliver(&commit, offset, aborts)?;
         self.check_offsets()
     }
 
-    fn deliver(&mut self, commit: &Commit, aborts: bool) -> Result<(), Stop> {
+    fn deliver(&mut self, commit: &Commit, offset: Option<i64>, aborts: bool) -> Result<(), Stop> {
         self.commits.number += 1;
-        let offset = self.commits.number;
-        if matches!(&self.commits.sent, Sent::Only { numbers, .. } if !numbers.contains(&offset)) {
+        let (number, offset) = (self.commits.number, offset.unwrap_or(self.commits.number));
+        if matches!(&self.commits.sent, Sent::Only { numbers, .. } if !numbers.contains(&number)) {
             return Ok(());
         }
         let offsets: BTreeMap<_, _> = commit.partitions.keys().map(|partition| (partition, offset)).collect();
@@ -153,7 +157,10 @@ impl Group<'_> {
             Some(Ok(answer)) => required(answer.committed, operation, "committed")?,
         };
         let accepted: Partitions = commit.partitions.keys().copied().filter(|it| listed.contains(&it.name())).collect();
-        self.judge(commit, operation, &accepted);
+        // A broker may refuse an offset beyond the end of its log.
+        if self.address.is_none() || offset <= number || accepted.len() == commit.partitions.len() {
+            self.judge(commit, operation, &accepted);
+        }
         // A producer aborts its transaction after any refusal.
         let aborts = aborts || (is_transactional && accepted.len() < commit.partitions.len());
         let end = json!({ "producer": PRODUCER, "result": if aborts { "abort" } else { "commit" } });
@@ -171,31 +178,29 @@ impl Group<'_> {
         let known = &self.members[&name].known;
         let (is_older, works) =
             (known.is_member && commit.epoch < known.epoch, self.commits.working.contains(operation));
-        let is_assigned = commit.partitions.values().all(|grant| !self.commits.revoked.contains(grant));
-        let result = if taken.is_empty() {
+        let situation = if taken.is_empty() {
             self.count(OWNER_ACCEPTED);
             if let Some(refused) = commit.partitions.keys().find(|it| !accepted.contains(it)) {
+                // Before KIP-1251, Kafka accepts the current epoch, and refuses every older one.
+                let bug = (is_older && !self.outcome.played.has(OLDER_OWNER_ACCEPTED)).then_some(KIP_1251);
                 let owns = format!("{name} has owned {} ever since it had epoch {}", refused.name(), commit.epoch);
-                self.breach(OWNER_ACCEPTED, format!("{owns}, but its commit with that epoch is refused"));
-                if is_assigned { OLDER_OWNER_REFUSED } else { OLDER_REVOKING_REFUSED }
+                self.known_breach(OWNER_ACCEPTED, bug, format!("{owns}, but its commit with that epoch is refused"));
+                Some(OLDER_OWNER_REFUSED)
             } else {
                 self.commits.working.insert(operation);
-                OLDER_OWNER_ACCEPTED
+                Some(OLDER_OWNER_ACCEPTED)
             }
-        } else if taken.is_disjoint(accepted) {
+        } else {
             if works {
                 self.count(FORMER_OWNER_REFUSED);
             }
-            OLDER_ZOMBIE_REFUSED
-        } else {
-            self.count(FORMER_OWNER_REFUSED);
             for partition in &taken & accepted {
                 self.judge_zombie(commit, partition);
             }
-            OLDER_ZOMBIE_ACCEPTED
+            taken.is_disjoint(accepted).then_some(OLDER_ZOMBIE_REFUSED)
         };
-        if is_older && works {
-            self.count(result);
+        if let Some(situation) = situation.filter(|_| is_older && works) {
+            self.count(situation);
         }
     }
 
@@ -203,8 +208,7 @@ impl Group<'_> {
         if self.commits.number == 0 || matches!(self.commits.sent, Sent::Only { fetches: false, .. }) {
             return Ok(());
         }
-        let request =
-            json!({ "member": null, "epoch": -1, "partitions": Partition::VARIANTS, "require_stable": false });
+        let request = json!({ "member": null, "epoch": -1, "partitions": self.partitions, "require_stable": false });
         let Some(response) = self.send("fetch", &request)? else { return Ok(()) };
         if !self.commits.stored.is_empty() {
             self.count(STORED);
@@ -214,8 +218,8 @@ impl Group<'_> {
             Err(_) => BTreeMap::new(),
         };
         let phrase = |offset: Option<i64>| offset.map_or("no offset".to_owned(), |offset| format!("offset {offset}"));
-        for partition in Partition::VARIANTS {
-            let (name, expected) = (partition.name(), self.commits.stored.get(partition).copied());
+        for partition in self.partitions.clone() {
+            let (name, expected) = (partition.name(), self.commits.stored.get(&partition).copied());
             let got = offsets.get(&name).and_then(|it| Some(it.as_ref()?.offset)).filter(|offset| *offset != -1);
             if got != expected {
                 let (got, expected) = (phrase(got), phrase(expected));

@@ -3,28 +3,29 @@
 //! Kafka accepts any commit with the current member epoch, and three kinds of heartbeat let a member give up a partition
 //! without a new epoch. Any other commit of a former owner is a breach, also with the current epoch.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::{Design, Fix};
 
-use super::FORMER_OWNER_REFUSED;
 use super::commits::Commit;
 use super::group::Group;
 use super::history::{Name, Partition};
 use super::members::Known;
+use super::{FORMER_OWNER_REFUSED, KIP_1251};
 use crate::replay::bugs::fixes;
 
 const SECOND_REVOCATION: &str = "zombie-commit";
 const SMALLER_SUBSCRIPTION: &str = "late-commit-after-smaller-subscription";
 const REJOIN: &str = "commit-after-rejoin";
+pub(super) const FENCED_REJOIN: &str = "KAFKA-19233";
 
 /// The finding for each partition that a member has given up in its current epoch.
 pub(super) type Excuses = BTreeMap<Partition, &'static str>;
 
 /// The finding that explains why a heartbeat has kept the epoch, although the member no longer has `released`.
 fn cause(released: Partition, before: &Known, after: &Known, joins: bool) -> Option<&'static str> {
-    let is_subscribed = |partition: &Partition| after.topics.contains(&partition.topic());
+    let is_subscribed = |partition: &Partition| after.topics.contains(&partition.topic);
     let revoked = &(&before.assigned & &after.owned) - &after.assigned;
     if joins {
         Some(REJOIN)
@@ -39,11 +40,14 @@ fn cause(released: Partition, before: &Known, after: &Known, joins: bool) -> Opt
     }
 }
 
-/// True if the design is that of a Kafka release with this finding. A check of ownership fixes all three.
-fn has_finding(design: &Design, finding: &str) -> bool {
-    let fix = |name: &str| *Fix::named(fixes(), name).first().expect("the index has every finding");
+/// The bugs of the design that a history can show. Only a release has the findings, and a check of ownership fixes all three.
+pub(super) fn bugs(design: &Design) -> BTreeSet<&'static str> {
+    let fix = |name: &str| *Fix::named(fixes(), name).first().expect("the index has every bug");
     let release = design.release.or_else(|| KafkaRelease::named(design.variant));
-    release.is_some() && release >= fix(finding).since && !design.has(fix(SECOND_REVOCATION))
+    let has_finding =
+        |name: &&str| release.is_some() && release >= fix(name).since && !design.has(fix(SECOND_REVOCATION));
+    let findings = [SECOND_REVOCATION, SMALLER_SUBSCRIPTION, REJOIN].into_iter().filter(has_finding);
+    findings.chain([FENCED_REJOIN, KIP_1251].into_iter().filter(|name| !design.has(fix(name)))).collect()
 }
 
 impl Group<'_> {
@@ -73,22 +77,25 @@ impl Group<'_> {
         let (name, member) = (commit.member, &self.members[&commit.member]);
         let is_current = member.known.is_member && member.known.epoch == commit.epoch;
         let finding = member.excuses.get(&partition).copied().filter(|_| is_current);
-        if let Some(finding) = finding.filter(|finding| has_finding(self.design, finding)) {
-            self.outcome.played.excused.insert(finding);
-            return;
-        }
         let known = finding.map(|finding| format!(", as in Kafka's {finding}")).unwrap_or_default();
         let accepted = format!("{name}'s commit for {} is accepted", partition.name());
-        self.breach(FORMER_OWNER_REFUSED, format!("{accepted} after another member has received it{known}"));
+        self.known_breach(
+            FORMER_OWNER_REFUSED,
+            finding,
+            format!("{accepted} after another member has received it{known}"),
+        );
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::history::Partition::{T0, T1, U0};
     use super::super::history::Topic::{self, T, U};
     use super::*;
     use crate::replay::design::design_named;
+
+    const T0: Partition = Partition { topic: T, index: 0 };
+    const T1: Partition = Partition { topic: T, index: 1 };
+    const U0: Partition = Partition { topic: U, index: 0 };
 
     fn known(topics: &[Topic], assigned: &[Partition], owned: &[Partition]) -> Known {
         let (assigned, owned) = (assigned.iter().copied().collect(), owned.iter().copied().collect());
@@ -107,16 +114,15 @@ mod tests {
     }
 
     #[test]
-    fn only_the_releases_with_a_finding_excuse_it() {
-        for (name, expected) in
-            [("4.1.2", [false; 3]), ("4.2.1", [true, false, false]), ("kafka-4.4", [true; 3]), ("fixed", [false; 3])]
-        {
+    fn only_the_releases_with_a_bug_excuse_it() {
+        for (name, expected) in [
+            ("4.1.2", &[FENCED_REJOIN, KIP_1251][..]),
+            ("4.2.1", &[KIP_1251, SECOND_REVOCATION]),
+            ("kafka-4.4", &[SECOND_REVOCATION, SMALLER_SUBSCRIPTION, REJOIN]),
+            ("fixed", &[]),
+        ] {
             let design = design_named(fencepost_fixtures::Protocol::Fencing, name).unwrap();
-            assert_eq!(
-                [SECOND_REVOCATION, SMALLER_SUBSCRIPTION, REJOIN].map(|it| has_finding(&design, it)),
-                expected,
-                "{name}"
-            );
+            assert_eq!(bugs(&design), expected.iter().copied().collect(), "{name}");
         }
     }
 }

@@ -5,22 +5,23 @@ use std::time::Duration;
 
 use fencepost_fixtures::TraceId;
 use fencepost_fixtures::open::fencing::{Answer, Configure, Fencing, Operation};
-use fencepost_fixtures::variants::design::Design;
 use serde_json::{Value, json};
 use strum::VariantArray as _;
 
 use super::commits::{Commits, Sent};
-use super::history::{Assignment, Name, Partition, Step};
+use super::history::{Assignment, Name, Partition, Step, Topic, partitions, topics_of};
 use super::members::Member;
-use crate::fuzz::promises::{Breach, Played, Stage};
+use crate::fuzz::promises::{Address, End, Played, Stage};
 use crate::protocols::fencing::phrases;
 use crate::protocols::playable::Playable as _;
-use crate::targets::{Action, Answered, Fault, Feature, Input, Kind, Place, Ready, Reset, Target};
+use crate::targets::{Action, Answered, Fault, FaultKind, Feature, Input, Kind, Place, Ready, Reset, Target};
 
 /// The reason why a history ends early.
 pub(super) enum Stop {
     /// A breach or a skipped request has left nothing to judge.
     Over,
+    /// The group has not converged in its time.
+    Stalled,
     Fault(Fault),
 }
 
@@ -47,7 +48,12 @@ pub(super) struct Group<'a> {
     id: TraceId,
     configure: Configure,
     features: &'a BTreeSet<Feature>,
-    pub(super) design: &'a Design,
+    pub(super) excused: &'a BTreeSet<&'static str>,
+    pub(super) address: Option<Address>,
+    /// The promise for which the history is shrunk, or was saved.
+    pub(super) focus: Option<&'static str>,
+    pub(super) topics: BTreeSet<Topic>,
+    pub(super) partitions: Vec<Partition>,
     pub(super) patience: Duration,
     pub(super) members: BTreeMap<Name, Member>,
     /// For each partition, the members in the order in which the scripted assignor prefers them.
@@ -63,29 +69,38 @@ pub(super) struct Group<'a> {
 }
 
 pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent) -> Result<Outcome, Fault> {
-    let skipped = |why: &str| {
-        let played = Played { skipped: BTreeSet::from([format!("`reset`: {why}")]), ..Played::default() };
-        Ok(Outcome { played, ..Outcome::default() })
+    let refused = |why: String| {
+        Ok(Outcome { played: Played { end: End::Refused(why), ..Played::default() }, ..Outcome::default() })
     };
-    let hello = stage.hello;
+    let (hello, patience) = (stage.hello, stage.patience());
     let Some(mut coordinator) = stage.target.open_fencing().filter(|_| hello.kinds.contains(&Kind::Wire)) else {
-        return skipped("it lacks the kind `wire`");
+        return refused("it lacks the kind `wire`".to_owned());
     };
-    let id = "fencing/fuzz/history".parse().expect("a valid id");
-    let configure = serde_json::from_value(json!({ "topics": { "t": 3, "u": 1 } })).expect("a valid configuration");
+    // By address, each id has its own topics.
+    let id = match stage.progress.repetition {
+        0 => "fencing/fuzz/history".to_owned(),
+        number => format!("fencing/fuzz/history-{number}"),
+    };
+    let (id, topics) = (id.parse().expect("a valid id"), topics_of(history));
+    let configure = serde_json::from_value(json!({ "topics": topics })).expect("a valid configuration");
     let reset = Reset { trace: &id, configure: &configure, settings: stage.settings };
     if let Ready::Skipped(why) = coordinator.reset(&reset)? {
-        return skipped(&why);
+        return refused(why);
     }
+    let (partitions, topics): (_, BTreeSet<_>) = (partitions(&topics), topics.into_keys().collect());
     let mut group = Group {
         coordinator,
         id,
         configure,
         features: &hello.features,
-        design: &stage.design.design,
-        patience: stage.patience,
-        members: Name::VARIANTS.iter().map(|name| (*name, Member::new())).collect(),
-        preferences: Partition::VARIANTS.iter().map(|partition| (*partition, Name::VARIANTS.to_vec())).collect(),
+        excused: &stage.excused,
+        address: stage.address,
+        focus: stage.progress.focus,
+        patience,
+        members: Name::VARIANTS.iter().map(|name| (*name, Member::new(topics.clone()))).collect(),
+        preferences: partitions.iter().map(|partition| (*partition, Name::VARIANTS.to_vec())).collect(),
+        topics,
+        partitions,
         target: hello.features.contains(&Feature::Targets).then(Assignment::new),
         grants: Vec::new(),
         fail_overs: 0,
@@ -94,10 +109,18 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent) -> Resul
         outcome: Outcome::default(),
     };
     let end = history.iter().enumerate().try_for_each(|(index, step)| group.step(index, step));
-    match end.and_then(|()| group.settle()) {
-        Err(Stop::Fault(fault)) => Err(fault),
-        Ok(()) | Err(Stop::Over) => Ok(group.outcome),
-    }
+    let is_last = end.is_ok();
+    group.outcome.played.end = match end.and_then(|()| group.settle()) {
+        Ok(()) => End::Complete,
+        Err(Stop::Over) => End::Early,
+        Err(Stop::Stalled) => End::Stalled(is_last),
+        // A broker's coordinator may move, and leave the effect of a request unknown.
+        Err(Stop::Fault(fault)) if fault.kind == FaultKind::Died && group.address.is_some() => {
+            End::Dropped(fault.message)
+        }
+        Err(Stop::Fault(fault)) => return Err(fault),
+    };
+    Ok(group.outcome)
 }
 
 impl Group<'_> {
@@ -115,8 +138,13 @@ impl Group<'_> {
             }
             Step::TimeOut(name) => self.heartbeat(name, true)?,
             Step::Reconcile(name) => self.member(name).release(),
-            Step::Subscribe(ref it) if it.topics.is_empty() => {}
-            Step::Subscribe(ref it) => self.member(it.member).topics.clone_from(&it.topics),
+            Step::Release(it) => self.member(it.member).release_one(it.skip),
+            Step::LateHeartbeat(it) => self.late_heartbeat(it.member, it.skip)?,
+            Step::Subscribe(ref it) if it.topics.is_disjoint(&self.topics) => {}
+            Step::Subscribe(ref it) => self.member(it.member).topics = &it.topics & &self.topics,
+            Step::Unsubscribe(name) => self.member(name).topics.clear(),
+            Step::Topics(_) => {}
+            Step::CommitOffset(it) => self.commit_offset(it.member, it.offset.try_into().unwrap_or(i64::MAX))?,
             Step::Leave(name) => self.leave(name)?,
             Step::Expire(name) => self.expire(name)?,
             Step::Commit(name) => self.commit_owned(name, false)?,
@@ -175,8 +203,10 @@ impl Group<'_> {
             played.operations += 1;
             let (at, action) = (Place::step(played.operations), Action::Operation(&request));
             let input = Input { trace: &self.id, at, broker: None, action, message: None, observe: false };
-            let locate =
-                |fault: Fault| Fault { message: format!("{}: {fault}", phrases::operation(&request)), ..fault };
+            let locate = |fault: Fault| match self.address {
+                Some(_) if fault.kind == FaultKind::Died => fault,
+                address => Fault { message: format!("{}: {fault}", as_sent(&request, address)), ..fault },
+            };
             self.coordinator.step(&input).map_err(locate).map_err(Stop::Fault)?.answered
         };
         let response = match answered {
@@ -193,14 +223,32 @@ impl Group<'_> {
     }
 
     pub(super) fn count(&mut self, situation: &'static str) {
-        *self.outcome.played.tested.entry(situation).or_default() += 1;
+        self.outcome.played.count(situation);
     }
 
     pub(super) fn breach(&mut self, promise: &'static str, message: String) {
-        let first = || Breach { message, requests: self.exchanges.iter().map(Exchange::phrase).collect() };
-        self.outcome.played.breaches.entry(promise).or_insert_with(first);
-        self.outcome.commits_before.entry(promise).or_insert(self.commits.number);
+        self.known_breach(promise, None, message);
     }
+
+    /// `bug` is the Kafka bug that has this outcome and this cause.
+    pub(super) fn known_breach(&mut self, promise: &'static str, bug: Option<&'static str>, message: String) {
+        let describe = || (message, self.exchanges.iter().map(|exchange| exchange.phrase(self.address)).collect());
+        if self.outcome.played.breach(promise, bug, self.excused, describe) {
+            self.outcome.commits_before.insert(promise, self.commits.number);
+        }
+    }
+}
+
+/// The request in words, with what a broker gets beyond or instead of the operation.
+fn as_sent(request: &Operation, address: Option<Address>) -> String {
+    phrases::operation(request)
+        + match (request, address) {
+            (Operation::Heartbeat(it), Some(address)) if it.topics.is_some() && address.sends_pattern => {
+                ", subscribes to the empty pattern"
+            }
+            (Operation::Expire(_), Some(_)) => ", sent as a leave request",
+            _ => "",
+        }
 }
 
 /// The field that a successful response must have.
@@ -209,12 +257,12 @@ pub(super) fn required<T>(value: Option<T>, operation: &str, field: &str) -> Res
 }
 
 impl Exchange {
-    fn phrase(&self) -> String {
+    fn phrase(&self, address: Option<Address>) -> String {
         let response = match &self.response {
             Ok(answer) if *answer == Answer::default() => String::new(),
             Ok(answer) => format!(" -> {}", phrases::answer(answer)),
             Err(error) => format!(" -> error {error}"),
         };
-        phrases::operation(&self.request) + &response + if self.is_lost { " (the response is lost)" } else { "" }
+        as_sent(&self.request, address) + &response + if self.is_lost { " (the response is lost)" } else { "" }
     }
 }

@@ -7,7 +7,7 @@ use fencepost_fixtures::names::TopicPartition;
 use serde_json::json;
 use strum::VariantArray as _;
 
-use super::findings::Excuses;
+use super::findings::{Excuses, FENCED_REJOIN};
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partition, Partitions, Topic};
 use super::{CONVERGES, MEMBER_STAYS, ONE_OWNER};
@@ -15,7 +15,7 @@ use super::{CONVERGES, MEMBER_STAYS, ONE_OWNER};
 const REBALANCE_TIMEOUT_MS: i32 = 300_000;
 /// The rounds of heartbeats within which a group must converge.
 const ROUNDS: usize = 25;
-/// The pause after a round in which a broker has changed nothing.
+/// The longest pause after a round in which a broker has changed nothing.
 const PAUSE: Duration = Duration::from_millis(100);
 /// How long a broker gets to give an idle member a partition. Kafka delays an assignment by one second.
 const ASSIGNMENT_DELAY: Duration = Duration::from_millis(1500);
@@ -33,13 +33,15 @@ pub(super) struct Member {
 pub(super) struct Client {
     pub(super) epoch: i32,
     /// The last assignment that it has received.
-    assigned: Partitions,
+    pub(super) assigned: Partitions,
     /// The partitions that it has not released, each with its grant.
     pub(super) owned: BTreeMap<Partition, usize>,
     /// The owned partitions that the coordinator has acknowledged. With `None`, the next heartbeat has all fields.
     pub(super) reported: Option<Partitions>,
     /// The number of responses that were lost since the last one arrived.
-    lost: usize,
+    pub(super) lost: usize,
+    /// The epoch and the owned partitions of each heartbeat without a subscription, the oldest first.
+    pub(super) sent: Vec<(i32, Option<Partitions>)>,
 }
 
 /// What the coordinator has received and sent, including the responses that were lost.
@@ -53,8 +55,7 @@ pub(super) struct Known {
 }
 
 impl Member {
-    pub(super) fn new() -> Self {
-        let topics = [Topic::T, Topic::U].into();
+    pub(super) fn new(topics: BTreeSet<Topic>) -> Self {
         Self { topics, client: Client::default(), known: Known::default(), excuses: Excuses::default() }
     }
 
@@ -63,7 +64,7 @@ impl Member {
     }
 
     pub(super) fn wants(&self, partition: Partition) -> bool {
-        self.known.is_member && self.known.topics.contains(&partition.topic())
+        self.known.is_member && self.known.topics.contains(&partition.topic)
     }
 
     /// A member whose session has expired still consumes its partitions, but no longer owns them.
@@ -73,6 +74,15 @@ impl Member {
 
     pub(super) fn release(&mut self) {
         self.client.owned.retain(|partition, _| self.client.assigned.contains(partition));
+    }
+
+    /// Gives up one of the revoked partitions.
+    pub(super) fn release_one(&mut self, skip: usize) {
+        let revoked: Vec<_> =
+            self.client.owned.keys().copied().filter(|it| !self.client.assigned.contains(it)).collect();
+        if let Some(index) = skip.checked_rem(revoked.len()) {
+            self.client.owned.remove(&revoked[index]);
+        }
     }
 }
 
@@ -84,7 +94,11 @@ impl Group<'_> {
 
     /// Sends only the fields that have changed, as Kafka's clients do.
     pub(super) fn heartbeat(&mut self, name: Name, is_lost: bool) -> Result<(), Stop> {
-        let member = self.member(name);
+        let member = self.members.get_mut(&name).expect("every name has a member");
+        // A consumer joins only when it has a subscription.
+        if !member.has_joined() && member.topics.is_empty() {
+            member.topics.clone_from(&self.topics);
+        }
         let (joins, lost, before) = (!member.has_joined(), member.client.lost, member.known.clone());
         let owned: Partitions = member.client.owned.keys().copied().collect();
         let is_full = joins || member.client.reported.is_none();
@@ -98,15 +112,24 @@ impl Group<'_> {
         if is_full {
             request["rebalance_timeout_ms"] = json!(REBALANCE_TIMEOUT_MS);
         }
+        if request.get("topics").is_none() {
+            let sent = (member.client.epoch, (!request["owned"].is_null()).then(|| owned.clone()));
+            member.client.sent.retain(|earlier| *earlier != sent);
+            member.client.sent.push(sent);
+        }
         member.known.is_member |= joins;
         (member.known.topics, member.known.owned) = (member.topics.clone(), owned.clone());
         self.assign()?;
         let response = self.send("heartbeat", &request)?.ok_or(Stop::Over)?;
-        if before.is_member && lost == 1 && !joins {
+        // Random histories must reach a lost response, but a saved one may be about any heartbeat.
+        if (before.is_member && lost == 1 && !joins) || self.focus == Some(MEMBER_STAYS) {
             self.count(MEMBER_STAYS);
         }
         let answer = match response {
             Ok(answer) => answer,
+            Err(error) if joins && before.is_member && error == "FENCED_MEMBER_EPOCH" => {
+                return self.rejoin_fenced(name);
+            }
             Err(error) => return self.fenced(name, &error),
         };
         let epoch = required(answer.epoch, "heartbeat", "epoch")?.0;
@@ -134,14 +157,28 @@ impl Group<'_> {
         self.take_assignment(name)
     }
 
-    fn recognize(&mut self, name: Name, assigned: &BTreeSet<TopicPartition>) -> Result<Partitions, Stop> {
-        let known: Partitions =
-            Partition::VARIANTS.iter().copied().filter(|it| assigned.contains(&it.name())).collect();
-        if known.len() < assigned.len() {
-            self.breach(CONVERGES, format!("{name} receives a partition that does not exist"));
+    pub(super) fn recognize(&mut self, name: Name, assigned: &BTreeSet<TopicPartition>) -> Result<Partitions, Stop> {
+        let known: Partitions = self.partitions.iter().copied().filter(|it| assigned.contains(&it.name())).collect();
+        let Some(other) = assigned.iter().find(|it| known.iter().all(|own| own.name() != **it)) else {
+            return Ok(known);
+        };
+        let has_pattern = self.address.is_some_and(|address| address.sends_pattern);
+        let advice = if has_pattern { " (--max-version ConsumerGroupHeartbeat=0 sends no pattern)" } else { "" };
+        self.breach(CONVERGES, format!("{name} receives {other}, which is in none of the group's topics{advice}"));
+        Err(Stop::Over)
+    }
+
+    /// The coordinator refuses a join because it still knows the member. If that is excused, the member leaves first.
+    fn rejoin_fenced(&mut self, name: Name) -> Result<(), Stop> {
+        let message = format!("{name} cannot join again while it is a member, and gets FENCED_MEMBER_EPOCH");
+        self.known_breach(MEMBER_STAYS, Some(FENCED_REJOIN), message);
+        if !self.excused.contains(FENCED_REJOIN) {
             return Err(Stop::Over);
         }
-        Ok(known)
+        self.member(name).known.is_member = false;
+        self.assign()?;
+        self.send("leave", &json!({ "member": name, "epoch": -1 }))?.ok_or(Stop::Over)?.ok();
+        self.join(name)
     }
 
     /// The member joins again at once, because coordinators differ in whether they keep a fenced member.
@@ -229,25 +266,31 @@ impl Group<'_> {
             (was_quiet, rounds) = (is_quiet, rounds + 1);
             let problem = if is_quiet { self.misassigned() } else { Some("the assignments keep changing".to_owned()) };
             // Balance is no promise. But without this wait, a broker that delays its assignments would move little.
-            let is_idle = |it: &Member| it.wants(Partition::T0) && it.client.owned.is_empty();
-            let awaits_more =
-                self.members.values().any(is_idle) && start.elapsed() < self.patience.min(ASSIGNMENT_DELAY);
+            let is_idle = |it: &Member| {
+                it.client.owned.is_empty()
+                    && self.partitions.iter().filter(|own| it.wants(**own)).count() >= Name::VARIANTS.len()
+            };
+            let has_idle = self.members.values().any(is_idle);
+            if problem.is_none() && !has_idle {
+                self.outcome.played.slowest = self.outcome.played.slowest.max(start.elapsed());
+            }
+            let awaits_more = has_idle && start.elapsed() < self.patience.min(ASSIGNMENT_DELAY);
             if (problem.is_none() && !awaits_more) || (rounds >= ROUNDS && start.elapsed() >= self.patience) {
                 break problem;
             }
             if is_quiet || rounds >= ROUNDS {
-                std::thread::sleep(PAUSE.min(self.patience));
+                std::thread::sleep(PAUSE.min(self.patience / 50));
             }
         };
         self.count(CONVERGES);
         problem.map_or(Ok(()), |problem| {
             self.breach(CONVERGES, format!("after {rounds} rounds of heartbeats, {problem}"));
-            Err(Stop::Over)
+            Err(Stop::Stalled)
         })
     }
 
     fn misassigned(&self) -> Option<String> {
-        Partition::VARIANTS.iter().find_map(|&partition| {
+        self.partitions.iter().find_map(|&partition| {
             let shown = partition.name();
             let Some((name, owner)) = self.members.iter().find(|(_, member)| member.owns(partition)) else {
                 return self.members.values().any(|it| it.wants(partition)).then(|| format!("{shown} has no owner"));

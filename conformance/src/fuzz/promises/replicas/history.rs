@@ -3,11 +3,9 @@
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::names::BrokerName;
-use proptest::strategy::{Strategy, ValueTree};
-use proptest::test_runner::{Config, RngSeed, TestRunner};
 use serde::{Deserialize, Serialize};
 
-use crate::fuzz::dice::{Limits, Roll};
+use crate::fuzz::dice::{Limits, rolls};
 
 /// The numbers of steps. Only a long history fills an epoch file, or needs many truncations in a row.
 const LENGTHS: [usize; 6] = [15, 30, 30, 45, 60, LONGEST];
@@ -57,9 +55,7 @@ impl Step {
 
 /// Each history has its own mix of steps, because an even mix rarely lets the logs drift far apart.
 pub(super) fn generate(seed: u64) -> Vec<Step> {
-    let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
-    let strategy = proptest::collection::vec(proptest::arbitrary::any::<Roll>(), LONGEST + 1);
-    let rolls = strategy.new_tree(&mut runner).expect("the strategy rejects nothing").current();
+    let rolls = rolls(seed, LONGEST + 1);
     let mut limits = Limits::default();
     let mut dice = limits.dice(&rolls[0]);
     let (length, mut leader, shrinks_isr) = (dice.pick(&LENGTHS), dice.pick(&Replica::ALL), dice.one_in(2));

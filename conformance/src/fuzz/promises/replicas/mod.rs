@@ -7,26 +7,32 @@ mod history;
 mod partition;
 mod plan;
 
+use std::collections::BTreeSet;
+
 use fencepost_fixtures::open::replication::{Answer, Replication, Setup};
+use fencepost_fixtures::variants::design::Design;
 use serde_json::json;
 
 use self::history::{Replica, Step};
-use self::plan::{Expected, Request, plan};
-use super::{Breach, Example, Judge, Played, Promise, Stage, Tally};
+use self::plan::{Expected, Plan, Request, plan};
+use super::shrink::attempt;
+use super::{End, Example, Judge, Played, Stage};
+use crate::fuzz::Subject;
 use crate::protocols::playable::Difference;
 use crate::protocols::replication::{phrases, watermarks};
 use crate::replay::bugs::fixes;
 use crate::replay::cause::Harm;
-use crate::report::diagnosis::{KipResult, KipStatus};
+use crate::report::kips::Criterion;
+use crate::report::promises::Promise;
 use crate::targets::{Action, Answered, Fault, Feature, Hello, Input, Place, Ready, Reset};
 
 const CATCHES_UP: &str = "follower-catches-up";
 const COMMON: &str = "common-records-kept";
 const DIVERGENT: &str = "divergent-records-removed";
-const MAJORITY: &str = "follows-minority-leader";
-const COMMITTED: &str = "follows-unclean-leader";
-const THIRD: &str = "third-replica";
-const WATERMARK: &str = "high-watermark-safe";
+pub(crate) const MAJORITY: &str = "follows-minority-leader";
+pub(crate) const COMMITTED: &str = "follows-unclean-leader";
+pub(crate) const THIRD: &str = "third-replica";
+pub(crate) const WATERMARK: &str = "high-watermark-safe";
 
 /// The situation of KIP-101: a truncation to the high watermark would remove a common record.
 const UNCOMMITTED_KEPT: &str = "an uncommitted record that the follower must keep";
@@ -34,36 +40,67 @@ const UNCOMMITTED_KEPT: &str = "an uncommitted record that the follower must kee
 const UNKNOWN_EPOCH: &str = "a follower whose last epoch the leader lacks";
 const LOST_ACK: &str = "lost-ack";
 
+/// The leader's high watermark is above 0 when a follower first appears, or after it has caught up.
+const COMMITS_AT_ONCE: &str = "the leader has committed before the follower's first request";
+const COMMITS_AFTER_FETCH: &str = "the leader has committed by the end of a `follow`";
+
 pub(crate) struct Replicas;
+
+const fn converges_in(kip: &'static str, situation: &'static [&'static str]) -> Criterion {
+    let hidden_by = &[CATCHES_UP, COMMON, DIVERGENT, MAJORITY, COMMITTED, THIRD];
+    Criterion { kip, kept_in: situation, cases: situation[0], outcomes: None, hidden_by }
+}
+
+/// True if the leader commits by Raft's rule: once a majority has a record of its own epoch, whatever the ISR is. That is
+/// safe only without the elections of [`MAJORITY`] and [`COMMITTED`].
+pub(crate) fn commits_by_majority(stage: &mut Stage<'_>) -> Result<bool, Fault> {
+    let (elect, write) = (Step::Elect { leader: Replica::A, without: BTreeSet::new() }, Step::Produce(1));
+    let copied = Replicas::play(&[elect.clone(), write.clone(), Step::Follow(Replica::B)], stage)?;
+    if copied.has(COMMITS_AT_ONCE) || !copied.has(COMMITS_AFTER_FETCH) {
+        return Ok(false);
+    }
+    Ok(!Replicas::play(&[elect.clone(), write, elect, Step::Follow(Replica::B)], stage)?.has(COMMITS_AFTER_FETCH))
+}
 
 impl Judge for Replicas {
     type Step = Step;
 
-    const COUNT: u64 = 500;
+    const SUBJECT: Subject = Subject::Controller;
+    const FEATURES: &'static [Feature] = &[Feature::Convergence, Feature::Cluster];
+    const COUNTS: [u64; 2] = [500, 400];
     const PROMISES: &'static [Promise] = &[
-        Promise { name: CATCHES_UP, needs: "a follower that lacks a record", is_optional: false },
-        Promise { name: COMMON, needs: "a follower that shares a record with its leader", is_optional: false },
-        Promise { name: DIVERGENT, needs: "a follower with a record that its leader lacks", is_optional: false },
-        Promise { name: MAJORITY, needs: "a leader that lacks a record of both other replicas", is_optional: false },
-        Promise { name: COMMITTED, needs: "a leader that lacks a committed record", is_optional: false },
-        Promise { name: THIRD, needs: "a driver that runs broker C", is_optional: false },
-        Promise { name: WATERMARK, needs: "the feature high_watermarks, and one above 0", is_optional: true },
+        Promise::required(CATCHES_UP, "a follower that lacks a record"),
+        Promise::required(COMMON, "a follower that shares a record with its leader"),
+        Promise::required(DIVERGENT, "a follower with a record that its leader lacks"),
+        Promise::required(MAJORITY, "a leader that lacks a record of both other replicas"),
+        Promise::required(COMMITTED, "a leader that lacks a committed record"),
+        Promise::required(THIRD, "a driver that runs broker C"),
+        Promise::optional(WATERMARK, "the feature high_watermarks, and one above 0"),
+    ];
+    const KIPS: &'static [Criterion] = &[
+        converges_in("KIP-101", &[UNCOMMITTED_KEPT]),
+        converges_in("KIP-279", &[UNKNOWN_EPOCH]),
+        Criterion {
+            kip: "KIP-320",
+            kept_in: &[],
+            cases: "a request with a stale epoch",
+            outcomes: None,
+            hidden_by: &[],
+        },
     ];
 
-    fn generate(seed: u64, _: &Hello) -> Vec<Step> {
-        history::generate(seed)
+    fn generate(seed: u64, _: &Hello) -> Vec<Vec<Step>> {
+        vec![history::generate(seed)]
     }
 
     fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Played, Fault> {
-        let (configure, requests) = plan(history, stage);
+        let Plan { configure, requests, left_out } = plan(history, stage);
         let trace = &"replication/convergence/history".parse().expect("a valid id");
         let shows_watermarks = stage.hello.features.contains(&Feature::HighWatermarks);
-        let has_lost_ack = fixes().iter().any(|fix| fix.name == LOST_ACK && !stage.design.design.has(fix));
         let mut target = stage.target.open_replication().ok_or_else(|| Fault::broken("the target has no replicas"))?;
-        let mut played = Played::default();
+        let mut played = Played { left_out, ..Played::default() };
         if let Ready::Skipped(why) = target.reset(&Reset { trace, configure: &configure, settings: stage.settings })? {
-            played.skipped.insert(format!("a configuration: {why}"));
-            return Ok(played);
+            return Ok(Played { end: End::Refused(why), ..played });
         }
         for (Request { at, operation, expected }, number) in requests.iter().zip(1..) {
             let (name, setup) = (at.name(), Setup::Do { at: vec![at.name()], operation: operation.clone() });
@@ -75,51 +112,52 @@ impl Judge for Replicas {
             let answered = reply.map_err(|fault| with_advice(fault, &requests[..number]))?.answered;
             if let Answered::Skipped(why) = answered {
                 played.skipped.insert(format!("`{}`: {why}", operation.name()));
-                break;
+                return Ok(Played { end: End::Early, ..played });
             }
             played.operations += 1;
             let wrong = judge_log(expected.as_ref(), &answered)?;
             // A wrong log is no evidence for the promises that it does not break.
             let is_shown = |situation: &&&str| wrong.as_ref().is_none_or(|(promise, ..)| promise == *situation);
             for situation in expected.iter().flat_map(|expected| &expected.tests).filter(is_shown) {
-                *played.tested.entry(situation).or_default() += 1;
+                played.count(situation);
             }
             // After a wrong log, no later result is known.
             if let Some((promise, harm, difference)) = wrong {
-                played.breaches.insert(promise, breach(&requests[..number], harm, &difference));
-                break;
+                played.breach(promise, None, &stage.excused, || describe(&requests[..number], harm, &difference));
+                return Ok(Played { end: End::Early, ..played });
             }
             let (true, Some(expected), Answered::Answer(got)) = (shows_watermarks, expected, answered) else {
                 continue;
             };
             let (snapshots, log) = (got.snapshots.unwrap_or_default(), got.records.unwrap_or_default());
             let has_risen = snapshots.iter().any(|it| it.high_watermark > 0 || it.leader_high_watermark > 0);
-            *played.tested.entry(WATERMARK).or_default() += u64::from(has_risen && expected.removal.is_some());
+            // Random histories must reach a truncation, but a saved one may be about any high watermark.
+            if (has_risen && expected.removal.is_some()) || stage.progress.focus == Some(WATERMARK) {
+                played.count(WATERMARK);
+            }
+            for (snapshot, situation) in [(snapshots.first(), COMMITS_AT_ONCE), (snapshots.last(), COMMITS_AFTER_FETCH)]
+            {
+                if snapshot.is_some_and(|it| it.leader_high_watermark > 0) {
+                    played.count(situation);
+                }
+            }
             if let Some((harm, difference)) = watermarks::judge(&snapshots, &log, expected.is_in_sync) {
                 // `lost-ack` commits a record too early, so its harm is there before the follower's first request.
                 let began_so = snapshots.get(..1).and_then(|first| watermarks::judge(first, &log, expected.is_in_sync));
-                if has_lost_ack && expected.has_stale_position && began_so.is_some() {
-                    played.excused.insert(LOST_ACK);
-                } else {
-                    played.breaches.entry(WATERMARK).or_insert_with(|| breach(&requests[..number], harm, &difference));
-                }
+                let bug = (expected.has_stale_position && began_so.is_some()).then_some(LOST_ACK);
+                played.breach(WATERMARK, bug, &stage.excused, || describe(&requests[..number], harm, &difference));
             }
         }
         Ok(played)
     }
 
-    fn kips(tally: &Tally<Step>) -> Vec<KipResult> {
-        let has_failed = tally.fault.is_some() || tally.broken.keys().any(|promise| *promise != WATERMARK);
-        let result = |name, situation| match tally.count(situation) {
-            _ if has_failed => {
-                let reason = format!("a history failed, and `replay {name}` tells whether this KIP is the cause");
-                KipResult::new(name, KipStatus::NotTested, reason)
-            }
-            0 => KipResult::new(name, KipStatus::NotTested, format!("no history has {situation}")),
-            _ => KipResult::new(name, KipStatus::Kept, format!("the logs converged in each case of {situation}")),
-        };
-        let fencing = KipResult::new("KIP-320", KipStatus::NotTested, "no history has a request with a stale epoch");
-        vec![result("KIP-101", UNCOMMITTED_KEPT), result("KIP-279", UNKNOWN_EPOCH), fencing]
+    fn bugs(design: &Design) -> BTreeSet<&'static str> {
+        fixes().iter().filter(|fix| fix.name == LOST_ACK && !design.has(fix)).map(|fix| fix.name).collect()
+    }
+
+    fn tests(promise: &str, history: &[Step], _: &Played, stage: &Stage<'_>) -> bool {
+        let mut judged = plan(history, stage).requests.into_iter().filter_map(|request| request.expected);
+        judged.any(|expected| promise == WATERMARK || expected.tests.contains(&promise))
     }
 
     fn abridge(promise: &str, example: &mut Example<Step>, stage: &mut Stage<'_>) -> Result<(), Fault> {
@@ -127,7 +165,7 @@ impl Judge for Replicas {
             let mut plainer = example.history.clone();
             plainer[index] = plainer[index].plain();
             if plainer != example.history
-                && let Some(breach) = stage.play::<Self>(&plainer)?.breaches.remove(promise)
+                && let Some(breach) = attempt::<Self>(stage, promise, example, &plainer)?
             {
                 (example.history, example.breach) = (plainer, breach);
             }
@@ -175,8 +213,12 @@ fn judge_log(expected: Option<&Expected>, answered: &Answered<Replication>) -> R
     }
 }
 
-fn breach(requests: &[Request], harm: &str, Difference { part, expected, got }: &Difference) -> Breach {
+fn describe(
+    requests: &[Request],
+    harm: &str,
+    Difference { part, expected, got }: &Difference,
+) -> (String, Vec<String>) {
     let lines = requests.iter().map(|request| format!("{}: {}", request.at, phrases::operation(&request.operation)));
     let details = [format!("The {part} is wrong:"), format!("  expected  {expected}"), format!("  got       {got}")];
-    Breach { message: harm.to_owned(), requests: lines.chain(details).collect() }
+    (harm.to_owned(), lines.chain(details).collect())
 }

@@ -34,9 +34,20 @@ pub(super) struct Expected {
     pub(super) has_stale_position: bool,
 }
 
-pub(super) fn plan(history: &[Step], stage: &Stage<'_>) -> (Configure, Vec<Request>) {
-    let mut partition = Partition::default();
-    let requests: Vec<_> = history.iter().filter_map(|step| request(step, &mut partition, stage)).collect();
+pub(super) struct Plan {
+    pub(super) configure: Configure,
+    pub(super) requests: Vec<Request>,
+    /// The first allowed promise for which a step was left out.
+    pub(super) left_out: Option<&'static str>,
+}
+
+pub(super) fn plan(history: &[Step], stage: &Stage<'_>) -> Plan {
+    let (mut partition, mut requests, mut left_out) = (Partition::default(), Vec::new(), None);
+    for step in history {
+        let allowed = allowed(step, &partition, stage);
+        left_out = left_out.or(allowed);
+        requests.extend(allowed.is_none().then(|| request(step, &mut partition)).flatten());
+    }
     // Raft's follower goes back one entry per request, can copy one per request, and has an entry for each election.
     let entries = requests.iter().map(|request| match &request.operation {
         Operation::Produce(produce) => produce.records.len(),
@@ -45,15 +56,22 @@ pub(super) fn plan(history: &[Step], stage: &Stage<'_>) -> (Configure, Vec<Reque
     let rounds = u16::try_from(SPARE_ROUNDS + 2 * entries.sum::<usize>()).unwrap_or(u16::MAX);
     let configure = json!({"brokers": Replica::ALL, "min_isr": 1, "unclean_election": partition.has_unclean_election});
     let configure = serde_json::from_value(configure).expect("a valid configuration");
-    (Configure { convergence_rounds: NonZeroU16::new(rounds), ..configure }, requests)
+    Plan { configure: Configure { convergence_rounds: NonZeroU16::new(rounds), ..configure }, requests, left_out }
 }
 
-/// `None` if the step is impossible. A design that never meets a situation may crash in it, so `--allow` leaves it out.
-fn request(step: &Step, partition: &mut Partition, stage: &Stage<'_>) -> Option<Request> {
+/// A design that never meets a situation may crash in it, so `--allow` leaves out the step that leads there.
+fn allowed(step: &Step, partition: &Partition, stage: &Stage<'_>) -> Option<&'static str> {
     match *step {
-        Step::Elect { leader: Replica::C, .. } | Step::Follow(Replica::C) if stage.allows(THIRD) => None,
-        Step::Elect { leader, .. } if stage.allows(MAJORITY) && partition.is_in_minority(leader) => None,
-        Step::Elect { leader, .. } if stage.allows(COMMITTED) && !partition.may_be_in_sync(leader) => None,
+        Step::Elect { leader: Replica::C, .. } | Step::Follow(Replica::C) if stage.allows(THIRD) => Some(THIRD),
+        Step::Elect { leader, .. } if stage.allows(MAJORITY) && partition.is_in_minority(leader) => Some(MAJORITY),
+        Step::Elect { leader, .. } if stage.allows(COMMITTED) && !partition.may_be_in_sync(leader) => Some(COMMITTED),
+        _ => None,
+    }
+}
+
+/// `None` if the step is impossible.
+fn request(step: &Step, partition: &mut Partition) -> Option<Request> {
+    match *step {
         Step::Elect { leader, ref without } => {
             partition.elect(leader, without);
             let operation = Operation::Metadata(vec![partition.record()?.record()]);

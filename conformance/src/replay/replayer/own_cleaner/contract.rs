@@ -3,6 +3,7 @@
 //! [`Contract`] never cleans. It remembers every write, decides which records may be gone by now, and compares that
 //! with what a consumer reads.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use fencepost_fixtures::names::ProducerName;
@@ -76,6 +77,9 @@ pub(super) struct Contract {
     pub(super) lag_ms: i64,
     pub(super) is_compacted: bool,
     has_append_times: bool,
+    has_cleaned: bool,
+    /// The promises that a read has seen kept after a cleaning.
+    pub(super) tested: BTreeSet<Promise>,
 }
 
 impl Contract {
@@ -92,6 +96,8 @@ impl Contract {
             lag_ms: configure.min_compaction_lag_ms.unwrap_or(0),
             is_compacted: configure.cleanup_policy.as_ref().is_none_or(|it| it.contains(&CleanupPolicy::Compact)),
             has_append_times: configure.timestamp_type == Some(TimestampType::LogAppendTime),
+            has_cleaned: false,
+            tested: BTreeSet::new(),
         }
     }
 
@@ -160,6 +166,7 @@ impl Contract {
     }
 
     fn note_cleaning(&mut self) {
+        self.has_cleaned = true;
         for entry in self.entries.iter_mut().filter(|entry| entry.offset() < self.replicated) {
             entry.has_passed_lag = !entry.is_within_lag(self.now_ms, self.lag_ms);
         }
@@ -259,8 +266,15 @@ impl Contract {
         for &index in &covered {
             let entry = &self.entries[index];
             let is_gone = !records.contains(&entry.record);
-            if let Some((promise, why)) = self.protection(entry, stable).filter(|_| is_gone && !entry.may_be_gone) {
-                return Err(entry.breach(promise, why));
+            let kept: &[Promise] = match (self.protection(entry, stable), is_gone) {
+                (Some((promise, why)), true) if !entry.may_be_gone => return Err(entry.breach(promise, why)),
+                (Some((promise, _)), false) => &[promise, Promise::ReadsAreExact],
+                (None, false) => &[],
+                (_, true) if entry.is_tombstone() => &[Promise::TombstoneRemoved, Promise::KeyStaysDeleted],
+                (_, true) => &[Promise::ValueRemoved],
+            };
+            if self.has_cleaned {
+                self.tested.extend(kept);
             }
             (self.entries[index].is_gone, self.entries[index].may_be_gone) = (is_gone, is_gone);
         }
@@ -307,7 +321,8 @@ impl Contract {
     }
 
     /// A lookup by time must pass no readable record from that time on, and must return a record's own timestamp.
-    pub(super) fn check_look_up(&self, time_ms: i64, isolation: Isolation, found: &Answer) -> Result<(), Breach> {
+    pub(super) fn check_look_up(&mut self, time_ms: i64, isolation: Isolation, found: &Answer) -> Result<(), Breach> {
+        self.tested.insert(Promise::TimestampsKept);
         let (reach, limit) = self.limits(isolation);
         if let Some(at) = found.first.filter(|at| *at < self.start || self.batch_start(*at) >= limit) {
             return Err((Promise::TimestampsKept, format!("an offset that this consumer may read, and not {at}")));

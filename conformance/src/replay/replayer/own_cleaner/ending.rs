@@ -12,7 +12,7 @@ use fencepost_fixtures::open::compaction::{Append, EndTransaction, NewRecord, No
 
 use super::super::End;
 use super::Play;
-use crate::replay::cause::Promise;
+use crate::replay::cause::{Cause, Mismatch, Promise};
 use crate::targets::Place;
 
 /// The cleanings that a log gets before its tombstones expire, and again afterwards. Each record of the trace adds one,
@@ -22,6 +22,8 @@ const CLEANINGS: usize = 10;
 const ROUNDING_MS: i64 = 1000;
 /// The most steps in which the clock passes that time.
 const ROUNDING_STEPS: i64 = 25;
+/// A tombstone that outlives this many retentions counts as never expiring.
+const MUCH_LATER: i64 = 100_000;
 /// The clock is not set beyond the year 9999, where a log's own arithmetic may overflow.
 const LATEST_MS: i64 = 253_402_300_799_000;
 
@@ -67,7 +69,23 @@ impl Play<'_, '_> {
         if may_be_rounded {
             self.pass_rounded_horizons(end, &write, cleanings)?;
         }
-        if self.contract.leftover(end).is_none() { Ok(()) } else { Err(wrong) }
+        match wrong {
+            _ if self.contract.leftover(end).is_none() => Ok(()),
+            End::Wrong(failure, cause) if may_be_rounded && self.is_removed_much_later(end, &write, cleanings)? => Err(
+                End::Wrong(failure, Cause { mismatch: Mismatch::Promise(Promise::TombstoneRemovedInTime), ..cause }),
+            ),
+            wrong => Err(wrong),
+        }
+    }
+
+    /// Tells a retention that is too long, for example in the wrong unit, from a tombstone that never expires.
+    fn is_removed_much_later(&mut self, end: i64, write: &Operation, cleanings: usize) -> Result<bool, End> {
+        let wait_ms = self.contract.longest_retention_ms().saturating_add(ROUNDING_MS).saturating_mul(MUCH_LATER);
+        let to_ms = LATEST_MS.min(self.contract.now_ms.saturating_add(wait_ms));
+        match self.advance(to_ms).and_then(|()| self.clean_up_to(end, write, cleanings)) {
+            Err(broken @ End::Broken(_)) => Err(broken),
+            _ => Ok(self.contract.leftover(end).is_none()),
+        }
     }
 
     /// The cleanings are less than the retention apart, so a horizon that each of them renews is never reached.

@@ -30,12 +30,18 @@ pub(crate) fn replay_with_own_cleaner(
     settings: Settings<'_>,
 ) -> Annotated {
     let mut run = Run::new(&trace.header.id, hello, target, settings);
-    let end = run.own_cleaner(behaviour, trace.header.decisive.unwrap_or(behaviour.steps.len()));
-    run.conclude(end, planned(trace), Annotation { is_by_contract: true, ..Annotation::default() })
+    let mut annotation = Annotation { is_by_contract: true, ..Annotation::default() };
+    let end = run.own_cleaner(behaviour, trace.header.decisive.unwrap_or(behaviour.steps.len()), &mut annotation);
+    run.conclude(end, planned(trace), annotation)
 }
 
 impl Run<'_, Compaction> {
-    fn own_cleaner(&mut self, behaviour: &Behaviour<Compaction>, decisive: usize) -> Result<(), End> {
+    fn own_cleaner(
+        &mut self,
+        behaviour: &Behaviour<Compaction>,
+        decisive: usize,
+        annotation: &mut Annotation,
+    ) -> Result<(), End> {
         if !self.has(Kind::Wire) {
             return Err(End::other("a log with its own cleaner is judged by its reads, which need the kind `wire`"));
         }
@@ -57,18 +63,9 @@ impl Run<'_, Compaction> {
             has_cleaned: false,
             has_discarded: false,
         };
-        for (operation, number) in behaviour.setup.iter().zip(1..) {
-            play.at = Place::within(0, number);
-            play.perform(operation)?;
-        }
-        let mut is_shown = false;
-        for (step, number) in behaviour.steps.iter().zip(1..) {
-            is_shown |= play.step(step, number, number == decisive)? && number >= decisive;
-        }
-        if play.has_cleaned {
-            play.ending()?;
-        }
-        if is_shown { Ok(()) } else { Err(End::Inconclusive(Reason::HiddenSubject(decisive))) }
+        let end = play.all(behaviour, decisive);
+        annotation.tested = play.contract.tested;
+        end
     }
 }
 
@@ -114,6 +111,21 @@ struct Play<'a, 'r> {
 }
 
 impl Play<'_, '_> {
+    fn all(&mut self, behaviour: &Behaviour<Compaction>, decisive: usize) -> Result<(), End> {
+        for (operation, number) in behaviour.setup.iter().zip(1..) {
+            self.at = Place::within(0, number);
+            self.perform(operation)?;
+        }
+        let mut is_shown = false;
+        for (step, number) in behaviour.steps.iter().zip(1..) {
+            is_shown |= self.step(step, number, number == decisive)? && number >= decisive;
+        }
+        if self.has_cleaned {
+            self.ending()?;
+        }
+        if is_shown { Ok(()) } else { Err(End::Inconclusive(Reason::HiddenSubject(decisive))) }
+    }
+
     /// Returns true if the step expects something that a client can see, and the target has shown it.
     fn step(&mut self, step: &Step<Compaction>, number: usize, is_decisive: bool) -> Result<bool, End> {
         self.at = Place::step(number);

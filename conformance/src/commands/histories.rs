@@ -1,0 +1,69 @@
+//! What `test` and `fuzz --promises` need to play histories on a driver or a broker.
+
+use std::collections::BTreeSet;
+use std::sync::atomic::AtomicBool;
+use std::time::Duration;
+
+use fencepost_fixtures::Protocol;
+use indicatif::ProgressBar;
+
+use crate::bootstrap::Cluster;
+use crate::fuzz::promises::{Address, Mode, Progress, Stage};
+use crate::replay::design::Played;
+use crate::targets::implementation::Implementation;
+use crate::targets::{Hello, Settings};
+
+/// The target of the histories, apart from its running instance.
+#[derive(Clone, Copy)]
+pub(super) struct Venue<'a> {
+    pub(super) hello: &'a Hello,
+    pub(super) cluster: Option<&'a Cluster>,
+    pub(super) step_timeout: Duration,
+    /// The values of `--allow`.
+    pub(super) allowed: &'a [String],
+    pub(super) cancelled: &'a AtomicBool,
+}
+
+impl<'a> Venue<'a> {
+    /// The reason why the judge does not fit the target.
+    pub(super) fn lacks(&self, mode: &Mode) -> Option<String> {
+        match mode.features.iter().find(|feature| !self.hello.features.contains(feature)) {
+            _ if self.cluster.is_some() && mode.protocol() != Protocol::Fencing => Some("it needs a driver".to_owned()),
+            _ if !self.hello.protocols.contains(&mode.protocol()) => Some("the target does not have it".to_owned()),
+            feature => feature.map(|feature| format!("the target lacks the feature {feature}")),
+        }
+    }
+
+    /// A stage on which the bugs of `design` are excused. A target that has variants runs that design.
+    pub(super) fn stage(&self, target: &'a mut dyn Implementation, mode: &Mode, design: &'a Played) -> Stage<'a> {
+        let Self { hello, cluster, step_timeout, allowed, cancelled } = *self;
+        let mut settings = Settings::default();
+        if !hello.variants.is_empty() {
+            settings = design.settings(target.plays_designs(mode.protocol()), settings);
+        }
+        let address = cluster.map(|cluster| Address {
+            patience: step_timeout + cluster.assignment_interval(),
+            sends_pattern: cluster.sends_empty_pattern(),
+        });
+        let excused = (mode.bugs)(&design.design);
+        Stage { target, hello, settings, excused, allowed, address, cancelled, progress: Progress::default() }
+    }
+}
+
+/// Calls `run` with `count` seeds from `first` on, and shows a progress bar meanwhile.
+pub(super) fn with_seeds<T>(first: u64, count: u64, run: impl FnOnce(&mut dyn Iterator<Item = u64>) -> T) -> T {
+    let bar = ProgressBar::new(count);
+    let result = run(&mut bar.wrap_iter((0..count).map(|index| first.wrapping_add(index))));
+    bar.finish_and_clear();
+    result
+}
+
+pub(super) fn unknown(kind: &str, name: &str, known: BTreeSet<&str>) -> String {
+    format!("unknown {kind} `{name}`; choose from {}", Vec::from_iter(known).join(", "))
+}
+
+/// Rejects a value of `--allow` that is not among the `known` promises.
+pub(super) fn check_allowed(allowed: &[String], known: BTreeSet<&str>) -> Result<(), String> {
+    let other = allowed.iter().find(|name| !known.contains(name.as_str()));
+    other.map_or(Ok(()), |name| Err(unknown("promise", name, known)))
+}

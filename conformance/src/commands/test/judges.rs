@@ -1,0 +1,195 @@
+//! Runs the judges that the plan has chosen.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::task::Poll;
+
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::{Protocol, TraceId};
+
+use super::TestArgs;
+use super::plan::Plan;
+use crate::bootstrap::{Cluster, Direct};
+use crate::commands::fuzz::design_of;
+use crate::commands::histories::{Venue, with_seeds};
+use crate::commands::replay::judge_plainly;
+use crate::fuzz::promises::file::Saved;
+use crate::fuzz::promises::replicas::WATERMARK;
+use crate::fuzz::promises::{Mode, Output};
+use crate::fuzz::{Fuzzer, Subject};
+use crate::replay::annotation::{Annotation, Annotations, Source};
+use crate::replay::cause::Mismatch;
+use crate::replay::compatibility::Release;
+use crate::replay::fingerprint::oracle;
+use crate::replay::reason::Reason;
+use crate::replay::replayer::Verdict;
+use crate::replay::runner::{self, Options, Run, TraceResult};
+use crate::replay::smoke::{Check, Checked, smoke_of};
+use crate::report::promises::{Breach, Judged, failed};
+use crate::targets::implementation::{Implementation, Launcher};
+use crate::targets::{Fault, Feature, Hello, Settings};
+
+/// A trace spends most of its time waiting for the broker.
+const BROKER_JOBS: usize = 32;
+// The defaults of `--count`. A driver's histories have their own, in each judge.
+const BROKER_SEEDS: u64 = 40;
+const OWN_CLEANER_SEEDS: u64 = 100;
+const COMPARISON_SEEDS: u64 = 100;
+/// A sequence of tiering starts brokers, which costs about ten times as much as another.
+const TIERING_SEEDS: u64 = 10;
+
+pub(super) struct Judges<'a> {
+    pub(super) arguments: &'a TestArgs,
+    pub(super) plan: &'a Plan<'a>,
+    pub(super) launcher: &'a dyn Launcher,
+    pub(super) cluster: Option<&'a Cluster>,
+    pub(super) cancelled: &'a AtomicBool,
+    pub(super) output: Output<'a>,
+}
+
+impl Judges<'_> {
+    /// The basic checks that apply to a driver.
+    pub(super) fn smoke(&self) -> Vec<(TraceResult, Annotation)> {
+        if self.cluster.is_some() || self.arguments.saved_only {
+            return Vec::new();
+        }
+        let is_exact = self.arguments.compatible_with.is_some() && self.plan.design(Subject::Fencing).is_ok();
+        let result = |(protocol, Check { claim, to_do, result }): (Protocol, Check)| {
+            let (verdict, explanation) = match result {
+                Checked::Right => (Verdict::Passed, Vec::new()),
+                Checked::LeftOut(_) | Checked::NotReached => return None,
+                Checked::Wrong(reason) => (
+                    failed("check", "a pass", "a failure", &format!("the driver fails the check that {claim}")),
+                    reason.lines().map(str::to_owned).chain([format!("To fix: {to_do}.")]).collect(),
+                ),
+            };
+            let words: Vec<_> =
+                claim.split(|it: char| !it.is_ascii_alphanumeric()).filter(|it| !it.is_empty()).collect();
+            let id = format!("{protocol}/smoke/{}", words.join("-").to_ascii_lowercase()).parse().expect("a valid id");
+            let annotation = Annotation { source: Source::Smoke, explanation, ..Annotation::default() };
+            Some((TraceResult { verdict: Some(verdict), ..TraceResult::planned(&id, claim, protocol) }, annotation))
+        };
+        smoke_of(self.launcher, &self.plan.protocols, is_exact).into_iter().filter_map(result).collect()
+    }
+
+    /// Replays the traces, of which those after the first `built_in` are the user's.
+    pub(super) fn traces(&self, traces: &[Document], built_in: usize) -> Result<(Run, Annotations), Fault> {
+        let (plan, cluster, named) = (self.plan, self.cluster, self.arguments.compatible_with);
+        let (release, truncating) = (plan.release_of_traces(), plan.hello.with(Feature::Followers));
+        let judge = |trace: &Document, _: &Hello, target: &mut dyn Implementation, settings: Settings<'_>| {
+            let header = trace.header();
+            let is_saved = traces[built_in..].iter().any(|saved| saved.header().id == header.id);
+            let hello = if is_saved && plan.truncates { &truncating } else { &plan.hello };
+            let variant = oracle(header.protocol).filter(|_| release.is_none() && !hello.variants.is_empty());
+            let mut played = match cluster {
+                // A saved failure must fail while its bug is there, even if Kafka has that bug too.
+                Some(cluster) => cluster.judge(trace, if is_saved { named } else { release }),
+                None => judge_plainly(release, trace, hello, target, Settings { variant, ..settings }),
+            };
+            let promise = played.annotation.cause.as_ref().and_then(|cause| match cause.mismatch {
+                Mismatch::Promise(promise) => Some(promise.name()),
+                Mismatch::Rule(_) => Some(WATERMARK),
+                _ => None,
+            });
+            if let Some(name) = promise.filter(|name| plan.allows(name)) {
+                played.set_inconclusive(Reason::Excused(format!("the target breaks {name}, which is allowed to fail")));
+            }
+            played
+        };
+        let jobs = self.arguments.jobs.map_or(if cluster.is_some() { BROKER_JOBS } else { 1 }, usize::from);
+        let options = Options { variant: None, only: None, jobs, cancelled: self.cancelled };
+        runner::run_with_stream(&Vec::from_iter(traces), &mut || Poll::Ready(None), self.launcher, &judge, &options)
+    }
+
+    /// Plays the saved histories, the random ones, and the random sequences.
+    pub(super) fn histories(&mut self, saved: &[(TraceId, Saved)]) -> Result<Vec<Judged>, Fault> {
+        let Self { arguments, plan, launcher, cluster, cancelled, .. } = *self;
+        let (step_timeout, allowed) = (arguments.target.step_timeout, &plan.allowed);
+        let mut direct = cluster.map(Direct::new);
+        let hello = &direct.as_mut().map_or_else(|| Ok(plan.hello.clone()), Direct::open_hello)?;
+        let venue = Venue { hello, cluster, step_timeout, allowed, cancelled };
+        let random = Mode::all().into_iter().filter(|mode| plan.plays(mode)).map(|mode| (mode, None));
+        let (mut all, mut driver) = (Vec::new(), None);
+        for (mode, file) in saved.iter().map(|file| (file.1.mode, Some(file))).chain(random) {
+            let design = match venue.lacks(&mode).map_or_else(|| plan.design(mode.subject), Err) {
+                _ if cancelled.load(Ordering::Relaxed) => return Ok(all),
+                Ok(design) => design,
+                Err(why) => {
+                    let file = file.map(|(_, saved)| saved.path.display().to_string()).unwrap_or_default();
+                    self.output
+                        .errors
+                        .push(format!("{file} cannot be played, because it is about {}, and {why}", mode.protocol()));
+                    continue;
+                }
+            };
+            let target: &mut dyn Implementation = match (&mut direct, &mut driver) {
+                (Some(direct), _) => direct,
+                (None, Some(driver)) => Box::as_mut(driver),
+                (None, driver) => driver.insert(start(launcher)?).as_mut(),
+            };
+            let mut stage = venue.stage(target, &mode, &design);
+            let count = arguments.count.unwrap_or(if cluster.is_some() { BROKER_SEEDS } else { mode.counts[1] });
+            let judged = match file {
+                Some((id, saved)) => Judged { id: Some(id.clone()), ..(mode.repeat)(&mut stage, saved) },
+                None => with_seeds(arguments.seed, count, |seeds| (mode.random)(&mut stage, seeds, &mut self.output)),
+            };
+            driver = driver.filter(|_| judged.fault.is_none());
+            all.push(judged);
+        }
+        for subject in plan.sequences().take_while(|_| !cancelled.load(Ordering::Relaxed)) {
+            let (judged, target) = self.sequences(subject, driver.take().map_or_else(|| start(launcher), Ok)?)?;
+            driver = judged.fault.is_none().then_some(target);
+            all.push(judged);
+        }
+        let _ = driver.map(|mut driver| driver.bye());
+        Ok(all)
+    }
+
+    fn sequences(
+        &mut self,
+        subject: Subject,
+        target: Box<dyn Implementation>,
+    ) -> Result<(Judged, Box<dyn Implementation>), Fault> {
+        // Where a log's response may be Kafka's or the fixed variant's, a promise is never excused.
+        let name = &self.arguments.compatible_with.unwrap_or_else(Release::baseline).0.to_string();
+        let mut fuzzer = Fuzzer {
+            launcher: self.launcher,
+            target,
+            hello: self.plan.hello.clone(),
+            subject,
+            name,
+            design: design_of(subject, name).map_err(Fault::broken)?.name,
+            mutant: None,
+            is_thorough: true,
+            truncates: self.plan.truncates,
+            cancelled: self.cancelled,
+        };
+        let default = match subject {
+            _ if fuzzer.has_own_cleaner() => OWN_CLEANER_SEEDS,
+            Subject::Tiering => TIERING_SEEDS,
+            _ => COMPARISON_SEEDS,
+        };
+        let campaign =
+            with_seeds(self.arguments.seed, self.arguments.count.unwrap_or(default), |seeds| fuzzer.run(seeds))?;
+        Ok((fuzzer.judged(&campaign, &self.plan.allowed, Some(&mut self.output)), fuzzer.target))
+    }
+}
+
+fn start(launcher: &dyn Launcher) -> Result<Box<dyn Implementation>, Fault> {
+    let mut target = launcher.launch()?;
+    target.open_hello().map(|_| target)
+}
+
+/// A log's built-in traces are judged by the same promises as its sequences, so they count for those.
+pub(super) fn add_traces(judged: &mut [Judged], traces: &[TraceResult], annotations: &Annotations) {
+    for result in judged.iter_mut().filter(|it| it.protocol == Protocol::Compaction).flat_map(|it| &mut it.promises) {
+        for (id, annotation) in traces.iter().filter_map(|trace| annotations.get_key_value(&trace.id)) {
+            let name = result.promise.name;
+            result.tested += u64::from(annotation.tested.iter().any(|promise| promise.name() == name));
+            if let Some(promise) = annotation.promise().filter(|promise| promise.name() == name) {
+                let (message, requests) = (promise.breach().to_owned(), vec![format!("The trace {id} shows it.")]);
+                result.broken += 1;
+                result.breach.get_or_insert(Breach { message, requests, ..Breach::default() });
+            }
+        }
+    }
+}

@@ -1,0 +1,291 @@
+//! Chooses the judges from what the target declares, and says what that leaves untested.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::open::{Document, OPEN_SCHEMA_VERSION, corpus};
+use fencepost_fixtures::program::interruption_flag;
+use fencepost_fixtures::reader::Reader;
+use fencepost_fixtures::trace::Body;
+
+use super::TestArgs;
+use crate::bootstrap::Cluster;
+use crate::commands::fuzz::{design_of, needs};
+use crate::commands::histories::Venue;
+use crate::fuzz::Subject;
+use crate::fuzz::promises::Mode;
+use crate::fuzz::promises::replicas::{COMMITTED, MAJORITY, commits_by_majority};
+use crate::protocols::with_trace;
+use crate::replay::compatibility::Release;
+use crate::replay::design::Played;
+use crate::replay::document::replay_annotated;
+use crate::replay::observed::View;
+use crate::replay::replayer::Verdict;
+use crate::replay::standard::records_a_bug;
+use crate::report::kips::Request;
+use crate::report::promises::Judged;
+use crate::targets::implementation::Launcher;
+use crate::targets::{Fault, Feature, Hello, Kind, Settings};
+
+const TRUNCATION: &str = include_str!("truncation.yaml");
+/// The folder of the traces that judge only a follower's log.
+const CONVERGENCE: &str = "replication/convergence/";
+/// The optional features that the histories use, and what stays untested without each.
+const OPTIONAL: [(Protocol, Feature, &str); 4] = [
+    (Protocol::Fencing, Feature::Timers, "Expired sessions"),
+    (Protocol::Fencing, Feature::Transactions, "Transactional commits"),
+    (Protocol::Compaction, Feature::Transactions, "Transactions in the log"),
+    (Protocol::Compaction, Feature::Restart, "Restarts of the log"),
+];
+
+pub(super) struct Plan<'a> {
+    arguments: &'a TestArgs,
+    cluster: Option<&'a Cluster>,
+    /// The target's description. Without `--compatible-with`, every log counts as having its own cleaner.
+    pub(super) hello: Hello,
+    /// The selected protocols that the target has.
+    pub(super) protocols: Vec<Protocol>,
+    /// The values of `--allow`, and the promises that do not apply to the target.
+    pub(super) allowed: Vec<String>,
+    /// True if the log can be truncated, whether or not the driver declares that.
+    pub(super) truncates: bool,
+    commits_by_majority: bool,
+    /// The reason why a broker has no groups of the consumer protocol.
+    lacks_groups: Option<String>,
+}
+
+impl<'a> Plan<'a> {
+    pub(super) fn new(
+        arguments: &'a TestArgs,
+        launcher: &dyn Launcher,
+        cluster: Option<&'a Cluster>,
+    ) -> Result<Self, Fault> {
+        let mut target = launcher.launch()?;
+        let mut hello = target.open_hello()?;
+        if arguments.compatible_with.is_none() && cluster.is_none() && hello.kinds.contains(&Kind::Wire) {
+            hello.assume_own_cleaner();
+        }
+        let is_selected = |it: &Protocol| arguments.protocol.is_empty() || arguments.protocol.contains(it);
+        let protocols: Vec<_> =
+            hello.protocols.iter().copied().filter(|it| is_selected(it) && !arguments.saved_only).collect();
+        let lacks_groups =
+            cluster.filter(|_| protocols.contains(&Protocol::Fencing)).and_then(Cluster::lacks_consumer_protocol);
+        let truncates = hello.features.contains(&Feature::Followers);
+        let allowed = arguments.allow.clone();
+        let mut plan =
+            Self { arguments, cluster, hello, protocols, allowed, truncates, commits_by_majority: false, lacks_groups };
+
+        // A fault in a probe costs nothing. The judges report it if they meet it too.
+        let replicas =
+            Mode::all().into_iter().find(|mode| mode.protocol() == Protocol::Replication && plan.plays(mode));
+        if let Some(mode) = replicas.filter(|_| arguments.compatible_with.is_none())
+            && let Ok(design) = plan.design(mode.subject)
+        {
+            let cancelled = interruption_flag();
+            let venue = Venue {
+                hello: &plan.hello,
+                cluster,
+                step_timeout: arguments.target.step_timeout,
+                allowed: &[],
+                cancelled: &cancelled,
+            };
+            plan.commits_by_majority =
+                commits_by_majority(&mut venue.stage(target.as_mut(), &mode, &design)) == Ok(true);
+        }
+        if plan.commits_by_majority {
+            plan.allowed.extend([MAJORITY, COMMITTED].map(str::to_owned));
+        }
+        if !truncates && plan.hello.has_own_cleaner() && plan.hello.protocols.contains(&Protocol::Compaction) {
+            let probe = Reader::new().stream("probe", TRUNCATION.as_bytes()).next_up_to(OPEN_SCHEMA_VERSION);
+            let probe = probe.expect("the file has a trace").expect("the trace is valid").document;
+            let played =
+                replay_annotated(&probe, &plan.hello.with(Feature::Followers), target.as_mut(), Settings::default());
+            plan.truncates = played.replay.verdict == Verdict::Passed;
+        }
+        let _ = target.bye();
+        Ok(plan)
+    }
+
+    fn release(&self) -> Option<Release> {
+        self.arguments.compatible_with
+    }
+
+    /// The release that the traces are compared with. A broker may always respond as the newest release does.
+    pub(super) fn release_of_traces(&self) -> Option<Release> {
+        self.release().or(self.cluster.map(|_| Release::baseline()))
+    }
+
+    /// The design whose bugs are excused, or the reason why the release lacks the subject.
+    pub(super) fn design(&self, subject: Subject) -> Result<Played, String> {
+        design_of(subject, &self.release().map_or("fixed".to_owned(), |release| release.0.to_string()))
+    }
+
+    pub(super) fn allows(&self, promise: &str) -> bool {
+        self.allowed.iter().any(|name| name == promise)
+    }
+
+    /// True if the run has this judge's random histories.
+    pub(super) fn plays(&self, mode: &Mode) -> bool {
+        self.protocols.contains(&mode.protocol())
+            && self.hello.kinds.contains(&Kind::Wire)
+            && mode.features.iter().all(|feature| self.hello.features.contains(feature))
+            && self.lacks_groups.is_none()
+            && self.design(mode.subject).is_ok()
+    }
+
+    /// The subjects that get random sequences with the reference's responses.
+    pub(super) fn sequences(&self) -> impl Iterator<Item = Subject> {
+        Subject::ALL.into_iter().filter(|subject| {
+            let is_by_contract = *subject == Subject::Compaction && self.hello.has_own_cleaner();
+            self.cluster.is_none()
+                && self.protocols.contains(&subject.protocol())
+                && self.hello.kinds.contains(&Kind::Wire)
+                && (is_by_contract || self.release().is_some())
+                && needs(*subject).0.iter().all(|feature| self.hello.features.contains(feature))
+                && self.design(*subject).is_ok()
+        })
+    }
+
+    /// The built-in traces of the run.
+    pub(super) fn traces(&self) -> Vec<Document> {
+        let (is_exact, has) = (self.release().is_some(), |kind| self.hello.kinds.contains(&kind));
+        let judges_outcome = |id: &str| match self.cluster {
+            Some(_) => !id.starts_with("fencing/"),
+            None if id.starts_with(CONVERGENCE) => self.hello.features.contains(&Feature::Convergence),
+            None => id.starts_with("compaction/") && has(Kind::Wire),
+        };
+        let is_allowed = |id: &str| {
+            let folder = id.strip_prefix(CONVERGENCE).and_then(|rest| rest.split('/').next());
+            (folder == Some("minority") && self.allows(MAJORITY))
+                || (folder == Some("unclean") && self.allows(COMMITTED))
+        };
+        let may_run = |id: &str| {
+            let is_selected = self.protocols.iter().any(|protocol| id.starts_with(protocol.name()));
+            is_selected && !is_allowed(id) && (is_exact || has(Kind::Function) || judges_outcome(id))
+        };
+        let runs = |trace: &Document| match with_trace!(trace, |it| matches!(it.body, Body::Function(_))) {
+            _ if self.cluster.is_some() => Cluster::can_run(trace),
+            _ if is_exact => true,
+            // A driver that has functions claims Kafka's own decisions.
+            true => has(Kind::Function) && !records_a_bug(trace),
+            false => judges_outcome(trace.header().id.as_str()) && !records_a_bug(trace),
+        };
+        let read = corpus::read_where(OPEN_SCHEMA_VERSION, may_run);
+        read.map(|fixture| fixture.expect("the built-in traces are valid").document).filter(runs).collect()
+    }
+
+    /// The protocols that need evidence although the user has not named them. A broker claims nothing.
+    pub(super) fn claimed(&self) -> BTreeSet<Protocol> {
+        let has_release = |it: &Protocol| self.release().is_none_or(|release| release.variant(*it).is_some());
+        self.protocols.iter().copied().filter(|it| self.cluster.is_none() && has_release(it)).collect()
+    }
+
+    /// The protocols that need evidence although no judge fits them, each with the advice.
+    pub(super) fn unfit(&self, traces: &[Document]) -> Vec<(Protocol, String)> {
+        let is_judged = |protocol: &Protocol| {
+            traces.iter().any(|trace| trace.header().protocol == *protocol)
+                || Mode::all().iter().any(|mode| mode.protocol() == *protocol && self.plays(mode))
+        };
+        let advise = |protocol: Protocol| {
+            let why = if !self.hello.protocols.contains(&protocol) {
+                "the target does not have it. Remove it from --protocol".to_owned()
+            } else if self.release().is_some() {
+                format!("no trace applies to {}", self.hello.title())
+            } else {
+                format!(
+                    "only Kafka's exact responses can judge it on this target. Add --compatible-with {}",
+                    Release::baseline()
+                )
+            };
+            (protocol, format!("{protocol} was not tested, because {why}."))
+        };
+        let required: BTreeSet<_> = self.claimed().into_iter().chain(self.arguments.protocol.iter().copied()).collect();
+        required.into_iter().filter(|protocol| !is_judged(protocol)).map(advise).collect()
+    }
+
+    /// One sentence for each thing that the run does not test, with the way to test it.
+    pub(super) fn left_out(&self) -> Vec<String> {
+        if self.arguments.saved_only {
+            return vec!["Everything but the saved files. Remove --saved-only.".to_owned()];
+        }
+        let mut all = Vec::new();
+        if self.release().is_none() {
+            let groups =
+                if self.protocols.contains(&Protocol::Fencing) { ", static members and classic groups" } else { "" };
+            let advice = format!("If yours must be like Kafka, add --compatible-with {}", Release::baseline());
+            all.push(format!("Kafka's exact responses{groups}. {advice}."));
+        }
+        if self.cluster.is_some() {
+            all.extend(
+                self.lacks_groups.iter().map(|why| format!("The promises of a group coordinator, because {why}.")),
+            );
+            all.push(
+                "Followers, crashes and a coordinator's fail-over. Write a driver (docs/writing-a-driver.md)."
+                    .to_owned(),
+            );
+            return all;
+        }
+        let has_wire = |protocol| self.protocols.contains(&protocol) && self.hello.kinds.contains(&Kind::Wire);
+        for (protocol, feature, what) in OPTIONAL {
+            if has_wire(protocol) && !self.hello.features.contains(&feature) {
+                all.push(format!("{what}. Declare the feature `{feature}`."));
+            }
+        }
+        if has_wire(Protocol::Compaction) && !self.truncates {
+            all.push(
+                "Truncations of a cleaned log. Implement `truncate`, and declare the feature `followers`.".to_owned(),
+            );
+        }
+        if self.commits_by_majority {
+            let why = "Your leader commits by majority, as in Raft, so such an election would lose committed records";
+            all.push(format!(
+                "A new leader that lacks a record of a majority. {why}. To see that, run `fuzz --promises`."
+            ));
+        }
+        for mode in Mode::all().iter().filter(|mode| self.protocols.contains(&mode.protocol()) && !self.plays(mode)) {
+            let features =
+                mode.features.iter().map(|feature| format!(", and the feature `{feature}`")).collect::<Vec<_>>();
+            let advice = self.design(mode.subject).map_or_else(
+                |why| format!(", because {why}"),
+                |_| format!(". They need the kind `wire`{}", features.concat()),
+            );
+            all.push(format!("The promises of {}{advice}.", mode.protocol()));
+        }
+        all
+    }
+
+    pub(super) fn notes(&self, judged: &[Judged]) -> Vec<String> {
+        let mut notes = Vec::from_iter(self.release().map(|release| format!("Compared with {release}.")));
+        notes.extend(self.release().and_then(Release::untried));
+        let kafka = Release::baseline();
+        let bugs: BTreeSet<_> = Mode::all()
+            .iter()
+            .flat_map(|mode| kafka.design(mode.protocol()).map(|it| (mode.bugs)(&it)))
+            .flatten()
+            .collect();
+        for result in
+            judged.iter().filter(|it| it.file.is_none() && self.release().is_none()).flat_map(|it| &it.promises)
+        {
+            if result.failure().and_then(|breach| breach.bug).is_some_and(|bug| bugs.contains(bug)) {
+                let name = result.promise.name;
+                notes.push(format!(
+                    "Kafka breaks {name} in such a history too. To accept that, add --compatible-with {kafka}."
+                ));
+            }
+        }
+        notes
+    }
+
+    pub(super) fn request(&self) -> Request<'_> {
+        let (hello, settings, release) = (&self.hello, Settings::default(), self.release_of_traces());
+        // A target that has variants runs one design in all traces.
+        let variant = (!hello.variants.is_empty() && release.is_none()).then_some("fixed");
+        Request {
+            view: View { hello, settings, release, variant, is_broker: self.cluster.is_some() },
+            protocols: &self.arguments.protocol,
+            bugs: BTreeMap::new(),
+            names_traces: false,
+            lacks_exact_traces: self.release().is_none(),
+        }
+    }
+}

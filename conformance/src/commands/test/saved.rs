@@ -1,0 +1,96 @@
+//! Reads the saved histories and traces that the user has named, and gives each its own id.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use fencepost_fixtures::TraceId;
+use fencepost_fixtures::open::{Document, Fixture, OPEN_SCHEMA_VERSION};
+use fencepost_fixtures::reader::Reader;
+use fencepost_fixtures::trace::{Header, Trace};
+
+use crate::fuzz::promises::Mode;
+use crate::fuzz::promises::file::{Saved, is_history};
+use crate::protocols::with_trace;
+use crate::report::Subjects;
+
+/// The most characters of a file's name in an id.
+const STEM_LIMIT: usize = 90;
+
+#[derive(Default)]
+pub(super) struct Files {
+    histories: Vec<Saved>,
+    traces: Vec<Fixture>,
+}
+
+impl Files {
+    /// Returns every error.
+    pub(super) fn read(arguments: &[PathBuf]) -> Result<Self, Vec<String>> {
+        let (mut paths, mut errors, mut files) = (Vec::new(), Vec::new(), Self::default());
+        for argument in arguments {
+            let before = paths.len();
+            match list(argument, &mut paths) {
+                Err(error) => errors.push(format!("cannot read {}: {error}", argument.display())),
+                Ok(()) if paths.len() == before => errors.push(format!("{} has no YAML file", argument.display())),
+                Ok(()) => {}
+            }
+        }
+        let mut seen = BTreeSet::new();
+        for path in paths.iter().filter(|path| seen.insert(path.canonicalize().unwrap_or_else(|_| (*path).clone()))) {
+            if is_history(path) {
+                errors.extend(Saved::read(path, &Mode::all()).map(|saved| files.histories.push(saved)).err());
+                continue;
+            }
+            // Two runs can save different traces under one id, so each file has its own reader.
+            match Reader::new().file(path) {
+                Err(error) => errors.push(error.to_string()),
+                Ok(mut stream) => {
+                    while let Some(trace) = stream.next_up_to(OPEN_SCHEMA_VERSION) {
+                        errors.extend(trace.map(|trace| files.traces.push(trace)).err().map(|error| error.to_string()));
+                    }
+                }
+            }
+        }
+        if errors.is_empty() { Ok(files) } else { Err(errors) }
+    }
+
+    /// Appends the traces to those of the run, and returns the histories with their ids.
+    pub(super) fn add_traces(self, traces: &mut Vec<Document>, subjects: &mut Subjects) -> Vec<(TraceId, Saved)> {
+        let mut ids: BTreeSet<_> = traces.iter().map(|trace| trace.header().id.clone()).collect();
+        let mut unique = |id: &str| {
+            let numbered = (2..).map(|number| format!("{}-{number}", &id[..id.len().min(TraceId::LIMIT - 8)]));
+            let mut candidates =
+                [id.to_owned()].into_iter().chain(numbered).map(|id| id.parse::<TraceId>().expect("a valid id"));
+            candidates.find(|id| ids.insert(id.clone())).expect("the numbers do not end")
+        };
+        for Fixture { document, source, .. } in self.traces {
+            let header = Header { id: unique(document.header().id.as_str()), ..document.header().clone() };
+            subjects.files.entry(source).or_default().push(header.id.clone());
+            traces.push(with_trace!(document, |trace, _, wrap| wrap(Trace { header, ..trace })));
+        }
+        let identify = |saved: Saved| {
+            let stem = saved.path.file_stem().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
+            let word = stem.chars().map(|it| if it.is_ascii_alphanumeric() { it } else { '-' }).take(STEM_LIMIT);
+            (unique(&format!("{}/saved/{}", saved.mode.protocol(), String::from_iter(word))), saved)
+        };
+        self.histories.into_iter().map(identify).collect()
+    }
+}
+
+/// Adds a file, or the YAML files below a folder in the order of their names. Hidden entries and linked folders are left out.
+fn list(path: &Path, paths: &mut Vec<PathBuf>) -> std::io::Result<()> {
+    if !path.metadata()?.is_dir() {
+        paths.push(path.to_owned());
+        return Ok(());
+    }
+    let mut entries = path.read_dir()?.collect::<Result<Vec<_>, _>>()?;
+    entries.sort_by_key(std::fs::DirEntry::file_name);
+    for entry in entries.iter().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.')) {
+        let path = entry.path();
+        let is_yaml =
+            path.extension().is_some_and(|it| it.eq_ignore_ascii_case("yaml") || it.eq_ignore_ascii_case("yml"));
+        if entry.file_type()?.is_dir() || (is_yaml && !path.is_dir()) {
+            list(&path, paths)?;
+        }
+    }
+    Ok(())
+}

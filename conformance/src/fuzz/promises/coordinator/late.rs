@@ -1,0 +1,59 @@
+//! Delivers an old heartbeat again, as a request that timed out can arrive after its retry.
+//!
+//! Only a heartbeat with an older epoch and without a subscription is delivered. No coordinator can tell any other from
+//! a new one. Nobody reads its response, and the coordinator may fence its sender. The sender's next request is a full
+//! heartbeat, which shows a careful coordinator that the old one has misled it.
+
+use serde_json::json;
+
+use super::group::{Group, Stop, required};
+use super::history::{Name, Partitions};
+
+impl Group<'_> {
+    /// `skip` counts back from the newest heartbeat that qualifies.
+    pub(super) fn late_heartbeat(&mut self, name: Name, skip: usize) -> Result<(), Stop> {
+        let member = &self.members[&name];
+        let mut old: Vec<_> =
+            member.client.sent.iter().rev().filter(|(epoch, _)| *epoch < member.client.epoch).collect();
+        old.sort_by_key(|(_, owned)| owned.is_none());
+        let Some(index) = skip.checked_rem(old.len()).filter(|_| member.known.is_member) else { return Ok(()) };
+        let ((epoch, owned), before) = (old[index].clone(), member.known.clone());
+        let held = member.client.owned.keys().copied();
+        let mut omitted: Partitions =
+            held.filter(|it| owned.as_ref().is_some_and(|owned| !owned.contains(it))).collect();
+
+        self.assign()?;
+        let request = json!({ "member": name, "epoch": epoch, "owned": owned });
+        let Some(response) = self.send("heartbeat", &request)? else { return Ok(()) };
+        self.exchanges.last_mut().expect("the heartbeat was sent").is_lost = true;
+        match response.ok().filter(|answer| answer.epoch.is_none_or(|epoch| epoch.0 >= 0)) {
+            None => omitted.clear(),
+            Some(answer) => {
+                let epoch = required(answer.epoch, "heartbeat", "epoch")?.0;
+                let assigned = answer.assigned.flatten().map(|all| self.recognize(name, &all)).transpose()?;
+                let member = self.member(name);
+                member.known.epoch = epoch;
+                member.known.assigned = assigned.unwrap_or_else(|| before.assigned.clone());
+                member.known.owned = owned.unwrap_or_else(|| before.owned.clone());
+                // KIP-848 lets a release keep the epoch, and nothing then fences a member that has not really released.
+                if epoch == member.client.epoch {
+                    member.client.owned.retain(|it, _| !omitted.contains(it) || member.known.assigned.contains(it));
+                }
+                self.note_causes(name, &before, false);
+            }
+        }
+
+        let client = &mut self.member(name).client;
+        (client.reported, client.lost) = (None, client.lost + 2);
+        self.heartbeat(name, false)?;
+        // The coordinator may have taken these partitions back and granted them again, and then refuses older commits.
+        for partition in omitted {
+            let grant = self.grants.len();
+            if let Some(own) = self.member(name).client.owned.get_mut(&partition) {
+                *own = grant;
+                self.grants.push((partition, name));
+            }
+        }
+        Ok(())
+    }
+}
