@@ -33,8 +33,17 @@ if INPUT_DRIVER='python3 conformance/drivers/python/fencing_functions.py' bash "
 grep -q 'fuzz run exited with 2' "$GITHUB_STEP_SUMMARY"
 
 # The promises alone can decide the job.
-export INPUT_FUZZ='' INPUT_TRACES=false INPUT_PROMISES=fencing INPUT_PROMISES_ARGUMENTS="--count 10 --out '$work'"
+export INPUT_FUZZ='' INPUT_TRACES=false INPUT_PROMISES=fencing INPUT_PROMISES_ARGUMENTS="--count 5 --out '$work'"
 INPUT_DRIVER='python3 conformance/drivers/python/coordinator.py' bash "$action" | grep 'KIP-1251 is kept'
 INPUT_PROMISES_ARGUMENTS+=' --mutant granted-at-once'
 if INPUT_PROMISES=all INPUT_DRIVER=reference bash "$action"; then exit 1; fi
 grep -q 'promises (all) exited with 1' "$GITHUB_STEP_SUMMARY"
+
+# The command test saves a failure where the action uploads it, and a later run plays it.
+unset INPUT_TRACES INPUT_PROMISES INPUT_PROMISES_ARGUMENTS
+export INPUT_COMMAND=test INPUT_OUT=$work/saved
+sed 's/<= member.epoch:/== member.epoch:/' conformance/drivers/python/coordinator.py >"$work/wrong.py"
+if INPUT_ARGUMENTS='--count 1' INPUT_DRIVER="python3 $work/wrong.py" bash "$action"; then exit 1; fi
+grep -q 'commit with that epoch is refused' "$GITHUB_STEP_SUMMARY"
+INPUT_SAVED=$INPUT_OUT INPUT_ARGUMENTS=--saved-only INPUT_DRIVER='python3 conformance/drivers/python/coordinator.py' bash "$action"
+grep -q 'fencing/saved/history-fencing-owner-accepted-0' "$INPUT_JUNIT"

@@ -1,11 +1,8 @@
 #!/usr/bin/env bash
-# Usage: own-release.sh VERSION. The classes of an unchanged Kafka must match the design of their own release.
+# Usage: own-release.sh VERSION. The classes of an unchanged Kafka must pass every judge as their own release.
 set -euo pipefail
 # shellcheck source=conformance/drivers/kafka/common.sh
 source conformance/drivers/kafka/common.sh
 version=$1
 use_class_driver
-status=0
-conformance replay --target "$target" --step-timeout 60 --compatible-with "$version" || status=$?
-conformance fuzz --target "$target" --step-timeout 60 --variant "$version" --count 100 --out "$drivers/kafka/target-$version"
-exit "$status"
+conformance test --target "$target" --step-timeout 60 --compatible-with "$version" --out "$drivers/kafka/target-$version"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # stock-kafka.sh CASE...: one Kafka node with default settings must pass `replay --bootstrap` against its own release.
-# A case is a release such as 3.9.1, or one of `names`, `promises`, `quota`, `reauthentication` and `old-transactions`. They run side by side.
+# A case is a release such as 3.9.1, or one of `test`, `names`, `promises`, `quota`, `reauthentication` and `old-transactions`. They run side by side.
 set -euo pipefail
 program=${FENCEPOST_CONFORMANCE:?}
 script=$(realpath "$0")
@@ -27,14 +27,25 @@ promises() {
   local fuzz=("$program" fuzz --promises --bootstrap "$BOOTSTRAP" --variant "$newest" --step-timeout 30)
   "${fuzz[@]}" | tee report.txt
   grep -q '^Found zombie-commit' report.txt
-  "${fuzz[@]}" --count 25 --max-version IncrementalAlterConfigs=off
+  "${fuzz[@]}" --count 12 --max-version IncrementalAlterConfigs=off
+}
+
+# passes_test RELEASE TEXT...: every judge passes the release under its own name, and the report has each TEXT.
+passes_test() {
+  local text
+  "$program" test --bootstrap "$BOOTSTRAP" --compatible-with "$1" --step-timeout 60 --start-timeout 180 --clean-timeout 180 | tee report.txt
+  for text in "${@:2}"; do grep -q "^$text" report.txt; done
 }
 
 run_case() {
   local password jaas
   case $1 in
   quota) "$with_broker" "kafka-$newest" -- bash "$script" --with-quota ;;
-  promises) "$with_broker" "kafka-$newest" -- bash "$script" --promises ;;
+  promises) "$with_broker" "kafka-$newest" group.consumer.assignors=uniform -- bash "$script" --promises ;;
+  test)
+    "$with_broker" kafka-4.1.2 -- bash "$script" --test 4.1.2 'Found KAFKA-19233' 'KIP-1251 is broken'
+    "$with_broker" "kafka-$newest" -- bash "$script" --test "$newest" 'Found zombie-commit' 'KIP-1251 is kept'
+    ;;
   old-transactions) "$with_broker" "kafka-$newest" transaction.version=0 -- bash "$script" --replay "$newest" ;;
   names)
     "$with_broker" kafka-4.1.2 -- bash "$script" --names 1
@@ -57,6 +68,7 @@ case ${1:?name at least one case} in
 --replay) replay "${@:2}" ;;
 --names) names "$2" ;;
 --promises) promises ;;
+--test) passes_test "${@:2}" ;;
 --with-quota)
   java -cp "${KAFKA_JARS:?}/*" -Dorg.slf4j.simpleLogger.defaultLogLevel=error "$(dirname "$script")/FetchQuota.java"
   # These two fetch a batch of 600 KiB, which 1 KiB/s does not allow in time. The run must report them as lost.

@@ -114,7 +114,7 @@ impl Fuzzer<'_> {
         }
         if let Some((reason, _)) = campaign.inconclusive.iter().max_by_key(|(_, count)| **count) {
             let count = campaign.inconclusive.values().sum::<u64>();
-            judged.skipped.insert(format!("a part of {count} more. One reason: {reason}"));
+            judged.skipped.insert(format!("a request in {count} further sequences, for example: {reason}"));
         }
         for Difference { seed, trace, verdict, promise, count, .. } in &campaign.differences {
             let name = promise.map_or(general, LogPromise::name);

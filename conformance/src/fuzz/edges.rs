@@ -19,7 +19,7 @@ const DAY_MS: i64 = 86_400_000;
 /// 30 days overflow a signed 32-bit number of milliseconds, 60 days an unsigned one, and 100 years one of seconds.
 const RETENTIONS_MS: [i64; 8] = [0, 1, 1500, DAY_MS, 30 * DAY_MS, 30 * DAY_MS, 60 * DAY_MS, 36_500 * DAY_MS];
 /// The numbers of keys in a wide write. Each costs the replayer a further cleaning.
-const WIDTHS: [usize; 6] = [70, 70, 70, 140, 140, 270];
+const WIDTHS: [usize; 6] = [70, 70, 70, 70, 140, 270];
 
 pub(super) struct Edges {
     now_ms: i64,
@@ -50,7 +50,7 @@ impl Workload for Edges {
             _ => ["null", "", "0"].map(str::to_owned),
         };
         let (retention_ms, width) = (dice.pick(&RETENTIONS_MS), dice.pick(&WIDTHS));
-        let width = dice.one_in(10).then_some(width);
+        let width = dice.one_in(7).then_some(width);
         let truncates = dice.one_in(2) && features.contains(&Feature::Followers);
         let configure = json!({
             "now_ms": START_MS,

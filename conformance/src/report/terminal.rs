@@ -100,7 +100,7 @@ fn write(out: &mut String, summary: &Summary<'_>, style: Style) -> fmt::Result {
     write_causes(out, summary, style)?;
     writeln!(out)?;
     summary.subjects.tested.iter().try_for_each(|tested| write_promises(out, tested))?;
-    write_totals(out, assessment, summary.target_noun)?;
+    write_totals(out, summary)?;
     if !style.verbose {
         write_inconclusive(out, summary)?;
     }
@@ -301,7 +301,8 @@ fn write_breakdown(out: &mut String, id: &TraceId, noun: &str, breakdown: &Break
     Ok(())
 }
 
-fn write_totals(out: &mut String, assessment: &Assessment, noun: &str) -> fmt::Result {
+fn write_totals(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
+    let (assessment, noun) = (summary.assessment, summary.target_noun);
     let totals = assessment.totals();
     let compared = assessment.run.compared();
     let mut what = Vec::new();
@@ -314,6 +315,8 @@ fn write_totals(out: &mut String, assessment: &Assessment, noun: &str) -> fmt::R
     count(compared.refusals, "rejection", "rejections");
     count(compared.states, "state", "states");
     count(compared.functions, "function", "functions");
+    let judged = summary.subjects.tested.iter().flat_map(|tested| &tested.judged);
+    count(judged.map(|it| it.operations).sum(), "operation of a history", "operations of histories");
     let what = match what.as_slice() {
         [] => "Nothing compared.".to_owned(),
         [one] => format!("{one} compared."),

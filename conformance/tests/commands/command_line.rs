@@ -25,7 +25,7 @@ fn pinned(test: impl FnOnce()) {
 #[test]
 fn help_says_what_each_command_is_for() {
     assert_snapshot!("help", run("--help", 0));
-    for command in ["replay", "smoke", "list", "show", "completions"] {
+    for command in ["test", "replay", "smoke", "list", "show", "completions"] {
         assert_snapshot!(format!("help_{command}"), run(&format!("{command} --help"), 0));
     }
 }

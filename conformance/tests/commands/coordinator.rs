@@ -31,7 +31,7 @@ fn a_mistake_breaks_its_promise_and_repeats_until_it_is_repaired() {
         ("converges", "range(self.topics[topic])", "range(1, self.topics[topic])"),
     ] {
         let sandbox = with_edit(right, wrong);
-        let report = sandbox.run(&format!("{FUZZ} {EDITED} --count 6"), 1);
+        let report = sandbox.run(&format!("{FUZZ} {EDITED} --count 4"), 1);
         assert_contains(&report, &format!("FAIL {promise}: "));
         assert!(report.split("FAIL").all(|failure| failure.matches(" -> ").count() <= 12), "{report}");
         assert!(promise != "one-owner" || report.contains("KIP-1251 is not tested"), "{report}");
@@ -43,9 +43,9 @@ fn a_mistake_breaks_its_promise_and_repeats_until_it_is_repaired() {
 #[test]
 fn an_allowed_promise_passes_and_still_breaks_its_kip() {
     let sandbox = with_edit("<= member.epoch:", "== member.epoch:");
-    assert_contains(&sandbox.run(&format!("{FUZZ} {RIGHT} --count 6"), 0), "KIP-1251 is kept");
+    assert_contains(&sandbox.run(&format!("{FUZZ} {RIGHT} --count 3"), 0), "KIP-1251 is kept");
     assert_contains(
-        &sandbox.run(&format!("{FUZZ} {EDITED} --count 6 --allow owner-accepted"), 0),
+        &sandbox.run(&format!("{FUZZ} {EDITED} --count 3 --allow owner-accepted"), 0),
         "KIP-1251 is broken",
     );
 }

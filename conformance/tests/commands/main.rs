@@ -30,6 +30,7 @@ mod sandbox;
 mod schema;
 mod serve;
 mod serve_group;
+mod test_command;
 mod verdicts;
 mod verify_log;
 mod verify_log_command;

@@ -19,24 +19,25 @@ const SECOND_REVOCATION: &str = "zombie-commit";
 const SMALLER_SUBSCRIPTION: &str = "late-commit-after-smaller-subscription";
 const REJOIN: &str = "commit-after-rejoin";
 pub(super) const FENCED_REJOIN: &str = "KAFKA-19233";
+/// Until this change, the response with a second revocation also has a new epoch. If it is lost, the member is fenced.
+pub(super) const FENCED_IN_REVOCATION: &str = "KAFKA-19974";
 
 /// The finding for each partition that a member has given up in its current epoch.
 pub(super) type Excuses = BTreeMap<Partition, &'static str>;
 
 /// The finding that explains why a heartbeat has kept the epoch, although the member no longer has `released`.
-fn cause(released: Partition, before: &Known, after: &Known, joins: bool) -> Option<&'static str> {
+///
+/// A release that lacks the finding of the smaller subscription still keeps the epoch in every second revocation.
+fn cause(released: Partition, before: &Known, after: &Known, joins: bool, has_smaller: bool) -> Option<&'static str> {
     let is_subscribed = |partition: &Partition| after.topics.contains(&partition.topic);
     let revoked = &(&before.assigned & &after.owned) - &after.assigned;
+    let revokes_again = !revoked.is_empty() && !before.owned.is_subset(&after.owned);
     if joins {
         Some(REJOIN)
-    } else if !is_subscribed(&released) {
-        Some(SMALLER_SUBSCRIPTION)
-    } else if revoked.is_empty() || before.owned.is_subset(&after.owned) {
-        None
-    } else if revoked.iter().any(is_subscribed) {
+    } else if revokes_again && (!has_smaller || revoked.iter().any(is_subscribed)) {
         Some(SECOND_REVOCATION)
     } else {
-        Some(SMALLER_SUBSCRIPTION)
+        (revokes_again || !is_subscribed(&released)).then_some(SMALLER_SUBSCRIPTION)
     }
 }
 
@@ -47,7 +48,8 @@ pub(super) fn bugs(design: &Design) -> BTreeSet<&'static str> {
     let has_finding =
         |name: &&str| release.is_some() && release >= fix(name).since && !design.has(fix(SECOND_REVOCATION));
     let findings = [SECOND_REVOCATION, SMALLER_SUBSCRIPTION, REJOIN].into_iter().filter(has_finding);
-    findings.chain([FENCED_REJOIN, KIP_1251].into_iter().filter(|name| !design.has(fix(name)))).collect()
+    let fixed_later = [FENCED_REJOIN, KIP_1251].into_iter().filter(|name| !design.has(fix(name)));
+    findings.chain(fixed_later).chain((design.rules["release"] == "4.0").then_some(FENCED_IN_REVOCATION)).collect()
 }
 
 impl Group<'_> {
@@ -58,12 +60,13 @@ impl Group<'_> {
             self.member(name).excuses.clear();
             return;
         }
+        let has_smaller = self.excused.contains(SMALLER_SUBSCRIPTION) || !self.excused.contains(SECOND_REVOCATION);
         let mut found = Vec::new();
         for commit in self.commits.in_flight.keys().filter(|it| (it.member, it.epoch) == (name, after.epoch)) {
             // A heartbeat after the handover cannot have caused it.
             let taken = self.taken(commit);
             let released = commit.partitions.keys().filter(|it| !after.owned.contains(it) && !taken.contains(it));
-            found.extend(released.filter_map(|&it| Some((it, cause(it, before, after, joins)?))));
+            found.extend(released.filter_map(|&it| Some((it, cause(it, before, after, joins, has_smaller)?))));
         }
         let member = self.member(name);
         member.excuses.retain(|partition, _| !member.known.owned.contains(partition));
@@ -106,17 +109,18 @@ mod tests {
     fn a_release_in_the_same_epoch_is_excused_only_with_a_known_cause() {
         let (revoking, released) = (known(&[T, U], &[T1, U0], &[T0, T1, U0]), known(&[T, U], &[T1, U0], &[T1, U0]));
         let revoking_more = known(&[T, U], &[U0], &[T1, U0]);
-        assert_eq!(cause(T0, &revoking, &released, false), None);
-        assert_eq!(cause(T0, &released, &revoking_more, false), None);
-        assert_eq!(cause(T0, &revoking, &revoking_more, false), Some(SECOND_REVOCATION));
-        assert_eq!(cause(T0, &revoking, &known(&[T], &[T1], &[T1, U0]), false), Some(SMALLER_SUBSCRIPTION));
-        assert_eq!(cause(T0, &revoking, &known(&[T, U], &[], &[]), true), Some(REJOIN));
+        assert_eq!(cause(T0, &revoking, &released, false, true), None);
+        assert_eq!(cause(T0, &released, &revoking_more, false, true), None);
+        assert_eq!(cause(T0, &revoking, &revoking_more, false, true), Some(SECOND_REVOCATION));
+        assert_eq!(cause(T0, &revoking, &known(&[T], &[T1], &[T1, U0]), false, true), Some(SMALLER_SUBSCRIPTION));
+        assert_eq!(cause(T0, &revoking, &known(&[T, U], &[], &[]), true, true), Some(REJOIN));
+        assert_eq!(cause(T0, &revoking, &known(&[T], &[T1], &[T1, U0]), false, false), Some(SECOND_REVOCATION));
     }
 
     #[test]
     fn only_the_releases_with_a_bug_excuse_it() {
         for (name, expected) in [
-            ("4.1.2", &[FENCED_REJOIN, KIP_1251][..]),
+            ("4.1.2", &[FENCED_REJOIN, FENCED_IN_REVOCATION, KIP_1251][..]),
             ("4.2.1", &[KIP_1251, SECOND_REVOCATION]),
             ("kafka-4.4", &[SECOND_REVOCATION, SMALLER_SUBSCRIPTION, REJOIN]),
             ("fixed", &[]),

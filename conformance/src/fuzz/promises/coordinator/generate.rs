@@ -11,8 +11,8 @@ use crate::fuzz::dice::{Dice, Limits, rolls};
 use crate::targets::Feature;
 
 const LENGTH: usize = 50;
-/// A roll of the second history makes up to four steps.
-const VARIED_LENGTH: usize = 24;
+/// A roll of the second history makes up to ten steps.
+const VARIED_LENGTH: usize = 20;
 /// The partitions of `t`, `u` and `v`: several topics with the same numbers, a number with two digits, and fewer
 /// partitions than members.
 const LAYOUTS: [[u8; 3]; 8] = [[3, 3, 0], [3, 3, 0], [2, 2, 2], [2, 2, 2], [2, 2, 2], [1, 1, 0], [1, 1, 0], [11, 1, 0]];
@@ -85,7 +85,7 @@ pub(super) fn varied(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step> {
     let mut steps = vec![Step::Topics(topics.clone())];
     for roll in &rolls[1..] {
         let mut dice = limits.dice(roll);
-        let (kind, member) = (dice.below(32), dice.pick(members));
+        let (kind, member) = (dice.below(34), dice.pick(members));
         let others = members.iter().filter(|other| **other != member).map(|other| Step::Heartbeat(*other));
         let (heartbeat, selection) = (Step::Heartbeat(member), Selection { member, skip: dice.pick(&[0, 0, 1, 2]) });
         match kind {
@@ -101,12 +101,21 @@ pub(super) fn varied(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step> {
             17..19 if chooses_offsets => {
                 steps.push(Step::CommitOffset(ChosenOffset { member, offset: dice.pick(&OFFSETS) }))
             }
-            19..24 if is_late => steps.extend([heartbeat, Step::LateHeartbeat(selection)].into_iter().chain(others)),
+            19..21 if is_late => {
+                // The member takes the other's partitions, and is asked to give them back, when its old report arrives.
+                let other = members[usize::from(member == Name::A)];
+                let (joins, settle) = (Step::Heartbeat(other), Step::Settle(Nothing {}));
+                steps.extend([heartbeat.clone(), joins.clone(), settle, Step::Leave(other), heartbeat.clone(), joins]);
+                steps.extend([heartbeat, Step::LateHeartbeat(selection)].into_iter().chain(others));
+            }
+            21..24 if is_late => steps.extend([heartbeat, Step::LateHeartbeat(selection)].into_iter().chain(others)),
             24..27 if has(Feature::Targets) => {
                 let moves = [(); 3].map(|()| (dice.pick(&partitions(&topics)), member));
                 steps.push(Step::Target(moves.into()));
             }
-            27 => steps.push(dice.pick(&[Step::TimeOut(member), Step::FailOver(Nothing {})])),
+            27 => steps.extend([Step::Reconcile(member), Step::TimeOut(member), Step::FailOver(Nothing {}), heartbeat]),
+            29 if has(Feature::Timers) => steps.extend([Step::Expire(member), Step::Settle(Nothing {})]),
+            30 => steps.extend(members.iter().map(|it| Step::Leave(*it)).chain([heartbeat]).chain(others)),
             28 if has(Feature::Transactions) && chooses_offsets => steps.push(Step::TxnCommit(member)),
             _ => steps.push(heartbeat),
         }

@@ -7,7 +7,7 @@ use fencepost_fixtures::names::TopicPartition;
 use serde_json::json;
 use strum::VariantArray as _;
 
-use super::findings::{Excuses, FENCED_REJOIN};
+use super::findings::{Excuses, FENCED_IN_REVOCATION, FENCED_REJOIN};
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partition, Partitions, Topic};
 use super::{CONVERGES, MEMBER_STAYS, ONE_OWNER};
@@ -190,7 +190,10 @@ impl Group<'_> {
         }
         if member.known.is_member && member.client.lost <= 1 {
             let lost = if member.client.lost == 0 { "no" } else { "only one" };
-            self.breach(MEMBER_STAYS, format!("{name} gets {error}, although it has lost {lost} response"));
+            let has_lost_both = member.known.epoch > member.client.epoch
+                && member.client.owned.keys().any(|partition| !member.known.assigned.contains(partition));
+            let bug = (has_lost_both && error == "FENCED_MEMBER_EPOCH").then_some(FENCED_IN_REVOCATION);
+            self.known_breach(MEMBER_STAYS, bug, format!("{name} gets {error}, although it has lost {lost} response"));
         }
         self.join(name)
     }

@@ -3,7 +3,7 @@
 //! [`Contract`] never cleans. It remembers every write, decides which records may be gone by now, and compares that
 //! with what a consumer reads.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::ops::Range;
 
 use fencepost_fixtures::names::ProducerName;
@@ -179,20 +179,21 @@ impl Contract {
 
     fn allow_removals(&mut self) {
         let stable = self.stable_below(self.replicated);
+        let replaced = self.replaced(stable);
         for index in 0..self.entries.len() {
             let entry = &self.entries[index];
-            self.entries[index].may_be_gone = entry.may_be_gone || self.protection(entry, stable).is_none();
+            self.entries[index].may_be_gone =
+                entry.may_be_gone || self.protection(entry, stable, replaced[index]).is_none();
         }
     }
 
     /// The promise that keeps the record in the log now.
-    fn protection(&self, entry: &Entry, stable: i64) -> Option<(Promise, &'static str)> {
+    fn protection(&self, entry: &Entry, stable: i64, is_replaced: bool) -> Option<(Promise, &'static str)> {
         if !self.is_compacted {
             Some((Promise::RecordKept, "stays, because the topic is not compacted"))
         } else if entry.is_within_lag(self.now_ms, self.lag_ms) {
             Some((Promise::RecordKept, "stays for min.compaction.lag.ms"))
-        } else if entry.record.1.is_none() || self.is_aborted(entry) || self.successors(entry, stable).next().is_some()
-        {
+        } else if entry.record.1.is_none() || self.is_aborted(entry) || is_replaced {
             None
         } else if !entry.is_tombstone() || entry.offset() >= stable {
             Some((Promise::RecordKept, "stays, because no committed record has replaced it"))
@@ -201,6 +202,16 @@ impl Contract {
         } else {
             Some((Promise::RetentionHonoured, "stays for delete.retention.ms after its cleaning"))
         }
+    }
+
+    /// For each entry, true if it has [`Self::successors`]. One pass suffices for all.
+    fn replaced(&self, stable: i64) -> Vec<bool> {
+        let (mut later, mut replaced) = (HashSet::new(), vec![false; self.entries.len()]);
+        for (entry, is_replaced) in self.entries.iter().zip(&mut replaced).rev() {
+            let Some(key) = entry.record.1.as_ref().filter(|_| entry.offset() < stable) else { continue };
+            *is_replaced = if self.is_aborted(entry) { later.contains(key) } else { !later.insert(key) };
+        }
+        replaced
     }
 
     /// The later committed records of the same key.
@@ -263,10 +274,11 @@ impl Contract {
         let is_covered = |entry: &Entry| !is_hidden(entry) && entry.batch.end <= reach && entry.offset() < until;
         let covered: Vec<_> = (0..self.entries.len()).filter(|index| is_covered(&self.entries[*index])).collect();
         let stable = self.stable_below(self.replicated);
+        let replaced = self.replaced(stable);
         for &index in &covered {
             let entry = &self.entries[index];
-            let is_gone = !records.contains(&entry.record);
-            let kept: &[Promise] = match (self.protection(entry, stable), is_gone) {
+            let is_gone = records.binary_search_by_key(&entry.offset(), |record| record.0).is_err();
+            let kept: &[Promise] = match (self.protection(entry, stable, replaced[index]), is_gone) {
                 (Some((promise, why)), true) if !entry.may_be_gone => return Err(entry.breach(promise, why)),
                 (Some((promise, _)), false) => &[promise, Promise::ReadsAreExact],
                 (None, false) => &[],
@@ -278,7 +290,7 @@ impl Contract {
             }
             (self.entries[index].is_gone, self.entries[index].may_be_gone) = (is_gone, is_gone);
         }
-        covered.into_iter().try_for_each(|index| self.owe_deletion(index, stable))?;
+        covered.into_iter().filter(|index| replaced[*index]).try_for_each(|index| self.owe_deletion(index, stable))?;
         self.allow_removals();
         Ok(())
     }
@@ -356,8 +368,10 @@ impl Contract {
             let last = self.entries.iter().rfind(|other| other.producer.is_some() && other.producer == entry.producer);
             last.is_some_and(|last| last.batch == entry.batch)
         };
-        let mut replaced = left.filter(|entry| self.successors(entry, end).next().is_some());
-        let value = replaced.find(|entry| !is_last_of_producer(entry));
+        let replaced = self.replaced(end);
+        let is_replaced =
+            |entry: &Entry| replaced[self.entries.partition_point(|other| other.offset() < entry.offset())];
+        let value = left.filter(|entry| is_replaced(entry)).find(|entry| !is_last_of_producer(entry));
         if let Some(tombstone) = tombstone {
             // A log that does not even remove replaced records has one mistake, which is not about tombstones.
             let promise = if value.is_some() { Promise::ValueRemoved } else { Promise::TombstoneRemoved };

@@ -1,0 +1,210 @@
+//! `test`: the judges that it chooses, its one report, and saved histories as regression tests.
+
+use serde_json::{Value, json};
+
+use crate::reference_driver::target;
+use crate::sandbox::{Sandbox, assert_contains};
+
+const COORDINATOR: &str = include_str!("../../drivers/python/coordinator.py");
+const REPLICAS: &str = include_str!("../../drivers/python/two_replicas.py");
+const LOG: &str = include_str!("../data/own_log.py");
+const TEST: &str = "fencepost-conformance test";
+const RIGHT: &str = "--target 'python3 right.py'";
+const WRONG: &str = "--target 'python3 wrong.py'";
+const STRICT: (&str, &str) = ("<= member.epoch:", "== member.epoch:");
+
+/// `right.py` is the example, and `wrong.py` has the change.
+#[track_caller]
+fn with_mistake(example: &str, (code, replacement): (&str, &str)) -> Sandbox {
+    assert_contains(example, code);
+    let sandbox = Sandbox::new();
+    sandbox.write("right.py", example);
+    sandbox.write("wrong.py", &example.replace(code, replacement));
+    sandbox
+}
+
+/// The law of a saved failure: it fails on the subject that it came from, and passes on a correct one.
+#[track_caller]
+fn assert_is_caught(example: &str, mistake: (&str, &str), count: u64, promise: &str) {
+    let sandbox = with_mistake(example, mistake);
+    let report = sandbox.run(&format!("{TEST} {WRONG} --count {count} --out saved"), 1);
+    assert_contains(&report, &format!("/promise/{promise}   FAIL"));
+    for file in sandbox.run("ls saved/*", 0).lines() {
+        sandbox.run(&format!("{TEST} {file} --saved-only {WRONG}"), 1);
+    }
+    sandbox.run(&format!("{TEST} saved --saved-only {RIGHT}"), 0);
+}
+
+#[test]
+fn every_format_has_the_harm_each_promise_and_what_was_not_tested() {
+    let sandbox = with_mistake(COORDINATOR, STRICT);
+    let text = sandbox.run(&format!("{TEST} {WRONG} --count 3 --junit r.xml --markdown r.md --json r.json"), 1);
+    let harm = "but its commit with that epoch is refused";
+    assert_contains(text.lines().next().expect("a line"), harm);
+    for report in [text, sandbox.read("r.xml"), sandbox.read("r.md"), sandbox.read("r.json")] {
+        for part in [harm, "one-owner", "converges", "Declare the feature", "history-fencing-owner-accepted-"] {
+            assert_contains(&report, part);
+        }
+        assert_eq!(report.matches("KIP-1251 is broken").count() + report.matches("\"result\": \"broken\"").count(), 1);
+    }
+    let json: Value = serde_json::from_str(&sandbox.read("r.json")).expect("JSON");
+    assert_eq!(json["totals"]["failed"], 1);
+}
+
+#[test]
+fn a_list_accepts_a_broken_promise_until_it_is_repaired() {
+    let (sandbox, flags) = (with_mistake(COORDINATOR, STRICT), "--count 3 --expect known.yaml");
+    sandbox.run(&format!("{TEST} {WRONG} {flags} --update-expect"), 3);
+    sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "We lack KIP-1251."));
+    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags} --seed 3"), 0), "KIP-1251 is broken");
+    assert_contains(&sandbox.run(&format!("{TEST} {RIGHT} {flags}"), 3), "fencing/promise/owner-accepted passes");
+}
+
+#[test]
+fn a_saved_history_passes_only_if_its_own_promise_was_tested_and_kept() {
+    let sandbox = with_mistake(COORDINATOR, STRICT);
+    for (promise, steps, flags, exit, message) in [
+        ("owner-accepted", "[join: a, join: b]", "", 1, "FAIL"),
+        ("one-owner", "[join: a, join: b]", "", 0, "one-owner  kept"),
+        ("one-owner", "[join: a]", "", 2, "did not test one-owner"),
+        ("one-owner", "[join: a, join: b, fail_over: {}]", "--allow stored", 2, "skipped `fail_over`"),
+        ("typo", "[join: a]", "", 2, "unknown promise `typo`"),
+        ("one-owner", "[produce: 1]", "", 2, "h.yaml:2: "),
+        ("third-replica", "[produce: 1]", "", 2, "it is about replication"),
+    ] {
+        sandbox.write("h.yaml", &format!("promise: {promise}\nsteps: {steps}\n"));
+        for command in ["test --saved-only", "fuzz --promises --repeat"] {
+            let report = sandbox.run(&format!("fencepost-conformance {command} h.yaml {WRONG} {flags}"), exit);
+            assert!(report.contains(message) || report.contains("does not have it"), "{report}");
+        }
+    }
+    assert_contains(&sandbox.run(&format!("mkdir empty; {TEST} empty {RIGHT}"), 2), "has no YAML file");
+}
+
+#[test]
+fn the_histories_of_release_0_1_2_still_play() {
+    let play = |name: &str| format!("{TEST} --saved-only \"$CRATE\"/tests/data/saved-by-0.1.2/*{name}*");
+    Sandbox::new().run(&format!("{} --target reference", play("")), 0);
+    let sandbox = with_mistake(REPLICAS, ("del self.log[offset:]", "pass"));
+    assert_contains(&sandbox.run(&format!("{} {WRONG}", play("replication")), 1), "kept a divergent record");
+}
+
+#[test]
+fn a_saved_kafka_bug_is_not_excused_by_its_release() {
+    let (sandbox, kafka) = (Sandbox::new(), target("kafka-4.4", &json!({})));
+    let steps = "steps: [join: a, join: b, target: {t-0: b}, heartbeat: a, target: {t-1: b}]";
+    let play = |head: &str, flags: &str, exit| {
+        sandbox.write("h.yaml", &format!("promise: former-owner-refused\n{head}{steps}\n"));
+        sandbox.run(&format!("{TEST} h.yaml --saved-only {kafka} {flags}"), exit)
+    };
+    play("", "", 1);
+    assert_contains(&play("", "--compatible-with 4.4", 0), "Found zombie-commit");
+    play("bug: zombie-commit\n", "--compatible-with 4.4", 1);
+}
+
+#[test]
+fn an_old_release_is_excused_for_its_own_bugs_alone() {
+    let sandbox = Sandbox::new();
+    sandbox.write(
+        "h.yaml",
+        "[join: a, join: b, target: {t-0: b}, settle: {}, join: b, target: {t-1: b}, settle: {}, join: b]",
+    );
+    let old = target("kafka-4.0", &json!({}));
+    let report = sandbox.run(&format!("{TEST} h.yaml --saved-only {old} --compatible-with 4.1.2"), 0);
+    for bug in ["Found KAFKA-19233", "Found the bug of KIP-1251"] {
+        assert_contains(&report, bug);
+    }
+    sandbox.run(&format!("{TEST} h.yaml --saved-only {old} --compatible-with 4.2.1"), 1);
+    sandbox.run(&format!("fencepost-conformance fuzz --promises --repeat h.yaml {old} --variant 4.1.2"), 1);
+}
+
+#[test]
+fn a_protocol_that_no_judge_fits_does_not_pass() {
+    let consumer = target("kafka-4.4", &json!({ "protocols": ["consumer"], "kinds": ["wire"] }));
+    assert_contains(&Sandbox::new().run(&format!("{TEST} {consumer}"), 2), "Add --compatible-with");
+    assert_contains(&Sandbox::new().run(TEST, 2), "--bootstrap");
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn the_varied_inputs_catch_a_coordinators_mistakes() {
+    let keeps = "if partition in {*share, *owned}}";
+    for (promise, mistake) in [
+        (
+            "stored",
+            (
+                "self.offsets |= request[\"offsets\"]",
+                "self.offsets |= {k: v for k, v in request[\"offsets\"].items() if v}",
+            ),
+        ),
+        (
+            "stored",
+            (
+                "self.offsets |= request[\"offsets\"]",
+                "self.offsets |= {k: v % 2**31 for k, v in request[\"offsets\"].items()}",
+            ),
+        ),
+        ("converges", ("request.get(\"topics\", member.topics)", "request.get(\"topics\") or member.topics")),
+        ("one-owner", (keeps, "if partition in share or set(member.granted) <= set(owned)}")),
+        ("one-owner", ("if request[\"epoch\"] < member.epoch and", "if False and")),
+    ] {
+        assert_is_caught(COORDINATOR, mistake, 40, promise);
+    }
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn a_leader_that_commits_what_it_has_only_sent_fails() {
+    let mistake = ("leader.positions[name] = len(self.log)", "leader.positions[name] = len(leader.log)");
+    assert_is_caught(REPLICAS, mistake, 10, "high-watermark-safe");
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn the_edges_catch_a_logs_mistakes() {
+    for (promise, mistake) in [
+        ("retention-honoured", ("self.now) + self.retention", "self.now) + self.retention % 2**31")),
+        (
+            "record-kept",
+            (
+                "it.key: it for it in cleanable if",
+                "it.key: [o for o in cleanable if o.key[:16] == it.key[:16] and not o.is_aborted or o is it][-1] for it in cleanable if",
+            ),
+        ),
+    ] {
+        assert_is_caught(LOG, mistake, 10, promise);
+    }
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn a_retention_in_the_wrong_unit_fails_without_the_blame_for_kafka_8522() {
+    let sandbox = with_mistake(LOG, ("self.now) + self.retention", "self.now) + self.retention * 1000"));
+    let report = sandbox.run(&format!("fencepost-conformance replay --protocol compaction {WRONG}"), 1);
+    assert!(report.contains("not removed in time") && !report.contains("KAFKA-8522 is present"), "{report}");
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn the_examples_pass_with_default_options() {
+    for driver in [
+        "drivers/python/coordinator",
+        "drivers/python/two_replicas",
+        "drivers/python/fencing_functions",
+        "tests/data/own_log",
+    ] {
+        let report = Sandbox::new().run(&format!("{TEST} --target \"python3 '$CRATE/{driver}.py'\""), 0);
+        assert!(report.contains(" is kept: ") && !report.contains("part of the evidence"), "{report}");
+    }
+}
+
+#[test]
+fn the_reference_starts_with_the_result_of_a_named_bug() {
+    for (release, exit, start) in
+        [("4.2", 1, "The bug of KIP-1251 is present: 4.2 fails"), ("4.4", 0, "The bug of KIP-1251 is absent")]
+    {
+        let report = Sandbox::new().run(&format!("fencepost-conformance replay KIP-1251 --variant {release}"), exit);
+        assert!(report.starts_with(start), "{report}");
+    }
+    assert_contains(&Sandbox::new().run("fencepost-conformance show KIP-1251", 0), "`list KIP-1251` names them");
+}
