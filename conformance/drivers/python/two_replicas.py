@@ -2,7 +2,6 @@
 
 import json
 import sys
-from collections.abc import Callable
 from typing import Any
 
 Json = dict[str, Any]
@@ -15,6 +14,7 @@ class Replica:
         self.log: list[tuple[int, int, str]] = []  # Each record is its offset, leader epoch and id.
         self.epoch, self.high_watermark, self.kept_below = -1, 0, 0
         self.positions: dict[str, int] = {}
+        self.snapshots: list[Json] = []
 
     def apply(self, record: Json) -> None:
         self.epoch = record["leader_epoch"]
@@ -34,8 +34,14 @@ class Replica:
         del self.log[offset:]
         self.high_watermark, self.kept_below = min(self.high_watermark, offset), min(self.kept_below, offset)
 
-    def fetch(self, name: str, leader: "Replica", in_flight: Callable[[], None] = lambda: None) -> None:
-        """One request and its response. `in_flight` runs after the leader has handled the request."""
+    def snapshot(self, leader: "Replica") -> None:
+        """Only the feature `high_watermarks` needs this."""
+        marks = {"high_watermark": self.high_watermark, "leader_high_watermark": leader.high_watermark}
+        if (state := {"records": list(self.log), **marks}) not in self.snapshots[-1:]:
+            self.snapshots.append(state)
+
+    def fetch(self, name: str, leader: "Replica") -> None:
+        """One request and its response."""
         last_epoch = self.log[-1][1] if self.log else -1
         epoch, end = leader.end_of(last_epoch)
         if epoch < last_epoch or end < len(self.log):
@@ -44,30 +50,9 @@ class Replica:
         if name in leader.positions:
             leader.positions[name] = len(self.log)
         leader.commit()
-        in_flight()
+        self.snapshot(leader)  # The response may still be lost here.
         self.log += leader.log[len(self.log) :]
         self.high_watermark = leader.high_watermark
-
-
-def follow(name: str, follower: Replica, leader: Replica, record: Json, rounds: int) -> Json:
-    snapshots: list[Json] = []
-
-    def snapshot() -> None:
-        """Only the feature `high_watermarks` needs this."""
-        marks = {"high_watermark": follower.high_watermark, "leader_high_watermark": leader.high_watermark}
-        if (state := {"records": list(follower.log), **marks}) not in snapshots[-1:]:
-            snapshots.append(state)
-
-    follower.kept_below = len(follower.log)
-    snapshot()
-    follower.apply(record)
-    for _ in range(rounds):
-        before = len(snapshots)
-        follower.fetch(name, leader, snapshot)
-        snapshot()
-        if len(snapshots) == before:
-            break
-    return {"records": follower.log, "kept_below": follower.kept_below, "snapshots": snapshots}
 
 
 def perform(replicas: dict[str, Replica], rounds: int, name: str, operation: Json) -> Json:
@@ -85,7 +70,19 @@ def perform(replicas: dict[str, Replica], rounds: int, name: str, operation: Jso
             for _ in range(rounds):
                 replicas[name].fetch(name, replicas[source])
         case {"follow": record}:
-            return {"ok": {"answer": follow(name, replicas[name], replicas[record["leader"]], record, rounds)}}
+            follower, leader = replicas[name], replicas[record["leader"]]
+            follower.kept_below, snapshots = len(follower.log), follower.snapshots
+            snapshots.clear()
+            follower.snapshot(leader)
+            follower.apply(record)
+            for _ in range(rounds):
+                before = len(snapshots)
+                follower.fetch(name, replicas[record["leader"]])
+                follower.snapshot(leader)
+                if len(snapshots) == before:
+                    break
+            answer = {"records": follower.log, "kept_below": follower.kept_below, "snapshots": snapshots}
+            return {"ok": {"answer": answer}}
         case _:
             return {"skipped": "this driver has only four operations"}
     return {"ok": {}}

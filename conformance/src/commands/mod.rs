@@ -42,7 +42,7 @@ const SHUTDOWN_SECONDS: u64 = 10;
 ///
 /// Examples:
 ///   fencepost-conformance test --target 'python3 driver.py'   # test yours through a driver
-///   fencepost-conformance replay                              # replay the traces on the reference implementation
+///   fencepost-conformance replay                              # replay the traces on the reference
 #[derive(Debug, Parser)]
 #[command(name = "fencepost-conformance", version, max_term_width = 120, verbatim_doc_comment)]
 pub struct Cli {

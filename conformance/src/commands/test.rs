@@ -42,13 +42,14 @@ use crate::targets::{Fault, FaultKind};
 
 /// Test an implementation with every judge that fits it
 ///
-/// Give a driver with --target, or a broker's address with --bootstrap. The run judges only what the protocols promise
-/// to a client, so your assignor, epochs, error codes and cleaner may differ from Kafka's. It saves each broken promise
-/// as a short history. Name those files in later runs, and they are regression tests. See docs/testing.md.
+/// Give a driver with --target, or a broker's address with --bootstrap. The run judges only what the
+/// protocols promise to a client, so your assignor, epochs, error codes and cleaner may differ from
+/// Kafka's. It saves each broken promise as a short history. Name those files in later runs, and they
+/// are regression tests. See docs/testing.md.
 ///
 /// Examples:
-///   fencepost-conformance test --target 'python3 driver.py'
-///   fencepost-conformance test --target 'python3 driver.py' --compatible-with kafka-4.4 --junit report.xml
+///   fencepost-conformance test --target 'python3 driver.py' --junit report.xml
+///   fencepost-conformance test --target 'python3 driver.py' --compatible-with kafka-4.4
 ///
 /// Exit codes (the first that applies):
 ///   2  usage, file or driver error, or a protocol, a promise or a file was not tested

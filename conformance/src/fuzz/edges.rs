@@ -16,8 +16,8 @@ use crate::targets::{Feature, Target};
 /// A time in 2027, which does not fit into 32 bits.
 const START_MS: i64 = 1_800_000_000_123;
 const DAY_MS: i64 = 86_400_000;
-/// 30 days overflow a signed 32-bit number of milliseconds, 60 days an unsigned one, and 100 years one of seconds.
-const RETENTIONS_MS: [i64; 8] = [0, 1, 1500, DAY_MS, 30 * DAY_MS, 30 * DAY_MS, 60 * DAY_MS, 36_500 * DAY_MS];
+/// 30 days overflow a signed 32-bit number of milliseconds, 60 days an unsigned one, and 20 years end after 2038.
+const RETENTIONS_MS: [i64; 8] = [0, 1, 1500, DAY_MS, 30 * DAY_MS, 30 * DAY_MS, 60 * DAY_MS, 7300 * DAY_MS];
 /// The numbers of keys in a wide write. Each costs the replayer a further cleaning.
 const WIDTHS: [usize; 6] = [70, 70, 70, 70, 140, 270];
 

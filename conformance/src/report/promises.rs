@@ -228,8 +228,8 @@ impl Judged {
             let saved = saved.as_deref().map(|path| format!("; its history is in {}", printable_path(path)));
             let fault = Fault { message: fault.message.clone() + &saved.unwrap_or_default(), ..fault.clone() };
             let verdict = Some(Verdict::Broken(Box::new(Breakdown { at: None, fault })));
-            let name = format!("{}-is-judged", self.promises[0].promise.name);
-            let planned = TraceResult::planned(&id(&name), "The target responds in every history", protocol);
+            let planned =
+                TraceResult::planned(&id("target-responds"), "The target responds in every history", protocol);
             results.push((TraceResult { verdict, ..planned }, Annotation::default()));
         }
         if self.id.is_some() {

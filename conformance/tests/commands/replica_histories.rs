@@ -35,7 +35,7 @@ fn a_follower_that_trusts_a_returning_leader_fails_a_short_history_until_it_is_r
     assert_contains(&sandbox.run(&format!("{REPLAY}/minority/'ea-w-fb-*'"), 1), "kept a divergent record");
     let report = sandbox.run(&format!("{FUZZ} --count 80 --allow follows-unclean-leader,high-watermark-safe"), 1);
     let (steps, rest) = report.split_once("--repeat ").expect("a saved history");
-    assert_eq!(steps.lines().filter(|line| line.get(3..4) == Some(":")).count(), 7, "{report}");
+    assert_eq!(steps.lines().filter(|line| line.get(3..4) == Some(":")).count(), 8, "{report}");
     let repeat = format!("{FUZZ} --repeat {}", rest.lines().next().expect("a path"));
     assert_contains(&sandbox.run(&repeat, 1), "FAIL follows-minority-leader");
     sandbox.write("driver.py", EXAMPLE);

@@ -86,7 +86,7 @@ fn the_histories_of_release_0_1_2_still_play() {
     let play = |name: &str| format!("{TEST} --saved-only \"$CRATE\"/tests/data/saved-by-0.1.2/*{name}*");
     Sandbox::new().run(&format!("{} --target reference", play("")), 0);
     let sandbox = with_mistake(REPLICAS, ("del self.log[offset:]", "pass"));
-    assert_contains(&sandbox.run(&format!("{} {WRONG}", play("replication")), 1), "kept a divergent record");
+    assert_contains(&sandbox.run(&format!("{} {WRONG}", play("replication")), 1), "not the leader's");
 }
 
 #[test]
