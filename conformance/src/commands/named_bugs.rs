@@ -90,9 +90,8 @@ pub(super) fn conclude_on_reference(
             let (mut failed, passed): (Vec<_>, Vec<_>) = deciding.copied().partition(|it| it.failure().is_some());
             failed.sort_by_key(|result| result.failure().map(|failure| failure.steps));
             let (count, design) = (failed.len() + passed.len(), choice.title());
-            let annotations = failed.iter().filter_map(|result| outcome.annotations.get(&result.id));
-            let harm =
-                annotations.filter_map(|it| it.cause.as_ref()?.headline()).next().map(|harm| format!("; {harm}"));
+            let mut annotations = failed.iter().filter_map(|result| outcome.annotations.get(&result.id));
+            let harm = annotations.find_map(|it| it.cause.as_ref()?.headline()).map(|harm| format!("; {harm}"));
             let reason =
                 format!("{design} fails {} of {count} deciding traces{}", failed.len(), harm.unwrap_or_default());
             let is_whole =

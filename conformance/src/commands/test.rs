@@ -159,17 +159,17 @@ fn judge(
     let (start, cancelled) = (Instant::now(), interruption_flag());
     let plan = Plan::new(arguments, launcher, cluster)?;
     let output = Output { folder: &arguments.out, errors: Vec::new() };
-    let mut judges = Judges { arguments, plan: &plan, launcher, cluster, cancelled: &cancelled, output };
+    let mut runner = Judges { arguments, plan: &plan, launcher, cluster, cancelled: &cancelled, output };
     let mut subjects = Subjects { named: arguments.protocol.iter().copied().collect(), ..Subjects::default() };
     let mut traces = plan.traces();
     let built_in = traces.len();
     let histories = files.add_traces(&mut traces, &mut subjects);
 
-    let checks = judges.smoke();
-    let (mut run, mut annotations) = judges.traces(&traces, built_in)?;
+    let checks = runner.smoke();
+    let (mut run, mut annotations) = runner.traces(&traces, built_in)?;
     let mut judged = Vec::new();
     if run.gave_up.is_none() {
-        judged = judges.histories(&histories).or_else(|fault| match fault.kind {
+        judged = runner.histories(&histories).or_else(|fault| match fault.kind {
             FaultKind::Interrupted => Ok(Vec::new()),
             _ => Err(fault),
         })?;
@@ -191,7 +191,7 @@ fn judge(
         subjects.named.remove(protocol);
     }
     subjects.tested = Some(tested);
-    let mut outcome = Outcome { errors: judges.output.errors, notes, ..arguments.outcome(run, annotations, subjects) };
+    let mut outcome = Outcome { errors: runner.output.errors, notes, ..arguments.outcome(run, annotations, subjects) };
     if !arguments.saved_only {
         named_bugs::conclude(&mut outcome, &traces, &plan.request());
     }

@@ -90,8 +90,11 @@ fn of_bugs(name: &str, bugs: &[BugResult]) -> Option<Evidence> {
     let worst = bugs.iter().min_by_key(|bug| weigh(bug))?;
     let alike = bugs.iter().filter(|bug| bug.result == worst.result);
     let names = alike.map(|bug| format!("{} is {}", if bug.name == name { "its bug" } else { bug.name }, bug.result));
-    let reason =
-        if worst.result == Presence::Undecided { worst.reason.clone() } else { Vec::from_iter(names).join(", and ") };
+    let reason = if worst.result == Presence::Undecided {
+        worst.reason.clone()
+    } else {
+        names.collect::<Vec<_>>().join(", and ")
+    };
     Some((weigh(worst).1, reason))
 }
 

@@ -118,8 +118,12 @@ impl Summary<'_> {
         };
         if let Some(Tested { judged, unfit, .. }) = &self.subjects.tested {
             let has_failed = self.new_failures().next().is_some();
-            judged.iter().for_each(|judged| judged.require(ledger, has_failed));
-            unfit.iter().for_each(|(protocol, advice)| ledger.require(protocol.name(), false, || advice.clone()));
+            for judged in judged {
+                judged.require(ledger, has_failed);
+            }
+            for (protocol, advice) in unfit {
+                ledger.require(protocol.name(), false, || advice.clone());
+            }
         }
         let has_evidence = self.assessment.planned().any(is_evidence);
         ledger.require("the run", has_evidence, || {

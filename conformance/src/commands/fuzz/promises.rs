@@ -37,7 +37,7 @@ pub(super) fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), Stri
     match &saved {
         Some(saved) => modes = vec![saved.mode],
         None => {
-            Outputs::default().claim_folder(&arguments.out).map_err(|error| cannot_write(&arguments.out, &error))?
+            Outputs::default().claim_folder(&arguments.out).map_err(|error| cannot_write(&arguments.out, &error))?;
         }
     }
     if !arguments.broker.is_set() {

@@ -260,7 +260,7 @@ impl<'a> Plan<'a> {
         let kafka = Release::baseline();
         let bugs: BTreeSet<_> = Mode::all()
             .iter()
-            .flat_map(|mode| kafka.design(mode.protocol()).map(|it| (mode.bugs)(&it)))
+            .filter_map(|mode| kafka.design(mode.protocol()).map(|it| (mode.bugs)(&it)))
             .flatten()
             .collect();
         for result in

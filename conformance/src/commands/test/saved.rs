@@ -70,7 +70,7 @@ impl Files {
         let identify = |saved: Saved| {
             let stem = saved.path.file_stem().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
             let word = stem.chars().map(|it| if it.is_ascii_alphanumeric() { it } else { '-' }).take(STEM_LIMIT);
-            (unique(&format!("{}/saved/{}", saved.mode.protocol(), String::from_iter(word))), saved)
+            (unique(&format!("{}/saved/{}", saved.mode.protocol(), word.collect::<String>())), saved)
         };
         self.histories.into_iter().map(identify).collect()
     }

@@ -99,7 +99,7 @@ pub(super) fn varied(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step> {
             14..16 => steps.push(Step::Settle(Nothing {})),
             16..17 if unsubscribes => steps.extend([Step::Unsubscribe(member), heartbeat]),
             17..19 if chooses_offsets => {
-                steps.push(Step::CommitOffset(ChosenOffset { member, offset: dice.pick(&OFFSETS) }))
+                steps.push(Step::CommitOffset(ChosenOffset { member, offset: dice.pick(&OFFSETS) }));
             }
             19..21 if is_late => {
                 // The member takes the other's partitions, and is asked to give them back, when its old report arrives.

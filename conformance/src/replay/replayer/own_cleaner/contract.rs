@@ -179,11 +179,10 @@ impl Contract {
 
     fn allow_removals(&mut self) {
         let stable = self.stable_below(self.replicated);
-        let replaced = self.replaced(stable);
-        for index in 0..self.entries.len() {
+        for (index, is_replaced) in self.replaced(stable).into_iter().enumerate() {
             let entry = &self.entries[index];
             self.entries[index].may_be_gone =
-                entry.may_be_gone || self.protection(entry, stable, replaced[index]).is_none();
+                entry.may_be_gone || self.protection(entry, stable, is_replaced).is_none();
         }
     }
 
