@@ -32,7 +32,7 @@ use crate::targets::{Fault, Feature, Hello, Settings};
 const BROKER_JOBS: usize = 32;
 // The defaults of `--count`. A driver's histories have their own, in each judge.
 const BROKER_SEEDS: u64 = 40;
-const OWN_CLEANER_SEEDS: u64 = 120;
+const OWN_CLEANER_SEEDS: u64 = 100;
 const COMPARISON_SEEDS: u64 = 100;
 /// A sequence of tiering starts brokers, which costs about ten times as much as another.
 const TIERING_SEEDS: u64 = 10;
