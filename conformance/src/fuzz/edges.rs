@@ -69,7 +69,12 @@ impl Workload for Edges {
                 self.width = None;
                 self.wide_write(width, end)
             }
-            (8..11, _) => cleanings(dice, end),
+            (8..11, _) => {
+                // A consumer resumes at its committed offset, whose record may be gone.
+                let reads = [(); 3]
+                    .map(|()| json!({ "read": { "isolation": "read_uncommitted", "from": dice.within(0..=end) } }));
+                [cleanings(dice, end), reads.into()].concat()
+            }
             (11..13, _) if self.truncates && !self.batches.is_empty() => {
                 let index = dice.below(self.batches.len());
                 let offset = self.batches.split_off(index)[0];
