@@ -41,6 +41,7 @@ grep -q 'promises (all) exited with 1' "$GITHUB_STEP_SUMMARY"
 
 # The command test saves a failure where the action uploads it, and a later run plays it.
 unset INPUT_TRACES INPUT_PROMISES INPUT_PROMISES_ARGUMENTS
+rm "$GITHUB_STEP_SUMMARY"
 export INPUT_COMMAND=test INPUT_OUT=$work/saved
 sed 's/<= member.epoch:/== member.epoch:/' conformance/drivers/python/coordinator.py >"$work/wrong.py"
 if INPUT_ARGUMENTS='--count 1' INPUT_DRIVER="python3 $work/wrong.py" bash "$action"; then exit 1; fi
