@@ -14,6 +14,7 @@ class Replica:
         self.log: list[tuple[int, int, str]] = []  # Each record is its offset, leader epoch and id.
         self.epoch, self.high_watermark, self.kept_below = -1, 0, 0
         self.positions: dict[str, int] = {}
+        self.snapshots: list[Json] = []
 
     def apply(self, record: Json) -> None:
         self.epoch = record["leader_epoch"]
@@ -33,6 +34,12 @@ class Replica:
         del self.log[offset:]
         self.high_watermark, self.kept_below = min(self.high_watermark, offset), min(self.kept_below, offset)
 
+    def snapshot(self, leader: "Replica") -> None:
+        """Only the feature `high_watermarks` needs this."""
+        marks = {"high_watermark": self.high_watermark, "leader_high_watermark": leader.high_watermark}
+        if (state := {"records": list(self.log), **marks}) not in self.snapshots[-1:]:
+            self.snapshots.append(state)
+
     def fetch(self, name: str, leader: "Replica") -> None:
         """One request and its response."""
         last_epoch = self.log[-1][1] if self.log else -1
@@ -43,14 +50,9 @@ class Replica:
         if name in leader.positions:
             leader.positions[name] = len(self.log)
         leader.commit()
+        self.snapshot(leader)  # The response may still be lost here.
         self.log += leader.log[len(self.log) :]
         self.high_watermark = leader.high_watermark
-
-
-def snapshot(follower: Replica, leader: Replica) -> Json:
-    """Only the feature `high_watermarks` needs this."""
-    marks = {"high_watermark": follower.high_watermark, "leader_high_watermark": leader.high_watermark}
-    return {"records": list(follower.log), **marks}
 
 
 def perform(replicas: dict[str, Replica], rounds: int, name: str, operation: Json) -> Json:
@@ -69,13 +71,16 @@ def perform(replicas: dict[str, Replica], rounds: int, name: str, operation: Jso
                 replicas[name].fetch(name, replicas[source])
         case {"follow": record}:
             follower, leader = replicas[name], replicas[record["leader"]]
-            follower.kept_below, snapshots = len(follower.log), [snapshot(follower, leader)]
+            follower.kept_below, snapshots = len(follower.log), follower.snapshots
+            snapshots.clear()
+            follower.snapshot(leader)
             follower.apply(record)
             for _ in range(rounds):
+                before = len(snapshots)
                 follower.fetch(name, replicas[record["leader"]])
-                if (state := snapshot(follower, leader)) == snapshots[-1]:
+                follower.snapshot(leader)
+                if len(snapshots) == before:
                     break
-                snapshots.append(state)
             answer = {"records": follower.log, "kept_below": follower.kept_below, "snapshots": snapshots}
             return {"ok": {"answer": answer}}
         case _:

@@ -3,6 +3,7 @@
 //! [`Contract`] never cleans. It remembers every write, decides which records may be gone by now, and compares that
 //! with what a consumer reads.
 
+use std::collections::{BTreeSet, HashSet};
 use std::ops::Range;
 
 use fencepost_fixtures::names::ProducerName;
@@ -76,6 +77,9 @@ pub(super) struct Contract {
     pub(super) lag_ms: i64,
     pub(super) is_compacted: bool,
     has_append_times: bool,
+    has_cleaned: bool,
+    /// The promises that a read has seen kept after a cleaning.
+    pub(super) tested: BTreeSet<Promise>,
 }
 
 impl Contract {
@@ -92,6 +96,8 @@ impl Contract {
             lag_ms: configure.min_compaction_lag_ms.unwrap_or(0),
             is_compacted: configure.cleanup_policy.as_ref().is_none_or(|it| it.contains(&CleanupPolicy::Compact)),
             has_append_times: configure.timestamp_type == Some(TimestampType::LogAppendTime),
+            has_cleaned: false,
+            tested: BTreeSet::new(),
         }
     }
 
@@ -160,6 +166,7 @@ impl Contract {
     }
 
     fn note_cleaning(&mut self) {
+        self.has_cleaned = true;
         for entry in self.entries.iter_mut().filter(|entry| entry.offset() < self.replicated) {
             entry.has_passed_lag = !entry.is_within_lag(self.now_ms, self.lag_ms);
         }
@@ -172,20 +179,20 @@ impl Contract {
 
     fn allow_removals(&mut self) {
         let stable = self.stable_below(self.replicated);
-        for index in 0..self.entries.len() {
+        for (index, is_replaced) in self.replaced(stable).into_iter().enumerate() {
             let entry = &self.entries[index];
-            self.entries[index].may_be_gone = entry.may_be_gone || self.protection(entry, stable).is_none();
+            self.entries[index].may_be_gone =
+                entry.may_be_gone || self.protection(entry, stable, is_replaced).is_none();
         }
     }
 
     /// The promise that keeps the record in the log now.
-    fn protection(&self, entry: &Entry, stable: i64) -> Option<(Promise, &'static str)> {
+    fn protection(&self, entry: &Entry, stable: i64, is_replaced: bool) -> Option<(Promise, &'static str)> {
         if !self.is_compacted {
             Some((Promise::RecordKept, "stays, because the topic is not compacted"))
         } else if entry.is_within_lag(self.now_ms, self.lag_ms) {
             Some((Promise::RecordKept, "stays for min.compaction.lag.ms"))
-        } else if entry.record.1.is_none() || self.is_aborted(entry) || self.successors(entry, stable).next().is_some()
-        {
+        } else if entry.record.1.is_none() || self.is_aborted(entry) || is_replaced {
             None
         } else if !entry.is_tombstone() || entry.offset() >= stable {
             Some((Promise::RecordKept, "stays, because no committed record has replaced it"))
@@ -194,6 +201,16 @@ impl Contract {
         } else {
             Some((Promise::RetentionHonoured, "stays for delete.retention.ms after its cleaning"))
         }
+    }
+
+    /// For each entry, true if it has [`Self::successors`]. One pass suffices for all.
+    fn replaced(&self, stable: i64) -> Vec<bool> {
+        let (mut later, mut replaced) = (HashSet::new(), vec![false; self.entries.len()]);
+        for (entry, is_replaced) in self.entries.iter().zip(&mut replaced).rev() {
+            let Some(key) = entry.record.1.as_ref().filter(|_| entry.offset() < stable) else { continue };
+            *is_replaced = if self.is_aborted(entry) { later.contains(key) } else { !later.insert(key) };
+        }
+        replaced
     }
 
     /// The later committed records of the same key.
@@ -256,15 +273,23 @@ impl Contract {
         let is_covered = |entry: &Entry| !is_hidden(entry) && entry.batch.end <= reach && entry.offset() < until;
         let covered: Vec<_> = (0..self.entries.len()).filter(|index| is_covered(&self.entries[*index])).collect();
         let stable = self.stable_below(self.replicated);
+        let replaced = self.replaced(stable);
         for &index in &covered {
             let entry = &self.entries[index];
-            let is_gone = !records.contains(&entry.record);
-            if let Some((promise, why)) = self.protection(entry, stable).filter(|_| is_gone && !entry.may_be_gone) {
-                return Err(entry.breach(promise, why));
+            let is_gone = records.binary_search_by_key(&entry.offset(), |record| record.0).is_err();
+            let kept: &[Promise] = match (self.protection(entry, stable, replaced[index]), is_gone) {
+                (Some((promise, why)), true) if !entry.may_be_gone => return Err(entry.breach(promise, why)),
+                (Some((promise, _)), false) => &[promise, Promise::ReadsAreExact],
+                (None, false) => &[],
+                (_, true) if entry.is_tombstone() => &[Promise::TombstoneRemoved, Promise::KeyStaysDeleted],
+                (_, true) => &[Promise::ValueRemoved],
+            };
+            if self.has_cleaned {
+                self.tested.extend(kept);
             }
             (self.entries[index].is_gone, self.entries[index].may_be_gone) = (is_gone, is_gone);
         }
-        covered.into_iter().try_for_each(|index| self.owe_deletion(index, stable))?;
+        covered.into_iter().filter(|index| replaced[*index]).try_for_each(|index| self.owe_deletion(index, stable))?;
         self.allow_removals();
         Ok(())
     }
@@ -307,7 +332,8 @@ impl Contract {
     }
 
     /// A lookup by time must pass no readable record from that time on, and must return a record's own timestamp.
-    pub(super) fn check_look_up(&self, time_ms: i64, isolation: Isolation, found: &Answer) -> Result<(), Breach> {
+    pub(super) fn check_look_up(&mut self, time_ms: i64, isolation: Isolation, found: &Answer) -> Result<(), Breach> {
+        self.tested.insert(Promise::TimestampsKept);
         let (reach, limit) = self.limits(isolation);
         if let Some(at) = found.first.filter(|at| *at < self.start || self.batch_start(*at) >= limit) {
             return Err((Promise::TimestampsKept, format!("an offset that this consumer may read, and not {at}")));
@@ -341,8 +367,10 @@ impl Contract {
             let last = self.entries.iter().rfind(|other| other.producer.is_some() && other.producer == entry.producer);
             last.is_some_and(|last| last.batch == entry.batch)
         };
-        let mut replaced = left.filter(|entry| self.successors(entry, end).next().is_some());
-        let value = replaced.find(|entry| !is_last_of_producer(entry));
+        let replaced = self.replaced(end);
+        let is_replaced =
+            |entry: &Entry| replaced[self.entries.partition_point(|other| other.offset() < entry.offset())];
+        let value = left.filter(|entry| is_replaced(entry)).find(|entry| !is_last_of_producer(entry));
         if let Some(tombstone) = tombstone {
             // A log that does not even remove replaced records has one mistake, which is not about tombstones.
             let promise = if value.is_some() { Promise::ValueRemoved } else { Promise::TombstoneRemoved };
