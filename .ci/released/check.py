@@ -167,6 +167,8 @@ def main(releases: list[str]) -> None:
                 formats.bug_names(old, MODEL, CONFORMANCE)
             if release == formats.EXPORTS.name:
                 formats.exports(old, MODEL, CONFORMANCE)
+            if release == formats.STORIES.name:
+                formats.stories_and_histories(old, MODEL, CONFORMANCE)
             if (examples := old / "conformance/bugs/exported.yaml").exists():
                 formats.require_passes(old, CONFORMANCE, examples)
             questions(release, old)

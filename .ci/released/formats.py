@@ -15,6 +15,7 @@ FINDINGS = SAMPLES.with_name("c39c6781")
 CHECKSUMS = SAMPLES.with_name("a3898ecd")
 BUG_NAMES = SAMPLES.with_name("cce64f4f")
 EXPORTS = SAMPLES.with_name("91345319")
+STORIES = SAMPLES.with_name("048afba7")
 
 
 def keys(value: object, path: str = "") -> Iterator[str]:
@@ -114,6 +115,17 @@ def exports(old: Path, model: Path, conformance: Path) -> None:
         require_passes(old, conformance, file)
     if "9" not in re.findall(r"^ *(\d+)\b", run(old, model, "show", EXPORTS / "saved-path.yaml"), re.MULTILINE):
         sys.exit("the saved path no longer has its steps")
+
+
+def stories_and_histories(old: Path, model: Path, conformance: Path) -> None:
+    """The release's built-in stories give the results that they expect, and its saved histories take the same steps."""
+    run(old, model, "check", "model/stories")
+    run(old, model, "check", STORIES / "questions/impossible-step.yaml", "--json=story.json")
+    require_keys(STORIES / "story.json", old / "story.json")
+    repeat: list[str | Path] = [conformance, "fuzz", "--promises", "--repeat"]
+    run(old, *repeat, STORIES / "history-replication.yaml")
+    if "FAIL owner-accepted" not in run(old, *repeat, STORIES / "history-fencing.yaml", "--variant=4.2.1", codes=(1,)):
+        sys.exit("the saved history no longer shows the refused commit")
 
 
 def require_passes(old: Path, conformance: Path, file: Path) -> None:
