@@ -124,6 +124,11 @@ PRINTING = [
     "conformance show compaction/checkpoint-above-a-lost-end",
     "conformance completions bash",
 ]
+STORY = """configuration: replication/fixed
+timing: any
+set: {start.records: 1}
+steps: [produce A, elect C, produce C, elect B, produce B, elect A]
+"""
 FIRST_SECONDS = 12
 SPIN_SETTINGS = ["", "-DNOCOMP", "-DBFS"]
 # The constants of the TLA+ module, with the size of Spin's hash table as a power of two.
@@ -227,6 +232,12 @@ class Bench:
             commands = {build: check(program, *arguments) for build, program in self.builds().items()}
             self.compare(name.split("/")[0], commands, exit_code=4)
 
+    def story(self) -> None:
+        """The first two million states of a story with three brokers and any timing."""
+        (self.folder / "story.yaml").write_text(STORY)
+        arguments = ["story.yaml", "--state-limit=2000000", "--memory-limit=16000"]
+        self.compare("story", {build: check(one, *arguments) for build, one in self.builds().items()}, exit_code=4)
+
     def compaction(self) -> None:
         for name in COMPACTION:
             self.compare(name, self.contenders(name))
@@ -324,7 +335,7 @@ class Bench:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     benchmarks = ["default", "all", "mid", "large", "lean", "causes", "first", "threads", "spin", "plot"]
-    benchmarks += ["models", "compaction", "sizes", "engines", "kip320", "printing"]
+    benchmarks += ["models", "story", "compaction", "sizes", "engines", "kip320", "printing"]
     parser.add_argument("benchmarks", nargs="+", choices=benchmarks)
     parser.add_argument("--program", type=Path, default=ROOT / "target/release/fencepost-model")
     parser.add_argument("--baseline", type=Path, help="compare with this build instead of --engine stateright")

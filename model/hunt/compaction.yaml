@@ -59,7 +59,7 @@ faults:
 off:
   forgets: losing the cleaner's checkpoint
 more_events: "forgets=1"
-fixed: [above_watermark, values, other_writes]
+fixed: [above_watermark, values, other_writes, idle_at]
 permits:
   altered:
     when: after delete.retention.ms was lowered

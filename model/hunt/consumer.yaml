@@ -33,7 +33,7 @@ off:
   old_brokers: old brokers
   committed: commits without a leader epoch
 more_events: "old_brokers=true"
-fixed: [elected, offsets, start.committed, start.stored]
+fixed: [elected, offsets, start.committed, start.stored, start.at_end, uncounted]
 permits:
   unclean: &replaced
     when: after an unclean election or a recreated topic

@@ -43,7 +43,7 @@ off:
   damages: damaged epoch checkpoints
   old_formats: old message formats
 more_events: "unclean=1"
-fixed: [offsets, flushed, batch, unnoticed, settles]
+fixed: [offsets, flushed, batch, unnoticed, settles, clean_starts, idle_checkpoints, counts_epochs]
 permits:
   unclean:
     when: after an unclean election

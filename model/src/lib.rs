@@ -29,6 +29,7 @@
 //! | [`measure`] | the time and memory that a configuration takes |
 //! | [`cli`] | the command line |
 
+mod assessment;
 mod bugs;
 mod cause;
 pub mod check;
@@ -40,6 +41,7 @@ pub mod export;
 mod hunt;
 pub mod matrix;
 pub mod measure;
+mod question_file;
 #[doc(hidden)]
 pub mod record;
 mod released;

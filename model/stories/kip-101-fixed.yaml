@@ -4,7 +4,7 @@ rules: {KIP-101: applied}
 set: {start.records: 1}
 steps:
 - produce: A
-- hold: [A, B]
+- hold: {from: A, to: B, message: fetch_reply}
 - restart: B
 - crash: A
 - elect: B

@@ -4,8 +4,8 @@ configuration: replication/0.10
 set: {start.records: 1}
 steps:
 - produce: A       # B copies the record, but its high watermark stays at 1.
-- hold: [A, B]
-- restart: B       # B truncates to that high watermark.
+- hold: {from: A, to: B, message: fetch_reply}
+- restart: B       # B truncates to that high watermark. With the fix, it asks A instead.
 - crash: A
 - elect: B
 expect:

@@ -7,3 +7,4 @@ steps:
 - deliver: {from: a, message: commit}
 expect:
   owner-commit-accepted: holds
+  held-partition-commit-accepted: holds

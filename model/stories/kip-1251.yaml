@@ -7,3 +7,4 @@ steps:
 - deliver: {from: a, message: commit}
 expect:
   owner-commit-accepted: fails because KIP-1251
+  held-partition-commit-accepted: fails because KIP-1251

@@ -13,3 +13,4 @@ expect:
   isr-has-committed: holds
   logs-match-by-epoch: holds
   follower-log-is-prefix: holds
+  isr-logs-agree: holds

@@ -13,3 +13,4 @@ expect:
   isr-has-committed: fails because KAFKA-6361
   logs-match-by-epoch: fails because KAFKA-6361
   follower-log-is-prefix: fails because KAFKA-6361
+  isr-logs-agree: fails because KAFKA-6361

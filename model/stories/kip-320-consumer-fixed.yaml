@@ -11,6 +11,11 @@ steps:
 - elect: [C, unclean]
 - append: C
 - append: C
+- follow: B
+- release: consumer
+- hold: consumer
+- elect: [A, unclean]
+- append: A
 expect:
   truncation-reported: holds
   no-record-skipped: holds

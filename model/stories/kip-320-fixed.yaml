@@ -14,3 +14,5 @@ expect:
   isr-has-committed: holds
   logs-match-by-epoch: holds
   watermark-replicated: holds
+  isr-logs-agree: holds
+  follower-log-is-prefix: holds

@@ -14,3 +14,5 @@ expect:
   isr-has-committed: fails because KIP-320
   logs-match-by-epoch: fails because KIP-320
   watermark-replicated: fails because KIP-320
+  isr-logs-agree: fails because KIP-320
+  follower-log-is-prefix: fails because KIP-320

@@ -71,12 +71,26 @@ pub(crate) struct Lab<'a> {
     pub(crate) limits: Limits,
     /// The keys that must keep their values.
     pub(crate) pinned: Vec<String>,
+    /// The story that the violation comes from. Only its runs can then refute a fix.
+    pub(crate) story: Option<&'a dyn Retelling>,
+}
+
+/// A story, as the experiments need it.
+pub(crate) trait Retelling: Sync {
+    /// A run of the story that violates a property under the rules of `design`. The question has the story's bounds.
+    fn violation(&self, lab: &Lab<'_>, design: &Question, property: usize) -> Option<(Question, Script)>;
 }
 
 impl<'a> Lab<'a> {
     /// Its searches are short, and their results depend on neither the time nor the memory.
     pub(crate) fn quick(registry: &'a Registry) -> Self {
-        Self { registry, limits: Limits { states: Some(EXPERIMENT_STATES), ..Limits::default() }, pinned: Vec::new() }
+        let limits = Limits { states: Some(EXPERIMENT_STATES), ..Limits::default() };
+        Self { registry, limits, pinned: Vec::new(), story: None }
+    }
+
+    /// Like [`Self::quick`], for the same story.
+    pub(super) fn quickened(&self) -> Self {
+        Self { story: self.story, ..Self::quick(self.registry) }
     }
 
     /// Returns `None` if the question is invalid, or the script does not violate the property in it.
@@ -100,7 +114,10 @@ impl<'a> Lab<'a> {
 
     /// The violation of the property that a search still finds after the repairs.
     pub(super) fn remaining<'r>(&self, case: &Case, repairs: impl IntoIterator<Item = &'r Repair>) -> Option<Case> {
-        self.searched(repaired(&case.question, repairs), case.property, &self.limits)
+        let question = repaired(&case.question, repairs);
+        let Some(story) = self.story else { return self.searched(question, case.property, &self.limits) };
+        let (question, script) = story.violation(self, &question, case.property)?;
+        self.case(question, case.property, &script)
     }
 
     /// If only `--unconditional` makes this a violation, returns the condition's words, such as "after an unclean election".

@@ -25,7 +25,7 @@ mod repair;
 mod tests;
 mod trigger;
 
-pub(crate) use case::{Case, Lab};
+pub(crate) use case::{Case, Lab, Retelling};
 pub(crate) use limits::Limit;
 pub(crate) use mistake::{Mistake, Told, stored_cause};
 pub(crate) use rejected::rejected_in;
@@ -187,7 +187,7 @@ impl Lab<'_> {
     /// large bounds. A known cause must also fit the path as it was given, which is the one that the user sees.
     pub(crate) fn cause(&self, case: &Case) -> Cause {
         let cause = self.single_cause(case);
-        if cause.is_new() { Self::quick(self.registry).overlapping_bugs(case).unwrap_or(cause) } else { cause }
+        if cause.is_new() { self.quickened().overlapping_bugs(case).unwrap_or(cause) } else { cause }
     }
 
     /// Shrinks and attributes a violation. Lower bounds can bring about a known cause that the violation did not have, as
@@ -246,7 +246,7 @@ impl Lab<'_> {
     fn single_cause(&self, case: &Case) -> Cause {
         // A Kafka feature that is off must stay off, or the shrunk path could meet the conditions of another finding.
         let features_off = case.custom.bounds.iter().filter(|key| key.kafka_name.is_some() && key.value == false);
-        let lab = Self { pinned: features_off.map(|key| key.name.clone()).collect(), ..Self::quick(self.registry) };
+        let lab = Self { pinned: features_off.map(|key| key.name.clone()).collect(), ..self.quickened() };
         let cause = lab.cause_within_bounds(&lab.lowered(case.clone()));
         if !cause.fits(case) {
             return lab.cause_within_bounds(case);
@@ -297,6 +297,8 @@ impl Lab<'_> {
         let known = permitted
             .map(Cause::Permitted)
             .or_else(|| self.fixed_event(case, &repairs))
+            // A limit fits by its events alone, whereas Kafka's fix stops these very steps.
+            .or_else(|| limit.as_ref().and_then(|_| beside_another()).filter(|cause| cause.kafka_bug().is_some()))
             .or(limit)
             .or_else(unusual_finding)
             .or_else(beside_another);
@@ -339,16 +341,22 @@ pub(crate) fn known_cause(
     property: usize,
     path: &Indices,
 ) -> Option<Cause> {
-    let lab = Lab::quick(registry);
-    let case = lab.case(Question::parse(subject.name()).ok()?, property, &subject.internal()?.script(path))?;
-    let events = case.events();
-    let mut findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == case.custom.protocol);
-    // Shrinking takes time, and no known cause can fit a path that lacks its trigger.
-    let may_be_known = case.question.unconditional
-        || Limit::fitting(&case).next().is_some()
-        || Repair::all(&case.custom).iter().any(|repair| !repair.kafka_bugs(&case.custom).is_empty())
-        || findings.any(|finding| trigger_of(finding).is_on(&events));
-    may_be_known.then(|| lab.cause(&case)).filter(|cause| !cause.is_new() && !cause.is_later_than(&case.question))
+    Lab::quick(registry).known_cause(subject, property, path)
+}
+
+impl Lab<'_> {
+    /// See [`known_cause`].
+    pub(crate) fn known_cause(&self, subject: &dyn Subject, property: usize, path: &Indices) -> Option<Cause> {
+        let case = self.case(Question::parse(subject.name()).ok()?, property, &subject.internal()?.script(path))?;
+        let events = case.events();
+        let mut findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == case.custom.protocol);
+        // Shrinking takes time, and no known cause can fit a path that lacks its trigger.
+        let may_be_known = case.question.unconditional
+            || Limit::fitting(&case).next().is_some()
+            || Repair::all(&case.custom).iter().any(|repair| !repair.kafka_bugs(&case.custom).is_empty())
+            || findings.any(|finding| trigger_of(finding).is_on(&events));
+        may_be_known.then(|| self.cause(&case)).filter(|cause| !cause.is_new() && !cause.is_later_than(&case.question))
+    }
 }
 
 /// Ranks a property by harm, in the order of the findings and of their properties. Other properties come last.

@@ -197,7 +197,11 @@ pub(crate) fn against(
         let panicked = item.subject.internal().filter(|_| results.cut() == Some(Cut::Panicked));
         let failed_assertion = panicked.and_then(|model| model.failed_assertion(&options.limits));
         let search = (item, results, decider, tellings.remove(&runs.len()));
-        runs.push(Run { failed_assertion, ..run_of(search, own, named, first, known, &mut report) });
+        let mut run = Run { failed_assertion, ..run_of(search, own, named, first, known, &mut report) };
+        let passes =
+            run.missing_evidence.is_none() && report.verdicts[run.verdicts.clone()].iter().all(|one| one.as_expected);
+        run.telling.iter_mut().filter(|_| passes).for_each(|telling| telling.vary(known, &options.limits));
+        runs.push(run);
     }
     Ok(Outcome { report, runs, not_run, assumptions: Vec::new() })
 }
@@ -238,10 +242,9 @@ fn run_of(
     if let Some(own) = own {
         warnings.extend_from_slice(&own.custom.warnings);
         warnings.extend(own.judge(results, unviolated.as_ref(), &mut report.verdicts[verdicts.clone()]));
-        let ending = telling.as_ref().filter(|_| counted.cut.is_none());
-        if let Some(difference) = ending.and_then(|telling| telling.difference(own.expected.impossible)) {
-            report.verdicts[first].differences.insert(0, difference);
-            report.verdicts[first].as_expected = false;
+        if let Some(telling) = &telling {
+            telling.judge(own.expected.impossible, counted.cut.is_some(), &mut report.verdicts[verdicts.clone()]);
+            warnings.extend_from_slice(&telling.warnings);
         }
     }
     // A distributed search also counts the depth that it is expanding and the next one, which are both incomplete.
@@ -266,7 +269,7 @@ fn run_of(
         assumed: own.map(|own| own.custom.notes.clone()).unwrap_or_default(),
         file_arguments: own.map(|own| own.arguments.clone()).filter(|arguments| !arguments.is_empty()),
         missing_evidence: own
-            .filter(|_| telling.as_ref().is_none_or(|one| one.impossible.is_none()))
+            .filter(|_| telling.as_ref().is_none_or(|one| one.impossible.is_none() && one.limit.is_none()))
             .and_then(|own| own.missing_evidence(results, registry)),
         telling,
         named,

@@ -69,6 +69,11 @@ pub(crate) struct Run {
 pub(crate) const PERHAPS_FEWER: &str = " (on a random walk; perhaps fewer)";
 
 impl Run {
+    /// Sentences on the limit of the model that a story has met.
+    pub(crate) fn story_limit(&self) -> Option<&str> {
+        Some(&self.telling.as_ref()?.limit.as_ref()?.text)
+    }
+
     /// What must follow the length of this property's counterexample.
     pub(crate) fn length_caveat(&self, id: &str) -> &'static str {
         if self.sampled.contains(&id) { PERHAPS_FEWER } else { "" }
@@ -113,11 +118,11 @@ impl Outcome {
     /// The sentences that every format prints about a run, also without `--verbose`.
     pub(crate) fn notes(&self, run: &Run) -> Vec<String> {
         let mut notes = Vec::from_iter(run.note.clone());
-        if let Some(Telling { story, impossible, .. }) = &run.telling
+        if let Some(Telling { impossible, variations, .. }) = &run.telling
             && self.unexpected(run).next().is_none()
         {
             notes.extend(impossible.iter().map(|one| format!("As expected: {}", one.text)));
-            notes.push(story.scope().to_owned());
+            notes.extend(variations.iter().map(|one| one.text.clone()));
         }
         notes
     }
@@ -147,7 +152,10 @@ impl Outcome {
                 if !is_shown(run.subject.name(), run.property_name(&verdict.property)) {
                     continue;
                 }
-                let cause = known_cause(registry, run.subject.as_ref(), index, &path);
+                let cause = match &run.telling {
+                    Some(telling) => telling.story.cause(registry, run.subject.as_ref(), index, &path),
+                    None => known_cause(registry, run.subject.as_ref(), index, &path),
+                };
                 run.causes.extend(cause.map(|cause| (run.subject.properties()[index].id, cause)));
             }
         }
@@ -179,9 +187,8 @@ impl Outcome {
             if let Some(asked) = &run.asked {
                 summary["asked"] = json!(asked);
             }
-            if let Some(Telling { story, impossible, .. }) = &run.telling {
-                let impossible = impossible.as_ref().map(|one| json!({"step": one.step, "reason": one.text}));
-                summary["story"] = json!({"timing": story.timing.to_string(), "impossible": impossible});
+            if let Some(telling) = &run.telling {
+                summary["story"] = telling.json();
             }
             if let Some(file) = &run.file {
                 summary["file"] = json!(file.display().to_string());

@@ -16,7 +16,7 @@ use crate::engine::limits::{Cut, Limits};
 use crate::engine::program;
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question};
-use crate::story::{Story, is_given};
+use crate::story::{Storyline, is_given};
 
 pub(crate) struct OwnCheck {
     pub(crate) custom: Custom,
@@ -31,7 +31,7 @@ pub(crate) struct OwnCheck {
     pub(crate) design: String,
     /// What its name stands for, if that is not obvious.
     pub(crate) note: Option<String>,
-    pub(crate) story: Option<Story>,
+    pub(crate) story: Option<Storyline>,
     /// For a file, its name and the flags, as another command takes them. Otherwise empty.
     pub(crate) arguments: String,
 }
@@ -137,7 +137,8 @@ impl OwnCheck {
 
     /// Fails each expected violation that has another cause than the named ones.
     pub(crate) fn judge_causes(&self, outcome: &mut Outcome, registry: &Registry, limits: &Limits) {
-        let (subject, lab) = (&self.custom.subject, Lab::quick(registry));
+        let subject = &self.custom.subject;
+        let lab = self.story.as_ref().map_or_else(|| Lab::quick(registry), |story| story.lab(registry));
         let Some(run) = outcome.runs.iter().find(|run| Arc::ptr_eq(&run.subject, subject)) else { return };
         let verdicts = &mut outcome.report.verdicts[run.verdicts.clone()];
         let (summary, violations) = verdicts.split_first_mut().expect("every run has a summary");

@@ -1,46 +1,215 @@
 //! The check of a story. Its results take the place of a search's, so that every report treats both alike.
 
+use serde_json::{Value, json};
+
 use super::Options;
 use super::own::OwnCheck;
 use super::plan::{Item, Results, collect};
+use super::verdict::Verdict;
+use crate::cause::harm_rank;
+use crate::engine::limits::{Cut, Limits};
+use crate::engine::plot::Run;
+use crate::engine::program;
 use crate::engine::runs::Shortest;
-use crate::story::{Impossible, Story};
+use crate::registry::{Registry, Subject};
+use crate::story::{Impossible, Storyline, Timing, Told};
+
+/// The limit of each search that follows a pass.
+const VARIATION_STATES: u64 = 20_000;
+
+/// Properties that fail together. In a story, release 0.1.2 could check the first without the second.
+const TWINS: [[&str; 2]; 2] =
+    [["owner-commit-accepted", "held-partition-commit-accepted"], ["tombstone-removed", "idle-log-drops-tombstones"]];
 
 /// What a story's check adds to its verdicts.
 pub(crate) struct Telling {
-    pub(crate) story: Story,
+    pub(crate) story: Storyline,
     pub(crate) impossible: Option<Impossible>,
+    /// The limit of the model that kept the story from being told to its end.
+    pub(crate) limit: Option<Impossible>,
+    pub(crate) warnings: Vec<String>,
+    /// After a pass, what the story does with any timing and without conditions.
+    pub(crate) variations: Vec<Variation>,
     /// The file and the flags, as `show` and `explore` take them.
     pub(crate) arguments: String,
+    /// The ids of the properties whose violation the file accepts without naming it.
+    accepted: Vec<&'static str>,
+    /// The properties that the story violates, one bit each, and the conditions that it has left.
+    failed: u64,
+    left: Vec<&'static str>,
+}
+
+/// The result of the story under a weaker assumption. It does not change the exit code.
+#[derive(serde::Serialize)]
+pub(crate) struct Variation {
+    /// `timing` or `unconditional`.
+    name: &'static str,
+    /// The properties that fail only there, the most harmful first.
+    violated: Vec<&'static str>,
+    /// True if every run was told to its end.
+    complete: bool,
+    pub(crate) text: String,
+    /// The command that shows the first violation.
+    pub(crate) command: Option<String>,
 }
 
 /// Returns `None` unless the question has a story.
 pub(super) fn execute(check: &OwnCheck, options: &Options) -> Option<(Item, Results, Telling)> {
     let (story, item) = (check.story.as_ref()?, check.item());
-    let played = story.play(item.subject.as_ref(), &options.limits);
-    let counted = &played.counted;
+    let subject = item.subject.as_ref();
+    let Told { played, impossible, limit, mut warnings } = story.tell(subject, &options.limits);
+    let mut counted = played.counted.clone();
+    let unnamed = played.violations.iter().filter(|(index, _)| !check.expected.verdicts.contains_key(index));
+    let accepted = unnamed.filter(|(index, run)| is_newly_seen(check, story, **index, run));
+    let accepted: Vec<_> = accepted.map(|(index, _)| subject.properties()[*index].id).collect();
+    warnings.extend(
+        accepted
+            .iter()
+            .map(|id| format!("{} follows from an expected violation. Add it to `expect`.", subject.property_name(id))),
+    );
+    let is_expected =
+        |index: &usize| expects_failure(check, *index) || accepted.contains(&subject.properties()[*index].id);
+    // A limit leaves the story undecided, unless it has already failed.
+    if limit.is_some() && played.violations.keys().all(is_expected) {
+        counted.cut = counted.cut.or(Some(Cut::States));
+    }
     let run = |property| Shortest {
         path: Some(played.violations[&property].path.clone()),
-        progress: counted.progress,
+        progress: played.counted.progress,
         cut: None,
-        cost: counted.cost,
+        cost: played.counted.cost,
     };
-    let impossible = story.impossible(item.subject.as_ref(), &played);
-    let results = collect(&item, options, counted.clone(), &run);
-    Some((item, results, Telling { story: story.clone(), impossible, arguments: check.arguments.clone() }))
+    let conditions = (subject.properties().len()..).zip(subject.conditions());
+    let telling = Telling {
+        story: story.clone(),
+        impossible,
+        limit,
+        warnings,
+        variations: Vec::new(),
+        arguments: check.arguments.clone(),
+        accepted,
+        failed: counted.failed,
+        left: conditions.filter(|(bit, _)| counted.applied >> bit & 1 == 1).map(|(_, one)| one.outside).collect(),
+    };
+    let results = collect(&item, options, counted, &run);
+    Some((item, results, telling))
+}
+
+fn expects_failure(check: &OwnCheck, property: usize) -> bool {
+    check.expected.verdicts.get(&property).is_some_and(|one| one.is_failure())
+}
+
+/// True for a consequence of an expected violation that release 0.1.2 did not see, so a stored file cannot name it.
+/// That is one of the [`TWINS`], or the effect of the high watermark that an in-sync follower learns after the last step.
+fn is_newly_seen(check: &OwnCheck, story: &Storyline, property: usize, run: &Run) -> bool {
+    let subject = check.custom.subject.as_ref();
+    let (id, shown) = (subject.properties()[property].id, subject.story(&run.path).expect("the run is valid"));
+    let since = |id: &str| shown.verdict(id).map(|violation| violation.since);
+    let Some(step) = since(id) else { return false };
+    let mut earlier = (0..subject.properties().len())
+        .filter(|index| expects_failure(check, *index))
+        .map(|index| subject.properties()[index].id)
+        .filter(|id| since(id).is_some_and(|since| since <= step));
+    let moves = subject.internal().expect("a story has a model").moves_on(&run.path);
+    let at_end = moves.get(run.starts.get(story.lines().count()).copied().unwrap_or(step)..step).unwrap_or_default();
+    let expires = at_end.iter().any(|one| one.verb == "expire" && !one.is_routine);
+    earlier.any(|named| expires || TWINS.contains(&[subject.property_name(named), subject.property_name(id)]))
 }
 
 impl Telling {
-    /// Says how the story's end differs from the expected one. `expected` is the number of the step that cannot happen.
-    pub(super) fn difference(&self, expected: Option<usize>) -> Option<String> {
-        match (&self.impossible, expected) {
-            (Some(Impossible { step, text }), _) if expected != Some(*step) => {
-                Some(format!("{text} If that is right, add `impossible: {step}` to `expect`."))
+    /// Compares the story's end with the expected one. `expected` is the number of the step that cannot happen.
+    pub(super) fn judge(&self, expected: Option<usize>, is_cut: bool, verdicts: &mut [Verdict]) {
+        for verdict in verdicts.iter_mut().filter(|verdict| self.accepted.contains(&verdict.property.as_str())) {
+            verdict.accept();
+            verdict.steps.clear();
+        }
+        let difference = match (&self.limit, &self.impossible, expected) {
+            (Some(limit), ..) => limit.text.clone(),
+            (_, Some(Impossible { step, text }), _) if expected != Some(*step) => {
+                format!("{text} If that is right, add `impossible: {step}` to `expect`.")
             }
-            (None, Some(step)) => {
-                Some(format!("step {step} of the story is expected to be impossible, but every step happens"))
+            (_, None, Some(step)) if !is_cut => {
+                format!("step {step} of the story is expected to be impossible, but every step happens")
             }
-            _ => None,
+            _ => return,
+        };
+        verdicts[0].differences.insert(0, difference);
+        verdicts[0].as_expected = false;
+    }
+
+    /// What the story does without the conditions that it has left, if that was tried.
+    pub(crate) fn without_conditions(&self) -> Option<&String> {
+        self.variations.iter().find(|one| one.name == "unconditional").map(|one| &one.text)
+    }
+
+    pub(super) fn json(&self) -> Value {
+        let stop = |stop: &Option<Impossible>| stop.as_ref().map(|one| json!({"step": one.step, "reason": one.text}));
+        json!({
+            "timing": self.story.timing.to_string(),
+            "impossible": stop(&self.impossible),
+            "limit": stop(&self.limit),
+            "variations": self.variations,
+        })
+    }
+
+    /// Plays a story that has passed with any timing, and without the conditions that it has left.
+    pub(super) fn vary(&mut self, registry: &Registry, limits: &Limits) {
+        let states = limits.states.map_or(VARIATION_STATES, |own| own.min(VARIATION_STATES));
+        let limits = Limits { states: Some(states), ..limits.clone() };
+        if self.story.timing == Timing::Rest {
+            let story = Storyline::with_timing(self.story.clone(), Timing::Any);
+            let passes =
+                if self.failed == 0 { "Every timing passes." } else { "No other timing violates another property." };
+            let words = Words { name: "timing", flag: "--timing any", with: "With other timings", passes };
+            self.variations.push(self.variation(&story, story.subject(registry, false).as_ref(), &words, &limits));
+        }
+        if !self.left.is_empty() {
+            let with = format!("Some properties are not claimed {}. If they were", self.left.join(" or "));
+            let passes = format!("{with}, the story would still pass.");
+            let words = Words { name: "unconditional", flag: "--unconditional", with: &with, passes: &passes };
+            self.variations.push(self.variation(
+                &self.story,
+                self.story.subject(registry, true).as_ref(),
+                &words,
+                &limits,
+            ));
         }
     }
+
+    fn variation(&self, story: &Storyline, subject: &dyn Subject, words: &Words<'_>, limits: &Limits) -> Variation {
+        let (played, properties) = (story.play(subject, limits), subject.properties());
+        let new = played.violations.keys().filter(|index| self.failed >> *index & 1 == 0);
+        let mut ids: Vec<_> = new.map(|index| properties[*index].id).collect();
+        ids.sort_by_key(|id| harm_rank(story.protocol, id));
+        let violated: Vec<_> = ids.iter().map(|id| subject.property_name(id)).collect();
+        let (Words { name, flag, with, passes }, states) = (words, limits.states.unwrap_or_default());
+        let escapes = self.impossible.as_ref().filter(|one| played.calm.starts.len() >= one.step);
+        let text = match (&violated[..], escapes, played.counted.cut) {
+            ([only], ..) => format!("{with}, {only} would be violated."),
+            ([first, rest @ ..], ..) => format!("{with}, {first} would be violated, and also {}.", rest.join(", ")),
+            (_, Some(Impossible { step, .. }), _) => format!("{with}, step {step} can happen."),
+            (.., Some(Cut::States)) => format!(
+                "{with}, the search is too large: its first {states} states have no new violation. To go on, add {flag}."
+            ),
+            (.., Some(cut)) => format!("{with}, the search was cut short ({cut})."),
+            _ => match &played.blocked {
+                Some(blocked) => format!("{with}, nothing new fails, but some runs meet a limit: {}.", blocked.reason),
+                None => (*passes).to_owned(),
+            },
+        };
+        let limit = played.counted.cut.map(|_| format!(" --state-limit {states}")).unwrap_or_default();
+        let command = violated
+            .first()
+            .map(|first| format!("{} show {} {flag} --violates {first}{limit}", program(), self.arguments));
+        Variation { name, violated, complete: played.counted.cut.is_none() && played.blocked.is_none(), text, command }
+    }
+}
+
+/// How a variation is named and reported.
+struct Words<'a> {
+    name: &'static str,
+    flag: &'a str,
+    /// The start of a sentence about it.
+    with: &'a str,
+    passes: &'a str,
 }

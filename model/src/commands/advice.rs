@@ -11,12 +11,13 @@ use indexmap::{IndexMap, IndexSet};
 use serde::de::IgnoredAny;
 
 use super::CliError;
-use super::config_file::ConfigFile;
 use super::overrides::Overrides;
+use super::question_files;
 use super::selection::stored;
 use crate::check::CheckError;
 use crate::engine::program;
 use crate::protocols::LATEST_STARTER;
+use crate::question_file::property_advice;
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
 use crate::registry::{GENERAL, Registry, UnknownName, variant_of_release};
@@ -108,7 +109,7 @@ pub(super) fn meaning(word: &str, registry: &Registry) -> Option<String> {
         ));
     }
     if Path::new(word).is_file() {
-        let of_kind = for_file(Path::new(word), &super::config_file::contents(Path::new(word)).ok()?);
+        let of_kind = for_file(Path::new(word), &question_files::contents(Path::new(word)).ok()?);
         return Some(format!(
             "{word}: {}",
             of_kind.unwrap_or_else(|| "a question file needs --config, unless it ends in .yaml".into())
@@ -139,20 +140,16 @@ pub(super) fn meaning(word: &str, registry: &Registry) -> Option<String> {
         .or_else(of_property)
 }
 
-pub(super) fn properties(protocol: &str) -> String {
-    format!("`{} properties {protocol}` lists the properties", program())
-}
-
 /// Adds the command that lists the properties of the model, if the error is about an unknown one.
 pub(super) fn with_properties(error: CliError, name: &str, overrides: &Overrides, registry: &Registry) -> CliError {
     if !matches!(&error, CliError::Unknown(unknown) if unknown.what == "property") {
         return error;
     }
-    let of_file = overrides.files.first().and_then(|file| Some(ConfigFile::read(file).ok()?.configuration));
+    let of_file = overrides.files.first().and_then(|file| Some(question_files::read(file).ok()?.configuration));
     let trace = stored(name, None, &Overrides::default(), registry).ok().flatten();
     let of_trace = trace.and_then(|trace| Some(source_of(Path::new(name), trace.header()).ok()?.configuration));
     let question = question_named(&of_file.or(of_trace).unwrap_or_else(|| name.to_owned()), registry);
     let base = question.unwrap_or_default().base;
     let protocol = registry.protocols.iter().map(|entry| entry.name).find(|own| base.split('/').next() == Some(own));
-    CliError::invalid(format!("{error}\n{}", properties(protocol.unwrap_or("PROTOCOL"))))
+    CliError::invalid(format!("{error}\n{}", property_advice(protocol.unwrap_or("PROTOCOL"))))
 }

@@ -16,7 +16,7 @@ use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::named_bugs::{NamedBugs, Wanted};
 use super::overrides::Overrides;
 use super::reports::Reports;
-use super::{CliError, checkout, config_file, print, warn};
+use super::{CliError, checkout, print, question_files, warn};
 use crate::check::outcome::Outcome;
 use crate::check::own::OwnCheck;
 use crate::check::plan::Engine;
@@ -30,6 +30,7 @@ use crate::engine::program;
 use crate::engine::protocol::{Tier, Walks};
 use crate::engine::survey::StateSpace;
 use crate::matrix::Matrix;
+use crate::question_file;
 use crate::registry::custom::{MAX_WALK_STEPS, Question};
 use crate::registry::{Registry, Subject, matches};
 use crate::render::check::summary::{Summary, View};
@@ -67,7 +68,7 @@ pub struct CheckArgs {
     /// Split each search across N workers in this process
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), conflicts_with_all = ["threads", "bless"], help_heading = "Advanced", hide_short_help = true)]
     pub workers: Option<u16>,
-    /// Split each search across the processes in FILE, one HOST:PORT per line; see docs/distributed.md
+    /// Split each search across the processes in FILE, one HOST:PORT per line; see docs/checker.md
     #[arg(long, value_name = "FILE", requires = "process", conflicts_with_all = ["threads", "bless"], help_heading = "Advanced", hide_short_help = true)]
     pub hosts: Option<PathBuf>,
     /// Index of this process in the hosts file, starting at 0
@@ -163,7 +164,7 @@ enum Format {
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
-        let is_file = |argument: &mut String| config_file::is_question(argument, registry);
+        let is_file = |argument: &mut String| question_files::is_question(argument, registry);
         let files: Vec<_> = self.released.globs.extract_if(.., is_file).map(PathBuf::from).collect();
         self.flags.overrides.files.extend(files);
         let Flags { verbose, alternatives, format, junit, markdown, overrides, .. } = &self.flags;
@@ -258,13 +259,13 @@ const NEEDS_NAME: &str =
 /// Returns `None` if the flags ask for a listing instead of a check.
 pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
     if flags.print_schema {
-        print(format!("{:#}\n", config_file::schema(registry)?))?;
+        print(format!("{:#}\n", question_file::schema(registry)?))?;
         return Ok(None);
     }
     let directory = args.matrix.clone().or_else(|| Some(checkout()?.join("model/matrix")));
     let matrices =
         directory.iter().flat_map(|dir| registry.protocols.iter().map(|entry| Matrix::file(dir, entry.name)));
-    let questions = flags.overrides.files.iter().flat_map(|path| config_file::files_in(path).unwrap_or_default());
+    let questions = flags.overrides.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
     let mut outputs = Outputs::reading(questions.chain(args.hosts.clone()).chain(matrices));
     let runs = !args.list && !flags.print_config;
     let paths = [&args.report, &flags.junit, &flags.markdown].map(|path| if runs { path.as_deref() } else { None });
@@ -308,10 +309,10 @@ fn check(
         let [check] = own.as_slice() else { return Err(CliError::Usage("--print-config takes one configuration")) };
         print(match (&check.story, &check.file) {
             (Some(_), Some(file)) if !flags.overrides.change_keys() && (file.is_file() || !file.exists()) => {
-                config_file::contents(file)?
+                question_files::contents(file)?
             }
-            (Some(story), _) => config_file::print_story(story, &check.custom, &check.expected),
-            _ => config_file::print(&check.custom, &with_causes(check, registry, &args.limits.without_signals())),
+            (Some(story), _) => question_file::print_story(story, &check.custom, &check.expected),
+            _ => question_file::print(&check.custom, &with_causes(check, registry, &args.limits.without_signals())),
         })?;
         return Ok(None);
     }

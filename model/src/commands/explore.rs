@@ -16,7 +16,9 @@ use super::{CliError, advice, print, warn};
 use crate::engine::path::Indices;
 use crate::explorer::backend::Host;
 use crate::explorer::catalogue::Counterexample;
+use crate::explorer::pages::{Mode, Pages};
 use crate::explorer::proxy::View;
+use crate::explorer::server::Own;
 use crate::explorer::{address, backend, http, server};
 use crate::registry::{Registry, RenderError};
 use crate::render::show;
@@ -113,7 +115,7 @@ impl Arguments {
         if let Some(chosen @ Scenario { subject, path, property, title, notes, problem, .. }) = &scenario {
             if let Some(message) = chosen.lacks(args.violates.as_deref()) {
                 warn(&message);
-                return Ok(1);
+                return Ok(chosen.problem_code);
             }
             notes.iter().chain(problem).for_each(|note| warn(note));
             view = Some(View {
@@ -133,6 +135,11 @@ impl Arguments {
             args.violates.is_none() && args.trace.is_none() && self.overrides.is_empty() && scenario.is_none();
         let example = args.config.as_deref().filter(|_| is_unchanged).and_then(selection::example);
         let historic = example.and_then(|example| Counterexample::historic(&example, registry));
+        let is_calm_story = |chosen: &&Scenario| chosen.property.is_none() && !chosen.headings.is_empty();
+        let steps = scenario
+            .as_ref()
+            .filter(is_calm_story)
+            .and_then(|chosen| chosen.plain_page(&Pages::new(Mode::Served, registry)));
         let own = match &mut view {
             Some(view) if historic.is_some() => {
                 view.title = historic.as_ref().map(|page| page.title.clone());
@@ -149,7 +156,8 @@ impl Arguments {
             let stored = finding.filter(|finding| is_stored(finding, view.subject.as_ref(), &view.path));
             stored.map_or(page.slug.as_str(), |finding| finding.name)
         });
-        let url = announce(address, view.as_ref(), page)?;
+        let url = announce(address, view.as_ref(), page.or(steps.as_ref().map(|_| server::STEPS)))?;
+        let own = steps.map_or(Own::Counterexamples(own), Own::Steps);
         if self.open {
             std::thread::spawn(move || open_browser(&url));
         }
@@ -179,7 +187,7 @@ pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliErro
     announce(address, Some(&view), None)?;
     let server =
         http::Server::start(listener, &args.address).map_err(|source| address::ServeError::Bind { address, source })?;
-    server::serve(&server, registry, Some(view), Vec::new(), Host::Threads);
+    server::serve(&server, registry, Some(view), Own::Counterexamples(Vec::new()), Host::Threads);
     Ok(0)
 }
 

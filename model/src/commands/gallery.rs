@@ -6,9 +6,9 @@ use std::{fs, io};
 use clap::Args;
 use fencepost_fixtures::program::OutputFolder;
 
-use super::config_file::is_question;
 use super::limits::LimitArgs;
 use super::overrides::Overrides;
+use super::question_files::is_question;
 use super::scenario::Scenario;
 use super::selection::{Search, example, modelled, without_stored_results};
 use super::{CliError, print, warn};

@@ -13,12 +13,13 @@ use super::hunted::Hunted;
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::overrides::warn_of_conflicts;
 use super::reports::Reports;
-use super::{CliError, config_file, print, warn};
+use super::{CliError, print, question_files, warn};
 use crate::cause::{Case, Lab};
 use crate::check::causes::permitted_name;
 use crate::check::own::{Expected, ExpectedVerdict};
 use crate::engine::limits::Limits;
 use crate::hunt::{FailOn, Hunt, Label, Options, Outcome, conclusion, report};
+use crate::question_file;
 use crate::registry::Registry;
 use crate::registry::custom::key_and_value;
 use crate::route::with_meant_keys;
@@ -98,10 +99,10 @@ pub(super) struct Arguments {
 
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<Conclusion, CliError> {
-        let files: Vec<_> = self.designs.extract_if(.., |one| config_file::is_question(one, registry)).collect();
+        let files: Vec<_> = self.designs.extract_if(.., |one| question_files::is_question(one, registry)).collect();
         self.files.extend(files.into_iter().map(PathBuf::from));
         let paths = [&self.report, &self.junit, &self.markdown].map(Option::as_deref);
-        let files = self.files.iter().flat_map(|path| config_file::files_in(path).unwrap_or_default());
+        let files = self.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
         let reports = Reports::claim(paths, &mut Outputs::reading(files))?;
         let mut printed = Ok(());
         let hunted = self.hunt_all(registry, &reports, &mut |text| {
@@ -222,7 +223,7 @@ fn save(outcomes: &[Outcome], mut folder: OutputFolder<'_>, root: &Path, registr
         let mut expected = if is_permitted { permitted_violations(&entry.case, registry) } else { Expected::default() };
         // After the fix, this property is the file's evidence. Its least bounds may have none of the model's work.
         expected.verdicts.entry(entry.case.property).or_insert(ExpectedVerdict::NotViolated);
-        let change = folder.write(&file, &config_file::print(&entry.case.custom, &expected))?;
+        let change = folder.write(&file, &question_file::print(&entry.case.custom, &expected))?;
         change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
         Ok(print(format!("Saved {}\n", file.display()))?)
     });

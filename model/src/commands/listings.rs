@@ -10,9 +10,10 @@ use super::{CliError, print};
 use crate::engine::keys::text;
 use crate::findings::Finding;
 use crate::matrix::Matrix;
+use crate::question_file::with_all_properties;
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
-use crate::registry::{Entry, Registry, Subject, UnknownName};
+use crate::registry::{Entry, Registry, UnknownName};
 use crate::render::check::hanging;
 
 #[derive(Debug, Args)]
@@ -41,11 +42,6 @@ const PROVED: &[(&str, &[&str])] = &[
     ("replication", &["P1a", "P1b", "P1c", "P1d", "P2a", "P3"]),
     ("compaction", &["S1", "S2", "S3", "S3'"]),
 ];
-
-/// The protocol's first configuration that also has its optional properties.
-pub(super) fn with_all_properties(entry: &Entry) -> Option<&dyn Subject> {
-    entry.subjects.iter().rev().max_by_key(|subject| subject.properties().len()).map(|subject| &**subject)
-}
 
 pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u8, CliError> {
     list(arguments, registry, "Property | Id | Statement", &|entry| {

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, Args};
 
-use super::config_file::{ConfigFile, files_in, is_question_file};
+use super::question_files::{self, files_in, is_question_file};
 use super::{CliError, warn, wording};
 use crate::check::idle_bounds::{blocked_faults, without_effect};
 use crate::check::own::{Expected, OwnCheck};
@@ -15,7 +15,7 @@ use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question, key_and_value};
 use crate::render::scenario::quoted;
 use crate::route::{question_named, with_meant_keys};
-use crate::story::Story;
+use crate::story::{Storyline, Timing};
 
 #[derive(Debug, Default, Args)]
 pub(super) struct Overrides {
@@ -28,6 +28,9 @@ pub(super) struct Overrides {
     /// Check every property in every state, even after an event that it excludes, such as an unclean election
     #[arg(long)]
     unconditional: bool,
+    /// Replace a story's `timing`
+    #[arg(long, value_enum)]
+    timing: Option<Timing>,
     /// Read the configuration from a YAML file, or from each one in a folder; --set and --rule override it
     #[arg(long = "config", value_name = "FILE")]
     pub(super) files: Vec<PathBuf>,
@@ -43,7 +46,7 @@ pub(super) fn optional_with_file(name: Arg) -> Arg {
 
 impl Overrides {
     pub(super) fn change_keys(&self) -> bool {
-        !self.set.is_empty() || !self.rule.is_empty() || self.unconditional
+        !self.set.is_empty() || !self.rule.is_empty() || self.unconditional || self.timing.is_some()
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -95,7 +98,7 @@ impl Overrides {
             });
         }
         for path in self.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.iter().flatten() {
-            let (file, in_file) = (ConfigFile::read(path)?, |error| CliError::in_file(path, error));
+            let (file, in_file) = (question_files::read(path)?, |error| CliError::in_file(path, error));
             let given = self.applied_to(file.question(registry).map_err(in_file)?, walks);
             let built = file.build(given.clone(), registry).map_err(|error| with_meant_keys(error, &given, registry));
             let (story, custom) = built.map_err(in_file)?;
@@ -120,6 +123,13 @@ impl Overrides {
             });
         }
         for check in &mut checks {
+            if let Some(timing) = self.timing {
+                check
+                    .story
+                    .as_mut()
+                    .ok_or(CliError::Usage("--timing needs a story, which is a question file with `steps`"))?
+                    .timing = timing;
+            }
             let idle = without_effect(&check.custom, &|key| check.changes(key));
             check.custom.warnings.extend(idle);
         }
@@ -137,6 +147,7 @@ impl Overrides {
             words.extend(pairs.iter().map(|(key, value)| format!("{flag} {}", quoted(&format!("{key}={value}")))));
         }
         words.extend(self.unconditional.then(|| "--unconditional".to_owned()));
+        words.extend(self.timing.map(|timing| format!("--timing {timing}")));
         words.join(" ")
     }
 
@@ -148,7 +159,7 @@ impl Overrides {
     }
 
     /// The story in the one question file, if it has one.
-    pub(super) fn story(&self, given: &str, registry: &Registry) -> Result<Option<(OwnCheck, Story)>, CliError> {
+    pub(super) fn story(&self, given: &str, registry: &Registry) -> Result<Option<(OwnCheck, Storyline)>, CliError> {
         if self.files.is_empty() || !given.is_empty() {
             return Ok(None);
         }

@@ -82,7 +82,7 @@ fn choose(subject: &dyn Subject, path: &Indices, words: &str, registry: &Registr
     let advice = || {
         let bounds = allowing_bounds(subject, path, &wanted, registry)
             .map(|flags| format!("\nIt needs other bounds: add{flags}"));
-        bounds.or_else(|| Some(format!("\nNote that {}.", subject.internal()?.obstacle(path, "", &[])?)))
+        bounds.or_else(|| Some(format!("\nNote that {}.", subject.internal()?.limit_after(path)?)))
     };
     let advice = if matching.is_empty() && wanted.parse::<usize>().is_err() { advice() } else { None };
     Err(CliError::invalid(format!("step {step}, \"{words}\", {problem}{}", advice.unwrap_or_default())))

@@ -3,18 +3,21 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use super::CliError;
-use super::limits::LimitArgs;
+use super::limits::{CUT_SHORT, LimitArgs};
 use super::overrides::Overrides;
 use super::own_steps::OwnSteps;
 use super::selection::{self, Search, Selection};
-use crate::cause::harm_rank;
+use super::{CliError, warn};
+use crate::cause::{Cause, harm_rank};
 use crate::check::own::OwnCheck;
 use crate::engine::path::Indices;
 use crate::explorer::catalogue::Counterexample;
-use crate::registry::{Registry, Subject};
+use crate::explorer::pages::Pages;
+use crate::registry::{Registry, RenderError, Subject};
+use crate::render::saved::{Chosen, Saved};
 use crate::render::scenario::{self, main_violation};
-use crate::story::Story;
+use crate::route::cause_of;
+use crate::story::{Storyline, Told};
 
 pub(super) struct Scenario {
     pub(super) subject: Arc<dyn Subject>,
@@ -28,6 +31,9 @@ pub(super) struct Scenario {
     pub(super) notes: Vec<String>,
     /// Why the path ends before the user's steps do.
     pub(super) problem: Option<String>,
+    /// The exit code that [`Self::problem`] calls for.
+    pub(super) problem_code: u8,
+    story: Option<Storyline>,
 }
 
 /// The arguments that `show` and `explore` share.
@@ -43,18 +49,9 @@ pub(super) struct Request<'a> {
 impl Scenario {
     /// Returns `None` if the arguments name stored steps or ask for a search.
     pub(super) fn requested(request: Request<'_>, registry: &Registry) -> Result<Option<Self>, CliError> {
-        let Request { name, violates, steps, overrides, limits } = request;
-        let mut scenario = if let Some((check, story)) = overrides.story(name, registry)? {
-            Self::of_story(&check, &story, violates, limits)?
-        } else if steps.is_empty() && !overrides.change_keys() {
-            return Ok(None);
-        } else if let Some(trace) = selection::stored(name, None, &Overrides::default(), registry)? {
-            Self::of_trace(Selection::of_trace(Path::new(name), &trace, None, registry)?, overrides, registry)?
-        } else if steps.is_empty() {
-            return Ok(None);
-        } else {
-            Self::new(selection::configuration(name, overrides, registry)?, Indices(vec![0]))
-        };
+        let Some(mut scenario) = Self::start(request, registry)? else { return Ok(None) };
+        let Request { violates, steps, .. } = request;
+        // `--path` replaces the steps so far, and `--step` continues them.
         if steps.has_path() {
             scenario = Self::new(scenario.subject, Indices(vec![0]));
         }
@@ -69,20 +66,45 @@ impl Scenario {
         Ok(Some(scenario))
     }
 
+    /// The steps that the user's own continue: those of a story, those of a trace, or none.
+    fn start(request: Request<'_>, registry: &Registry) -> Result<Option<Self>, CliError> {
+        let Request { name, violates, steps, overrides, limits } = request;
+        if let Some((check, story)) = overrides.story(name, registry)? {
+            return Self::of_story(&check, &story, violates, limits).map(Some);
+        }
+        if steps.is_empty() && !overrides.change_keys() {
+            return Ok(None);
+        }
+        if let Some(trace) = selection::stored(name, None, &Overrides::default(), registry)? {
+            let trace = Selection::of_trace(Path::new(name), &trace, None, registry)?;
+            return Self::of_trace(trace, overrides, registry).map(Some);
+        }
+        // Without steps, changed keys ask for a search.
+        if steps.is_empty() {
+            return Ok(None);
+        }
+        Ok(Some(Self::new(selection::configuration(name, overrides, registry)?, Indices(vec![0]))))
+    }
+
     pub(super) fn new(subject: Arc<dyn Subject>, path: Indices) -> Self {
-        Self { subject, path, property: None, title: None, headings: Vec::new(), notes: Vec::new(), problem: None }
+        let (property, title, headings, notes, problem, story) = Default::default();
+        Self { subject, path, property, title, headings, notes, problem, problem_code: 1, story }
     }
 
     pub(super) fn of_story(
         check: &OwnCheck,
-        story: &Story,
+        story: &Storyline,
         violates: Option<&str>,
         limits: &LimitArgs,
     ) -> Result<Self, CliError> {
         let (subject, properties) = (&check.custom.subject, check.custom.subject.properties());
         let wanted = violates.map(|name| subject.find_property(name)).transpose()?;
-        let played = story.play(subject.as_ref(), &Search::start(limits).limits);
-        if let Some(cut) = played.counted.cut {
+        let Told { played, impossible, limit, warnings } = story.tell(subject.as_ref(), &Search::start(limits).limits);
+        for warning in warnings {
+            warn(&warning);
+        }
+        let is_found = wanted.map_or(!played.violations.is_empty(), |index| played.violations.contains_key(&index));
+        if let Some(cut) = played.counted.cut.filter(|_| !is_found) {
             return Err(CliError::Undecided {
                 property: "the story".to_owned(),
                 configuration: subject.name().to_owned(),
@@ -103,17 +125,40 @@ impl Scenario {
         if !others.is_empty() {
             scenario.notes.push(format!("Other runs of the story violate {others}. Add --violates to see one."));
         }
-        match story.impossible(subject.as_ref(), &played) {
-            Some(impossible) if check.expected.impossible == Some(impossible.step) => {
-                scenario.notes.push(impossible.text);
+        let cut = played
+            .counted
+            .cut
+            .map(|cut| format!("The search was cut short ({cut}), so the run may not tell the whole story."));
+        match (cut.or(limit.map(|limit| limit.text)), impossible) {
+            (Some(undecided), _) => (scenario.problem, scenario.problem_code) = (Some(undecided), CUT_SHORT),
+            (_, Some(impossible)) if check.expected.impossible == Some(impossible.step) => {
+                scenario.notes.push(impossible.text)
             }
-            Some(impossible) => scenario.problem = Some(impossible.text),
-            None if run.starts.len() < story.lines().count() => {
+            (_, Some(impossible)) => scenario.problem = Some(impossible.text),
+            _ if run.starts.len() < story.lines().count() => {
                 scenario.notes.push("The rest of the story happens only in runs without this violation.".to_owned());
             }
-            None => scenario.notes.extend(worst.is_none().then(|| story.scope().to_owned())),
+            _ => {}
         }
-        Ok(scenario)
+        // The user has asked for this violation, so it does not matter where the story stops after it.
+        if wanted.is_some() && is_found {
+            scenario.notes.extend(scenario.problem.take());
+        }
+        Ok(Self { story: Some(story.clone()), ..scenario })
+    }
+
+    /// The known cause of the violation. A story's is confirmed on the story.
+    pub(super) fn cause(&self, registry: &Registry) -> Option<Cause> {
+        let (subject, id) = (self.subject.as_ref(), self.property?);
+        match &self.story {
+            Some(story) => story.cause(registry, subject, subject.find_property(id).ok()?, &self.path),
+            None => cause_of(registry, subject, &self.path, id),
+        }
+    }
+
+    pub(super) fn saved(&self, cause: Option<&Cause>, registry: &Registry) -> Result<Saved, RenderError> {
+        let Self { subject, path, property, title, .. } = self;
+        Chosen { subject: subject.as_ref(), path, property: *property, title: title.as_deref() }.saved(cause, registry)
     }
 
     /// Repeats a trace's actions under the user's rules and bounds, as far as they exist there.
@@ -144,7 +189,21 @@ impl Scenario {
 
     /// The page that explains the violation, if there is one.
     pub(super) fn page(&self, registry: &Registry) -> Option<Counterexample> {
-        Some(Counterexample::of_steps(registry, &self.subject, &self.path, self.property?, self.title.as_deref()))
+        let (id, cause) = (self.property?, self.cause(registry));
+        let saved = self.saved(cause.as_ref(), registry);
+        let entry = Counterexample::of_steps(&self.subject, &self.path, id, self.title.as_deref(), cause);
+        Some(entry.chosen(saved, self.headings.clone(), self.all_notes()))
+    }
+
+    /// The page of steps without a violation.
+    pub(super) fn plain_page(&self, pages: &Pages<'_>) -> Option<String> {
+        let untitled = self.story.as_ref().map(|story| format!("A story of {}", story.protocol));
+        let title = self.title.as_deref().or(untitled.as_deref());
+        pages.scenario(self.subject.as_ref(), &self.path, title, &self.headings, &self.all_notes())
+    }
+
+    fn all_notes(&self) -> Vec<String> {
+        [&self.notes, self.problem.as_slice()].concat()
     }
 
     /// An error message if the user has named a property that these steps do not violate.

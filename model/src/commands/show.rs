@@ -211,7 +211,9 @@ impl Arguments {
             (Output::Html, Some(path), property) => {
                 let property = scenario::main_violation(subject, path, property);
                 let historic = example.and_then(|example| Counterexample::historic(&example, registry));
-                page(&Scenario { property, ..Scenario::new(Arc::clone(shared), path.clone()) }, historic, registry)?
+                let mut chosen = Scenario::new(Arc::clone(shared), path.clone());
+                chosen.property = property;
+                page(&chosen, historic, registry)?
             }
             (Output::Yaml, Some(path), Some(property)) => match &example {
                 Some(example) => show::example_yaml(example, subject, path, registry)?,
@@ -232,19 +234,21 @@ impl Arguments {
     }
 
     fn show_scenario(&self, chosen: &Scenario, registry: &Registry) -> Result<u8, CliError> {
-        let Scenario { subject, path, property, title, headings, notes, problem } = chosen;
+        let Scenario { subject, path, property, title, headings, notes, problem, problem_code, .. } = chosen;
         let (subject, property) = (subject.as_ref(), *property);
         let story = subject.story(path).ok_or(NO_PICTURES)?;
-        // A trace of the first steps could be taken for the whole.
+        // A trace of the first steps could be taken for the whole, unless they violate a property.
+        let is_trace = self.format == Output::Yaml;
         let refusal =
-            chosen.lacks(self.violates.as_deref()).or(problem.clone().filter(|_| self.format == Output::Yaml));
+            chosen.lacks(self.violates.as_deref()).or(problem.clone().filter(|_| is_trace && property.is_none()));
         if let Some(refusal) = refusal {
             warn(&refusal);
-            return Ok(1);
+            return Ok(*problem_code);
         }
         print(match self.format {
             Output::Text => {
-                let mistake = property.and_then(|property| mistake(registry, subject, path, property, None));
+                let mistake =
+                    property.and_then(|property| mistake(registry, subject, path, property, chosen.cause(registry)));
                 let mut text = title.as_ref().map(|title| format!("{title}\n")).unwrap_or_default();
                 text += &steps::text(subject, path, property, self.detail(), mistake.as_ref(), headings)
                     .map_err(RenderError::Path)?;
@@ -252,11 +256,15 @@ impl Arguments {
                 if self.steps.is_empty() || problem.is_some() { text } else { text + &scenario::ending(subject, path)? }
             }
             Output::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
-            Output::Yaml => scenario::yaml(subject, path, property, title.as_deref())?,
+            Output::Yaml => {
+                let saved = chosen.saved(chosen.cause(registry).as_ref(), registry)?;
+                saved.notes.iter().for_each(|note| warn(note));
+                saved.yaml
+            }
             Output::Svg => story.with_lasting_violations().svg(property),
             Output::Html => page(chosen, None, registry)?,
         })?;
-        Ok(problem.as_deref().inspect(|problem| warn(problem)).is_some().into())
+        Ok(problem.as_deref().inspect(|problem| warn(problem)).filter(|_| !is_trace).map_or(0, |_| *problem_code))
     }
 
     fn detail(&self) -> Detail {
@@ -275,11 +283,11 @@ impl Arguments {
 
 /// One file with the page that the gallery has for a violation, or else with the plain steps.
 fn page(chosen: &Scenario, historic: Option<Counterexample>, registry: &Registry) -> Result<String, CliError> {
-    let (pages, Scenario { subject, path, title, notes, problem, .. }) = (Pages::new(Mode::Alone, registry), chosen);
+    let pages = Pages::new(Mode::Alone, registry);
     if let Some(entry) = historic.or_else(|| chosen.page(registry)) {
         return Ok(pages.counterexample(&entry)?);
     }
-    pages.scenario(subject.as_ref(), path, title.as_deref(), &[notes, problem.as_slice()].concat()).ok_or(NO_PICTURES)
+    chosen.plain_page(&pages).ok_or(NO_PICTURES)
 }
 
 /// Where the design errs on a path that violates `property`, as the path's page says it.

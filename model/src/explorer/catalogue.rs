@@ -18,6 +18,7 @@ use crate::matrix::Matrix;
 use crate::registry::names::{Name, trace_id_prefix};
 use crate::registry::{Registry, RenderError, Subject, variant_of_release};
 use crate::render::bug::kafka_bug;
+use crate::render::saved::Saved;
 use crate::render::{scenario, show};
 use crate::route::{Example, cause_of};
 
@@ -66,7 +67,13 @@ pub(crate) struct Counterexample {
     steps: Option<u64>,
     /// The trace of steps that a user has chosen.
     #[serde(skip)]
-    trace: Option<Result<String, RenderError>>,
+    trace: Option<Result<Saved, RenderError>>,
+    /// The steps of a story, each with the number of the model's steps before it.
+    headings: Vec<(usize, String)>,
+    /// Sentences on the rest of that story.
+    notes: Vec<String>,
+    /// Sentences on what its trace lacks.
+    trace_notes: Vec<String>,
 }
 
 /// All stored counterexamples, with the findings first and in order of harm. No trace is parsed and no search runs.
@@ -160,6 +167,9 @@ impl Counterexample {
             cause: finding.map(Cause::Finding),
             steps: None,
             trace: None,
+            headings: Vec::new(),
+            notes: Vec::new(),
+            trace_notes: Vec::new(),
             path: None,
             configuration,
             property_id,
@@ -187,6 +197,10 @@ impl Counterexample {
     /// A violation of the property with this index in a user's own configuration.
     pub(crate) fn own(registry: &Registry, subject: &Arc<dyn Subject>, property: usize, path: Indices) -> Self {
         let cause = cause_of(registry, subject.as_ref(), &path, subject.properties()[property].id);
+        Self::with_cause(subject, property, path, cause)
+    }
+
+    fn with_cause(subject: &Arc<dyn Subject>, property: usize, path: Indices, cause: Option<Cause>) -> Self {
         let finding = cause.as_ref().and_then(Cause::finding);
         let id = subject.properties()[property].id;
         let name = format!("{} --violates {}", subject.name(), subject.property_name(id));
@@ -205,21 +219,32 @@ impl Counterexample {
 
     /// Steps that a user has chosen, and that violate the property with this id.
     pub(crate) fn of_steps(
-        registry: &Registry,
         subject: &Arc<dyn Subject>,
         path: &Indices,
         id: &'static str,
         title: Option<&str>,
+        cause: Option<Cause>,
     ) -> Self {
-        let one = Self::own(registry, subject, subject.find_property(id).expect("the path violates it"), path.clone());
+        let one =
+            Self::with_cause(subject, subject.find_property(id).expect("the path violates it"), path.clone(), cause);
         let bug = one.cause.as_ref().and_then(Cause::kafka_bug).map(|bug| format!("{}: {}", bug.id, bug.title));
         Self {
             name: format!("{} --path {path} --violates {}", scenario::quoted(subject.name()), one.property),
             slug: trace_id_prefix(&format!("{}:{path}", one.slug)),
             title: title.map(str::to_owned).or(bug).unwrap_or(one.title),
-            trace: Some(scenario::yaml(subject.as_ref(), path, Some(id), title)),
             ..one
         }
+    }
+
+    /// Adds the trace of those steps, and what a story says about them.
+    pub(crate) fn chosen(
+        self,
+        trace: Result<Saved, RenderError>,
+        headings: Vec<(usize, String)>,
+        notes: Vec<String>,
+    ) -> Self {
+        let trace_notes = trace.as_ref().map(|saved| saved.notes.clone()).unwrap_or_default();
+        Self { trace: Some(trace), headings, notes, trace_notes, ..self }
     }
 
     /// The configuration and the path of a finding whose page does not show the shortest path.
@@ -263,7 +288,7 @@ impl Counterexample {
     /// The trace that `show NAME --format yaml` prints.
     pub(crate) fn yaml(&self, path: &Indices, registry: &Registry) -> Result<String, RenderError> {
         if let Some(trace) = &self.trace {
-            return trace.clone();
+            return trace.clone().map(|saved| saved.yaml);
         }
         if let Some(example) = history().bugs.iter().find(|bug| bug.id == self.name).and_then(Example::of) {
             return show::example_yaml(&example, self.subject.as_ref(), path, registry);

@@ -101,11 +101,12 @@ impl<'a> Pages<'a> {
         subject: &dyn Subject,
         path: &Indices,
         title: Option<&str>,
+        headings: &[(usize, String)],
         notes: &[String],
     ) -> Option<String> {
         let sheet = subject.story(path)?.sheet("", None, &|_| false);
         let context = context! {
-            sheet,
+            sheet, headings,
             title => title.map_or_else(|| format!("A scenario in {}", subject.name()), str::to_owned),
             results => [&scenario::results(subject, path), notes].concat(),
             command => format!("{}{path}", scenario::command(subject)),

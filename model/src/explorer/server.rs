@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `/index.html` | the index |
 //! | `/SLUG.html` | a counterexample, step by step |
+//! | `/steps.html` | the steps on the command line, if they violate nothing |
 //! | `/finding-NAME.html` | a finding's page of the manual |
 //! | `/explore/SLUG` | a redirect to its last state in Stateright's explorer |
 //! | `/explore/SLUG--story` | the same for the path on the page, if that is not the shortest one |
@@ -27,14 +28,30 @@ enum Response {
     NotFound,
 }
 
-/// Serves until the process ends. `root` is the explorer at `/`, and `own` precedes the stored counterexamples.
-pub(crate) fn serve(server: &Server, registry: &Registry, root: Option<View>, own: Vec<Counterexample>, host: Host) {
+/// The slug of [`Own::Steps`].
+pub(crate) const STEPS: &str = "steps";
+
+/// The pages for the command line's arguments.
+pub(crate) enum Own {
+    /// They precede the stored ones.
+    Counterexamples(Vec<Counterexample>),
+    /// The page of steps that violate nothing.
+    Steps(String),
+}
+
+/// Serves until the process ends. `root` is the explorer at `/`.
+pub(crate) fn serve(server: &Server, registry: &Registry, root: Option<View>, own: Own, host: Host) {
+    let (own, steps) = match own {
+        Own::Counterexamples(all) => (all, None),
+        Own::Steps(page) => (Vec::new(), Some(page)),
+    };
     let mut site = Site {
         entries: own.into_iter().chain(counterexamples(registry)).collect(),
         pages: Pages::new(Mode::Served, registry),
         backends: Backends::new(host),
         registry,
         root,
+        steps,
     };
     for request in &server.0 {
         let route = request.url.split('?').next().unwrap_or_default().trim_start_matches('/');
@@ -66,6 +83,7 @@ struct Site<'a> {
     backends: Backends,
     registry: &'a Registry,
     root: Option<View>,
+    steps: Option<String>,
 }
 
 impl Site<'_> {
@@ -80,6 +98,9 @@ impl Site<'_> {
         }
         if let Some((_, text)) = ASSETS.into_iter().find(|(name, _)| *name == route) {
             return Ok(Response::Content(text.to_owned()));
+        }
+        if let Some(page) = self.steps.as_ref().filter(|_| route.strip_suffix(".html") == Some(STEPS)) {
+            return Ok(Response::Content(page.clone()));
         }
         if let Some(entry) = route.strip_suffix(".html").and_then(entry) {
             return self.pages.counterexample(entry).map(Response::Content).map_err(io::Error::other);

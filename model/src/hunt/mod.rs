@@ -222,6 +222,7 @@ impl<'a> Hunt<'a> {
             limits: Limits { interrupted: Arc::default(), ..limits.clone() },
             repairs: Repair::all(&custom),
             lab: Lab {
+                story: None,
                 registry,
                 limits: Limits { states: Lab::quick(registry).limits.states, deadline: None, ..limits },
                 pinned,

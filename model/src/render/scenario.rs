@@ -1,19 +1,16 @@
-//! A path that a user has chosen: what it violates, how it can continue, and its trace. Unlike a counterexample, it can
+//! A path that a user has chosen: what it violates, and how it can continue. Unlike a counterexample, it can
 //! violate nothing, or go on after a violation.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use fencepost_fixtures::trace::Origin;
-
-use super::steps::{counted, first_violations};
+use super::steps::first_violations;
 use crate::cause::harm_rank;
 use crate::check::scope::{Standing, Unviolated};
 use crate::engine::path::Indices;
 use crate::engine::program;
-use crate::engine::protocol::{Aim, Goal};
 use crate::engine::survey::Facts;
-use crate::registry::names::{Name, trace_id_prefix};
+use crate::registry::names::Name;
 use crate::registry::{RenderError, Subject};
 
 /// The command that shows a path of this configuration, up to the path's indices.
@@ -90,39 +87,4 @@ pub(crate) fn ending(subject: &dyn Subject, path: &Indices) -> Result<String, Re
         actions => format!("the next --step can be:{}", listed(actions)),
     };
     Ok(format!("\nAfter --path {path}, {next}\n"))
-}
-
-/// The path as a trace, whose id differs from that of any other path. It is a counterexample to `property`,
-/// which some state of the path must violate.
-pub(crate) fn yaml(
-    subject: &dyn Subject,
-    path: &Indices,
-    property: Option<&'static str>,
-    title: Option<&str>,
-) -> Result<String, RenderError> {
-    let violates = property.map(|id| format!(" that violates {}", subject.property_name(id))).unwrap_or_default();
-    let name = format!("{}/scenario:{path}", trace_id_prefix(subject.name()));
-    let plain = Goal {
-        id: trace_id_prefix(&name).parse().map_err(RenderError::Trace)?,
-        title: title.map_or_else(|| format!("A scenario of {}{violates}", counted(path.steps())), str::to_owned),
-        configuration: subject.name().to_owned(),
-        aim: Aim::Label(vec!["scenario"]),
-        rests_on: Vec::new(),
-        twin: None,
-    };
-    let at_end = subject.violated(path)?.into_iter().find(|claim| Some(claim.id) == property);
-    // A counterexample gets further steps that show its harm. They may not fit a path that went on after the violation.
-    let with_harm =
-        at_end.and_then(|claim| subject.any_trace(&Goal { aim: Aim::Violation(claim.id), ..plain.clone() }, path).ok());
-    let mut document = with_harm.map_or_else(|| subject.any_trace(&plain, path), Ok)?;
-    if let Some(property) = property.map(str::to_owned) {
-        document.header_mut().origin =
-            Origin::Counterexample { property, configuration: plain.configuration, path: path.to_string() };
-    }
-    if document.header().decisive == Some(0) {
-        return Err(RenderError::Trace(
-            "no step of this path reaches an implementation; take further steps".to_owned(),
-        ));
-    }
-    document.to_yaml().map_err(|error| RenderError::Trace(error.message))
 }

@@ -1,4 +1,7 @@
-//! The bounds in which a story's events, and the routine steps that they cause, can happen.
+//! The bounds in which a story's events can happen.
+//!
+//! An event's budget is the number of times that the story names it. A routine step gets the model's maximum if the story
+//! can cause it at all. The search reports any step that a budget blocks, so a mistake here never gives a pass.
 
 use super::syntax::{Hold, Kind, Pattern, Step};
 use crate::engine::keys::text;
@@ -8,6 +11,11 @@ const BROKERS: [&str; 4] = ["A", "B", "C", "D"];
 const MEMBERS: [&str; 3] = ["a", "b", "c"];
 /// The last leader epoch of the replication model. No budget of its controller is larger.
 const EPOCHS: usize = 6;
+/// The most request timeouts of a broker, and the most times that a consumer's broker catches up.
+const PER_BROKER: usize = 7;
+/// The most metadata responses, back-offs and offset fetches of a client.
+const PER_CLIENT: usize = 15;
+const ROLLS: usize = 16;
 
 /// `base` is the configuration without the user's bounds, which are `given`.
 pub(super) fn derive(steps: &[Step], base: &Custom, given: &[(String, String)]) -> Vec<(String, String)> {
@@ -20,6 +28,12 @@ pub(super) fn derive(steps: &[Step], base: &Custom, given: &[(String, String)]) 
         other => unreachable!("{other} has no verbs"),
     };
     all.into_iter().flatten().collect()
+}
+
+/// A flag that only records history, and the property that needs it. A long story may have no room for it.
+pub(super) fn observer(steps: &[Step], base: &Custom) -> Option<(&'static str, &'static str)> {
+    let commits = base.protocol == "fencing" && Needs { steps, base, given: &[] }.all("commit txn_commit") > 0;
+    commits.then_some(("grip", "held-partition-commit-accepted"))
 }
 
 /// `None` leaves the configuration's value.
@@ -93,6 +107,10 @@ impl Needs<'_> {
         given.map_or_else(|| text(&key.value), |(name, value)| key.translated(name, value))
     }
 
+    fn is_given(&self, name: &str) -> bool {
+        self.base.bounds.iter().any(|key| key.name == name && self.given.iter().any(|(given, _)| key.is_named(given)))
+    }
+
     fn at_least(&self, key: &str, count: usize) -> Bound {
         set_if(self.value(key).parse().is_ok_and(|value: usize| value < count), key, &count)
     }
@@ -113,23 +131,30 @@ impl Needs<'_> {
             each("writes", brokers, |one| self.count("produce", &[one]) + self.count("produce", &[one, "2"])),
             those("pairs", brokers, |one| self.count("produce", &[one, "2"]) > 0),
             self.at_least("offsets", 8),
-            set_if(true, "epochs", &EPOCHS.saturating_sub(if starts > 0 { self.all("crash stop restart") } else { 0 })),
+            self.at_least("epochs", EPOCHS),
+            flag("counts_epochs", starts > 0),
             capped("chosen", self.count("elect", &["clean"])),
             capped("unclean", self.count("elect", &["unclean"])),
-            capped("fences", self.all("crash stop fence")),
+            capped("fences", EPOCHS * self.all("crash stop fence")),
             doing("fenced", "crash stop fence"),
-            capped("unfences", self.all("start unfence")),
+            capped("unfences", EPOCHS * self.all("start unfence")),
             self.at_least("shutdowns", self.all("shut_down")),
             each("crashes", brokers, |one| self.count("crash stop restart", &[one])),
             doing("stops", "stop"),
+            flag(
+                "clean_starts",
+                brokers.iter().any(|one| self.count("stop", &[one]) * self.count("start", &[one]) > 0),
+            ),
             doing("unnoticed", "restart"),
             set_if(self.mentions("crash stop restart"), "restarts", &(starts > 0)),
             starting_without("lossy", "all"),
             starting_without("damages", "intact"),
-            each("fails", brokers, |one| self.count("fail", &[one]) + starts - self.count("start", &[one])),
+            each("fails", brokers, |_| if self.all("start restart fail") > 0 { PER_BROKER } else { 0 }),
             self.at_least("shrinks", self.most("shrink_isr", brokers, &[])),
-            flag("expires", self.mentions("expire start unfence shrink_isr unclean")),
+            flag("expires", true),
+            // Only a restart reads the checkpoint.
             flag("checkpoints", self.mentions("checkpoint start restart")),
+            flag("idle_checkpoints", self.all("checkpoint") > 0),
             doing("moves", "alter_log_dirs"),
             self.at_least("outages", self.all("disk_offline")),
             flag("split_fetches", self.mentions("finish_fetch")),
@@ -142,12 +167,6 @@ impl Needs<'_> {
         let brokers = self.brokers();
         let first = self.events().find(|event| event.verb == "elect");
         let has_isr = first.is_some_and(|first| first.arguments.contains(&"clean")) || self.mentions("high_watermark");
-        let copies = if has_isr || self.value("start.alone") == "false" {
-            1 + self.all("append end_transaction elect")
-        } else {
-            0
-        };
-        let changes = self.all("elect recreate restart fail");
         let target = |seek: &Pattern| match seek.arguments[..] {
             [to, "none"] if to.parse::<u8>().is_ok() => format!("offset-{to}"),
             [to, epoch] if to.parse::<u8>().is_ok() => format!("offset-{to}-epoch-{epoch}"),
@@ -161,14 +180,17 @@ impl Needs<'_> {
             self.at_least("clean", self.count("elect", &["clean"])),
             self.at_least("unclean", self.count("elect", &["unclean"])),
             flag("late_hearing", self.mentions("lead")),
-            each("follows", brokers, |one| (copies + self.count("follow", &[one])).min(7)),
+            // With `targets` of their own, users get the start that those select outside a story.
+            set_if(targets.iter().any(|to| to == "end") && !self.is_given("targets"), "start.at_end", "false"),
+            each("follows", brokers, |_| PER_BROKER),
+            those("uncounted", &["follows", "metadata", "elapses"], |key| !self.is_given(key)),
             each("appends", brokers, |one| self.count("append", &[one])),
             self.at_least("offsets", 8),
             self.at_least("recreations", self.all("recreate")),
             self.at_least("transactions", self.count("append", &["transactional"])),
-            self.at_least("metadata", (1 + changes + 2 * self.all("metadata")).min(15)),
+            self.at_least("metadata", PER_CLIENT),
             self.at_least("stale", self.all("metadata")),
-            self.at_least("elapses", (changes + self.all("elapse seek metadata")).min(15)),
+            self.at_least("elapses", PER_CLIENT),
             self.at_least("fails", self.all("fail")),
             self.at_least("seeks", targets.len()),
             set_if(!targets.is_empty(), "targets", &targets.join(",")),
@@ -186,13 +208,13 @@ impl Needs<'_> {
         let (crashes, cuts) = (self.all("crash") > losses, self.all("truncate") + losses);
         let in_steps = self.mentions("build_map clean_group finish_round abort_round");
         let isolation = if producers > 0 { "read_committed" } else { "read_uncommitted" };
-        // The model calls a log idle once no write and no tick remain, even before the last segment has rolled.
-        // A spare tick prevents that if the story's last write leads to a cleaning round.
-        let last =
-            |verbs: &[&str]| self.steps.iter().rposition(|it| it.event().is_some_and(|it| verbs.contains(&it.verb)));
-        let (tick, write) = (last(&["tick"]), last(&["append", "append_batch", "end_transaction"]));
-        let is_cleaned = self.value("dirty_percent") == "0" || write < last(&["clean", "build_map"]);
-        let stays_busy = tick.is_some() && tick < write && is_cleaned;
+        let clock = |broker| 1 + self.count("tick", &[broker]);
+        let log_end = self.events().fold(0, |end, event| match (event.verb, event.arguments.last()) {
+            ("append" | "end_transaction", _) => end + 1,
+            ("append_batch", _) => end + 2,
+            ("truncate" | "crash", Some(to)) => to.parse().unwrap_or(end),
+            _ => end,
+        });
         vec![
             set_if(true, "offsets", &offsets),
             self.at_least("keys", keys),
@@ -201,9 +223,10 @@ impl Needs<'_> {
             flag("pairs", self.mentions("append_batch")),
             flag("unkeyed", self.count("append", &["none"]) > 0),
             flag("client_horizons", self.mentions("expired_tombstone")),
-            self.at_least("rolls", (offsets + cuts).min(16)),
+            self.at_least("rolls", ROLLS),
             flag("lagging", self.mentions("high_watermark")),
-            set_if(true, "clock", &(1 + self.most("tick", &BROKERS, &[]) + usize::from(stays_busy))),
+            set_if(true, "clock", &clock("A").max(clock("B"))),
+            set_if(true, "idle_at", &format!("{:?}", [log_end, clock("A"), clock("B"), cuts])),
             self.at_least("other", self.all("append_other")),
             set_if(self.mentions("append_other"), "other_writes", &self.all("append_other")),
             set_if(in_steps, "grain", "steps"),
@@ -235,15 +258,22 @@ impl Needs<'_> {
                 .is_some_and(|event| event.verb == "join")
         };
         let first_outside = MEMBERS.iter().position(starts_outside);
-        let is_given = self.given.iter().any(|(key, _)| key == "members");
         // A member that never joins would keep the group from converging.
-        let usual = if first_outside.is_some() && !is_given { 0 } else { self.value("members").parse().unwrap_or(0) };
+        let usual = if first_outside.is_some() && !self.is_given("members") {
+            0
+        } else {
+            self.value("members").parse().unwrap_or(0)
+        };
         let members = self.reach(&MEMBERS).max(usual);
         let rejoins = MEMBERS.iter().map(|one| self.count("join", &[one]) - usize::from(starts_outside(one))).max();
         let partitions = |names: &[&str], first: usize| {
             let is_moved =
                 |index: &usize| self.events().any(|one| one.verb == "target" && one.arguments[first + index] != "same");
             (0..names.len()).rfind(is_moved).map_or(0, |last| last + 1).max(self.reach(names))
+        };
+        let give_ups = |member: &&str| match self.count("time_out", &[member, "heartbeat"]) {
+            0 => 0,
+            count => count + self.count("restart", &[member]),
         };
         let most = |key, verb, arguments: &[&str]| self.at_least(key, self.most(verb, &MEMBERS, arguments));
         vec![
@@ -258,9 +288,10 @@ impl Needs<'_> {
             most("commits", "commit", &[]),
             flag("wide_commits", self.mentions("all")),
             flag("answers", self.all("commit") > 0),
-            most("give_ups", "time_out", &["heartbeat"]),
+            // A restart uses up the same budget.
+            self.at_least("give_ups", MEMBERS.iter().map(give_ups).max().unwrap_or(0)),
             most("commit_give_ups", "time_out", &["commit"]),
-            self.at_least("fetches", if self.mentions("fetch fetch_reply") { 15 } else { 0 }),
+            self.at_least("fetches", if self.mentions("fetch fetch_reply") { PER_CLIENT } else { 0 }),
             self.at_least("transactions", self.all("txn_commit")),
             self.at_least("fail_overs", self.all("fail_over")),
             self.at_least("sessions", self.count("expire", &["session"])),
@@ -274,7 +305,7 @@ impl Needs<'_> {
             those("statics", &MEMBERS, |one| {
                 self.count("restart", &[one]) + self.count("leave", &[one, "temporarily"]) > 0
             }),
-            flag("settles", self.mentions("leave crash")),
+            flag("settles", true),
         ]
     }
 }

@@ -5,29 +5,38 @@
 //! | `vocabulary` | each model's verbs |
 //! | `syntax` | reads the steps |
 //! | `bounds` | the bounds that the steps need |
+//! | `ending` | why a story stops early, and the input that had no effect |
 //! | `shipped` | the stories of the KIPs |
 
 mod bounds;
+mod ending;
 mod shipped;
 mod syntax;
 #[cfg(test)]
 mod tests;
 mod vocabulary;
 
-use indexmap::IndexSet;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
 use serde::Deserialize;
 
+pub(crate) use self::ending::{Impossible, Told};
 pub(crate) use self::shipped::{shipped, stories_of};
 pub(crate) use self::syntax::Written;
 use self::syntax::{Kind, Pattern, Step};
 use self::vocabulary::When;
 pub(crate) use self::vocabulary::{Vocabulary, vocabularies};
+use crate::cause::{Cause, Lab, Retelling};
 use crate::engine::limits::Limits;
+use crate::engine::path::Indices;
 use crate::engine::plot::{Line, Move, Played, Plot, Run, Turn};
+use crate::engine::script::Script;
 use crate::registry::custom::{Custom, Question, QuestionError};
 use crate::registry::{Registry, Subject};
 
-#[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize, strum::Display)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Deserialize, strum::Display, clap::ValueEnum)]
 #[serde(rename_all = "lowercase")]
 #[strum(serialize_all = "lowercase")]
 pub(crate) enum Timing {
@@ -39,30 +48,28 @@ pub(crate) enum Timing {
 }
 
 #[derive(Clone)]
-pub(crate) struct Story {
+pub(crate) struct Storyline {
     pub(crate) title: Option<String>,
     pub(crate) timing: Timing,
     /// The question without the derived bounds.
     pub(crate) given: Question,
+    pub(crate) protocol: &'static str,
+    /// The derived bounds, and then the user's.
+    bounds: Vec<(String, String)>,
     vocabulary: &'static Vocabulary,
     /// The user's steps, and then one that releases everything.
     steps: Vec<Step>,
     /// The index of the first step for which the model has no room, and the limit.
     beyond: Option<(usize, String)>,
-    /// The derived bounds that the user has replaced, as `key=value`.
-    replaced: Vec<String>,
+    replaced: Option<Replaced>,
+    /// Names a property whose bound does not fit the story.
+    unchecked: Option<String>,
 }
 
-/// A step that no run of the story takes.
-#[derive(Clone)]
-pub(crate) struct Impossible {
-    /// Its number in the file, from 1.
-    pub(crate) step: usize,
-    /// Sentences with the reason, and with what can happen instead.
-    pub(crate) text: String,
-}
+/// The derived bounds that the user has replaced, as `key=value`, and the configuration that has them after all.
+type Replaced = (Vec<String>, Option<Arc<dyn Subject>>);
 
-impl Story {
+impl Storyline {
     /// Reads the steps, and builds the configuration in which they run.
     pub(crate) fn new(
         written: &Written,
@@ -81,21 +88,54 @@ impl Story {
         }
         let steps = vocabulary.steps(written).map_err(QuestionError::Invalid)?;
         let derived = |count: usize| bounds::derive(&steps[..count], &base, &given.bounds);
-        let staged = |count: usize| with([derived(count), given.bounds.clone()].concat());
-        let (custom, beyond) = match staged(steps.len()) {
-            Ok(custom) => (custom, None),
+        let all = |count: usize| [derived(count), given.bounds.clone()].concat();
+        let (count, beyond) = match with(all(steps.len())) {
+            Ok(_) => (steps.len(), None),
             Err(error) => {
                 // The user's bounds may be valid only with those of the first steps.
-                let first = (0..steps.len()).find(|count| staged(*count).is_ok()).ok_or(error)?;
-                let exceeding = (first..).find_map(|last| Some((last, staged(last + 1).err()?.to_string())));
+                let first = (0..steps.len()).find(|count| with(all(*count)).is_ok()).ok_or(error)?;
+                let exceeding = (first..).find_map(|last| Some((last, with(all(last + 1)).err()?.to_string())));
                 let (last, limit) = exceeding.expect("all steps together exceed a limit");
-                (staged(last)?, Some((last, limit.replace('\n', ". "))))
+                (last, Some((last, limit.replace('\n', ". "))))
             }
         };
-        let is_replaced = |(key, _): &(String, String)| !key.starts_with("start.") && is_given(&given, &custom, key);
-        let replaced =
-            derived(steps.len()).into_iter().filter(is_replaced).map(|(key, value)| format!("{key}={value}")).collect();
-        Ok((Self { title: None, timing: Timing::Rest, given, vocabulary, steps, beyond, replaced }, custom))
+        let (mut bounds, mut unchecked) = (all(count), None);
+        if let Some((key, property)) = bounds::observer(&steps, &base) {
+            let observed = [vec![(key.to_owned(), "true".to_owned())], bounds.clone()].concat();
+            match with(observed.clone()) {
+                Ok(_) => bounds = observed,
+                Err(error) => unchecked = Some(format!("{property} was not checked, because {error}.")),
+            }
+        }
+        let custom = with(bounds.clone())?;
+        let is_replaced = |(key, value): &(String, String)| {
+            let is_other = || {
+                with([bounds.clone(), vec![(key.clone(), value.clone())]].concat())
+                    .is_ok_and(|other| other.bound(key) != custom.bound(key))
+            };
+            !key.starts_with("start.") && is_given(&given, &custom, key) && is_other()
+        };
+        let replaced: Vec<_> = derived(steps.len()).into_iter().filter(is_replaced).collect();
+        let replaced = (!replaced.is_empty()).then(|| {
+            let keys = replaced.iter().map(|(key, value)| format!("{key}={value}")).collect();
+            (keys, with([bounds.clone(), replaced].concat()).ok().map(|custom| custom.subject))
+        });
+        let (title, timing, protocol) = (None, Timing::Rest, custom.protocol);
+        Ok((Self { title, timing, given, protocol, bounds, vocabulary, steps, beyond, replaced, unchecked }, custom))
+    }
+
+    pub(crate) fn with_timing(self, timing: Timing) -> Self {
+        Self { timing, ..self }
+    }
+
+    /// The story's configuration once more, so that its events are recorded separately.
+    pub(crate) fn subject(&self, registry: &Registry, drops_conditions: bool) -> Arc<dyn Subject> {
+        let question = Question { unconditional: self.given.unconditional || drops_conditions, ..self.given.clone() };
+        registry.customize(&self.in_bounds(&question)).expect("the story has this configuration").subject
+    }
+
+    fn in_bounds(&self, design: &Question) -> Question {
+        Question { bounds: self.bounds.clone(), walks: Some(Question::EXHAUSTIVE), ..design.clone() }
     }
 
     /// The steps as the user wrote them.
@@ -104,16 +144,42 @@ impl Story {
     }
 
     pub(crate) fn play(&self, subject: &dyn Subject, limits: &Limits) -> Played {
-        let line = |(index, step): (usize, &Step)| Line {
-            waits: match step.kind {
+        self.search(subject, limits, &RefCell::default())
+    }
+
+    /// `used_holds` gets the index of each hold that has stopped a step.
+    fn search(&self, subject: &dyn Subject, limits: &Limits, used_holds: &RefCell<BTreeSet<usize>>) -> Played {
+        let line = |index: usize| Line {
+            waits: match self.steps[index].kind {
                 Kind::Settle => true,
                 _ => self.timing == Timing::Rest && !self.is_leading_hold(index),
             },
-            is_event: step.event().is_some() || self.is_beyond(index),
+            // No model knows a reason for an empty verb, so the search calls that a limit.
+            event: if self.is_beyond(index) {
+                Some(("", &[][..]))
+            } else {
+                self.steps[index].event().map(|event| (event.verb, &event.arguments[..]))
+            },
         };
-        let plot =
-            Plot { lines: self.steps.iter().enumerate().map(line).collect(), turn: &|at, step| self.turn(at, step) };
+        let turn = |at, step: &Move| self.turn(at, step, &mut used_holds.borrow_mut());
+        let plot = Plot { lines: (0..self.steps.len()).map(line).collect(), turn: &turn };
         subject.internal().and_then(|model| model.play(&plot, limits)).expect("a model with verbs plays stories")
+    }
+
+    /// The experiments that name a cause, with every fix confirmed on the story itself.
+    pub(crate) fn lab<'a>(&'a self, registry: &'a Registry) -> Lab<'a> {
+        Lab { story: Some(self), ..Lab::quick(registry) }
+    }
+
+    /// The known cause of a violation in one of the story's runs.
+    pub(crate) fn cause(
+        &self,
+        registry: &Registry,
+        subject: &dyn Subject,
+        property: usize,
+        path: &Indices,
+    ) -> Option<Cause> {
+        self.lab(registry).known_cause(subject, property, path)
     }
 
     fn is_leading_hold(&self, index: usize) -> bool {
@@ -125,7 +191,7 @@ impl Story {
     }
 
     /// What a step of the model does before the story's step with this index.
-    fn turn(&self, index: usize, step: &Move) -> Turn {
+    fn turn(&self, index: usize, step: &Move, used_holds: &mut BTreeSet<usize>) -> Turn {
         let (past, ahead) = self.steps.split_at(index);
         let when = self.vocabulary.verbs[step.verb].when;
         let Some(next) = ahead.first() else {
@@ -139,7 +205,9 @@ impl Story {
             return Turn::Tells(1 + usize::from(brings_about(index + 1)));
         }
         let naming = if when == When::Unnamed { &self.steps[..] } else { ahead };
-        let is_held = self.timing == Timing::Rest && next.held.iter().any(|hold| hold.stops(step));
+        let holds =
+            next.held.iter().filter(|(_, hold)| self.timing == Timing::Rest && step.is_routine && hold.stops(step));
+        let is_held = holds.map(|(hold, _)| used_holds.insert(*hold)).count() > 0;
         if !step.is_routine || is_held || events(naming).any(|event| event.fits(step)) || stays_fenced(past, step) {
             return Turn::Waits;
         }
@@ -156,32 +224,6 @@ impl Story {
         }
     }
 
-    pub(crate) fn impossible(&self, subject: &dyn Subject, played: &Played) -> Option<Impossible> {
-        let (index, model, path) = (played.impossible?, subject.internal()?, &played.calm.path);
-        let step = &self.steps[index];
-        let reason = match (&self.beyond, step.event()) {
-            (Some((first, limit)), _) if *first == index => {
-                Some(format!("it exceeds a limit of the model or of your bounds ({limit})"))
-            }
-            (_, Some(Pattern { verb: "deliver", .. })) => Some("no such message is in flight".to_owned()),
-            (_, event) => event.and_then(|event| model.obstacle(path, event.verb, &event.arguments)),
-        };
-        let reason = reason.unwrap_or_else(|| "the model does not allow it in that state".to_owned());
-        let mut sentences = vec![format!("Step {} of the story, `{}`, cannot happen: {reason}.", index + 1, step.text)];
-        if !self.replaced.is_empty() {
-            sentences.push(format!("Your bounds replace {}, which the steps imply.", self.replaced.join(" and ")));
-        }
-        let moves = model.next_moves(path);
-        let effects = moves.iter().filter(|one| one.is_routine).filter_map(|one| one.effect.as_deref());
-        let possible: IndexSet<_> =
-            effects.chain(&moves).map(|one| format!("`{}`", self.vocabulary.written(one))).collect();
-        sentences.push(match Vec::from_iter(possible).join(", ").as_str() {
-            "" => "Within the story's bounds, nothing else can happen there.".to_owned(),
-            list => format!("Within the story's bounds, these can happen there: {list}."),
-        });
-        Some(Impossible { step: index + 1, text: sentences.join(" ") })
-    }
-
     /// A heading for each step of the story that a run reaches, with the number of the model's steps before it.
     pub(crate) fn headings(&self, run: &Run) -> Vec<(usize, String)> {
         let mut all: Vec<_> = run
@@ -195,15 +237,14 @@ impl Story {
         all.extend(end.map(|at| (*at, "[end] nothing is held or kept for a later step".to_owned())));
         all
     }
+}
 
-    /// What a search of the story leaves out.
-    pub(crate) fn scope(&self) -> &'static str {
-        match self.timing {
-            Timing::Rest => {
-                "The system settled before each step of the story, so other races were not tried. To try them, add `timing: any` to the file."
-            }
-            Timing::Any => "The story's events were tried in their order, with every timing of the routine steps.",
-        }
+impl Retelling for Storyline {
+    fn violation(&self, lab: &Lab<'_>, design: &Question, property: usize) -> Option<(Question, Script)> {
+        let question = self.in_bounds(design);
+        let subject = lab.registry.customize(&question).ok()?.subject;
+        let run = self.play(subject.as_ref(), &lab.limits).violations.remove(&property)?;
+        Some((question, subject.internal()?.script(&run.path)))
     }
 }
 

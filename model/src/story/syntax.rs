@@ -11,16 +11,16 @@ use crate::engine::plot::Move;
 /// A YAML value as the user wrote it. A mapping keeps a repeated key, so that no line is silently ignored.
 #[derive(Clone, Debug)]
 pub(crate) enum Written {
+    /// YAML's `null`, which also stands for a missing value.
+    Null,
     Text(String),
     List(Vec<Written>),
     Map(Vec<(String, Written)>),
 }
 
-const NOTHING: Written = Written::List(Vec::new());
-
 impl<'de> Deserialize<'de> for Written {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(NOTHING)
+        deserializer.deserialize_any(Self::Null)
     }
 }
 
@@ -32,7 +32,7 @@ impl<'de> Visitor<'de> for Written {
     }
 
     fn visit_unit<E>(self) -> Result<Self, E> {
-        Ok(NOTHING)
+        Ok(Self::Null)
     }
 
     fn visit_str<E>(self, text: &str) -> Result<Self, E> {
@@ -55,6 +55,7 @@ impl<'de> Visitor<'de> for Written {
 impl fmt::Display for Written {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::Null => formatter.write_str("null"),
             Self::Text(text) => formatter.write_str(&text.split_whitespace().collect::<Vec<_>>().join(" ")),
             Self::List(items) => {
                 write!(formatter, "[{}]", items.iter().map(Self::to_string).collect::<Vec<_>>().join(", "))
@@ -67,6 +68,8 @@ impl fmt::Display for Written {
     }
 }
 
+const EMPTY_ITEM: &str = "`null` or an empty value is no argument. A record without a value is a `tombstone`";
+
 impl Written {
     /// The words of a text or a flat list.
     fn words(&self) -> Result<Vec<&str>, String> {
@@ -74,7 +77,11 @@ impl Written {
             Self::Text(text) => {
                 Ok(text.split(|c: char| c.is_whitespace() || c == ',').filter(|word| !word.is_empty()).collect())
             }
-            Self::List(items) => Ok(items.iter().map(Self::words).collect::<Result<Vec<_>, _>>()?.concat()),
+            Self::Null => Ok(Vec::new()),
+            Self::List(items) => {
+                let words = items.iter().map(Self::words).collect::<Result<Vec<_>, _>>()?;
+                if words.iter().any(Vec::is_empty) { Err(EMPTY_ITEM.to_owned()) } else { Ok(words.concat()) }
+            }
             Self::Map(_) => Err(format!("`{self}` is not a word")),
         }
     }
@@ -138,8 +145,8 @@ pub(super) struct Step {
     pub(super) kind: Kind,
     /// The step as the user wrote it, on one line.
     pub(super) text: String,
-    /// What is held while the system settles before this step.
-    pub(super) held: Vec<Hold>,
+    /// What is held while the system settles before this step, each with the index of its `hold`.
+    pub(super) held: Vec<(usize, Hold)>,
 }
 
 impl Step {
@@ -161,8 +168,8 @@ impl Vocabulary {
             let located = |problem: &str| format!("step {number}, `{text:.80}`: {problem}");
             let (kind, before) = (self.kind(item).map_err(|problem| located(&problem))?, held.clone());
             match &kind {
-                Kind::Hold(new) => held.push(new.clone()),
-                Kind::Release(one) => held.retain(|other| one.as_ref().is_some_and(|one| one != other)),
+                Kind::Hold(new) => held.push((number - 1, new.clone())),
+                Kind::Release(one) => held.retain(|(_, other)| one.as_ref().is_some_and(|one| one != other)),
                 Kind::Event(_) | Kind::Settle => {}
             }
             if matches!(kind, Kind::Release(_)) && held == before {
@@ -179,7 +186,7 @@ impl Vocabulary {
 
     fn kind(&'static self, item: &Written) -> Result<Kind, String> {
         let (verb, rest) = item.verb()?;
-        let is_bare = matches!(rest.to_string().as_str(), "" | "[]" | "{}");
+        let is_bare = matches!(rest.to_string().as_str(), "" | "[]" | "{}") || matches!(rest, Written::Null);
         Ok(match verb.to_ascii_lowercase().as_str() {
             "settle" if is_bare => Kind::Settle,
             "settle" => return Err("`settle` takes no argument".to_owned()),

@@ -1,22 +1,24 @@
 use std::fmt::Write;
 
+use indexmap::IndexSet;
+
 use super::vocabulary::When;
 use super::*;
 use crate::engine::path::Indices;
 
-fn story(configuration: &str, steps: &str) -> Result<(Story, Custom), String> {
+fn story(configuration: &str, steps: &str) -> Result<(Storyline, Custom), String> {
     let written = fencepost_fixtures::yaml::from_str(steps).expect("YAML");
-    Story::new(&written, Question::parse(configuration).expect("a name"), &Registry::shipped())
+    Storyline::new(&written, Question::parse(configuration).expect("a name"), &Registry::shipped())
         .map_err(|error| error.to_string())
 }
 
 /// The names of the violated properties, and why a step cannot happen.
 fn result(configuration: &str, steps: &str, timing: Timing) -> (Vec<&'static str>, Option<String>) {
     let (story, Custom { subject, .. }) = story(configuration, steps).expect("a valid story");
-    let story = Story { timing, ..story };
-    let played = story.play(subject.as_ref(), &Limits::default());
+    let story = Storyline { timing, ..story };
+    let Told { played, impossible, limit, .. } = story.tell(subject.as_ref(), &Limits::default());
     let names = played.violations.keys().map(|index| subject.property_name(subject.properties()[*index].id));
-    (names.collect(), story.impossible(subject.as_ref(), &played).map(|one| one.text))
+    (names.collect(), impossible.or(limit).map(|one| one.text))
 }
 
 #[test]
@@ -61,18 +63,23 @@ fn an_impossible_step_has_its_reason() {
         ("replication", "produce B", "B is not the leader"),
         ("replication", "hold B, elect B, produce B", "B has not applied the metadata"),
         ("replication", "fence B, elect B", "B is not in the ISR"),
-        ("replication", "elect B, elect A, elect B, elect A, elect B, elect A, elect B", "stops at leader epoch 6"),
-        (
-            "replication",
-            "produce A, produce A, produce A, produce A, produce A",
-            "Step 5 of the story, `produce A`, cannot happen: it exceeds a limit",
-        ),
         ("consumer", "elect B unclean, elect A", "only an `unclean` election"),
         ("compaction", "append k, clean, clean", "the cleaner has no work"),
         ("fencing", "commit b", "member b owns no partition"),
     ] {
         let text = result(&format!("{model}/fixed/general"), &format!("[{steps}]"), Timing::Rest).1.unwrap_or_default();
         assert!(text.contains(reason) && text.contains("can happen there"), "{steps}: {text}");
+    }
+}
+
+#[test]
+fn a_limit_is_named_as_one() {
+    for (steps, reason) in [
+        ("elect B, elect A, elect B, elect A, elect B, elect A, elect B", "leader epoch 6"),
+        ("produce A, produce A, produce A, produce A, produce A", "Step 5 of the story, `produce A`, exceeds a limit"),
+    ] {
+        let text = result("replication/fixed/general", &format!("[{steps}]"), Timing::Rest).1.unwrap_or_default();
+        assert!(text.contains(reason) && text.contains("says nothing about Kafka"), "{steps}: {text}");
     }
 }
 
@@ -144,7 +151,7 @@ fn the_manual_has_the_table_of_verbs() {
             );
         }
     }
-    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/stories.md");
+    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/verbs.md");
     // A package of this crate alone has no manual.
     let Ok(text) = std::fs::read_to_string(page) else { return };
     let (before, stored) = text.split_at(text.find("| Model | Verb |").unwrap_or(text.len()));

@@ -68,7 +68,7 @@ compaction:
   verbs:
     append:
       takes: {key: k l m none, record: =value tombstone expired_tombstone, producer: =plain p q}
-      does: A client appends a record. The producers p and q write in transactions.
+      does: A client appends a record. The producers p and q write in transactions. A record without a key dates from before the topic was compacted.
     append_batch: {takes: {k: =value tombstone, l: =value tombstone}, does: "A client appends one batch with a record for k and one for l."}
     end_transaction: {takes: {producer: p q, result: commit abort}, does: "The log appends a marker."}
     tick: {takes: &replica {broker: =A B}, does: "A broker's clock advances by one tick, which is the default `delete.retention.ms`."}

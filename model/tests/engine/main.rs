@@ -18,6 +18,7 @@ mod evidence;
 mod export;
 mod faults;
 mod findings;
+mod gallery;
 mod guard;
 mod history;
 mod hunt;

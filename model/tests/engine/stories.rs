@@ -14,7 +14,7 @@ fn with_file(text: &str) -> Folder {
 #[test]
 fn the_stories_of_the_kips_have_their_pinned_results_and_are_built_in() {
     let (folder, stories) = (Folder::new(), concat!(env!("CARGO_MANIFEST_DIR"), "/stories"));
-    expect(&folder, &format!("check '{stories}'"), 0, &["kip-101.yaml", "kip-1251-fixed.yaml"]);
+    expect(&folder, &format!("check '{stories}' --state-limit 2000"), 0, &["kip-101.yaml", "kip-1251-fixed.yaml"]);
     for file in std::fs::read_dir(stories).expect("a folder").map(|entry| entry.expect("an entry").path()) {
         let name = file.file_stem().expect("a name").display();
         let printed = expect(&folder, &format!("check stories/{name} --print-config"), 0, &[]);
@@ -42,10 +42,72 @@ fn an_impossible_step_fails_unless_it_is_the_expected_one() {
 #[test]
 fn only_a_whole_search_with_work_passes() {
     let folder = with_file(RACE);
-    expect(&folder, "check s.yaml --rule KIP-1251=applied", 0, &["other races were not tried", "`timing: any`"]);
+    expect(&folder, "check s.yaml --rule KIP-1251=applied", 0, &["Every timing passes"]);
     expect(&folder, "check s.yaml --rule KIP-1251=applied --state-limit 9", 4, &["CUT SHORT"]);
     expect(&folder, "show s.yaml --state-limit 9", 4, &["not decided"]);
     expect(&with_file("configuration: replication/fixed\nsteps: [{elect: B}]"), "check s.yaml", 2, &["NOTHING TESTED"]);
+}
+
+#[test]
+fn a_limit_of_the_model_is_neither_a_pass_nor_an_impossible_step() {
+    let elections = format!("configuration: replication/2.1\nsteps: [produce A{}", ", elect B, elect A".repeat(3));
+    for ending in [", elect B]", ", elect B]\nexpect: {impossible: 8}", ", crash A]"] {
+        let folder = with_file(&format!("{elections}{ending}\nrules: {{KIP-207: applied}}"));
+        let report = expect(&folder, "check s.yaml --json r.json", 4, &["leader epoch 6"]);
+        assert!(!report.contains("`impossible: 8`"), "{report}");
+        assert!(folder.report()["verdicts"][0]["story"]["limit"].is_object());
+        expect(&folder, "show s.yaml", 4, &["leader epoch 6"]);
+    }
+    let fails_first = format!("configuration: replication/2.1\nsteps: [produce A{}]", ", elect B, elect A".repeat(4));
+    expect(&with_file(&fails_first), "check s.yaml", 1, &["KIP-207"]);
+}
+
+#[test]
+fn a_pass_says_what_other_timings_and_conditions_do() {
+    let race = with_file("configuration: fencing/4.2\nsteps: [commit a, join b]");
+    let report = expect(&race, "check s.yaml", 0, &["With other timings, owner-commit-accepted"]);
+    let (_, command) = report.split_once("fencepost-model ").expect("a command");
+    expect(&race, command.lines().next().expect("a line"), 0, &["STALE_MEMBER_EPOCH"]);
+    let loss =
+        with_file("configuration: replication/4.4\nsteps: [stop B, produce A, stop A, start B, elect B unclean]");
+    expect(&loss, "check s.yaml --state-limit 2000", 0, &["--unconditional --violates no-acked-record-lost"]);
+}
+
+#[test]
+fn a_stopped_broker_stays_eligible_and_a_crashed_one_does_not() {
+    for (verb, violates, unclean) in [("stop", false, "unclean: false"), ("crash", true, "unclean: true")] {
+        let folder = with_file(&format!(
+            "configuration: replication/4.4\nset: {{elr: true, min_isr: 2}}\nunconditional: true\n\
+             steps: [produce A, {verb} B, crash A, start A 0, start B]"
+        ));
+        let report = expect(&folder, "check s.yaml --state-limit 2000", violates.into(), &[]);
+        assert_eq!(report.contains("no-acked-record-lost (P1d) fails"), violates, "{report}");
+        let trace = expect(&folder, "show s.yaml --format yaml", 0, &[]);
+        assert!(
+            trace.lines().rfind(|line| line.contains("register")).is_some_and(|line| line.contains(unclean)),
+            "{trace}"
+        );
+    }
+}
+
+#[test]
+fn input_without_effect_is_refused_or_gets_a_warning() {
+    let null = with_file("configuration: compaction/4.4\nsteps: [{append: [k, null]}]");
+    expect(&null, "check s.yaml", 2, &["tombstone"]);
+    for (message, is_idle) in [("fetch_reply", false), ("list_offsets", true)] {
+        let hold = format!("{{hold: {{message: {message}}}}}");
+        let folder = with_file(&format!("configuration: replication/4.4\nsteps: [{hold}, produce A, produce A]"));
+        assert_eq!(expect(&folder, "check s.yaml", 0, &[]).contains("holds nothing"), is_idle, "{hold}");
+    }
+}
+
+#[test]
+fn only_a_consequence_that_an_earlier_release_missed_need_not_be_expected() {
+    let story = include_str!("../../stories/kip-279.yaml");
+    for (unnamed, code) in [("isr-logs-agree", 0), ("logs-match-by-epoch", 1)] {
+        let rest: Vec<_> = story.lines().filter(|line| !line.contains(unnamed)).collect();
+        expect(&with_file(&rest.join("\n")), "check s.yaml --state-limit 2000", code, &[unnamed]);
+    }
 }
 
 #[test]

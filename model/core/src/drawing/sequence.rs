@@ -19,10 +19,14 @@ pub(super) fn draw(canvas: &mut Canvas, story: &Story, focus: Option<&str>) {
     let left = MARGIN + lanes.len() * spacing;
 
     let top = canvas.y + MARGIN;
+    // If a name is wider than its lane, the names alternate between two rows.
+    let rows = if lanes.iter().all(|name| width_of(name) + PADDING <= spacing) { 1 } else { 2 };
     for (lane, name) in lanes.iter().enumerate() {
-        let width = width_of(name).min(spacing - 4);
-        let bottom = canvas.text("strong", (x(lane) - width / 2, top + PADDING), width, name) + PADDING;
-        canvas.rect("chip cell", (x(lane) - spacing / 2 + 1, top), spacing - 2, bottom - top);
+        let (width, top) = (width_of(name), top + lane % rows * (LINE + 2 * PADDING + 2));
+        let chip = (width + PADDING).max(spacing - 2);
+        let start = x(lane).saturating_sub(chip / 2);
+        let bottom = canvas.text("strong", (start + (chip - width) / 2, top + PADDING), width, name) + PADDING;
+        canvas.rect("chip cell", (start, top), chip, bottom - top);
         canvas.y = canvas.y.max(bottom + 2);
     }
 

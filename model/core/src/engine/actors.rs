@@ -78,9 +78,9 @@ impl<P: Protocol> Actor for ModelActor<P> {
     type Random = ();
     type Storage = ();
 
-    fn on_start(&self, id: Id, storage: &Option<()>, out: &mut Out<Self>) -> Self::State {
+    fn on_start(&self, id: Id, _: &Option<()>, out: &mut Out<Self>) -> Self::State {
         let mut inner = Out::new();
-        let state = self.protocol.actors()[usize::from(id)].on_start(id, storage, &mut inner);
+        let state = self.protocol.handle_start(id, &mut inner);
         Self::forward(inner, &[], &self.timers(id, &state), out);
         state
     }

@@ -81,6 +81,11 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     ///
     /// The timers must be a pure function of the actor's state and the configuration.
     fn timers(&self, actors: &Self::Actors, id: u8, each: &mut dyn FnMut(Self::Timer));
+    /// Returns the initial state of the actor `id`. See [`Self::handle_msg`].
+    #[doc(hidden)]
+    fn handle_start(&self, id: Id, out: &mut Out<Self::Actor>) -> Self::ActorState {
+        self.actors()[usize::from(id)].on_start(id, &None, out)
+    }
     /// Runs the handler of the actor `id` for a message. A released actor cannot gain a field, so a model overrides this
     /// to pass the parameters that it added later.
     #[doc(hidden)]
@@ -417,6 +422,12 @@ pub trait Exported: Catalogue {
     fn holds_for(document: &Document) -> Vec<String> {
         let _ = document;
         Vec::new()
+    }
+    /// Runs a trace's inputs in this configuration, and compares the results. `None` if the model cannot do that.
+    #[doc(hidden)]
+    fn passes_trace(&self, document: &Document) -> Option<bool> {
+        let _ = document;
+        None
     }
     /// Converts a random path into a trace, for `simulate`. The caller sets `origin` and `holds_for` in the header.
     fn behaviour(

@@ -1,6 +1,6 @@
 //! The models of Kafka's protocols.
 //!
-//! Each folder has the same shape. Its top-level files are the protocol: actors, messages and properties.
+//! Each folder but `shared` has the same shape. Its top-level files are the protocol: actors, messages and properties.
 //!
 //! | subfolder | contents |
 //! |---|---|
@@ -12,27 +12,16 @@
 //!
 //! `classic`, `gaps` and `tiering` are small, so most of these are single files there. [`tla`] ports the public TLA+ modules and shares no rules with the actors.
 
-mod breaches;
 pub(crate) mod classic;
 pub mod compaction;
 pub mod consumer;
 pub(crate) mod controller;
-#[cfg(test)]
-mod corruption;
-mod exporter;
 pub mod fencing;
 pub(crate) mod gaps;
-mod goal_list;
-mod label_set;
-mod one_actor;
-mod rendering;
 pub mod replication;
-mod scenario;
+pub(crate) mod shared;
 pub(crate) mod tiering;
 pub mod tla;
-pub(crate) mod tunable;
-
-use crate::engine::keys;
 
 /// The name of each protocol's least bounds, to which a hunt adds work and faults.
 #[doc(hidden)]

@@ -21,7 +21,7 @@ use crate::engine::keys::{ANY_NAME, About, Key, text};
 use crate::engine::protocol::{Configuration, Tier, Walks};
 use crate::engine::survey::StateSpace;
 use crate::protocols::replication::{Detailed, Replication};
-use crate::protocols::tunable::{Tunable, Variant};
+use crate::protocols::shared::tunable::{Tunable, Variant};
 
 /// A configuration's name with changes. A later value replaces an earlier one.
 #[derive(Clone, Debug, Default)]

@@ -18,7 +18,7 @@ use crate::engine::fair::{self, Runs, Stall};
 use crate::engine::limits::Limits;
 use crate::engine::parity;
 use crate::engine::path::{Indices, PathError, walk};
-use crate::engine::plot::{self, Move, Played, Plot, Table};
+use crate::engine::plot::{Move, Obstacle, Played, Plot};
 use crate::engine::protocol::{Configuration, Exported, Tier};
 use crate::engine::repeat::Repetition;
 use crate::engine::runs::Shortest;
@@ -45,8 +45,14 @@ pub trait Internal {
     fn next_actions(&self, path: &Indices) -> Result<Vec<String>, PathError>;
     /// The same actions in the words of a story, if the model has stories.
     fn next_moves(&self, path: &Indices) -> Vec<Move>;
-    /// Why a story's event cannot follow a path, if the state shows that. Without a verb, any limit that it has reached.
-    fn obstacle(&self, path: &Indices, verb: &str, arguments: &[&str]) -> Option<String>;
+    /// The actions of the path itself in those words.
+    fn moves_on(&self, path: &Indices) -> Vec<Move>;
+    /// Why a story's event cannot follow a path. `None` if the model has no stories.
+    fn why_not(&self, path: &Indices, verb: &str, arguments: &[&str]) -> Option<Obstacle>;
+    /// Any limit of the model that the path has reached.
+    fn limit_after(&self, path: &Indices) -> Option<String>;
+    /// See [`Exported::passes_trace`].
+    fn passes_trace(&self, trace: &fencepost_fixtures::Document) -> Option<bool>;
     /// Searches the runs that tell a story. `None` if the model has no stories.
     fn play(&self, plot: &Plot<'_>, limits: &Limits) -> Option<Played>;
     /// The path of a script, up to its first action that does not exist here.
@@ -127,16 +133,31 @@ impl<P: Exported> Internal for Typed<P> {
         let (world, mut actions) = (self.world(), Vec::new());
         let state = &walk(&world, path).expect("the path comes from this configuration")[path.steps()].0;
         world.actions(state, &mut actions);
-        actions.iter().map(|action| (verbs.name)(&world, state, action)).collect()
+        actions.iter().map(|action| (verbs.name)(&world, state, action)).filter(|step| !step.is_blocked).collect()
     }
 
-    fn obstacle(&self, path: &Indices, verb: &str, arguments: &[&str]) -> Option<String> {
-        (P::VERBS?.obstacle)(&self.0.protocol, &walk(&self.world(), path).ok()?[path.steps()].0, verb, arguments)
+    fn moves_on(&self, path: &Indices) -> Vec<Move> {
+        let (Some(verbs), world) = (P::VERBS, self.world()) else { return Vec::new() };
+        let states = walk(&world, path).expect("the path comes from this configuration");
+        states.iter().filter_map(|(state, action)| Some((verbs.name)(&world, state, action.as_ref()?))).collect()
+    }
+
+    fn why_not(&self, path: &Indices, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
+        Some(P::VERBS?.why_not(&self.0.protocol, &walk(&self.world(), path).ok()?[path.steps()].0, verb, arguments))
+    }
+
+    fn limit_after(&self, path: &Indices) -> Option<String> {
+        let obstacle =
+            (P::VERBS?.obstacle)(&self.0.protocol, &walk(&self.world(), path).ok()?[path.steps()].0, "", &[]);
+        obstacle.map(|obstacle| obstacle.reason)
+    }
+
+    fn passes_trace(&self, trace: &fencepost_fixtures::Document) -> Option<bool> {
+        self.0.protocol.passes_trace(trace)
     }
 
     fn play(&self, plot: &Plot<'_>, limits: &Limits) -> Option<Played> {
-        // The constant condition keeps the table out of the other models' code.
-        if const { P::VERBS.is_some() } { Some(plot::play(&mut Table::new(self.world()), plot, limits)) } else { None }
+        Some((P::VERBS?.play)(&self.0.protocol, plot, limits))
     }
 
     fn replayed(&self, script: &Script) -> Indices {

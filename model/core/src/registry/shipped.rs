@@ -11,9 +11,9 @@ use crate::protocols::controller::Controller;
 use crate::protocols::fencing::Fencing;
 use crate::protocols::gaps::Gaps;
 use crate::protocols::replication::{Detailed, Replication};
+use crate::protocols::shared::tunable::{Tunable, Variant};
 use crate::protocols::tiering::Tiering;
 use crate::protocols::tla::{self, Tla, async_isr::AsyncIsr};
-use crate::protocols::tunable::{Tunable, Variant};
 
 /// A built-in protocol.
 pub struct Shipped {

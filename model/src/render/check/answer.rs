@@ -83,7 +83,10 @@ impl<'a> Answer<'a> {
             (verdict.as_expected, verdict.path.is_none(), harm_rank(run.protocol, &verdict.property))
         });
         let is_undecided = run.unviolated.is_none() || !summary.as_expected && summary.differences.is_empty();
-        let problems = is_undecided.then(|| headline(run, summary)).into_iter().chain(summary.differences.clone());
+        let problems = is_undecided.then(|| headline(run, summary)).filter(|text| !summary.differences.contains(text));
+        let problems = problems.into_iter().chain(summary.differences.clone());
+        let variations = run.telling.iter().flat_map(|telling| &telling.variations);
+        let variations = variations.filter_map(|one| Some(("Show it:", one.command.clone()?)));
         let untested = conclusion.untested(&run.heading()).map(str::to_owned);
         let design = run.design.as_deref().map_or_else(|| details::title(run), printable);
         let file = run.file.as_ref().map(|file| printable(&file.display().to_string()));
@@ -94,7 +97,7 @@ impl<'a> Answer<'a> {
             name: file.unwrap_or(design),
             problems: problems.collect(),
             counterexample: None,
-            commands: Vec::from_iter(details::sampling(run, summary, program)),
+            commands: details::sampling(run, summary, program).into_iter().chain(variations).collect(),
             caveats: caveats(outcome, run),
             run,
             untested,
@@ -187,10 +190,10 @@ fn coverage(run: &Run) -> (Vec<String>, Vec<String>) {
 }
 
 fn caveats(outcome: &Outcome, run: &Run) -> Vec<(Caveat, String)> {
-    let mut all = Vec::new();
+    let (mut all, measured) = (Vec::new(), run.telling.as_ref().and_then(|telling| telling.without_conditions()));
     if let Some(rest) = &run.unviolated {
         all.extend(rest.sampled.then(|| (Caveat::Sampled, "not violated on random walks, which prove nothing".into())));
-        for left in &rest.unchecked {
+        for left in rest.unchecked.iter().filter(|left| measured.is_none() || !left.is_condition()) {
             let names: Vec<_> = left.properties.iter().map(|id| run.property_name(id)).collect();
             let advice = if left.is_condition() { " --unconditional checks them too." } else { "" };
             all.push((Caveat::Unchecked, format!("Not checked {}: {}.{advice}", left.when, names.join(", "))));
@@ -198,6 +201,7 @@ fn caveats(outcome: &Outcome, run: &Run) -> Vec<(Caveat, String)> {
     }
     all.extend(run.warnings.iter().map(|warning| (Caveat::Warning, warning.clone())));
     let assumed = run.assumed.iter().cloned();
-    all.extend(assumed.chain(details::remarks(outcome, run)).map(|note| (Caveat::Note, note)));
+    let kind = |note: &String| if Some(note) == measured { Caveat::Unchecked } else { Caveat::Note };
+    all.extend(assumed.chain(details::remarks(outcome, run)).map(|note| (kind(&note), note)));
     all
 }

@@ -19,6 +19,7 @@ use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
 use crate::render::bug::kafka_bug;
+use crate::render::saved::Chosen;
 use crate::render::show;
 
 /// The known causes that a report has explained, each with the violation that showed it.
@@ -91,7 +92,7 @@ fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String {
             out.extend(run.failed_assertion.iter().map(ToString::to_string));
         }
         // Give advice on a search that hit a limit only if it got beyond the initial state.
-        (Answer::Cut(_), _) if verdict.is_summary() && verdict.unique > 1 => {
+        (Answer::Cut(_), _) if verdict.is_summary() && verdict.unique > 1 && run.story_limit().is_none() => {
             let _ = writeln!(out, "  {}", headline(run, verdict));
             out.extend(sampling(run, verdict, program).map(|(label, command)| format!("  {label} {command}\n")));
         }
@@ -118,7 +119,13 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, arguments: &str, program: &
     }
     let mut all = vec![("Explore it:", format!("{program} explore {arguments}"))];
     let path = verdict.path.as_ref().and_then(|path| path.parse().ok());
-    if path.is_some_and(|path| show::yaml(run.subject.as_ref(), &path, &verdict.property).is_ok()) {
+    let subject = run.subject.as_ref();
+    let has_trace = |path| {
+        let property = subject.properties().iter().map(|one| one.id).find(|id| *id == verdict.property);
+        show::yaml(subject, &path, &verdict.property).is_ok()
+            || run.telling.is_some() && Chosen { subject, path: &path, property, title: None }.has_trace()
+    };
+    if path.is_some_and(has_trace) {
         all.push(("Save it:", format!("{program} show {arguments} --format yaml > {}.yaml", name.to_lowercase())));
     }
     all
@@ -132,6 +139,9 @@ pub(super) fn labelled(commands: &[(&str, String)]) -> String {
 pub(super) fn headline(run: &Run, verdict: &Verdict) -> String {
     if let Some(failed) = run.failed_assertion.as_ref().filter(|_| verdict.is_summary()) {
         return failed.headline();
+    }
+    if let Some(limit) = run.story_limit().filter(|_| verdict.is_summary()) {
+        return limit.to_owned();
     }
     if !verdict.is_summary() && verdict.differences.is_empty() {
         return format!(
@@ -185,6 +195,7 @@ pub(super) fn verdict_line(outcome: &Outcome, run: &Run, tried: &[String]) -> St
     let summary = &outcome.verdicts(run)[0];
     let states = grouped(summary.unique);
     let searched = match (summary.found, summary.simulated) {
+        _ if run.story_limit().is_some() => format!("the {states} states before the limit"),
         (Answer::Cut(_), _) => format!("the first {states} states"),
         (_, Some(walks)) => format!("{} random walks through {states} states", grouped(walks.number)),
         (_, None) if matches!(run.decider, Decider::Symbolic { .. }) && tried.is_empty() => {

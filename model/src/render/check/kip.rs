@@ -42,6 +42,8 @@ pub(super) fn text(outcome: &Outcome, kip: &Comparison, view: &View, program: &s
         let fails = |name: &&String| cell_of(outcome, runs[0], name).starts_with("fails");
         if let Some((name, changes)) = promise.wording.properties.keys().find(fails).zip(promise.changes.as_ref()) {
             let _ = writeln!(out, "  To see one: {program} show {} --violates {name}{}", kip.kip, flags(Some(changes)));
+        } else if promise.changes.is_some() {
+            let _ = writeln!(out, "  Nothing failed before {}, so this table does not test it.", kip.kip);
         }
         notes.extend(view.verbose.then(|| changes(&runs, [kip.kip, &today])));
         let is_decided = |run: &&Run| {
@@ -91,7 +93,11 @@ fn flags(changes: Option<&Question>) -> String {
 
 fn bounds(promise: &Promise, runs: &[&Run]) -> String {
     let counted = |part: &str| match part.split_once('}').zip(runs[0].resolved.as_ref()) {
-        Some(((key, words), custom)) => format!("{}{}", total(custom, key), inflected(words, total(custom, key) != 1)),
+        Some(((key, words), custom)) => {
+            // The user can lower another budget that elections need.
+            let at_most = if key == "epochs" && promise.changes.is_some() { "at most " } else { "" };
+            format!("{at_most}{}{}", total(custom, key), inflected(words, total(custom, key) != 1))
+        }
         None => part.to_owned(),
     };
     let words: String = promise.wording.bounds.split('{').map(counted).collect();

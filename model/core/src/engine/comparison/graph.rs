@@ -68,12 +68,14 @@ pub(crate) fn at_rest(later: &[Vec<usize>]) -> Vec<bool> {
             earlier[*to].push(from);
         }
     }
-    // The highest state that such a state reaches is the same for its whole cycle, so it stands for that cycle.
+    // The states at rest form the strongly connected components without an exit. Label each state with the highest index that it reaches.
     let highest = spread(&earlier, (0..later.len()).collect(), usize::max);
-    let escapes = (0..later.len()).map(|state| later[state].iter().any(|to| highest[*to] != highest[state]));
-    let escapes = spread(&earlier, escapes.collect(), |a, b| a | b);
-    let stands_for_cycle = (0..later.len()).map(|state| highest[state] == state && !escapes[state]);
-    spread(later, stands_for_cycle.collect(), |a, b| a | b)
+    // In such a component, all states have one label. So a state that reaches a change of label is not in one.
+    let changes_label = (0..later.len()).map(|state| later[state].iter().any(|to| highest[*to] != highest[state]));
+    let reaches_change = spread(&earlier, changes_label.collect(), |a, b| a | b);
+    // If a state is its own label and reaches no change, everything after it leads back to it. Its successors are its component.
+    let is_root = (0..later.len()).map(|state| highest[state] == state && !reaches_change[state]);
+    spread(later, is_root.collect(), |a, b| a | b)
 }
 
 /// Merges each state's value into those of its neighbours, until none changes.

@@ -14,6 +14,7 @@ use indexmap::IndexMap;
 use strum::VariantArray;
 
 pub use self::graph::Graph;
+#[cfg(test)]
 pub(crate) use self::graph::at_rest;
 pub use self::role::{Outcome, Role, Service};
 use self::side::{Phase, Side, Successors};

@@ -2,16 +2,21 @@
 //!
 //! Each model gives its steps lasting names ([`Move`]). The search sees only those names and numbered states, so it is
 //! compiled once for all models.
+//!
+//! A state without a further step can be at rest, or it can have used up a budget. To tell the two apart, the search also
+//! lists each state's steps in a copy of the model that has no budgets ([`Verbs::unlimited`]).
 
+mod graph;
 mod search;
-mod stepper;
 
 use smallvec::SmallVec;
 
+pub use self::graph::Run;
 pub(crate) use self::search::play;
-pub use self::search::{Played, Run};
-pub(crate) use self::stepper::Table;
+pub use self::search::{Blocked, Played};
+use super::limits::Limits;
 use super::protocol::Protocol;
+use super::survey::Facts;
 use super::world::{ActionOf, World, WorldState};
 
 /// A step of a model in the words of a story. `model/src/story/verbs.yaml` lists the verbs and their arguments.
@@ -27,13 +32,18 @@ pub struct Move {
     pub from: &'static str,
     /// True if the system takes the step by itself.
     pub is_routine: bool,
+    /// True if the protocol has this step, but a limit of the model prevents it.
+    pub is_blocked: bool,
+    /// Why the step does not do what its verb suggests.
+    pub idle: Option<&'static str>,
     /// Another event that the step brings about, as fencing the leader brings about an election.
     pub effect: Option<Box<Move>>,
 }
 
 impl Move {
     pub(crate) fn event(at: &'static str, verb: &'static str, arguments: &[&'static str]) -> Self {
-        Self { verb, arguments: arguments.into(), at, from: "", is_routine: false, effect: None }
+        let arguments = SmallVec::from_slice(arguments);
+        Self { verb, arguments, at, from: "", is_routine: false, is_blocked: false, idle: None, effect: None }
     }
 
     pub(crate) fn delivery(from: &'static str, to: &'static str, message: &'static str) -> Self {
@@ -64,19 +74,44 @@ pub(crate) fn named(names: &[&str], arguments: &[&str]) -> Option<u8> {
     arguments.iter().find_map(|word| (0..).zip(names).find_map(|(id, name)| (name == word).then_some(id)))
 }
 
-/// The first reason whose condition is true.
-pub(crate) fn first_reason(reasons: &[(bool, &str)]) -> Option<String> {
-    reasons.iter().find(|(applies, _)| *applies).map(|(_, reason)| (*reason).to_owned())
+/// What prevents a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "hidden")]
+pub enum By {
+    /// Kafka would not take the step either.
+    Protocol,
+    /// The model has no room for the step, or leaves it out. That says nothing about Kafka.
+    Limit,
+}
+
+/// Why a step does not happen in a state.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_structs, reason = "hidden")]
+pub struct Obstacle {
+    pub by: By,
+    pub reason: String,
+}
+
+impl Obstacle {
+    /// The first reason whose condition is true.
+    pub(crate) fn first(reasons: &[(bool, By, &str)]) -> Option<Self> {
+        reasons.iter().find(|(applies, ..)| *applies).map(|&(_, by, reason)| Self { by, reason: reason.to_owned() })
+    }
+
+    /// Makes `node` the subject of the reason.
+    pub(crate) fn of(self, node: &str) -> Self {
+        Self { reason: format!("{node} {}", self.reason), ..self }
+    }
 }
 
 /// A line of a story.
 #[derive(Clone, Copy, Debug)]
 #[expect(clippy::exhaustive_structs, reason = "hidden")]
-pub struct Line {
+pub struct Line<'a> {
     /// True if the system comes to rest before this line.
     pub waits: bool,
-    /// False if the line takes no step of the model, as a hold does.
-    pub is_event: bool,
+    /// The verb and its arguments. `None` if the line takes no step of the model, as a hold does.
+    pub event: Option<(&'a str, &'a [&'a str])>,
 }
 
 /// What a step does before a certain line.
@@ -93,14 +128,50 @@ pub enum Turn {
 #[expect(clippy::exhaustive_structs, reason = "hidden")]
 pub struct Plot<'a> {
     /// The story's lines, and then one that releases everything.
-    pub lines: Vec<Line>,
+    pub lines: Vec<Line<'a>>,
     /// Takes the index of the next line, which is the number of lines after the last.
     pub turn: &'a dyn Fn(usize, &Move) -> Turn,
 }
 
 /// How a model speaks in stories.
 pub struct Verbs<P: Protocol> {
+    /// It must also name the steps that only [`Self::unlimited`] has.
     pub(crate) name: fn(&World<P>, &WorldState<P>, &ActionOf<P>) -> Move,
     /// Why no step with this verb and these arguments is enabled, if the state shows that.
-    pub(crate) obstacle: fn(&P, &WorldState<P>, &str, &[&str]) -> Option<String>,
+    pub(crate) obstacle: fn(&P, &WorldState<P>, &str, &[&str]) -> Option<Obstacle>,
+    /// The model without the budgets that routine steps use up. Its steps are listed, and never taken.
+    pub(crate) unlimited: fn(&P) -> P,
+    /// Names the limit that blocks a step.
+    pub(crate) limit: fn(&P, &WorldState<P>, &Move) -> String,
+    /// Always `survey::play`, which needs more than [`Protocol`] promises.
+    pub(crate) play: fn(&P, &Plot<'_>, &Limits) -> Played,
+}
+
+impl<P: Protocol> Verbs<P> {
+    /// A step counts as forbidden only if the state shows the protocol's reason.
+    pub(crate) fn why_not(&self, protocol: &P, state: &WorldState<P>, verb: &str, arguments: &[&str]) -> Obstacle {
+        let lost = Obstacle::first(&[(verb == "deliver", By::Protocol, "no such message is in flight")]);
+        lost.or_else(|| (self.obstacle)(protocol, state, verb, arguments)).unwrap_or_else(|| Obstacle {
+            by: By::Limit,
+            reason: "the model has no such step in that state".to_owned(),
+        })
+    }
+}
+
+/// A state, as the numbers of its parts. The initial state has only zeros.
+pub(crate) type State = [u32; 8];
+
+/// A model with numbered states and named steps.
+pub(crate) trait Stepper {
+    /// Selects the state for the other methods.
+    fn enter(&mut self, state: &State);
+    /// Lists the steps with their actions' indices. Blocked steps have no index.
+    fn moves(&mut self, moves: &mut Vec<(Option<usize>, Move)>);
+    /// Takes the action with this index, after [`Self::moves`].
+    fn take(&mut self, action: usize) -> State;
+    /// `wanted` never grows from one call to the next.
+    fn facts(&mut self, wanted: Facts) -> Facts;
+    fn obstacle(&self, verb: &str, arguments: &[&str]) -> Obstacle;
+    /// See [`Verbs::limit`].
+    fn limit(&self, step: &Move) -> String;
 }

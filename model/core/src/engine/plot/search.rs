@@ -1,32 +1,24 @@
-//! The search over pairs of a state and a position in the plot, and the choice of the runs to show.
+//! The search over pairs of a state and a position in the plot.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
+use std::hash::BuildHasher;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Instant;
 
 use foldhash::HashMap;
-use foldhash::fast::RandomState;
-use indexmap::IndexSet;
+use foldhash::fast::FixedState;
+use hashbrown::HashTable;
 
-use super::stepper::Stepper;
-use super::{Move, Plot, Turn};
-use crate::engine::comparison::at_rest;
+use super::graph::{Edge, Graph, Node, Run, narrow};
+use super::{By, Move, Plot, State, Stepper, Turn};
 use crate::engine::limits::{Cut, Limits, Progress};
-use crate::engine::path::Indices;
 use crate::engine::runs::{Cost, Counted};
 use crate::engine::survey::{Facts, ones};
 
 /// The memory is measured once per this many states.
 const STATES_PER_MEASUREMENT: usize = 4096;
-
-/// A path that follows the plot.
-#[derive(Clone, Debug, Default)]
-#[non_exhaustive]
-pub struct Run {
-    pub path: Indices,
-    /// For each line that the path reaches, the number of steps before it.
-    pub starts: Vec<usize>,
-}
+/// What a node can still need beyond its measured memory: while a table grows, and while the runs are chosen.
+const RESERVED_BYTES_PER_NODE: u64 = 24;
 
 #[derive(Clone, Debug)]
 #[non_exhaustive]
@@ -37,129 +29,184 @@ pub struct Played {
     /// The shortest run that tells as much of the story as possible, and then comes to rest.
     pub calm: Run,
     /// The index of the line that no run takes. `None` also if the search was cut short.
-    pub impossible: Option<usize>,
+    pub stuck: Option<usize>,
+    /// The first step that a limit of the model has kept some run from taking.
+    pub blocked: Option<Blocked>,
 }
 
-struct Node {
-    position: usize,
-    violated: u64,
-    is_at_rest: bool,
-    /// Each successor, with the index of its action unless the line has none.
-    edges: Vec<(usize, Option<usize>)>,
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Blocked {
+    /// The index of the next line.
+    pub position: usize,
+    /// The routine step. `None` if the step is the line's own.
+    pub routine: Option<Move>,
+    pub reason: String,
 }
 
 /// A step into a later position: the node that it leaves, its action, and the next state.
-type Entry = (usize, Option<usize>, usize);
+type Entry = (u32, Option<u16>, State);
+
+/// A step's words by their addresses, which are much faster to compare. Equal words at two addresses only cost an entry.
+type Identity = Vec<usize>;
+
+fn identify(step: &Move, identity: &mut Identity) {
+    identity.extend([step.arguments.len(), usize::from(step.is_routine)]);
+    for word in [step.verb, step.at, step.from].iter().chain(&step.arguments) {
+        identity.extend([word.as_ptr().addr(), word.len()]);
+    }
+    if let Some(effect) = &step.effect {
+        identify(effect, identity);
+    }
+}
+
+/// The states of one position, numbered from 0.
+#[derive(Default)]
+struct States {
+    all: Vec<State>,
+    numbers: HashTable<u32>,
+}
+
+impl States {
+    fn number(&mut self, state: &State) -> u32 {
+        let (all, hash) = (&mut self.all, |state: &State| FixedState::default().hash_one(state));
+        let entry = self.numbers.entry(hash(state), |at| all[*at as usize] == *state, |at| hash(&all[*at as usize]));
+        let number = *entry.or_insert(narrow(all.len())).get();
+        if number as usize == all.len() {
+            all.push(*state);
+        }
+        number
+    }
+}
 
 struct Search<'a> {
     model: &'a mut dyn Stepper,
     plot: &'a Plot<'a>,
     limits: &'a Limits,
-    nodes: Vec<Node>,
+    graph: Graph,
     facts: Facts,
     entries: Vec<Vec<Entry>>,
+    /// What each step does at the current position.
+    turns: HashMap<Identity, Turn>,
+    identity: Identity,
+    moves: Vec<(Option<usize>, Move)>,
+    blocked: Option<Blocked>,
 }
 
 pub(crate) fn play(model: &mut dyn Stepper, plot: &Plot<'_>, limits: &Limits) -> Played {
     let (start, end) = (Instant::now(), plot.lines.len());
+    let (graph, facts, turns, identity, moves, blocked) = Default::default();
     let entries = vec![Vec::new(); end + 1];
-    let mut search = Search { model, plot, limits, nodes: Vec::new(), facts: Facts::default(), entries };
+    let mut search = Search { model, plot, limits, graph, facts, entries, turns, identity, moves, blocked };
     let all_phases = AssertUnwindSafe(|| (0..=end).try_for_each(|position| search.phase(position)));
     let cut = catch_unwind(all_phases).map_or(Some(Cut::Panicked), Result::err);
-    let Search { mut nodes, facts: Facts { failed, applied }, .. } = search;
-    let unique = nodes.len();
-    for node in &mut nodes {
-        node.edges.retain(|(to, _)| *to < unique);
-    }
-    let reached = nodes.last().map_or(0, |node| node.position);
-    let calm = shortest(&nodes, 0, &|node| 2 * node.position + usize::from(node.is_at_rest));
-    let violation =
-        |property: usize| (property, shortest(&nodes, 1_u64 << property, &|node| node.position.min(end - 1)));
-    let violations = ones(failed).map(violation).collect();
-    let generated = 1 + nodes.iter().map(|node| node.edges.len() as u64).sum::<u64>();
-    let progress = Progress { unique: unique as u64, generated, depth: 0 };
+    let Search { mut graph, facts: Facts { failed, applied }, blocked, entries, .. } = search;
+    drop(entries);
+    graph.told.sort_by_key(|(from, _)| *from);
+    let reached = graph.nodes.last().map_or(0, |node| node.position as usize);
+    let calm = graph.shortest(0, &|node| 2 * node.position as usize + usize::from(node.is_at_rest));
+    let violation = |property| graph.shortest(1_u64 << property, &|node| (node.position as usize).min(end - 1));
+    let violations = ones(failed).map(|property| (property, violation(property))).collect();
+    let edges = graph.routine.iter().chain(graph.told.iter().map(|(_, edge)| edge));
+    let generated = 1 + edges.filter(|edge| (edge.to as usize) < graph.nodes.len()).count() as u64;
+    let progress = Progress { unique: graph.nodes.len() as u64, generated, depth: 0 };
     let counted = Counted { progress, failed, applied, ignored: None, cut, cost: Cost::since(start) };
-    Played { counted, violations, calm, impossible: (cut.is_none() && reached < end).then_some(reached) }
+    Played { counted, violations, calm, stuck: (cut.is_none() && reached < end).then_some(reached), blocked }
 }
 
 impl Search<'_> {
     /// Adds the states that routine steps reach before a line, and then takes that line.
     fn phase(&mut self, position: usize) -> Result<(), Cut> {
-        let (first, plot) = (self.nodes.len(), self.plot);
-        let mut states: IndexSet<usize, RandomState> = (position == 0).then_some(0).into_iter().collect();
+        let (first, line, mut states) = (self.graph.nodes.len(), self.plot.lines.get(position), States::default());
+        if position == 0 {
+            states.number(&State::default());
+        }
         for (from, action, state) in std::mem::take(&mut self.entries[position]) {
-            self.nodes[from].edges.push((first + states.insert_full(state).0, action));
+            self.graph.told.push((from, Edge { to: narrow(first) + states.number(&state), action }));
         }
-        let mut turns = HashMap::default();
-        let mut turn = |step: Move| *turns.entry(step).or_insert_with_key(|step| (plot.turn)(position, step));
-        while let Some(&state) = states.get_index(self.nodes.len() - first) {
-            let facts = self.model.facts(state, Facts { failed: u64::MAX, applied: !self.facts.applied });
-            let steps = self.model.steps(state, &mut |step| (turn(step) == Turn::Routine).then_some(0));
-            let edges = steps.iter().map(|&[_, action, next]| (first + states.insert_full(next).0, Some(action)));
-            self.nodes.push(Node { position, violated: facts.failed, is_at_rest: false, edges: edges.collect() });
-            self.facts.failed |= facts.failed;
-            self.facts.applied |= facts.applied;
-            self.check_limits(self.nodes.len())?;
+        self.turns.clear();
+        let waits = line.is_none_or(|line| line.waits);
+        while let Some(&state) = states.all.get(self.graph.nodes.len() - first) {
+            let node = self.graph.nodes.len();
+            self.model.enter(&state);
+            let Facts { failed, applied } = self.model.facts(Facts { failed: u64::MAX, applied: !self.facts.applied });
+            let first_edge = narrow(self.graph.routine.len());
+            self.graph.nodes.push(Node { violated: failed, position: narrow(position), first_edge, is_at_rest: false });
+            self.facts = Facts { failed: self.facts.failed | failed, applied: self.facts.applied | applied };
+            self.expand(node, &state, Some((first, &mut states)), !waits);
+            self.check_limits(node + 1)?;
         }
-        let successors = |node: &Node| node.edges.iter().map(|(to, _)| to - first).collect();
-        let resting = at_rest(&self.nodes[first..].iter().map(successors).collect::<Vec<_>>());
-        for ((node, state), is_at_rest) in (first..).zip(states).zip(resting) {
-            self.nodes[node].is_at_rest = is_at_rest;
-            let Some(line) = plot.lines.get(position).filter(|line| is_at_rest || !line.waits) else { continue };
-            if !line.is_event {
-                self.entries[position + 1].push((node, None, state));
-                continue;
-            }
-            let mut told = |step| if let Turn::Tells(lines) = turn(step) { Some(lines) } else { None };
-            for [lines, action, next] in self.model.steps(state, &mut told) {
-                self.entries[position + lines].push((node, Some(action), next));
-            }
-            self.check_limits(node)?;
+        self.graph.mark_rest(first);
+        let Some(line) = line else { return Ok(()) };
+        let ready = (first..).zip(&states.all).filter(|(node, _)| !waits || self.graph.nodes[*node].is_at_rest);
+        let ready: Vec<_> = ready.map(|(node, _)| narrow(node)).collect();
+        let state_of = |node: u32| &states.all[node as usize - first];
+        for &node in ready.iter().filter(|_| waits) {
+            self.model.enter(state_of(node));
+            self.expand(node as usize, state_of(node), None, true);
+            self.check_limits(node as usize)?;
+        }
+        // One step tells at most two lines.
+        let is_stuck = self.entries[position + 1..].iter().take(2).all(Vec::is_empty);
+        if let Some((verb, arguments)) = line.event.filter(|_| is_stuck && self.blocked.is_none()) {
+            self.blocked = ready.iter().find_map(|node| {
+                self.model.enter(state_of(*node));
+                let obstacle = self.model.obstacle(verb, arguments);
+                (obstacle.by == By::Limit).then_some(Blocked { position, routine: None, reason: obstacle.reason })
+            });
         }
         Ok(())
     }
 
+    /// Takes the steps of the entered state. The routine ones need `phase`: its first node, and its states.
+    fn expand(&mut self, node: usize, state: &State, mut phase: Option<(usize, &mut States)>, may_tell: bool) {
+        let Self { model, plot, graph, entries, turns, identity, moves, blocked, .. } = self;
+        let position = graph.nodes[node].position as usize;
+        if may_tell && plot.lines[position].event.is_none() {
+            entries[position + 1].push((narrow(node), None, *state));
+        }
+        moves.clear();
+        model.moves(moves);
+        for (index, step) in &*moves {
+            identity.clear();
+            identify(step, identity);
+            let turn = turns.get(&identity[..]).copied();
+            let turn = turn.unwrap_or_else(|| *turns.entry(identity.clone()).or_insert((plot.turn)(position, step)));
+            let is_due = match turn {
+                Turn::Waits => false,
+                Turn::Routine => phase.is_some(),
+                Turn::Tells(_) => may_tell,
+            };
+            if !is_due {
+                continue;
+            }
+            let Some(index) = *index else {
+                blocked.get_or_insert_with(|| Blocked {
+                    position,
+                    reason: model.limit(step),
+                    routine: (turn == Turn::Routine).then(|| step.clone()),
+                });
+                continue;
+            };
+            let (action, next) = (Some(u16::try_from(index).expect("a state has few actions")), model.take(index));
+            match (turn, &mut phase) {
+                (Turn::Tells(lines), _) => entries[position + lines].push((narrow(node), action, next)),
+                (_, Some((first, states))) => {
+                    graph.routine.push(Edge { to: narrow(*first) + states.number(&next), action });
+                }
+                (_, None) => unreachable!("a routine step is due only in a phase"),
+            }
+        }
+    }
+
     fn check_limits(&self, states: usize) -> Result<(), Cut> {
         let cut = if states % STATES_PER_MEASUREMENT == 1 {
-            self.limits.reached(states as u64)
+            let reserved = self.graph.nodes.len() as u64 * RESERVED_BYTES_PER_NODE;
+            let memory_bytes = self.limits.memory_bytes.map(|limit| limit.saturating_sub(reserved));
+            Limits { memory_bytes, ..self.limits.clone() }.reached(states as u64)
         } else {
             self.limits.exceeded(states as u64)
         };
         cut.map_or(Ok(()), Err)
     }
-}
-
-/// The shortest run that violates the properties in `needs`, and then reaches a node with the highest `rank`.
-fn shortest(nodes: &[Node], needs: u64, rank: &dyn Fn(&Node) -> usize) -> Run {
-    let mut run = Run { path: Indices(vec![0]), starts: Vec::new() };
-    if nodes.is_empty() {
-        return run;
-    }
-    // Each node is visited twice. The odd visit comes after the violation.
-    let visit = |node: usize, is_met: bool| 2 * node + usize::from(is_met || nodes[node].violated & needs == needs);
-    let (start, mut parents, mut best) = (visit(0, false), vec![None; 2 * nodes.len()], None::<usize>);
-    let mut queue = VecDeque::from([start]);
-    while let Some(at) = queue.pop_front() {
-        let (node, is_met) = (&nodes[at / 2], at % 2 == 1);
-        if is_met && best.is_none_or(|best| rank(node) > rank(&nodes[best / 2])) {
-            best = Some(at);
-        }
-        for &(to, action) in &node.edges {
-            let next = visit(to, is_met);
-            if next != start && parents[next].is_none() {
-                parents[next] = Some((at, action));
-                queue.push_back(next);
-            }
-        }
-    }
-    let (mut at, mut steps) = (best.expect("a reachable state has the violation"), Vec::new());
-    while let Some((parent, action)) = parents[at] {
-        steps.push((nodes[at / 2].position, action));
-        at = parent;
-    }
-    for (position, action) in steps.into_iter().rev() {
-        run.starts.resize(position, run.path.steps());
-        run.path.0.extend(action);
-    }
-    run
 }

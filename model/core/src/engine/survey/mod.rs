@@ -52,6 +52,7 @@ pub use tree::ones;
 
 pub use super::symbolic::Hints;
 pub(crate) use super::symbolic::Lean;
+pub(crate) use cached::stepper::play;
 pub(crate) use encoded::{Encodable, Reader, Writer};
 pub(crate) use hasher::Collector;
 pub(crate) use reduced::Reducible;

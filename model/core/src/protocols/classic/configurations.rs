@@ -9,8 +9,8 @@ use super::setting::{Bounds, Mutant, Rules, Setting};
 use crate::engine::keys::{Key, require, within};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::protocols::scenario::Scenarios;
-use crate::protocols::tunable::{Tunable, Variant, mutants};
+use crate::protocols::shared::scenario::Scenarios;
+use crate::protocols::shared::tunable::{Tunable, Variant, mutants};
 
 pub(super) const KAFKA: &str = "kafka-4.4";
 pub(super) const KAFKA_RULES: Rules =

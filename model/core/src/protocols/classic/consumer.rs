@@ -137,7 +137,7 @@ impl Consumer {
         let before = *self;
         let request = &mut self.follow(setting, member, response);
         #[cfg(test)]
-        crate::protocols::corruption::apply(&before, &response, request, self);
+        crate::protocols::shared::corruption::apply(&before, &response, request, self);
         *request
     }
 

@@ -138,7 +138,7 @@ impl Coordinator {
         #[cfg_attr(not(test), expect(unused_mut, reason = "only a test corrupts the output"))]
         let mut effects = self.decide(setting, input);
         #[cfg(test)]
-        crate::protocols::corruption::apply(&original, &input, &mut effects, self);
+        crate::protocols::shared::corruption::apply(&original, &input, &mut effects, self);
         monitor::observe(owners, input, &effects, self);
         effects
     }

@@ -4,12 +4,12 @@ use super::Classic;
 use super::consumer::Consumer;
 use super::coordinator::{Coordinator, Effects, Input, Phase};
 use super::message::{Error, Event, Members, Request, Response};
-use crate::protocols::corruption::Case::{self, Impossible, Violates};
-use crate::protocols::corruption::Kind::{
+use crate::protocols::fencing::partitions::Partitions;
+use crate::protocols::shared::corruption::Case::{self, Impossible, Violates};
+use crate::protocols::shared::corruption::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::protocols::corruption::check;
-use crate::protocols::fencing::partitions::Partitions;
+use crate::protocols::shared::corruption::check;
 
 fn at_coordinator(bounds: &str, cases: &[Case<Coordinator, Input, Effects>]) {
     check::<Classic, _, _, _>(&format!("classic/fixed/general:{bounds}"), cases);

@@ -5,7 +5,7 @@ use super::message::{self, Choice, Msg, Request, Timer};
 use super::{Classic, State};
 use crate::engine::events::{Eventful, Fault, Marks};
 use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::tunable::faults_of;
+use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub(crate) enum Event {

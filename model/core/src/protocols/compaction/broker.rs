@@ -17,7 +17,7 @@ use super::message::{Msg, Timer};
 use super::recovery::Moment;
 use super::round::{self, Round};
 use crate::engine::copying::clone_by_field;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 /// A replica's role for the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -13,7 +13,7 @@ use super::mutant::Mutant;
 use super::recopy::{Output, Pass, Rewrite, swap};
 use super::recovery::Moment;
 use super::round::{self, Round};
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 /// This bit of `World::forgets` marks the partition uncleanable, because the released struct cannot gain a field.
 const UNCLEANABLE: u8 = 1 << 7;

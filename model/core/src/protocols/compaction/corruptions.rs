@@ -10,8 +10,8 @@ use super::labels::Trail;
 use super::log::Producer;
 use super::message::{Msg, Timer};
 use super::round::Round;
-use crate::protocols::corruption::Case::{self, Impossible, Violates};
-use crate::protocols::corruption::Kind::{
+use crate::protocols::shared::corruption::Case::{self, Impossible, Violates};
+use crate::protocols::shared::corruption::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
 
@@ -20,7 +20,10 @@ const WRITE: &str = "write-takes-effect";
 const CHANGE: &str = "log-changes-as-requested";
 
 fn check<I: 'static, O: 'static>(bounds: &str, cases: &[Case<Broker, I, O>]) {
-    crate::protocols::corruption::check::<Compaction, _, _, _>(&format!("compaction/fixed/general:{bounds}"), cases);
+    crate::protocols::shared::corruption::check::<Compaction, _, _, _>(
+        &format!("compaction/fixed/general:{bounds}"),
+        cases,
+    );
 }
 
 fn no_errors<I, O>() -> Case<Broker, I, O> {

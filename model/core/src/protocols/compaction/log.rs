@@ -11,7 +11,7 @@ use super::bounds::MAX_PRODUCERS;
 use super::labels::{Label, Trail};
 use super::mutant::Mutant;
 use crate::engine::copying::clone_by_field;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 /// A log segment. Its batches are stored in [`Log::batches`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

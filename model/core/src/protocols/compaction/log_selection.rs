@@ -142,8 +142,8 @@ pub(super) fn is_left_alone_with(setting: &Setting, added: &Added, broker: &Brok
     let bounds = &setting.bounds;
     let turn = turn_with(setting, added, broker);
     broker.round.is_none()
-        && broker.log.end >= bounds.offsets
-        && broker.clock == bounds.clock
+        && added.bounds.has_all_writes(bounds, 0, broker)
+        && added.bounds.has_all_ticks(bounds, 0, broker)
         && !turn.this
         && (bounds.other_writes.is_none() || !turn.other && !other_is_written(setting, broker))
 }

@@ -113,7 +113,7 @@ pub(in crate::protocols) use self::setting::added;
 pub use self::setting::{bounds, mutant};
 use crate::engine::events::Events;
 use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 /// The compaction model for one configuration.
 #[derive(Clone, Debug)]

@@ -14,7 +14,7 @@ use super::log::{Entry, Log, Producer};
 use super::mutant::Mutant;
 use super::round::Round;
 use super::transactions::{Tracker, Waiting, waiting};
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 /// The inputs for rewriting one group of segments.
 #[derive(Clone, Copy, Debug)]

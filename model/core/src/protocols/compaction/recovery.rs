@@ -12,7 +12,7 @@ use super::log::Log;
 use super::mutant::Mutant;
 use super::recopy::{Output, swap};
 pub use super::step::recover;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 /// The progress of a segment swap at the time of a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

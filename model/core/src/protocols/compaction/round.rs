@@ -14,7 +14,7 @@ use super::log::Log;
 use super::log_selection;
 use super::mutant::Mutant;
 use super::transactions::{Tracker, waiting};
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 /// The size of [`Round::map`]: one slot per key, and one per marker type for the mutant that maps markers.
 pub const MAP_SLOTS: usize = MAX_KEYS + 2;

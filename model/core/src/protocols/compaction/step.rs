@@ -16,8 +16,8 @@ use super::recovery::{Moment, recover_swap};
 use super::round::Round;
 use super::transactions::Tracker;
 #[cfg(test)]
-use crate::protocols::corruption;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::corruption;
+use crate::protocols::shared::tunable::Bugs;
 
 impl Broker {
     /// Handles a local event, such as a write, a step of the cleaner or a fault.

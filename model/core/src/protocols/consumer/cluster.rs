@@ -245,7 +245,7 @@ impl Cluster {
             Input::Timer(timer) => self.on_timer(setting, timer),
         };
         #[cfg(test)]
-        crate::protocols::corruption::apply(&original, &input, &mut answered, self);
+        crate::protocols::shared::corruption::apply(&original, &input, &mut answered, self);
         monitor::observe_cluster(input, self);
         answered
     }

@@ -5,11 +5,11 @@ use super::client::{Client, Effect, Thrown};
 use super::cluster::{Answered, Cluster};
 use super::log::{EpochEnd, UNDEFINED};
 use super::message::{Fetched, Input, Logs, Msg, Refusal, Timer};
-use crate::protocols::corruption::Case::{self, Impossible, Violates};
-use crate::protocols::corruption::Kind::{
+use crate::protocols::shared::corruption::Case::{self, Impossible, Violates};
+use crate::protocols::shared::corruption::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::protocols::corruption::check;
+use crate::protocols::shared::corruption::check;
 
 /// An unclean election removes the second of two records.
 const TRUNCATION: &str =

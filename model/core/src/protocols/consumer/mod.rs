@@ -75,6 +75,7 @@ use self::client::Effect;
 use self::cluster::Answered;
 use self::labels::Trail;
 use self::message::CONSUMER;
+use self::setting::added::AddedBounds;
 pub use self::setting::{bounds, mutant, rules};
 use crate::engine::events::Events;
 use crate::engine::world::{Action, ActionOf, WorldState};
@@ -84,6 +85,7 @@ use crate::engine::world::{Action, ActionOf, WorldState};
 pub struct Consumer {
     /// The rules, mutant and bounds of this model.
     pub setting: Setting,
+    added: AddedBounds,
     actors: Arc<[Actor; 2]>,
     unconditional: bool,
     events: Events<Self>,
@@ -105,6 +107,7 @@ impl Consumer {
     pub fn new(setting: Setting) -> Self {
         Self {
             setting,
+            added: AddedBounds::default(),
             actors: Arc::new([false, true].map(|reads| Actor { reads, setting })),
             unconditional: false,
             events: Events::new(),
@@ -117,7 +120,12 @@ impl Consumer {
     pub fn with_metadata_messages(&self) -> Self {
         let mut setting = self.setting;
         setting.bounds.told_by_message = true;
-        Self { unconditional: self.unconditional, ..Self::new(setting) }
+        Self { unconditional: self.unconditional, ..self.with_setting(setting) }
+    }
+
+    /// Another configuration with the same added bounds.
+    fn with_setting(&self, setting: Setting) -> Self {
+        Self { added: self.added, ..Self::new(setting) }
     }
 
     /// Repeats a step on a copy of `before` and returns its result. Returns `None` for a dropped message, which no

@@ -11,7 +11,7 @@ use super::metadata::{Image, MOST_BROKERS, Partition, Set};
 use super::monitor::{self, History};
 use super::setting::{ClusterBudget, Setting, spend};
 #[cfg(test)]
-use crate::protocols::corruption;
+use crate::protocols::shared::corruption;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Brokers {

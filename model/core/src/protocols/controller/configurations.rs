@@ -13,8 +13,8 @@ use super::setting::{Bounds, Mutant, Setting};
 use crate::engine::keys::{Key, only_existing_brokers, positive, within};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::protocols::scenario::Scenarios;
-use crate::protocols::tunable::{Bugs, Tunable, Variant, mutants};
+use crate::protocols::shared::scenario::Scenarios;
+use crate::protocols::shared::tunable::{Bugs, Tunable, Variant, mutants};
 
 pub(super) const KAFKA: &str = "kafka-4.4";
 pub(super) const FIXED: &str = "fixed";

@@ -5,11 +5,11 @@ use super::brokers::{Brokers, Output};
 use super::message::{Error, Step};
 use super::metadata::{Replicas, Set};
 use super::quorum::Quorum;
-use crate::protocols::corruption::Case::{Impossible, Violates};
-use crate::protocols::corruption::Kind::{
+use crate::protocols::shared::corruption::Case::{Impossible, Violates};
+use crate::protocols::shared::corruption::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::protocols::corruption::check;
+use crate::protocols::shared::corruption::check;
 
 const MATCHES: &str = "responses-match-effects";
 

@@ -8,7 +8,7 @@ use super::{Controller, State};
 use crate::engine::events::{Eventful, Fault, Marks};
 use crate::engine::protocol::Walk;
 use crate::engine::world::{Action, ActionOf};
-use crate::protocols::tunable::faults_of;
+use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub(crate) enum Event {

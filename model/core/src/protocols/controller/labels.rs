@@ -6,7 +6,7 @@ use super::change::{Change, Election};
 use super::message::{Error, Step};
 use super::metadata::{Image, Partition, Set};
 use super::setting::Setting;
-use crate::protocols::label_set::LabelSet;
+use crate::protocols::shared::label_set::LabelSet;
 
 #[derive(Debug, enumset::EnumSetType, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
 #[enumset(no_ops)]

@@ -12,7 +12,7 @@ use super::monitor::{self, Told};
 use super::resend::Copies;
 use super::setting::{ControllerBudget, Setting};
 #[cfg(test)]
-use crate::protocols::corruption;
+use crate::protocols::shared::corruption;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Quorum {

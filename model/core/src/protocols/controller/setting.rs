@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::metadata::Set;
 use crate::engine::keys::ANY;
-use crate::protocols::tunable::{Bugs, planted};
+use crate::protocols::shared::tunable::{Bugs, planted};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Setting {

@@ -162,7 +162,7 @@ impl Broker {
             Input::Timer(timer) => self.on_timer(setting, added, timer),
         };
         #[cfg(test)]
-        crate::protocols::corruption::apply(&original, &input, &mut effect, self);
+        crate::protocols::shared::corruption::apply(&original, &input, &mut effect, self);
         monitor::observe_broker(setting, &before, input, &effect, self);
         effect
     }

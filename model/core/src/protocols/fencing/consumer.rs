@@ -217,7 +217,7 @@ impl Consumer {
             Input::Timer(timer) => sent = self.on_timer(setting, added, consumer, timer),
         }
         #[cfg(test)]
-        crate::protocols::corruption::apply(&before, &input, &mut sent, self);
+        crate::protocols::shared::corruption::apply(&before, &input, &mut sent, self);
         monitor::observe_consumer(setting, &before, &mut sent, self);
         sent
     }

@@ -5,11 +5,11 @@ use super::actors::{Broker, Effect, Input};
 use super::consumer::Consumer;
 use super::message::{Msg, Timer};
 use super::partitions::Partitions;
-use crate::protocols::corruption::Case::{self, Impossible, Violates};
-use crate::protocols::corruption::Kind::{
+use crate::protocols::shared::corruption::Case::{self, Impossible, Violates};
+use crate::protocols::shared::corruption::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::protocols::corruption::check;
+use crate::protocols::shared::corruption::check;
 
 use fencepost_fixtures::KafkaError;
 

@@ -103,7 +103,7 @@ pub struct Fencing {
     added: added::FencingRules,
     actors: Arc<[Actor]>,
     unconditional: bool,
-    /// A state is quiescent even if a member can still leave, return or restart.
+    /// A state is quiescent even if the bounds allow further targets, faults or changes of the members.
     settles: bool,
     events: Events<Self>,
 }

@@ -11,7 +11,7 @@ use crate::engine::condition::Condition;
 use crate::engine::protocol::{Claim, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{World, WorldState};
-use crate::protocols::one_actor::ClusterModel;
+use crate::protocols::shared::one_actor::ClusterModel;
 
 impl ClusterModel for Setting {
     type Cluster = Cluster;

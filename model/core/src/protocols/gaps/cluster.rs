@@ -10,8 +10,8 @@ use super::monitor::{Before, History};
 use super::setting::{Bounds, Budget, Setting};
 use crate::engine::copying::clone_by_field;
 #[cfg(test)]
-use crate::protocols::corruption;
-use crate::protocols::one_actor::push_if;
+use crate::protocols::shared::corruption;
+use crate::protocols::shared::one_actor::push_if;
 
 pub(super) type Broker = u8;
 

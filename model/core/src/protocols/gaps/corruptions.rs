@@ -3,15 +3,15 @@
 use super::Gaps;
 use super::cluster::{Cluster, Step};
 use super::log::{Log, Offset};
-use crate::protocols::corruption::Case::{self, Impossible, Violates};
-use crate::protocols::corruption::Kind::{
+use crate::protocols::shared::corruption::Case::{self, Impossible, Violates};
+use crate::protocols::shared::corruption::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
 
 const REQUESTS: &str = "log-follows-requests";
 
 fn check(bounds: &str, cases: &[Case<Cluster, Step, Option<Offset>>]) {
-    crate::protocols::corruption::check::<Gaps, _, _, _>(&format!("gaps/fixed/general:{bounds}"), cases);
+    crate::protocols::shared::corruption::check::<Gaps, _, _, _>(&format!("gaps/fixed/general:{bounds}"), cases);
 }
 
 /// A case that changes the acting broker's log after the steps that match `$step`.

@@ -5,8 +5,8 @@ use super::cluster::{Cluster, Step};
 use super::labels::Label;
 use crate::engine::events::{Eventful, Fault, Marks};
 use crate::engine::world::ActionOf;
-use crate::protocols::one_actor::step_of;
-use crate::protocols::tunable::faults_of;
+use crate::protocols::shared::one_actor::step_of;
+use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub(crate) enum Event {

@@ -2,7 +2,7 @@
 
 use super::fetch::Response;
 use super::log::{Batch, Kind, Log, Offset};
-use crate::protocols::label_set::LabelSet;
+use crate::protocols::shared::label_set::LabelSet;
 
 #[derive(Debug, enumset::EnumSetType, strum::IntoStaticStr, strum::VariantArray, strum::VariantNames)]
 #[enumset(no_ops)]

@@ -30,7 +30,7 @@ mod setting;
 mod violations;
 
 use self::setting::Setting;
-use super::one_actor::OneActor;
+use super::shared::one_actor::OneActor;
 
 /// The model of a log with gaps for one configuration.
 pub(crate) type Gaps = OneActor<Setting>;

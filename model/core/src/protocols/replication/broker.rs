@@ -18,7 +18,7 @@ use super::monitor::rounds;
 use super::mutant::Mutant;
 use super::replica_state::{Entry, Parked, Phase, Remote, Role};
 use super::step::Input;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 /// One broker's replica of the partition. Sets of brokers and sets of offsets are bit masks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

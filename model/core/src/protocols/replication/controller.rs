@@ -9,10 +9,10 @@ use super::added::Added;
 use super::bounds::{Metadata, Setting};
 use super::enabled::Budget;
 use super::labels::{Label, Trail};
-use super::log::{BROKERS, Epoch, MAX_BROKERS};
+use super::log::{BROKERS, Epoch, MAX_BROKERS, MAX_EPOCHS};
 use super::message::{Altered, Election, Msg, Refusal, Timer};
 use super::mutant::Mutant;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 /// The broker id that stands for "no broker", for example when the partition has no leader.
 pub const NOBODY: u8 = 0xf;
@@ -62,6 +62,17 @@ impl Image {
     pub fn is_active(&self, broker: u8) -> bool {
         (self.fenced | self.shutting) & bit(broker) == 0
     }
+
+    /// True if a record has no room for a higher leader epoch.
+    pub(super) fn has_last_epoch(&self) -> bool {
+        usize::from(self.epoch.cast_unsigned()) + 1 == MAX_EPOCHS
+    }
+
+    /// True if the controller accepts a broker's claim that it stopped cleanly. The stopped process must be the registered
+    /// one, because an earlier process may have crashed (`ClusterControlManager#registerBroker`).
+    pub(super) fn believes_clean_start(&self, broker: u8, broker_epoch: u8) -> bool {
+        self.broker_epochs[usize::from(broker)] + 1 == broker_epoch
+    }
 }
 
 /// The controller's state. The controller never crashes in this model.
@@ -92,6 +103,15 @@ pub struct Ruling {
     pub sends: SmallVec<[(u8, Msg); 4]>,
     /// The coverage labels that the step reached.
     pub trail: Trail,
+}
+
+/// A restarted broker's request to the controller.
+#[derive(Clone, Copy)]
+pub(super) struct Registration {
+    pub(super) broker: u8,
+    pub(super) broker_epoch: u8,
+    /// True if the broker found the file that a clean shutdown leaves (KIP-966).
+    pub(super) claims_clean_start: bool,
 }
 
 /// The result of an election.
@@ -196,9 +216,28 @@ impl Controller {
         next
     }
 
+    /// The leader after a change, even if the model has no leader epoch left for it.
+    pub(super) fn leader_after(&self, change: impl FnOnce(&mut Self) -> Ruling) -> u8 {
+        let mut trial = Self { now: Image { epoch: 0, ..self.now }, log: SmallVec::new(), ..*self };
+        change(&mut trial);
+        trial.now.leader
+    }
+
+    /// True if the registration would change the leader, and the model has no leader epoch left for that.
+    pub(super) fn has_no_room_for(&self, setting: &Setting, bugs: Bugs, registration: Registration) -> bool {
+        let register = |trial: &mut Self| trial.handle_registration(setting, bugs, registration);
+        self.now.has_last_epoch() && self.leader_after(register) != self.now.leader
+    }
+
     /// Registers a restarted broker under its new broker epoch. The broker starts out fenced.
-    fn handle_registration(&mut self, setting: &Setting, bugs: Bugs, broker: u8, broker_epoch: u8) -> Ruling {
+    pub(super) fn handle_registration(&mut self, setting: &Setting, bugs: Bugs, registration: Registration) -> Ruling {
+        let Registration { broker, broker_epoch, claims_clean_start } = registration;
         let mut ruling = Ruling::default();
+        // Only the key `counts_epochs` lets a run get here. A story reports it as a limit of the model.
+        if self.has_no_room_for(setting, bugs, registration) {
+            return ruling;
+        }
+        let is_clean = claims_clean_start && self.now.believes_clean_start(broker, broker_epoch);
         // Kafka's controller assigns broker epochs itself, so a dead process's late registration cannot lower one.
         if broker_epoch < self.now.broker_epochs[usize::from(broker)] {
             return ruling;
@@ -216,9 +255,8 @@ impl Controller {
         next.fenced |= bit(broker);
         next.shutting &= !bit(broker);
         next.broker_epochs[usize::from(broker)] = broker_epoch;
-        // The broker may have lost records, so it must not win a clean election (KIP-966). The model treats every
-        // restart as an unclean shutdown here.
-        if keeps_elr(setting, bugs) && (next.isr | next.elr) & bit(broker) != 0 {
+        // After an unclean shutdown, the broker may have lost records, so it must not win a clean election (KIP-966).
+        if keeps_elr(setting, bugs) && !is_clean && (next.isr | next.elr) & bit(broker) != 0 {
             ruling.trail.mark(Label::RegisterLeavesIsr);
             next.elr &= !bit(broker);
             self.change(setting, bugs, &mut next, self.now.isr & !bit(broker), None, &mut ruling.trail);
@@ -282,7 +320,7 @@ impl Controller {
         if leader != before.leader {
             trail.mark(Label::LeaderChanges);
             next.epoch += 1;
-            assert!(usize::from(next.epoch.cast_unsigned()) < super::log::MAX_EPOCHS, "a record can hold the epoch");
+            assert!(usize::from(next.epoch.cast_unsigned()) < MAX_EPOCHS, "a record can hold the epoch");
             next.leader = leader;
             next.last_leader = if leader == NOBODY { before.leader } else { NOBODY };
         }
@@ -465,7 +503,9 @@ impl Controller {
     pub(super) fn handle_message(&mut self, setting: &Setting, added: &Added, from: u8, msg: Msg) -> Ruling {
         match msg {
             Msg::Register { broker_epoch, .. } => {
-                self.handle_registration(setting, added.bugs(setting), from, broker_epoch)
+                // Only the detailed model has registrations that claim a clean shutdown.
+                let registration = Registration { broker: from, broker_epoch, claims_clean_start: false };
+                self.handle_registration(setting, added.bugs(setting), registration)
             }
             Msg::AlterPartition { epoch, partition_epoch, isr, broker_epochs, broker_epoch } => {
                 let checked = validate(

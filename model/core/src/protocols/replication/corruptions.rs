@@ -7,11 +7,11 @@ use super::epochs::EpochEnd;
 use super::log::{Log, Offset, Record};
 use super::message::{Altered, Fetched, Msg, Refusal, Timer};
 use super::step::Input;
-use crate::protocols::corruption::Case::{Impossible, Violates};
-use crate::protocols::corruption::Kind::{
+use crate::protocols::shared::corruption::Case::{Impossible, Violates};
+use crate::protocols::shared::corruption::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
 };
-use crate::protocols::corruption::check;
+use crate::protocols::shared::corruption::check;
 
 const PRODUCE: &str = "produce-response-correct";
 const REPLICA: &str = "replica-response-correct";

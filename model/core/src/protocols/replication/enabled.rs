@@ -1,5 +1,6 @@
 //! Decides which local events ([`Timer`]s) are enabled in a state. Events are reported in ascending order.
 
+use super::added::Details;
 use super::bounds::{Bounds, Metadata, Setting};
 use super::broker::Broker;
 use super::controller::{Controller, Image, NOBODY, bit};
@@ -15,6 +16,17 @@ pub fn can_apply(me: u8, broker: &Broker, image: &Image) -> bool {
 
 /// Calls `each` for every event that is enabled at a broker. `log` holds the metadata that the broker might apply.
 pub fn at_broker(setting: &Setting, me: u8, broker: &Broker, log: &[Image], each: &mut dyn FnMut(Timer)) {
+    at_broker_with(setting, Details::default(), me, broker, log, each);
+}
+
+pub(super) fn at_broker_with(
+    setting: &Setting,
+    details: Details,
+    me: u8,
+    broker: &Broker,
+    log: &[Image],
+    each: &mut dyn FnMut(Timer),
+) {
     let bounds = &setting.bounds;
     let place = usize::from(me);
     if !broker.up {
@@ -69,7 +81,7 @@ pub fn at_broker(setting: &Setting, me: u8, broker: &Broker, log: &[Image], each
     if broker.role == Role::Leader && broker.lags < bounds.shrinks {
         each(Timer::ShrinkIsr);
     }
-    if bounds.checkpoints && broker.checkpoint != broker.high {
+    if bounds.checkpoints && (broker.checkpoint != broker.high || details.idle_checkpoints) {
         each(Timer::Checkpoint);
     }
     if broker.crashes < bounds.crashes[place] {

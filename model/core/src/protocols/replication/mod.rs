@@ -102,7 +102,7 @@ use self::step::Input;
 use crate::engine::events::Events;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{ActionOf, WorldState};
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 /// The replication model for one configuration.
 #[derive(Clone, Debug)]
@@ -206,6 +206,7 @@ impl Replication {
     #[doc(hidden)]
     #[must_use]
     pub fn has_details(&self) -> bool {
-        added::Details { settles: false, ..self.added.details } != added::Details::default()
+        let added::Details { split_fetches, resends, unnoticed, clean_starts, .. } = self.added.details;
+        split_fetches || resends > 0 || unnoticed != 0 || clean_starts
     }
 }

@@ -10,6 +10,11 @@ use super::message::{Damage, Msg, Timer};
 use super::replica_state::{Entry, Parked, Remote, Role};
 
 impl Broker {
+    /// True if this timer starts the broker with everything that it had at a clean shutdown.
+    pub(super) fn starts_cleanly(&self, timer: Timer) -> bool {
+        self.clean && matches!(timer, Timer::Start { keep } if keep >= self.log.end)
+    }
+
     /// The timer with which a running follower restarts. It keeps its broker epoch, which is all that tells the response
     /// to an earlier process's proposal apart, so none may be in flight.
     pub(super) fn unnoticed_restart(&self) -> Option<Timer> {

@@ -4,13 +4,13 @@ use super::actors::ActorState;
 use super::added::Added;
 use super::bounds::Setting;
 use super::broker::{Broker, Effect, Handler};
-use super::controller::{Controller, Ruling};
+use super::controller::{Controller, Registration, Ruling};
 use super::log::{Epoch, MAX_BROKERS, Offset};
 use super::message::{Election, Msg, Timer};
 use super::{Done, Replication, monitor};
 use crate::engine::world::{Action, ActionOf};
 #[cfg(test)]
-use crate::protocols::corruption;
+use crate::protocols::shared::corruption;
 
 /// The event that an actor handles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,9 +87,26 @@ impl Broker {
 
 impl Controller {
     pub(super) fn step(&mut self, setting: &Setting, added: &Added, input: Input) -> Ruling {
+        self.step_with(setting, added, input, false)
+    }
+
+    /// `claims_clean_start` is the field of a registration that [`Msg`] lacks.
+    pub(super) fn step_with(
+        &mut self,
+        setting: &Setting,
+        added: &Added,
+        input: Input,
+        claims_clean_start: bool,
+    ) -> Ruling {
         let before = self.clone();
         #[cfg_attr(not(test), expect(unused_mut, reason = "the tests corrupt it"))]
         let mut ruling = match input {
+            Input::Message(broker, Msg::Register { broker_epoch, .. }) if claims_clean_start => self
+                .handle_registration(
+                    setting,
+                    added.bugs(setting),
+                    Registration { broker, broker_epoch, claims_clean_start },
+                ),
             Input::Message(from, msg) => self.handle_message(setting, added, from, msg),
             Input::Timer(timer) => self.handle_timer(setting, added.bugs(setting), timer),
         };

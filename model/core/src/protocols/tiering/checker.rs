@@ -12,7 +12,7 @@ use crate::engine::comparison::{Outcome, Role, Service, violates};
 use crate::engine::protocol::{Claim, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{World, WorldState};
-use crate::protocols::one_actor::{ClusterModel, step_of};
+use crate::protocols::shared::one_actor::{ClusterModel, step_of};
 
 impl ClusterModel for Setting {
     type Cluster = Cluster;

@@ -7,8 +7,8 @@ use super::{Tiering, keys};
 use crate::engine::keys::Key;
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::protocols::scenario::{EXPOSES, Scenarios};
-use crate::protocols::tunable::{Bugs, Tunable, Variant, mutants};
+use crate::protocols::shared::scenario::{EXPOSES, Scenarios};
+use crate::protocols::shared::tunable::{Bugs, Tunable, Variant, mutants};
 
 pub(super) const KAFKA: &str = "kafka-4.4";
 pub(super) const FIXED: &str = "tier-checked";

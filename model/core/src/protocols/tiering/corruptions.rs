@@ -6,9 +6,9 @@ use super::epochs::Offset;
 use super::log::{Aborted, Log, Record};
 use super::read::{Fetched, Isolation};
 use super::steps::Step;
-use crate::protocols::corruption::Case::{Harmless, Impossible, Violates};
-use crate::protocols::corruption::Kind::*;
-use crate::protocols::corruption::check;
+use crate::protocols::shared::corruption::Case::{Harmless, Impossible, Violates};
+use crate::protocols::shared::corruption::Kind::*;
+use crate::protocols::shared::corruption::check;
 
 const EFFECT: &str = "leader-follows-requests";
 const READABLE: &str = "committed-record-readable";

@@ -8,8 +8,8 @@ use super::violations::settle;
 use crate::engine::events::{Eventful, Fault, Marks, Steps};
 use crate::engine::protocol::Walk;
 use crate::engine::world::{Action, ActionOf};
-use crate::protocols::one_actor::step_of;
-use crate::protocols::tunable::faults_of;
+use crate::protocols::shared::one_actor::step_of;
+use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 pub(crate) enum Event {

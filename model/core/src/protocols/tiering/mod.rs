@@ -46,7 +46,7 @@ mod unclean;
 mod violations;
 
 use self::setting::Setting;
-use super::one_actor::OneActor;
+use super::shared::one_actor::OneActor;
 
 /// The model of tiered storage for one configuration.
 pub(crate) type Tiering = OneActor<Setting>;

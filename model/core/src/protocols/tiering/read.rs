@@ -44,7 +44,7 @@ pub(super) fn fetch(
         }
     }
     #[cfg(test)]
-    crate::protocols::corruption::apply(log, &(offset, isolation), &mut response, &mut log.clone());
+    crate::protocols::shared::corruption::apply(log, &(offset, isolation), &mut response, &mut log.clone());
     response
 }
 

@@ -8,7 +8,7 @@ use strum::{Display, EnumMessage, VariantArray};
 
 use super::labels::{Label, Labels};
 use super::steps::Step;
-use crate::protocols::tunable::{Bugs, planted};
+use crate::protocols::shared::tunable::{Bugs, planted};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {

@@ -8,7 +8,7 @@ use super::epochs::Offset;
 use super::fetch::Stage;
 use super::log::replay;
 use super::setting::Setting;
-use crate::protocols::one_actor::push_if;
+use crate::protocols::shared::one_actor::push_if;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) enum Step {

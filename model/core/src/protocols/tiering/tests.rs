@@ -7,7 +7,7 @@ use super::steps::Step::{self, *};
 use super::violations::{
     Culprit, exposed_abort, stuck_follower, unjustified_start, unreadable_record, unreadable_start,
 };
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::tunable::Bugs;
 
 const A: u8 = 0;
 const B: u8 = 1;

@@ -9,8 +9,8 @@ use super::base::Constants;
 use super::module::Tla;
 use super::state::ROOM;
 use super::variants::{self, Mutation, Replication};
-use crate::protocols::keys::Key;
-use crate::protocols::tunable::{Tunable, Variant};
+use crate::engine::keys::Key;
+use crate::protocols::shared::tunable::{Tunable, Variant};
 
 /// An empty set of rules: unlike the other models, a TLA+ module has no rules that users can change separately.
 #[derive(Deserialize, JsonSchema)]

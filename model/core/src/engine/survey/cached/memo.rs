@@ -65,6 +65,13 @@ impl<const N: usize, V: Copy + Default> Memo<N, V> {
         &mut self.values
     }
 
+    /// Like [`Self::resolve`], for one key.
+    pub(super) fn get(&mut self, key: [u32; N], compute: impl FnOnce() -> V) -> V {
+        self.lookups += 1;
+        self.make_room();
+        self.find_or_insert(key, compute)
+    }
+
     fn find_or_insert(&mut self, key: [u32; N], compute: impl FnOnce() -> V) -> V {
         if key[0] == NONE {
             return compute();

@@ -11,6 +11,7 @@ mod memo;
 mod misses;
 pub(super) mod reads;
 mod sleep;
+pub(super) mod stepper;
 
 use smallvec::SmallVec;
 

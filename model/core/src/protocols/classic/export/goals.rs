@@ -9,7 +9,7 @@ use crate::protocols::classic::labels::Label::{
     UnknownInstance, UnknownMember, WaitingRequestFails, WhileCompleting, WhileEmpty, WhilePreparing, WhileStable,
 };
 use crate::protocols::classic::setting::Mutant;
-use crate::protocols::rendering::parsed;
+use crate::protocols::shared::rendering::parsed;
 
 /// The end of a trace's id, the name of its bounds, the labels of its last step, and its title.
 type Row = (&'static str, &'static str, &'static [Label], &'static str);

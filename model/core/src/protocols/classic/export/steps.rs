@@ -16,7 +16,7 @@ use crate::protocols::classic::message::{Commit, Error, Event, MemberId, Request
 use crate::protocols::classic::properties::commit_of;
 use crate::protocols::classic::setting::Setting;
 use crate::protocols::fencing::partitions::Partitions;
-use crate::protocols::rendering::{bare_step, parsed};
+use crate::protocols::shared::rendering::{bare_step, parsed};
 
 /// What two requests share if they stand for the same choice under different rules: their type, and a commit's offset.
 pub(super) fn kind(input: Input) -> Option<(Discriminant<Request>, Option<u8>)> {

@@ -14,8 +14,8 @@ use super::properties::{FOLLOWED, UNCHANGED, step_violations};
 use super::setting::Setting;
 use super::{Classic, State};
 use crate::engine::world::{Action, ActionOf, Envelope, WorldState};
-use crate::protocols::breaches::{Breaches, require};
 use crate::protocols::fencing::partitions::Partitions;
+use crate::protocols::shared::breaches::{Breaches, require};
 
 /// One step of the coordinator.
 struct Step<'a> {

@@ -3,12 +3,12 @@
 use smallvec::{SmallVec, smallvec};
 
 use super::Step;
-use crate::protocols::breaches::{Breaches, require};
 use crate::protocols::classic::coordinator::{Coordinator, Input};
 use crate::protocols::classic::display::words;
 use crate::protocols::classic::message::{Event, Request};
 use crate::protocols::classic::properties::{FETCHED, STORED, commit_of};
 use crate::protocols::fencing::partitions::Partitions;
+use crate::protocols::shared::breaches::{Breaches, require};
 
 /// A partition's committed offset, and then the later offsets of open transactions in the order of the log.
 fn candidates(group: &Coordinator, partition: u8) -> SmallVec<[Option<u8>; 8]> {

@@ -10,7 +10,7 @@ use crate::protocols::compaction::batch::{Batch, Kind, NONE};
 use crate::protocols::compaction::broker::Broker;
 use crate::protocols::compaction::message::Timer;
 use crate::protocols::compaction::{Compaction, log_selection, properties, round};
-use crate::protocols::tunable::faults_of;
+use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 #[doc(hidden)]

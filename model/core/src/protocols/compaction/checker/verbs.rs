@@ -1,14 +1,19 @@
 //! The names of the compaction model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::plot::{BROKERS, Move, Verbs, first_reason, named, numeral};
+use crate::engine::plot::By::{Limit, Protocol};
+use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
+use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::Part;
+use crate::protocols::compaction::batch::NONE;
+use crate::protocols::compaction::bounds::{Bounds, Setting};
 use crate::protocols::compaction::broker::Role;
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::recovery::Moment;
+use crate::protocols::compaction::round::Round;
 
-pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle };
+pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle, unlimited, limit, play };
 const KEYS: [&str; 3] = ["k", "l", "m"];
 const PRODUCERS: [&str; 3] = ["plain", "p", "q"];
 
@@ -86,35 +91,80 @@ fn swap_step(moment: Moment) -> &'static str {
     }
 }
 
-fn obstacle(_: &Compaction, state: &WorldState<Compaction>, verb: &str, arguments: &[&str]) -> Option<String> {
-    let broker = state.actors.brokers().nth(named(&BROKERS, arguments).unwrap_or(0).into())?;
-    let reason = match verb {
-        "clean" => {
-            return first_reason(&[
-                (broker.round.is_some(), "a round is still running"),
-                (broker.is_uncleanable(), "the cleaner has marked the partition as uncleanable"),
-                (!broker.world.compacts, "cleanup.policy is `delete`"),
-                (
-                    true,
-                    "the cleaner has no work: it needs enough new records in closed segments, below any open transaction",
-                ),
-            ]);
-        }
-        "build_map" | "clean_group" | "finish_round" | "abort_round" => {
-            "no round is at that point; see `hold: clean_group`"
-        }
-        "crash" => "no round is about to swap segments (see `hold: clean_group`), or the log has no such offset",
-        "roll" => "the active segment is empty",
-        "read" => "the consumer has reached the end offset of its first response, and the model reads the log once",
-        "end_transaction" => "the producer has no open transaction; `empty_transactions` allows a marker without one",
-        "high_watermark" => "the high watermark is at the log end",
-        "truncate" | "delete_records" => "the log has no such offset, or a round is running without `round_events`",
-        "delete_segments" => "the log has no closed segment that is committed, or a round is running",
-        "expire_producers" => "no producer has been idle for `expiry` ticks",
-        "lose_checkpoint" => "the cleaner has written no checkpoint, or a round is running",
-        "alter" => "delete.retention.ms changes once, to the value of `altered`",
-        "elect" => "the model elects B once, after it has caught up",
-        _ => return None,
+fn unlimited(model: &Compaction) -> Compaction {
+    let bounds = Bounds { rolls: u8::MAX, ..model.setting.bounds };
+    Compaction::with_added(Setting { bounds, ..model.setting }, model.added)
+}
+
+fn limit(_: &Compaction, _: &WorldState<Compaction>, _: &Move) -> String {
+    "the bound `rolls` is used up, and the model allows 16".to_owned()
+}
+
+fn obstacle(_: &Compaction, state: &WorldState<Compaction>, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
+    let broker = match named(&BROKERS, arguments) {
+        Some(id) => state.actors.brokers().nth(id.into())?,
+        None => state.actors.brokers().find(|broker| broker.role == Role::Leader)?,
     };
-    Some(reason.to_owned())
+    let (log, offset) = (&broker.log, arguments.last().and_then(|word| word.parse::<u8>().ok()));
+    let is_outside = offset.is_some_and(|offset| !(log.start..log.end).contains(&offset));
+    let in_round = (broker.round.is_some(), Limit, "the model does not have that step during a cleaning round");
+    let only = |by, reason| Obstacle::first(&[(true, by, reason)]);
+    match verb {
+        "clean" => Obstacle::first(&[
+            (broker.round.is_some(), Protocol, "a round is still running"),
+            (broker.is_uncleanable(), Protocol, "the cleaner has marked the partition as uncleanable"),
+            (!broker.world.compacts, Protocol, "cleanup.policy is `delete`"),
+            (
+                true,
+                Protocol,
+                "the cleaner has no work: it needs enough new records in closed segments, below any open transaction",
+            ),
+        ]),
+        "clean_other" => only(Protocol, "the second log has no work for the cleaner, or it is not that log's turn"),
+        "build_map" | "clean_group" | "finish_round" | "abort_round" => {
+            only(Protocol, "no round is at that point; see `hold: clean_group`")
+        }
+        "crash" => Obstacle::first(&[
+            (
+                arguments[0] != "none" && !broker.round.as_ref().is_some_and(Round::has_group),
+                Protocol,
+                "no round is about to swap segments; see `hold: clean_group`",
+            ),
+            (is_outside, Protocol, "the log has no such offset"),
+            (offset.is_some(), Limit, "the model loses records only between rounds, and keeps the snapshots then"),
+            (true, Limit, "with a follower, the model crashes between rounds only with `loses_snapshots`"),
+        ]),
+        "roll" => Obstacle::first(&[(!log.can_roll(), Protocol, "the active segment is empty")]),
+        "read" => only(Limit, "the model's consumer reads the log once, up to the end offset of its first response"),
+        "fetch" => only(Protocol, "B has no fetch in flight"),
+        "end_transaction" => {
+            only(Limit, "the producer has no open transaction; `empty_transactions` allows a marker without one")
+        }
+        "high_watermark" => Obstacle::first(&[(log.high == log.end, Protocol, "the high watermark is at the log end")]),
+        "truncate" => Obstacle::first(&[(is_outside, Protocol, "the log has no such offset"), in_round]),
+        "delete_records" => Obstacle::first(&[
+            (offset.is_some_and(|to| to <= log.start), Protocol, "the log start offset is already there"),
+            (offset.is_some_and(|to| to > log.high), Protocol, "that offset is above the high watermark"),
+            in_round,
+            (true, Limit, "the model deletes only records that are stable and replicated"),
+        ]),
+        "delete_segments" => Obstacle::first(&[
+            (
+                log.segments.get(1).is_none_or(|next| next.base > log.high),
+                Protocol,
+                "the log has no closed segment that is committed",
+            ),
+            in_round,
+        ]),
+        "expire_producers" => only(Protocol, "no producer has been idle for `expiry` ticks"),
+        "lose_checkpoint" => {
+            Obstacle::first(&[(log.checkpoint == NONE, Protocol, "the cleaner has written no checkpoint"), in_round])
+        }
+        "alter" if arguments[0] == "delete_retention" => {
+            only(Limit, "the model changes delete.retention.ms once, to the value of `altered`")
+        }
+        "alter" => Obstacle::first(&[in_round]),
+        "elect" => only(Limit, "the model elects B once, after it has caught up"),
+        _ => None,
+    }
 }

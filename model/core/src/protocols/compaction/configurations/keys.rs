@@ -3,13 +3,13 @@
 use fencepost_fixtures::variants::CompactionRules;
 use fencepost_fixtures::variants::added::{self, AllRules};
 
+use crate::engine::keys::{Key, require, within};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::added::{Added, AddedMutant, AllBounds};
 use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
 use crate::protocols::compaction::checker::events::Event;
 use crate::protocols::compaction::mutant::Mutant;
-use crate::protocols::keys::{Key, require, within};
-use crate::protocols::tunable::{AnyMutant, Bugs, Tunable, any_mutants};
+use crate::protocols::shared::tunable::{AnyMutant, Bugs, Tunable, any_mutants};
 
 /// The largest time or duration that a user can set, in clock ticks. The model adds up to three of them in a `u8`.
 const TICKS: u8 = 60;
@@ -127,6 +127,13 @@ impl Tunable for Compaction {
             )
             .fault(Event::ChangeDuringRound, "truncations, policy changes and DeleteRecords during a cleaning round")
             .needs(changes, "a cleaning round, and truncations, policies or deletes_records"),
+            Key::per_broker(
+                "idle_at",
+                &mut added.idle_at,
+                TICKS,
+                "Where the log is idle once it has rolled, whatever the budgets allow",
+            )
+            .allowing("0, or a list of the log end offset, the clocks of A and B, and the number of truncations"),
         ]
     }
 

@@ -11,9 +11,9 @@ use super::added::{self, Added, AddedMutant, AllBounds};
 use super::bounds::{Bounds, Isolation, Setting};
 use super::mutant::{self, Mutant};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::protocols::scenario::{Scenario, Scenarios};
-use crate::protocols::tunable::AnyMutant;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::scenario::{Scenario, Scenarios};
+use crate::protocols::shared::tunable::AnyMutant;
+use crate::protocols::shared::tunable::Bugs;
 
 /// The name of the fixed variant, which is KIP-534 with our fixes.
 pub const ORACLE: &str = "delete-horizon-repaired";

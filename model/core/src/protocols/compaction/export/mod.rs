@@ -29,7 +29,7 @@ use crate::engine::path::States;
 use crate::engine::protocol::{Aim, Goal, Walk};
 use crate::engine::repeat::Repetition;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
-use crate::protocols::exporter::{Exporter, Rendered};
+use crate::protocols::shared::exporter::{Exporter, Rendered};
 
 /// The configuration and steps of a compaction trace.
 pub type Behaved = Behaviour<Vocabulary>;
@@ -277,6 +277,11 @@ impl Exporter for Compaction {
         let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return false };
         let Rules::Compaction(rules) = variant.rules else { return false };
         meets_with(behaviour, rules, Mutant::None, Added::of(variant.name)) == Ok(true)
+    }
+
+    fn meets_trace(&self, document: &Document) -> Option<bool> {
+        let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return None };
+        Some(meets_with(behaviour, self.setting.rules, self.setting.mutant, self.added) == Ok(true))
     }
 
     fn excuse(label: &str) -> Option<&'static str> {

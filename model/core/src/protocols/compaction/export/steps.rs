@@ -22,7 +22,7 @@ use crate::protocols::compaction::broker::Broker;
 use crate::protocols::compaction::labels::{Label, Trail};
 use crate::protocols::compaction::log::Producer;
 use crate::protocols::compaction::message::Timer;
-use crate::protocols::rendering::bare_step;
+use crate::protocols::shared::rendering::bare_step;
 
 /// The explanatory note that a trace step gets when it reaches one of these branches (labels) of the model.
 const NOTES: &[(Label, &str)] = &[

@@ -12,7 +12,7 @@ use crate::protocols::compaction::{Compaction, log_selection, round};
 
 /// Returns true if no write or clock tick is left, and no log is being cleaned or is eligible for cleaning.
 fn quiet(world: &World<Compaction>, state: &State) -> bool {
-    let setting = &world.protocol.setting;
+    let (setting, added) = (&world.protocol.setting, world.protocol.added.bounds);
     state.actors.brokers().enumerate().all(|(id, broker)| {
         // The second replica has a clock and a cleaner only with `follower_cleans`.
         let is_passive = id > 0 && !setting.bounds.follower_cleans;
@@ -23,8 +23,9 @@ fn quiet(world: &World<Compaction>, state: &State) -> bool {
                 .is_some()
         };
         broker.round.is_none()
-            && (has_resigned || broker.log.end >= setting.bounds.offsets)
-            && (is_passive || broker.clock == setting.bounds.clock && (broker.is_uncleanable() || !is_eligible()))
+            && (has_resigned || added.has_all_writes(&setting.bounds, id, broker))
+            && (is_passive
+                || added.has_all_ticks(&setting.bounds, id, broker) && (broker.is_uncleanable() || !is_eligible()))
             && !log_selection::other_is_written(setting, broker)
             && !log_selection::turn_with(setting, &world.protocol.added, broker).other
     })

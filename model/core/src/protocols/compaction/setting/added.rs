@@ -8,8 +8,9 @@ use super::bounds::Bounds;
 use super::bounds::Setting;
 use super::mutant::Mutant;
 use crate::engine::protocol::Tier::Full;
-use crate::protocols::scenario::Scenarios;
-use crate::protocols::tunable::{AnyMutant, Bugs, planted};
+use crate::protocols::compaction::broker::{Broker, Role};
+use crate::protocols::shared::scenario::Scenarios;
+use crate::protocols::shared::tunable::{AnyMutant, Bugs, planted};
 
 /// The parameters of a run that are not in its [`Setting`]. With the default, the model behaves
 /// as it did before they were added.
@@ -52,6 +53,27 @@ pub struct AddedBounds {
     pub(crate) above_watermark: bool,
     /// True if truncations, policy changes and DeleteRecords can happen during a cleaning round.
     pub(crate) round_events: bool,
+    /// Where a story's events end: the log end offset, the clocks of A and B, and the number of truncations. A clock
+    /// starts at 1, so zeros mean that the budgets decide.
+    pub(crate) idle_at: [u8; 4],
+}
+
+impl AddedBounds {
+    /// True if the replica `id` will get no further write. With `idle_at`, that includes the roll after the last one.
+    pub(in crate::protocols::compaction) fn has_all_writes(self, bounds: &Bounds, id: usize, broker: &Broker) -> bool {
+        let (log, [end, _, _, cuts]) = (&broker.log, self.idle_at);
+        if self.idle_at == [0; 4] {
+            return log.end >= bounds.offsets;
+        }
+        let rolls = (id == 0 || bounds.follower_cleans) && log.can_roll();
+        let lags = bounds.lagging && broker.role == Role::Leader && log.high < log.end;
+        log.end >= end && broker.world.cuts >= cuts && !rolls && !lags
+    }
+
+    /// True if the clock of the replica `id` will not advance.
+    pub(in crate::protocols::compaction) fn has_all_ticks(self, bounds: &Bounds, id: usize, broker: &Broker) -> bool {
+        broker.clock >= if self.idle_at == [0; 4] { bounds.clock } else { self.idle_at[1 + id] }
+    }
 }
 
 /// The released bounds and the added ones.

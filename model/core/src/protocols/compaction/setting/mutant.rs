@@ -13,7 +13,7 @@ use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
 
 use super::bounds::{Bounds, Grain, Isolation};
 use crate::engine::protocol::Tier::Smoke;
-use crate::protocols::scenario::{EXPOSES, Scenarios};
+use crate::protocols::shared::scenario::{EXPOSES, Scenarios};
 
 /// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]

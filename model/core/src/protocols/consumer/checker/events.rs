@@ -10,7 +10,7 @@ use crate::protocols::consumer::actors::ActorState;
 use crate::protocols::consumer::client::{Client, State};
 use crate::protocols::consumer::log::UNDEFINED;
 use crate::protocols::consumer::message::{Msg, Target, Timer};
-use crate::protocols::tunable::faults_of;
+use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 #[doc(hidden)]

@@ -6,7 +6,10 @@ pub mod labels;
 mod reads;
 mod verbs;
 
+use std::borrow::Cow;
 use std::fmt;
+
+use stateright::actor::{Actor as _, Id, Out};
 
 use self::labels::NAMES;
 use super::actors::{Actor, ActorState, Actors};
@@ -72,6 +75,18 @@ impl Protocol for Consumer {
         } else {
             actors.cluster.timers(&self.setting, each);
         }
+    }
+
+    fn handle_start(&self, id: Id, out: &mut Out<Actor>) -> ActorState {
+        match self.actors[usize::from(id)].on_start(id, &None, out) {
+            ActorState::Client(_) => ActorState::Client(self.added.first_client(&self.setting)),
+            cluster @ ActorState::Cluster(_) => cluster,
+        }
+    }
+
+    fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
+        self.actors[usize::from(id)].on_timeout(id, state, timer, out);
+        self.added.refund(state.to_mut(), *timer);
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {

@@ -1,12 +1,18 @@
 //! The names of the consumer model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::plot::{BROKERS, Move, Verbs, first_reason, named, numeral};
+use crate::engine::plot::By::{Limit, Protocol};
+use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
+use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::consumer::Consumer;
+use crate::protocols::consumer::bounds::{Bounds, Setting};
+use crate::protocols::consumer::client::{State, Thrown};
+use crate::protocols::consumer::cluster::Cluster;
 use crate::protocols::consumer::display::text::place;
-use crate::protocols::consumer::message::{CONSUMER, Msg, Target, Timer};
+use crate::protocols::consumer::log::UNDEFINED;
+use crate::protocols::consumer::message::{CONSUMER, MAX_BROKERS, Msg, NOBODY, Target, Timer};
 
-pub(super) const VERBS: Verbs<Consumer> = Verbs { name, obstacle };
+pub(super) const VERBS: Verbs<Consumer> = Verbs { name, obstacle, unlimited, limit, play };
 const CLIENT: &str = "consumer";
 
 fn broker(id: u8) -> &'static str {
@@ -40,7 +46,7 @@ fn name(_: &World<Consumer>, state: &WorldState<Consumer>, action: &ActionOf<Con
                 .routine_if(heard == cluster.elected())
         }
         Timer::Poll => own("poll").routine(),
-        // A retry at a broker that does not lead would only use up the budget.
+        // A retry at a broker that does not lead would only repeat its error.
         Timer::Elapse => {
             own("elapse").routine_if(state.actors.client.known == cluster.elected() && cluster.leader().is_some())
         }
@@ -80,40 +86,125 @@ fn message(msg: &Msg) -> &'static str {
     }
 }
 
-fn obstacle(_: &Consumer, state: &WorldState<Consumer>, verb: &str, arguments: &[&str]) -> Option<String> {
-    let cluster = &state.actors.cluster;
-    let of_client = first_reason(&[
-        (verb == "commit", "the consumer has no new position that is ready for fetching"),
-        (
-            verb == "seek" && arguments.contains(&"beginning"),
-            "the model seeks there only after an error; use `seek: 0`",
+fn unlimited(model: &Consumer) -> Consumer {
+    let bounds =
+        Bounds { follows: [u8::MAX; MAX_BROKERS], metadata: u8::MAX, elapses: u8::MAX, ..model.setting.bounds };
+    model.with_setting(Setting { bounds, ..model.setting })
+}
+
+fn limit(_: &Consumer, _: &WorldState<Consumer>, step: &Move) -> String {
+    let key = match step.verb {
+        "follow" => "follows",
+        "elapse" => "elapses",
+        verb => verb,
+    };
+    format!("the bound `{key}` is used up")
+}
+
+fn obstacle(model: &Consumer, state: &WorldState<Consumer>, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
+    let (cluster, client, id) = (&state.actors.cluster, &state.actors.client, named(&BROKERS, arguments));
+    match verb {
+        "commit" => Obstacle::first(&[
+            (client.state != State::Fetching, Protocol, "the consumer has no position that is ready for fetching"),
+            (true, Limit, "the model commits only a position above 0 that it has not committed yet"),
+        ]),
+        "seek" => {
+            let has_divergence = matches!(client.thrown, Some(Thrown::Truncation(_, _, at)) if at.end != UNDEFINED);
+            let (to, has_stored) = (arguments[0], client.committed.0 != UNDEFINED);
+            Obstacle::first(&[
+                (to == "beginning", Limit, "the model seeks there only after an error; use `seek: 0`"),
+                (to.starts_with("divergence") && !has_divergence, Protocol, "no exception has reported a divergence"),
+                ((to.starts_with("stored") || to == "nearest") && !has_stored, Protocol, "no position was stored"),
+                (to == "nearest" && !model.setting.rules.seeks_nearest, Protocol, "this design has no such call"),
+                (to == "found", Protocol, "`find_offset` has returned no offset"),
+            ])
+        }
+        "find_offset" => Obstacle::first(&[
+            (!model.setting.rules.finds_offsets, Protocol, "this design has no such call"),
+            (true, Limit, "the model makes that call only after a reported truncation, when the leader is known"),
+        ]),
+        "metadata" => {
+            let fits = |wanted: &str, word: &str| wanted.is_empty() || wanted == word;
+            let exists = cluster
+                .answers()
+                .any(|one| fits(arguments[0], broker(one.leader)) && fits(arguments[1], numeral(one.epoch)));
+            Obstacle::first(&[
+                (!exists, Protocol, "there was no such election"),
+                (true, Limit, "the model does not repeat the metadata that the consumer already has"),
+            ])
+        }
+        "poll" => Obstacle::first(&[(true, Protocol, "the consumer is already polling")]),
+        "elapse" => {
+            let backs_off = matches!(client.state, State::AwaitReset | State::AwaitValidation) && client.waits;
+            Obstacle::first(&[
+                (!backs_off, Protocol, "the consumer is not backing off"),
+                (client.asking != NOBODY, Limit, "the model has no timeout for a request in flight; use `fail`"),
+            ])
+        }
+        "fail" => {
+            Obstacle::first(&[(true, Limit, "the model loses only a connection with a single request in flight")])
+        }
+        _ => at_broker(
+            cluster,
+            verb,
+            id.filter(|id| *id < model.setting.bounds.brokers)?,
+            arguments.contains(&"unclean"),
         ),
-        (verb == "seek", "the application has no such position: none was stored, and no exception reported one"),
-        (verb == "find_offset", "that call needs a rule that has it, and a reported truncation"),
-        (verb == "metadata", "the consumer already has that metadata, or there was no such election"),
-        (verb == "poll", "the consumer is already polling"),
-        (verb == "elapse", "the consumer is not backing off"),
-        (verb == "fail", "the consumer has no single request in flight to that broker"),
-    ]);
-    let Some(id) = named(&BROKERS, arguments).filter(|_| of_client.is_none()) else { return of_client };
-    let (is_elected, one) = (cluster.elected().leader == id, cluster.broker(id));
-    let reason = match verb {
-        "elect" => first_reason(&[
-            (is_elected, "already leads"),
-            (cluster.leader().is_none(), "cannot be elected before the current leader has taken over"),
-            (cluster.is_clean(id), "is in the ISR, so its election is clean"),
-            (true, "is not in the ISR, so only an `unclean` election can choose it"),
+    }
+}
+
+fn at_broker(cluster: &Cluster, verb: &str, id: u8, is_unclean: bool) -> Option<Obstacle> {
+    let (is_elected, one, leader) = (cluster.elected().leader == id, cluster.broker(id), cluster.leader());
+    let too_early = (leader.is_none(), Limit, "cannot take over in the model before the current leader has");
+    let obstacle = match verb {
+        "elect" => {
+            // Kafka's ISR can have a follower that has not fetched in the new epoch yet, and a lone leader can expand it.
+            let is_out_of_sync = leader.is_some_and(|leader| {
+                one.log.common_end(leader.log) < leader.high || leader.alone && one.leader_epoch != leader.leader_epoch
+            });
+            Obstacle::first(&[
+                (is_elected, Protocol, "already leads"),
+                too_early,
+                (is_unclean && cluster.is_clean(id), Protocol, "is in the ISR, so its election is clean"),
+                (
+                    !is_unclean && is_out_of_sync,
+                    Protocol,
+                    "is not in the ISR, so only an `unclean` election can choose it",
+                ),
+                (
+                    !is_unclean && !cluster.is_clean(id),
+                    Limit,
+                    "is in the model's ISR only if it follows in the current epoch, and the leader did not start alone",
+                ),
+            ])
+        }
+        "append" | "end_transaction" | "high_watermark" => {
+            let is_open = one.log.last_stable(one.log.end()) < one.log.end();
+            let is_copied =
+                (0..).zip(&cluster.all).any(|(other, copy)| other != id && copy.log.common_end(one.log) > one.high);
+            Obstacle::first(&[
+                (!one.leads, Protocol, "is not the leader"),
+                (
+                    verb == "high_watermark" && !is_copied,
+                    Protocol,
+                    "has no uncommitted record that a follower has copied",
+                ),
+                (verb == "high_watermark", Limit, "commits in the model only when a follower has its whole log"),
+                (verb == "end_transaction" && !is_open, Protocol, "has no open transaction"),
+                (
+                    true,
+                    Limit,
+                    "has no room: the model has 8 offsets, and one transaction with one record at the latest leader",
+                ),
+            ])
+        }
+        "follow" => Obstacle::first(&[
+            (is_elected, Protocol, "is the leader"),
+            (true, Protocol, "has nothing to copy from a leader"),
         ]),
-        "append" | "end_transaction" | "high_watermark" => first_reason(&[
-            (!one.leads, "is not the leader"),
-            (verb == "high_watermark", "has no uncommitted record that a follower has copied"),
-            (verb == "end_transaction", "has no open transaction"),
-            (true, "has reached a limit: the model has 8 offsets, and one transaction with one record"),
-        ]),
-        "follow" => first_reason(&[(is_elected, "is the leader"), (true, "has nothing to copy from a leader")]),
-        "recreate" => Some("cannot lead a new topic before the current leader has taken over".to_owned()),
-        "lead" => Some("has no election to learn of".to_owned()),
+        "recreate" => Obstacle::first(&[too_early]),
+        "lead" => Obstacle::first(&[(true, Protocol, "has no election to learn of")]),
         _ => None,
     };
-    reason.map(|reason| format!("{} {reason}", broker(id)))
+    obstacle.map(|obstacle| obstacle.of(broker(id)))
 }

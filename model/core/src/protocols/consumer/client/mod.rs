@@ -299,7 +299,7 @@ impl Client {
             Input::Timer(timer) => self.on_timer(setting, timer),
         };
         #[cfg(test)]
-        crate::protocols::corruption::apply(&before, &input, &mut effect, self);
+        crate::protocols::shared::corruption::apply(&before, &input, &mut effect, self);
         monitor::observe_client(setting, &before, input, &effect, self);
         effect
     }

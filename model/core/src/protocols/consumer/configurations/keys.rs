@@ -1,14 +1,16 @@
 //! The consumer bounds that users can change, and their limits.
 
 use fencepost_fixtures::variants::ConsumerRules;
+use serde_json::json;
 
+use crate::engine::keys::{Key, only_existing_brokers, require, within};
 use crate::protocols::consumer::Consumer;
 use crate::protocols::consumer::bounds::{Bounds, Commits, Setting};
 use crate::protocols::consumer::checker::events::Event;
 use crate::protocols::consumer::message::{NOBODY, Spec, Target};
 use crate::protocols::consumer::mutant::Mutant;
-use crate::protocols::keys::{Key, only_existing_brokers, require, within};
-use crate::protocols::tunable::{Tunable, mutants};
+use crate::protocols::consumer::setting::added::{AddedBounds, ROUTINE_BUDGETS};
+use crate::protocols::shared::tunable::{Tunable, mutants};
 
 const BROKERS: &[&str] = &["A", "B", "C"];
 const RESETS: [(&str, Option<Spec>); 3] =
@@ -17,7 +19,7 @@ const FOLLOWERS: [(&str, u8); 3] = [("none", NOBODY), ("B", 1), ("C", 2)];
 const COMMITS: [(&str, Commits); 2] = [("offset-and-epoch", Commits::Pair), ("offset", Commits::OffsetAlone)];
 
 impl Tunable for Consumer {
-    type Bounds = Bounds;
+    type Bounds = (Bounds, AddedBounds);
     type Mutant = Mutant;
     type Rules = ConsumerRules;
 
@@ -27,11 +29,11 @@ impl Tunable for Consumer {
         mutants()
     }
 
-    fn bounds(&self) -> Bounds {
-        self.setting.bounds
+    fn bounds(&self) -> Self::Bounds {
+        (self.setting.bounds, self.added)
     }
 
-    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
+    fn keys((bounds, added): &mut Self::Bounds) -> Vec<Key<'_>> {
         let Bounds { clean, unclean, elected, metadata, .. } = *bounds;
         vec![
             Key::number("brokers", &mut bounds.brokers, 2..=3, "Brokers in the cluster").kafka("replication.factor"),
@@ -83,10 +85,17 @@ impl Tunable for Consumer {
             Key::choice("committed", &mut bounds.committed, COMMITS, "The parts of the position that a commit stores"),
             Key::number("restarts", &mut bounds.restarts, 0..=7, "Restarts of the application")
                 .fault(Event::Restart, "application restarts"),
+            Key::choice(
+                "start.at_end",
+                &mut added.starts_at_end,
+                [(json!("none"), None), (json!(true), Some(true)), (json!(false), Some(false))],
+                "The application starts with seekToEnd; with none, it does if targets has end",
+            ),
+            Key::set("uncounted", &mut added.uncounted, ROUTINE_BUDGETS, "Budgets above 0 that never run out"),
         ]
     }
 
-    fn validate(bounds: &Bounds, _: Mutant) -> Result<(), String> {
+    fn validate((bounds, added): &Self::Bounds, _: Mutant) -> Result<(), String> {
         let start = bounds.start;
         // If the topic can be recreated, the old and new topic share the bits that record what was read, so fewer
         // leader epochs fit.
@@ -97,14 +106,21 @@ impl Tunable for Consumer {
             within("start.high", start.high, 0..=start.ends[0])?;
         }
         within("start.read", start.read, 0..=if start.alone { start.ends[0] } else { start.high })?;
+        require(added.starts_at_end != Some(true) || start.read == 0, "start.at_end requires start.read=0")?;
         require(bounds.preferred == NOBODY || bounds.preferred < bounds.brokers, "preferred=C requires brokers=3")?;
         let budgets = [("start.ends", &start.ends[..]), ("follows", &bounds.follows), ("appends", &bounds.appends)];
         only_existing_brokers(BROKERS, bounds.brokers, &[("elected", bounds.elected)], &budgets)?;
         require(bounds.seeks == 0 || !bounds.targets.is_empty(), "seeks requires targets")
     }
 
-    fn rebuilt(&self, variant: &'static str, rules: ConsumerRules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::new(Setting { variant, rules: rules.into(), mutant, bounds })
+    fn rebuilt(
+        &self,
+        variant: &'static str,
+        rules: ConsumerRules,
+        mutant: Mutant,
+        (bounds, added): Self::Bounds,
+    ) -> Self {
+        Self { added, ..Self::new(Setting { variant, rules: rules.into(), mutant, bounds }) }
     }
 }
 

@@ -8,7 +8,7 @@ use super::bounds::{Bounds, Setting, Start};
 use super::mutant::{self, Mutant};
 use super::rules::{KIP_320, rules};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::protocols::scenario::{Scenario, Scenarios};
+use crate::protocols::shared::scenario::{Scenario, Scenarios};
 
 pub use super::rules::ORACLE;
 

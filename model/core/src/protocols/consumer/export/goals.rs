@@ -5,8 +5,8 @@ use crate::engine::protocol::Goal;
 use crate::protocols::consumer::labels::Label;
 use crate::protocols::consumer::mutant;
 use crate::protocols::consumer::rules::ORACLE;
-use crate::protocols::goal_list::{Broken, Coverage, GoalList};
-use crate::protocols::scenario::Scenarios;
+use crate::protocols::shared::goal_list::{Broken, Coverage, GoalList};
+use crate::protocols::shared::scenario::Scenarios;
 
 const BROKEN: &[Broken] = &[
     ("no-epoch/lost-suffix", &["P5-told", "P5-zombie", "P5-ALO"], &["KIP-320"]),

@@ -21,7 +21,7 @@ use super::rules::{Detection, History, ORACLE, Rules, rules};
 use crate::engine::protocol::{Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World};
-use crate::protocols::exporter::{Exporter, Rendered};
+use crate::protocols::shared::exporter::{Exporter, Rendered};
 
 fn begin(world: &World<Consumer>) -> Result<(Rendering<'_>, Behaviour<Vocabulary>), String> {
     let mut rendering = Rendering::new(world)?;
@@ -66,11 +66,11 @@ fn same(one: &Step<Vocabulary>, other: &Step<Vocabulary>, remembers: bool) -> bo
 fn meets(
     trace: &Behaviour<Vocabulary>,
     choices: &[Choice],
-    setting: &Setting,
+    own: &Consumer,
     variant: &'static str,
 ) -> Result<bool, String> {
-    let theirs = with_application(under(setting, variant), setting.rules);
-    let world = World::new(Consumer::new(theirs));
+    let theirs = with_application(under(&own.setting, variant), own.setting.rules);
+    let world = World::new(own.with_setting(theirs));
     let (mut rendering, behaviour) = begin(&world)?;
     let remembers = |state: &State| state.consumer.as_ref().is_some_and(|consumer| consumer.history.is_some());
     let told = remembers(&trace.start);
@@ -143,12 +143,12 @@ impl Exporter for Consumer {
 
     fn with_fix(&self) -> (&'static str, Self) {
         let variant = fixed_variant(&self.setting);
-        (variant, Self::new(under(&self.setting, variant)))
+        (variant, self.with_setting(under(&self.setting, variant)))
     }
 
     fn render(_: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
         let (behaviour, choices) = render(world, walk)?;
-        Rendered::checked(behaviour, |trace, variant| meets(trace, &choices, &world.protocol.setting, variant))
+        Rendered::checked(behaviour, |trace, variant| meets(trace, &choices, &world.protocol, variant))
     }
 
     fn render_twin(

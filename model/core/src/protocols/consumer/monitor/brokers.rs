@@ -1,6 +1,5 @@
 //! Checks `response-matches-log` (P5-broker). It reads a broker's records, and not its epoch cache.
 
-use crate::protocols::breaches::{Breaches, require};
 use crate::protocols::consumer::bounds::Setting;
 use crate::protocols::consumer::broker::Broker;
 use crate::protocols::consumer::cluster::Cluster;
@@ -8,6 +7,7 @@ use crate::protocols::consumer::display::text;
 use crate::protocols::consumer::log::{Epoch, EpochEnd, Kind, Offset, Record, UNDEFINED};
 use crate::protocols::consumer::message::{Fetch, Fetched, Msg, NOBODY, Refusal, Spec};
 use crate::protocols::consumer::properties::BROKER;
+use crate::protocols::shared::breaches::{Breaches, require};
 
 /// Checks the response to `request`. A consumer rarely lists the latest offset right after an election, so that request is
 /// tried on each broker that validates a position.

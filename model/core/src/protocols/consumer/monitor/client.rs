@@ -2,7 +2,6 @@
 //! divergent offset for `truncation-throws` (P5-exception).
 
 use super::{Step, is_hidden};
-use crate::protocols::breaches::{Breaches, require};
 use crate::protocols::consumer::bounds::Commits;
 use crate::protocols::consumer::client::{State, Thrown};
 use crate::protocols::consumer::enabled::Budget;
@@ -10,6 +9,7 @@ use crate::protocols::consumer::log::{Epoch, EpochEnd, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Fetched, Input, Msg, NOBODY, Purpose, Refusal, Spec, Target, Timer};
 use crate::protocols::consumer::properties::{EXCEPTION, POLL, POSITION, PROGRESS};
 use crate::protocols::consumer::rules::Detection;
+use crate::protocols::shared::breaches::{Breaches, require};
 
 impl Step<'_> {
     pub(super) fn check(&self, found: &mut Breaches) {

@@ -16,7 +16,7 @@ use super::log::{Kind, Log, Offset, Record, UNDEFINED};
 use super::message::{CONSUMER, Input, Msg, Timer, Way};
 use super::properties::{BROKER, PROGRESS};
 use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::breaches::{Breaches, require};
+use crate::protocols::shared::breaches::{Breaches, require};
 
 /// The violations in `Client::faults`.
 pub mod fault {

@@ -1,5 +1,6 @@
 //! The parameters of a run: a variant's rules, a mutant and bounds.
 
+pub(super) mod added;
 pub mod bounds;
 pub mod mutant;
 pub mod rules;

@@ -6,7 +6,7 @@ use super::bounds::{Bounds, LOST, REACTS, RECREATED, Start, read};
 use super::rules::{KIP_320, ORACLE};
 use crate::engine::protocol::Tier::Smoke;
 use crate::protocols::consumer::message::Target;
-use crate::protocols::scenario::Scenarios;
+use crate::protocols::shared::scenario::Scenarios;
 
 /// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]

@@ -6,7 +6,7 @@ use crate::protocols::controller::configurations::{KAFKA, scenarios};
 #[allow(clippy::enum_glob_use, reason = "the table has many labels")]
 use crate::protocols::controller::labels::Label::{self, *};
 use crate::protocols::controller::setting::Mutant;
-use crate::protocols::rendering::parsed;
+use crate::protocols::shared::rendering::parsed;
 
 /// The end of a trace's id, the name of its bounds, the labels of its last step, and its title.
 #[rustfmt::skip]

@@ -16,7 +16,7 @@ use crate::protocols::controller::message::{Error, Step, broker_step};
 use crate::protocols::controller::metadata::{Image, Set};
 use crate::protocols::controller::quorum::Quorum;
 use crate::protocols::controller::setting::Setting;
-use crate::protocols::rendering::{bare_step, parsed};
+use crate::protocols::shared::rendering::{bare_step, parsed};
 
 fn name(broker: u8) -> BrokerName {
     parsed(display::name(broker))

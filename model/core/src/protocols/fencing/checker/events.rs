@@ -12,7 +12,7 @@ use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::{ActorState, Broker, Input, Role};
 use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
 use crate::protocols::fencing::partitions::Partitions;
-use crate::protocols::tunable::faults_of;
+use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 #[doc(hidden)]
@@ -134,9 +134,9 @@ impl Eventful for Fencing {
 }
 
 impl Fencing {
-    /// True if the handler acknowledges or stores a plain commit.
+    /// True if the handler acknowledges or stores a commit.
     fn stores_commit(&self, broker: &Broker, sent: &Envelope<Msg>) -> bool {
-        let Msg::Commit(_) = sent.msg else { return false };
+        let (Msg::Commit(_) | Msg::TxnCommit(_)) = sent.msg else { return false };
         let mut after = Broker { now: broker.now, held: None };
         let effect = after.step(&self.setting, self.added, Input::Message(sent.src, sent.msg));
         after.now.committed != broker.now.committed

@@ -1,9 +1,14 @@
 //! The names of the fencing model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::plot::{Move, Verbs, first_reason, named};
+use fencepost_fixtures::variants::ClientRule;
+
+use crate::engine::plot::By::{Limit, Protocol};
+use crate::engine::plot::{Move, Obstacle, Verbs, named};
+use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::Role;
+use crate::protocols::fencing::bounds::{Bounds, Setting};
 use crate::protocols::fencing::consumer::Life;
 use crate::protocols::fencing::coordinator::AWAY;
 use crate::protocols::fencing::message::{Msg, Timer};
@@ -12,7 +17,7 @@ use crate::protocols::fencing::producer::Stage;
 
 type State = WorldState<Fencing>;
 
-pub(super) const VERBS: Verbs<Fencing> = Verbs { name, obstacle };
+pub(super) const VERBS: Verbs<Fencing> = Verbs { name, obstacle, unlimited, limit, play };
 const MEMBERS: [&str; 3] = ["a", "b", "c"];
 const PARTITIONS: [&str; 7] = ["t-0", "t-1", "t-2", "t-3", "u-0", "u-1", "u-2"];
 const FIRST_OF_U: u8 = 4;
@@ -113,47 +118,100 @@ fn message(msg: &Msg) -> &'static str {
     }
 }
 
-fn obstacle(_: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> Option<String> {
-    let producer = state.actors.producer.stage;
-    let of_group = first_reason(&[
-        (verb == "target", "that is the current target; at the start, member a has every partition"),
-        (
-            verb == "end_transaction" && producer == Stage::Adding,
-            "the model's producer first waits for the response to its commit",
-        ),
-        (
-            verb == "end_transaction" && producer == Stage::Refused,
-            "the producer can only abort after a rejected commit",
-        ),
-        (verb == "end_transaction", "no transaction is open"),
-        (verb == "fail_over", "`set` must name the `other` release"),
-        (verb == "replicate", "every record is replicated; writes wait only in a story with a fail-over"),
-        (verb == "interval", "no assignment interval is running"),
-    ]);
-    let Some(id) = named(&MEMBERS, arguments).filter(|_| of_group.is_none()) else { return of_group };
-    let client = &state.actors.consumers[usize::from(id)];
-    let reason = match (verb, client.life) {
-        ("deliver", _) | (_, Life::Unused) => return None,
-        ("expire", _) => "has no such timer at the coordinator; a rebalance timeout needs a revocation that is held",
-        ("join", Life::Active) => "is already a member; a fenced one rejoins by itself",
-        ("restart", _) => "must first leave or crash",
-        (_, Life::Outside) => "has not joined; if a member starts outside the group, so do those after it",
-        (_, Life::Left) => "has left",
-        (_, Life::Crashed) => "has crashed",
-        (_, Life::Failed) => "has stopped after a fatal error",
-        ("time_out", _) => {
-            "waits for no such response; a commit has a timeout only with the rule `client=listener` or `client=exclusion`"
+fn unlimited(model: &Fencing) -> Fencing {
+    // Without that budget, members need no fetch.
+    let fetches = if model.setting.bounds.fetches == 0 { 0 } else { u8::MAX };
+    Fencing {
+        setting: Setting { bounds: Bounds { fetches, ..model.setting.bounds }, ..model.setting },
+        ..model.clone()
+    }
+}
+
+fn limit(_: &Fencing, _: &State, _: &Move) -> String {
+    "the bound `fetches` is used up, and the model allows 15".to_owned()
+}
+
+fn obstacle(model: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
+    let (producer, broker) = (state.actors.producer.stage, &state.actors.broker);
+    match verb {
+        "target" => {
+            let now = owners(state, state.actors.assignor.target);
+            let is_current =
+                arguments.iter().zip(now).all(|(wanted, owner)| owner.split('|').any(|word| word == *wanted));
+            Obstacle::first(&[(
+                is_current,
+                Limit,
+                "the model's assignor never repeats its last target; its first gives every partition to member a",
+            )])
         }
-        ("heartbeat" | "leave", _) if client.waiting => "waits for the response to a heartbeat",
-        ("txn_commit", _) if client.transaction => "has an open transaction, and the model allows one commit in each",
-        _ if client.epoch <= 0 => "is still joining",
-        ("commit" | "txn_commit" | "fetch", _) if client.owned.is_empty() => "owns no partition; `target` moves one",
-        ("commit" | "txn_commit", _) => "does not own that partition, or waits for an earlier request",
-        ("fetch", _) => "has no new partition whose offset it needs",
-        ("reconcile", _) => "has no new assignment to apply",
-        ("subscribe", _) => "already has that subscription",
-        ("retry", _) => "has no rejected commit that its client rule retries",
+        "end_transaction" => Obstacle::first(&[
+            (producer == Stage::Adding, Limit, "the model's producer first waits for the response to its commit"),
+            (producer == Stage::Refused, Protocol, "the producer can only abort after a rejected commit"),
+            (true, Protocol, "no transaction is open"),
+        ]),
+        "fail_over" => Obstacle::first(&[(arguments[0] == "other", Limit, "`set` must name the `other` release")]),
+        "replicate" => Obstacle::first(&[
+            (broker.held.is_none(), Limit, "writes wait for replication only in a story with a fail-over"),
+            (true, Protocol, "every record is replicated"),
+        ]),
+        "interval" => Obstacle::first(&[(true, Protocol, "no assignment interval is running")]),
+        "expire" if broker.now.interval_runs => {
+            Obstacle::first(&[(true, Limit, "the model has no timeout during an assignment interval")])
+        }
+        _ => {
+            let id = named(&MEMBERS, arguments)?;
+            Some(at_member(model, state, verb, id, arguments)?.of(&format!("member {}", MEMBERS[usize::from(id)])))
+        }
+    }
+}
+
+fn at_member(model: &Fencing, state: &State, verb: &str, id: u8, arguments: &[&str]) -> Option<Obstacle> {
+    let (client, rule) = (&state.actors.consumers[usize::from(id)], model.setting.rules.client);
+    let has = |partitions: Partitions| {
+        let is_meant = |index| ["", "all", PARTITIONS[place(state, index)]].contains(&arguments[1]);
+        partitions.iter().any(is_meant)
+    };
+    let waits = client.open != 0 || rule == ClientRule::Exclusion && client.waiting;
+    let (by, reason) = match (verb, client.life) {
+        (_, Life::Unused) | ("restart", Life::Left | Life::Crashed) | ("join", Life::Left) => return None,
+        ("expire", _) => {
+            (Protocol, "has no such timer at the coordinator; a rebalance timeout needs a revocation that is held")
+        }
+        ("join", Life::Active) => (Protocol, "is already a member; a fenced one rejoins by itself"),
+        ("restart", _) => (Limit, "restarts in the model only after it has left or crashed"),
+        (_, Life::Outside) => (Limit, "has not joined; if a member starts outside the group, so do those after it"),
+        (_, Life::Left) => (Protocol, "has left"),
+        (_, Life::Crashed) => (Protocol, "has crashed"),
+        (_, Life::Failed) => (Protocol, "has stopped after a fatal error"),
+        ("time_out", _) if arguments[1] == "commit" && rule == ClientRule::Free => {
+            (Limit, "has a timeout for a commit only with the rule `client=listener` or `client=exclusion`")
+        }
+        ("time_out", _) if arguments[1] == "commit" || !client.waiting => (Protocol, "waits for no such response"),
+        ("heartbeat", _) => (Protocol, "waits for a response"),
+        ("leave", _) if client.waiting => (Limit, "leaves in the model only without a heartbeat in flight"),
+        ("leave" | "subscribe", _) if client.epoch <= 0 => (Limit, "does that in the model only after it has joined"),
+        ("txn_commit", _) if client.transaction => {
+            (Limit, "has an open transaction, and the model allows one commit in each")
+        }
+        ("commit" | "txn_commit" | "fetch", _) if client.epoch <= 0 => (Protocol, "is still joining"),
+        ("commit" | "txn_commit" | "fetch", _) if client.owned.is_empty() => {
+            (Protocol, "owns no partition; `target` moves one")
+        }
+        ("commit" | "txn_commit" | "fetch", _) if !has(client.owned) => (Protocol, "does not own that partition"),
+        ("commit", _) if waits => (Protocol, "waits for an earlier request"),
+        ("commit" | "txn_commit", _) if model.setting.bounds.fetches > 0 && !has(client.positions) => {
+            (Protocol, "has not fetched that partition's offset yet")
+        }
+        ("commit" | "txn_commit", _) if model.setting.bounds.wide_commits => {
+            (Limit, "commits either single partitions or `all` in one story, but not both")
+        }
+        ("fetch", _) if !has(client.owned.minus(client.positions)) => {
+            (Limit, "fetches in the model only the offset of a new partition")
+        }
+        ("reconcile", _) => (Protocol, "has no new assignment that it can apply"),
+        ("subscribe", _) => (Protocol, "already has that subscription"),
+        ("retry", _) => (Protocol, "has no rejected commit that its client rule retries"),
         _ => return None,
     };
-    Some(format!("member {} {reason}", MEMBERS[usize::from(id)]))
+    Obstacle::first(&[(true, by, reason)])
 }

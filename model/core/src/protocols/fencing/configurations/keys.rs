@@ -3,13 +3,13 @@
 use fencepost_fixtures::variants::added::{self, AllRules};
 use fencepost_fixtures::variants::{FencingRules, Release};
 
+use crate::engine::keys::{Key, positive, require, within};
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::bounds::{Bounds, Setting};
 use crate::protocols::fencing::checker::events::Event;
 use crate::protocols::fencing::fail_over::MISSING;
 use crate::protocols::fencing::mutant::Mutant;
-use crate::protocols::keys::{Key, positive, require, within};
-use crate::protocols::tunable::{Tunable, mutants};
+use crate::protocols::shared::tunable::{Tunable, mutants};
 
 const RELEASES: [(&str, Option<Release>); 5] = [
     ("none", None),
@@ -87,7 +87,7 @@ impl Tunable for Fencing {
                 .fault(Event::JoinRejected, "a full group")
                 .needs(true, "more members than max_size"),
             Key::flag("grip", &mut bounds.grip, "Track which partitions a client has owned without a break"),
-            Key::flag("settles", settles, "Convergence is checked at rest, even if members can still leave or return"),
+            Key::flag("settles", settles, "Convergence is checked at rest, even if further events are allowed"),
         ]
     }
 

@@ -12,7 +12,7 @@ use super::export::ORACLE;
 use super::mutant::{self, Mutant};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::fencing::partitions::Topics;
-use crate::protocols::scenario::{Scenario, Scenarios};
+use crate::protocols::shared::scenario::{Scenario, Scenarios};
 
 /// Returns the rules of the fencing variant with this name, or `None` if there is no such variant.
 #[must_use]

@@ -57,7 +57,8 @@ pub(crate) fn scene(protocol: &Fencing, walk: &Walk<Fencing>) -> Scene {
     }
     if let Some((before, action, _)) = last_step(walk) {
         hand_overs(&mut scene, protocol, &before.actors.broker.now, group);
-        if let Action::Deliver(Envelope { dst, msg: Msg::HeartbeatAnswer { seq, .. }, .. }) = action
+        if let Action::Deliver(Envelope { dst, msg, .. }) = action
+            && let Msg::HeartbeatAnswer { seq, .. } | Msg::HeartbeatRefusal { seq, .. } = msg
             && before.actors.consumers[usize::from(dst - 1)].seq != *seq
         {
             scene.note("the client ignores this response to an earlier heartbeat".to_owned());

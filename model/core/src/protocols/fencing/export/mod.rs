@@ -29,7 +29,7 @@ use crate::engine::path::States;
 use crate::engine::protocol::{Aim, Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
-use crate::protocols::exporter::{Exporter, Rendered};
+use crate::protocols::shared::exporter::{Exporter, Rendered};
 
 pub use replay::meets;
 
@@ -223,6 +223,11 @@ impl Exporter for Fencing {
         let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return false };
         let added = added::FencingRules::of(variant.name);
         matches!(variant.rules, Rules::Fencing(rules) if meets_with(behaviour, (rules, added), Mutant::None) == Ok(true))
+    }
+
+    fn meets_trace(&self, document: &Document) -> Option<bool> {
+        let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return None };
+        Some(meets_with(behaviour, (self.setting.rules, self.added), self.setting.mutant) == Ok(true))
     }
 
     fn excuse(label: &str) -> Option<&'static str> {

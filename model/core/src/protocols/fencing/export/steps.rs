@@ -18,7 +18,7 @@ use crate::protocols::fencing::fail_over::MISSING;
 use crate::protocols::fencing::message::Msg;
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::{Fencing, configurations};
-use crate::protocols::rendering::bare_step;
+use crate::protocols::shared::rendering::bare_step;
 
 /// The maximum number of probes (extra requests that must be rejected) per trace step. More would obscure the step
 /// itself.

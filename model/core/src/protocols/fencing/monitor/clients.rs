@@ -2,7 +2,6 @@
 
 use fencepost_fixtures::KafkaError;
 
-use crate::protocols::breaches::{Breaches, require};
 use crate::protocols::fencing::actors::Input;
 use crate::protocols::fencing::bounds::Setting;
 use crate::protocols::fencing::consumer::{Consumer, Life};
@@ -10,6 +9,7 @@ use crate::protocols::fencing::message::{Msg, Timer};
 use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::fencing::producer::{Producer, Stage};
 use crate::protocols::fencing::properties::bit::S19;
+use crate::protocols::shared::breaches::{Breaches, require};
 
 pub(super) fn check_consumer(
     setting: &Setting,

@@ -18,7 +18,7 @@ use super::display::text;
 use super::message::{Heartbeat, Msg};
 use super::properties::bit::{S17, S19};
 use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::breaches::{Breaches, require};
+use crate::protocols::shared::breaches::{Breaches, require};
 
 /// One step of the coordinator.
 struct Step<'a> {

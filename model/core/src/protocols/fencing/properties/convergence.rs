@@ -18,7 +18,13 @@ use crate::protocols::fencing::partitions::Partitions;
 pub(in crate::protocols::fencing) fn is_owed(timer: Timer, settles: bool) -> bool {
     match timer {
         Timer::Heartbeat | Timer::Commit(_) | Timer::Fetch(_) | Timer::Transaction(_) | Timer::Session(_) => false,
-        Timer::Leave(_) | Timer::Return | Timer::Restart => !settles,
+        Timer::Leave(_)
+        | Timer::Return
+        | Timer::Restart
+        | Timer::Crash
+        | Timer::Subscribe(_)
+        | Timer::Move(_)
+        | Timer::FailOver { .. } => !settles,
         _ => true,
     }
 }
@@ -148,8 +154,8 @@ pub(super) fn owners_get_through(world: &World<Fencing>, state: &State) -> bool 
 /// True if the only remaining actions are commits, offset fetches and heartbeats that change nothing.
 #[must_use]
 pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
-    let setting = &world.protocol.setting;
-    if !state.network.is_empty() || state.actors.assignor.moves < setting.bounds.targets {
+    let (setting, settles) = (&world.protocol.setting, world.protocol.settles);
+    if !state.network.is_empty() || !settles && state.actors.assignor.moves < setting.bounds.targets {
         return false;
     }
     let is_working = |client: &Consumer| {
@@ -163,13 +169,14 @@ pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
     }
     let mut busy = false;
     state.actors.broker.timers(setting, &mut |timer| {
-        // A live member's session timeout is an optional fault. Every other timer must eventually fire.
-        busy |= !matches!(timer, Timer::Session(slot) if heartbeats(world, state, slot));
+        // A live member's session timeout is an optional fault.
+        busy |=
+            if let Timer::Session(slot) = timer { !heartbeats(world, state, slot) } else { is_owed(timer, settles) };
     });
     state.actors.producer.timers(&mut |_| busy = true);
     for (index, client) in clients(state) {
         client.timers(setting, index, &mut |timer| {
-            busy |= is_owed(timer, world.protocol.settles);
+            busy |= is_owed(timer, settles);
         });
     }
     !busy && clients(state).all(|(index, client)| client.life != Life::Active || heartbeat_is_idle(world, state, index))

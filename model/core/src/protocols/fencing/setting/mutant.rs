@@ -9,7 +9,7 @@ use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
 use super::bounds::{Bounds, ONE_PARTITION, ONE_TARGET, SMALL};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::fencing::partitions::Topics;
-use crate::protocols::scenario::{EXPOSES, Scenarios};
+use crate::protocols::shared::scenario::{EXPOSES, Scenarios};
 
 /// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]

@@ -14,7 +14,7 @@ use super::setting::Setting;
 use super::violations;
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Harm, Row, Scene, Status, last_step};
-use crate::protocols::one_actor::step_of;
+use crate::protocols::shared::one_actor::step_of;
 
 const COMMITTED: &str = "committed";
 

@@ -8,7 +8,7 @@ use crate::protocols::gaps::cluster::{Broker, Cluster, Step};
 use crate::protocols::gaps::fetch::Response;
 use crate::protocols::gaps::labels::{Label, Labels};
 use crate::protocols::gaps::setting::Setting;
-use crate::protocols::one_actor::step_of;
+use crate::protocols::shared::one_actor::step_of;
 
 /// True if the broker was fenced, and has taken no step since that needs it to be back.
 pub(super) fn is_fenced(walk: &Walk<Gaps>, id: Broker) -> bool {

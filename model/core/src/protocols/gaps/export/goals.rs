@@ -8,7 +8,7 @@ use crate::protocols::gaps::labels::Label::{
     StartInsideGap, TruncatesBelowLogStart, TruncatesInsideBatch,
 };
 use crate::protocols::gaps::setting::Mutant;
-use crate::protocols::rendering::parsed;
+use crate::protocols::shared::rendering::parsed;
 
 /// The end of a trace's id, its configuration, the labels of its last step, and its title.
 #[rustfmt::skip]

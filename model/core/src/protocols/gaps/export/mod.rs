@@ -17,7 +17,7 @@ use super::setting::{Mutant, Rules, Setting};
 use super::violations::stuck_follower;
 use crate::engine::protocol::{Exported, Walk};
 use crate::engine::world::World;
-use crate::protocols::one_actor::step_of;
+use crate::protocols::shared::one_actor::step_of;
 
 /// The variant of replication that has the fixes of this model.
 const FIXED_IN_TRACES: &str = "proposal-kept";

@@ -14,7 +14,7 @@ use crate::protocols::gaps::display;
 use crate::protocols::gaps::labels::{Label, Labels};
 use crate::protocols::gaps::log::{Kind, Offset, Record};
 use crate::protocols::gaps::setting::Setting;
-use crate::protocols::rendering::{bare_step, parsed};
+use crate::protocols::shared::rendering::{bare_step, parsed};
 
 pub(super) struct Written {
     pub(super) behaviour: Behaviour<Replication>,

@@ -10,7 +10,7 @@ use crate::protocols::replication::actors::ActorState;
 use crate::protocols::replication::log::UNDEFINED;
 use crate::protocols::replication::message::{Election, Timer};
 use crate::protocols::replication::properties::steps_to_rest;
-use crate::protocols::tunable::faults_of;
+use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
 #[doc(hidden)]

@@ -88,7 +88,8 @@ impl Protocol for Replication {
     fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
         match self.part(id) {
             Part::Broker(me) => {
-                enabled::at_broker(&self.setting, me, &actors.all[usize::from(me)], &actors.controller.log, each);
+                let (broker, log) = (&actors.all[usize::from(me)], &actors.controller.log);
+                enabled::at_broker_with(&self.setting, self.added.details, me, broker, log, each);
             }
             Part::Controller => enabled::at_controller(&self.setting, &actors.controller, each),
         }

@@ -1,16 +1,22 @@
 //! The names of the replication model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::plot::{BROKERS, Move, Verbs, first_reason, named, numeral};
-use crate::engine::world::{Action, ActionOf, World, WorldState};
+use crate::engine::plot::By::{Limit, Protocol};
+use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
+use crate::engine::survey::play;
+use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use crate::protocols::replication::Replication;
-use crate::protocols::replication::controller::{NOBODY, bit};
+use crate::protocols::replication::bounds::{Bounds, Setting};
+use crate::protocols::replication::controller::{NOBODY, Registration, bit};
 use crate::protocols::replication::future_replica::Disk;
+use crate::protocols::replication::labels::Label;
+use crate::protocols::replication::log::MAX_BROKERS;
 use crate::protocols::replication::message::{Damage, Election, Msg, Timer};
 use crate::protocols::replication::replica_state::Role;
 
 type State = WorldState<Replication>;
 
-pub(in crate::protocols::replication) const VERBS: Verbs<Replication> = Verbs { name, obstacle };
+pub(in crate::protocols::replication) const VERBS: Verbs<Replication> =
+    Verbs { name, obstacle, unlimited, limit, play };
 const CONTROLLER: &str = "controller";
 
 fn node(state: &State, id: u8) -> &'static str {
@@ -18,17 +24,38 @@ fn node(state: &State, id: u8) -> &'static str {
 }
 
 fn name(world: &World<Replication>, state: &State, action: &ActionOf<Replication>) -> Move {
-    let step = match *action {
+    name_with(world, state, action, false)
+}
+
+/// The detailed model's registrations can claim a clean shutdown.
+pub(in crate::protocols::replication) fn name_with(
+    world: &World<Replication>,
+    state: &State,
+    action: &ActionOf<Replication>,
+    claims_clean_start: bool,
+) -> Move {
+    let (model, controller) = (&world.protocol, &state.actors.controller);
+    let mut step = match *action {
         Action::Deliver(sent) | Action::Drop(sent) => {
             Move::delivery(node(state, sent.src), node(state, sent.dst), message(&sent.msg))
         }
         Action::Timeout(id, timer) => local(state, id, timer),
     };
-    if step.at != CONTROLLER {
-        return step;
-    }
-    let before = state.actors.controller.now;
-    let leader = world.peek(state, *action).expect("a listed action can be taken").actors.controller.now.leader;
+    let leader = match *action {
+        Action::Deliver(Envelope { src: broker, msg: Msg::Register { broker_epoch, .. }, .. }) => {
+            let registration = Registration { broker, broker_epoch, claims_clean_start };
+            step.is_blocked = controller.has_no_room_for(&model.setting, model.bugs(), registration);
+            controller.leader_after(|trial| trial.handle_registration(&model.setting, model.bugs(), registration))
+        }
+        Action::Timeout(id, timer) if id == state.actors.count => {
+            controller.leader_after(|trial| trial.handle_timer(&model.setting, model.bugs(), timer))
+        }
+        Action::Timeout(_, Timer::ShrinkIsr) if model.trail(state, action).has(Label::ShrinkNobody) => {
+            return Move { idle: Some("no ISR member is behind the log end, or another proposal is pending"), ..step };
+        }
+        _ => return step,
+    };
+    let before = controller.now;
     if leader == before.leader || leader == NOBODY {
         return step;
     }
@@ -71,7 +98,7 @@ fn local(state: &State, id: u8, timer: Timer) -> Move {
             None => own("finish_fetch").routine(),
         },
         Timer::ShrinkIsr => own("shrink_isr"),
-        Timer::Checkpoint => own("checkpoint").routine(),
+        Timer::Checkpoint => own("checkpoint").routine_if(broker(id).checkpoint != broker(id).high),
         Timer::Crash => own("crash"),
         Timer::Stop => own("stop"),
         Timer::Start { .. } if broker(id).up => own("restart"),
@@ -108,57 +135,133 @@ fn is_lost(state: &State, id: u8, peer: u8) -> bool {
         && state.network.iter().all(|sent| ![(id, peer), (peer, id)].contains(&(sent.src, sent.dst)))
 }
 
-fn obstacle(model: &Replication, state: &State, verb: &str, arguments: &[&str]) -> Option<String> {
-    let (now, bounds) = (&state.actors.controller.now, &model.setting.bounds);
-    let limit = (now.epoch >= bounds.epochs.cast_signed()).then(|| match bounds.epochs {
+fn unlimited(model: &Replication) -> Replication {
+    let (fails, fenced) = ([u8::MAX; MAX_BROKERS], (1 << MAX_BROKERS) - 1);
+    let epochs = i8::MAX.cast_unsigned();
+    let bounds = Bounds { epochs, fences: u8::MAX, unfences: u8::MAX, fails, fenced, ..model.setting.bounds };
+    Replication::with_added(Setting { bounds, ..model.setting }, model.added)
+}
+
+fn epoch_limit(model: &Replication, state: &State) -> Option<String> {
+    let last = model.setting.bounds.epochs;
+    (state.actors.controller.now.epoch >= last.cast_signed()).then(|| match last {
         6 => "the model stops at leader epoch 6".to_owned(),
-        last => format!(
-            "elections end at leader epoch {last} (`epochs`): the model has six epochs, and keeps one for each crash"
-        ),
-    });
-    let Some(id) = named(&BROKERS, arguments) else { return limit };
-    let (broker, is_unclean) = (state.actors.brokers().get(usize::from(id))?, arguments.contains(&"unclean"));
-    let is_electable = (now.isr | now.elr) & bit(id) != 0;
-    let reason = match verb {
-        "elect" if now.leader == id => Some("already leads".to_owned()),
-        "elect" | "fence" | "unfence" | "shut_down" if limit.is_some() => return limit,
-        "elect" => first_reason(&[
-            (!broker.up, "is down"),
-            (!is_electable && !is_unclean, "is not in the ISR, so only an `unclean` election can choose it"),
-            (is_electable && is_unclean, "is in the ISR or eligible, so its election is clean"),
-            (!now.is_active(id), "is fenced or shutting down"),
-            (is_unclean && now.leader != NOBODY, "can be elected uncleanly only when no ISR member can lead"),
-            (is_unclean, "comes after another running broker, which an unclean election prefers"),
+        _ => format!("the bound `epochs` ends the elections at leader epoch {last}"),
+    })
+}
+
+fn limit(model: &Replication, state: &State, step: &Move) -> String {
+    let (bounds, [_, _, _, fences, unfences, _]) = (&model.setting.bounds, state.actors.controller.spent);
+    let broker = named(&BROKERS, &step.arguments).map_or(0, bit);
+    match step.verb {
+        "fail" => "the bound `fails` is used up, and the model allows 7 request timeouts per broker".to_owned(),
+        "fence" if fences >= bounds.fences => "the bound `fences` is used up, and the model allows 6".to_owned(),
+        "fence" if bounds.fenced & broker == 0 => "the bound `fenced` leaves that broker out".to_owned(),
+        "unfence" if unfences >= bounds.unfences => {
+            "the bound `unfences` is used up, and the model allows 6".to_owned()
+        }
+        _ => epoch_limit(model, state).expect("every other blocked step needs a leader epoch"),
+    }
+}
+
+fn obstacle(model: &Replication, state: &State, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
+    let (now, bounds) = (&state.actors.controller.now, &model.setting.bounds);
+    let Some(id) = named(&BROKERS, arguments) else {
+        return epoch_limit(model, state).map(|reason| Obstacle { by: Limit, reason });
+    };
+    let broker = state.actors.brokers().get(usize::from(id))?;
+    let obstacle = match verb {
+        "elect" => of_election(state, id, arguments.contains(&"unclean"), bounds.elr),
+        "fence" => Obstacle::first(&[(now.fenced & bit(id) != 0, Protocol, "is already fenced")]),
+        "unfence" => Obstacle::first(&[(now.fenced & bit(id) == 0, Protocol, "is not fenced")]),
+        "shut_down" => Obstacle::first(&[(now.shutting & bit(id) != 0, Protocol, "is already shutting down")]),
+        "start" => {
+            let keep = arguments[1].parse().unwrap_or(broker.log.end);
+            let is_boundary = keep == broker.log.end || keep < broker.log.end && broker.log.base_of(keep) == keep;
+            Obstacle::first(&[
+                (broker.up, Protocol, "is running"),
+                (!is_boundary, Protocol, "has no batch that ends at that offset"),
+                (keep < bounds.flushed.cast_signed(), Limit, "keeps the records below the bound `flushed`"),
+                (
+                    arguments[2] != "intact",
+                    Limit,
+                    "starts with a damaged checkpoint only with `keep: all` in the model",
+                ),
+            ])
+        }
+        "expire" => {
+            let waits = state.actors.brokers().iter().any(|leader| leader.parked.iter().any(|fetch| fetch.from == id));
+            Obstacle::first(&[(!waits, Protocol, "has no fetch that waits at a leader")])
+        }
+        _ if !broker.up => Obstacle::first(&[(true, Protocol, "is down")]),
+        "resend" => Obstacle::first(&[(!broker.in_flight, Protocol, "has no AlterPartition request in flight")]),
+        "produce" | "shrink_isr" => {
+            let (writes, is_short) = (verb == "produce", broker.isr.count_ones() < bounds.effective_min_isr());
+            let is_pair = arguments.contains(&"2");
+            let is_full = broker.log.end + i8::from(is_pair) >= bounds.offsets.cast_signed();
+            Obstacle::first(&[
+                (
+                    !broker.leads() && now.leader == id,
+                    Protocol,
+                    "has not applied the metadata that makes it the leader",
+                ),
+                (!broker.leads(), Protocol, "is not the leader"),
+                (writes && is_short, Protocol, "has fewer ISR members than min.insync.replicas"),
+                (writes && is_full, Limit, "has a full log, and the model has at most 8 offsets"),
+                (
+                    writes && !is_pair && bounds.pairs & bit(id) != 0,
+                    Limit,
+                    "writes batches of only one size in the model",
+                ),
+            ])
+        }
+        "restart" => Obstacle::first(&[
+            (broker.role != Role::Follower, Limit, "restarts unnoticed only as a follower; use `crash` and `start`"),
+            (broker.in_flight, Limit, "restarts unnoticed only without an AlterPartition request in flight"),
         ]),
-        "fence" => first_reason(&[(now.fenced & bit(id) != 0, "is already fenced")]),
-        "unfence" => first_reason(&[(now.fenced & bit(id) == 0, "is not fenced")]),
-        "start" => first_reason(&[(broker.up, "is running"), (true, "has no batch that ends at that offset")]),
-        "deliver" | "shut_down" => None,
-        _ if !broker.up => Some("is down".to_owned()),
-        "produce" | "shrink_isr" | "resend" => first_reason(&[
-            (!broker.leads() && now.leader == id, "has not applied the metadata that makes it the leader"),
-            (!broker.leads(), "is not the leader"),
-            (verb == "resend", "has no AlterPartition request in flight"),
-            (broker.isr.count_ones() < bounds.effective_min_isr(), "has fewer ISR members than min.insync.replicas"),
-            (broker.log.end >= bounds.offsets.cast_signed(), "has a full log: the model has at most 8 offsets"),
-            (bounds.pairs & bit(id) != 0, "writes batches of only one size in the model"),
+        "alter_log_dirs" => Obstacle::first(&[
+            (broker.role == Role::None, Protocol, "has no metadata for the partition"),
+            (
+                broker.future.disk != Disk::None || broker.future.moves > 0,
+                Limit,
+                "can move its replica only once in the model",
+            ),
         ]),
-        "restart" => first_reason(&[(broker.role != Role::Follower, "is not a follower; use `crash` and `start`")]),
-        "alter_log_dirs" => first_reason(&[
-            (broker.role == Role::None, "has no metadata for the partition"),
-            (true, "can move its replica only once in the model"),
-        ]),
-        "expire" => Some("has no fetch that waits at a leader".to_owned()),
-        "fail" => Some("has no request in flight".to_owned()),
-        "poll" => Some("is not a follower, or waits for a response".to_owned()),
-        "metadata" => Some("has no such metadata to apply".to_owned()),
-        "checkpoint" => Some("has already checkpointed its high watermark".to_owned()),
-        "copy" | "disk_offline" | "disk_online" => first_reason(&[
-            (broker.future.disk == Disk::None, "has no future replica; `hold: copy` keeps a move from finishing"),
-            (broker.future.disk == Disk::Away, "has lost that disk"),
-            (true, "has that disk"),
+        "fail" => Obstacle::first(&[(broker.outstanding == [0; MAX_BROKERS], Protocol, "has no request in flight")]),
+        "poll" => Obstacle::first(&[(true, Protocol, "is not a follower, or waits for a response")]),
+        "metadata" => Obstacle::first(&[(bounds.batch == u8::MAX, Protocol, "has no such metadata to apply")]),
+        "finish_fetch" => Obstacle::first(&[(true, Protocol, "is not in the middle of a fetch")]),
+        "copy" | "disk_offline" | "disk_online" => Obstacle::first(&[
+            (
+                broker.future.disk == Disk::None,
+                Protocol,
+                "has no future replica; `hold: copy` keeps a move from finishing",
+            ),
+            (broker.future.disk == Disk::Away, Protocol, "has lost that disk"),
+            (verb == "disk_online", Protocol, "has that disk"),
         ]),
         _ => None,
     };
-    reason.map(|reason| format!("{} {reason}", node(state, id)))
+    obstacle.map(|obstacle| obstacle.of(node(state, id)))
+}
+
+fn of_election(state: &State, id: u8, is_unclean: bool, has_elr: bool) -> Option<Obstacle> {
+    let now = &state.actors.controller.now;
+    let (is_in_sync, is_electable) = (now.isr & bit(id) != 0, (now.isr | now.elr) & bit(id) != 0);
+    let is_second = (0..id).any(|other| now.is_active(other));
+    Obstacle::first(&[
+        (now.leader == id, Protocol, "already leads"),
+        (!now.is_active(id) && !state.actors.all[usize::from(id)].up, Protocol, "is down"),
+        (
+            !is_electable && !is_unclean && has_elr,
+            Protocol,
+            "is not in the ISR and not an eligible leader replica, so it can lead only uncleanly or as the last known leader",
+        ),
+        (!is_electable && !is_unclean, Protocol, "is not in the ISR, so only an `unclean` election can choose it"),
+        (is_electable && is_unclean, Protocol, "is in the ISR or eligible, so its election is clean"),
+        (!now.is_active(id), Protocol, "is fenced or shutting down"),
+        (!is_in_sync && !is_unclean, Protocol, "is only eligible, so it can lead only when the ISR is empty"),
+        (is_unclean && now.leader != NOBODY, Protocol, "can be elected uncleanly only when no ISR member can lead"),
+        (is_unclean && is_second, Protocol, "comes after another running broker, which an unclean election prefers"),
+    ])
 }

@@ -3,14 +3,14 @@
 use fencepost_fixtures::variants::ReplicationRules;
 use fencepost_fixtures::variants::added::{self, AllRules};
 
+use crate::engine::keys::{Key, only_existing_brokers, positive, require, within};
 use crate::engine::protocol::{Catalogue, Configuration};
-use crate::protocols::keys::{Key, only_existing_brokers, positive, require, within};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::added::{Added, AddedMutant, Details};
 use crate::protocols::replication::bounds::{Bounds, Setting};
 use crate::protocols::replication::checker::events::Event;
 use crate::protocols::replication::mutant::Mutant;
-use crate::protocols::tunable::{AnyMutant, Bugs, Tunable, any_mutants};
+use crate::protocols::shared::tunable::{AnyMutant, Bugs, Tunable, any_mutants};
 
 const BROKERS: &[&str] = &["A", "B", "C", "D"];
 
@@ -165,7 +165,7 @@ impl Tunable for Replication {
             bounds.preferred + bounds.chosen + bounds.unclean + bounds.fences + bounds.unfences + bounds.shutdowns;
         within(
             "the highest leader epoch, one per election up to `epochs` and one per restart,",
-            elections.min(bounds.epochs) + restarts,
+            elections.min(bounds.epochs) + if details.counts_epochs { 0 } else { restarts },
             0..=6,
         )
     }
@@ -188,7 +188,8 @@ impl Tunable for Replication {
     }
 }
 
-fn added_keys(Details { split_fetches, resends, unnoticed, settles }: &mut Details) -> [Key<'_>; 4] {
+fn added_keys(details: &mut Details) -> [Key<'_>; 7] {
+    let Details { split_fetches, resends, unnoticed, clean_starts, idle_checkpoints, counts_epochs, settles } = details;
     [
         Key::flag("split_fetches", split_fetches, "A leader reads a fetch and records its position in two steps"),
         Key::number("resends", resends, 0..=4, "AlterPartition requests that each broker resends after a timeout")
@@ -196,5 +197,12 @@ fn added_keys(Details { split_fetches, resends, unnoticed, settles }: &mut Detai
             .needs(true, "a leader that proposes an ISR change"),
         Key::set("unnoticed", unnoticed, BROKERS, "Followers that can restart before the controller notices a crash"),
         Key::flag("settles", settles, "Convergence is checked at rest, even if further faults are allowed"),
+        Key::flag("clean_starts", clean_starts, "A broker that stopped cleanly stays eligible when it registers again"),
+        Key::flag("idle_checkpoints", idle_checkpoints, "Running brokers also checkpoint an unchanged high watermark"),
+        Key::flag(
+            "counts_epochs",
+            counts_epochs,
+            "No leader epoch is reserved for a restart, and a registration that needs a seventh is dropped",
+        ),
     ]
 }

@@ -17,8 +17,8 @@ use super::mutant::{self, Mutant};
 use super::rules::{KAFKA, rules};
 use crate::engine::protocol::{Catalogue, Configuration, Goal, Tier};
 use crate::protocols::THREE_BROKER_STARTER;
-use crate::protocols::scenario::{Scenario, Scenarios};
-use crate::protocols::tunable::AnyMutant;
+use crate::protocols::shared::scenario::{Scenario, Scenarios};
+use crate::protocols::shared::tunable::AnyMutant;
 
 pub use super::rules::ORACLE;
 

@@ -5,7 +5,7 @@ use std::fmt;
 use std::sync::LazyLock;
 
 use super::split_fetch::{self, finished_by};
-use super::{Detailed, Extra, Local, Node, Packed, Packet, on_first_connection, plain};
+use super::{Detailed, Extra, Local, Node, Packed, Packet, claims_clean_start, on_first_connection, plain};
 use crate::engine::comparison::{Outcome, Role};
 use crate::engine::condition::Condition;
 use crate::engine::events::{Eventful, Events, Fault, Marks, Steps};
@@ -14,11 +14,11 @@ use crate::engine::path::States;
 use crate::engine::plot::Verbs;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
-use crate::engine::survey::{Hints, Reads, Scope};
+use crate::engine::survey::{Hints, Reads, Scope, play};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 use crate::protocols::replication::checker::events::Event;
 use crate::protocols::replication::checker::reads::{View, merge_entries, progress};
-use crate::protocols::replication::checker::verbs::VERBS;
+use crate::protocols::replication::checker::verbs::{VERBS, name_with};
 use crate::protocols::replication::display::{harm, scene, text};
 use crate::protocols::replication::labels::Label;
 use crate::protocols::replication::leader::ReadFetch;
@@ -120,7 +120,11 @@ impl Detailed {
 
 /// Completes the description of a message.
 fn on_connection(packet: &Packet) -> String {
-    if packet.connection == 0 { String::new() } else { format!(", on connection {}", packet.connection + 1) }
+    match packet {
+        Packet { claims_clean_start: true, .. } => ", after a clean shutdown".to_owned(),
+        Packet { connection: 0, .. } => String::new(),
+        Packet { connection, .. } => format!(", on connection {}", connection + 1),
+    }
 }
 
 impl Protocol for Detailed {
@@ -133,8 +137,13 @@ impl Protocol for Detailed {
     const NAME: &'static str = Replication::NAME;
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = Replication::PROPERTY_NAMES;
     const VERBS: Option<Verbs<Self>> = Some(Verbs {
-        name: |world, state, action| (VERBS.name)(&world.protocol.whole, &whole(state), &plain(action)),
+        name: |world, state, action| {
+            name_with(&world.protocol.whole, &whole(state), &plain(action), claims_clean_start(action))
+        },
         obstacle: |detailed, state, verb, arguments| (VERBS.obstacle)(detailed.model(), &whole(state), verb, arguments),
+        unlimited: |detailed| Self::around((VERBS.unlimited)(detailed.model())),
+        limit: |detailed, state, step| (VERBS.limit)(detailed.model(), &whole(state), step),
+        play,
     });
     const FAIRNESS: Option<Fairness<Self>> = Some(Fairness {
         rounds: FAIRNESS.rounds,
@@ -319,7 +328,7 @@ impl Eventful for Detailed {
 
     /// These steps start with an empty network, handle each fetch at once and resend nothing. So they need no details.
     fn look_ahead(&self, walk: &Walk<Self>, property: &str) -> Steps<Self> {
-        let packet = |Envelope { src, dst, msg }| Envelope { src, dst, msg: Packet { msg, connection: 0 } };
+        let packet = |Envelope { src, dst, msg }| Envelope { src, dst, msg: Packet::plain(msg) };
         let wrapped = |(action, state): (_, WorldState<Replication>)| {
             let actors = Packed { actors: state.actors, extras: vec![Extra::default(); self.nodes.len()] };
             let network = state.network.into_iter().map(packet).collect();

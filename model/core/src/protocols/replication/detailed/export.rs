@@ -10,9 +10,9 @@ use super::{Detailed, plain};
 use crate::engine::protocol::{Catalogue, Configuration, Goal, Walk};
 use crate::engine::repeat::Repetition;
 use crate::engine::world::{ActionOf, World};
-use crate::protocols::exporter::{Exporter, Rendered};
 use crate::protocols::replication::export::{self, goals};
 use crate::protocols::replication::{Replication, configurations};
+use crate::protocols::shared::exporter::{Exporter, Rendered};
 
 impl Catalogue for Detailed {
     fn configurations() -> Vec<Configuration<Self>> {

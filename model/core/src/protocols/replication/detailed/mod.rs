@@ -5,6 +5,7 @@
 //! | `split_fetches` | A leader handles a follower's fetch in two steps ([`split_fetch`]). |
 //! | `resends` | A leader times out, and sends its `AlterPartition` request again ([`resend`]). |
 //! | `unnoticed` | A follower crashes and restarts in one step, within its session. |
+//! | `clean_starts` | A registration says if the broker stopped cleanly (KIP-966). |
 //!
 //! This model wraps [`Replication`], and has the same timers and messages. So a path can be repeated in either model.
 
@@ -80,6 +81,10 @@ pub(crate) struct Packed {
     extras: Vec<Extra>,
 }
 
+fn claims_clean_start(action: &ActionOf<Detailed>) -> bool {
+    matches!(action, Action::Deliver(sent) if sent.msg.claims_clean_start)
+}
+
 impl Local {
     fn step(&mut self, model: &Replication, action: &ActionOf<Detailed>) -> Done {
         let Extra { fetches, channel } = &mut self.extra;
@@ -97,7 +102,9 @@ impl Local {
                 channel.track(model, broker, action, &effect);
                 Done::Broker(effect)
             }
-            ActorState::Controller(controller) => Done::Controller(controller.step(setting, added, input)),
+            ActorState::Controller(controller) => {
+                Done::Controller(controller.step_with(setting, added, input, claims_clean_start(action)))
+            }
         }
     }
 }
@@ -107,8 +114,11 @@ pub(crate) struct Node(Replication);
 
 impl Node {
     fn react(&self, state: &mut Cow<'_, Local>, action: &ActionOf<Detailed>, out: &mut Out<Self>) {
+        // A broker that starts sends only its registration.
+        let claims_clean_start = self.0.added.details.clean_starts
+            && matches!((&state.actor, action), (ActorState::Broker(broker), Action::Timeout(_, timer)) if broker.starts_cleanly(*timer));
         for &(dst, msg) in state.to_mut().step(&self.0, action).sends() {
-            out.send(to(dst), state.extra.channel.packet(action, msg));
+            out.send(to(dst), Packet { claims_clean_start, ..state.extra.channel.packet(action, msg) });
         }
     }
 }

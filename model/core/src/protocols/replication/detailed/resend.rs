@@ -20,6 +20,15 @@ pub(crate) struct Packet {
     pub(super) msg: Msg,
     /// For an `AlterPartition` request or response, the number of the leader's connection. Otherwise 0.
     pub(super) connection: u8,
+    /// True for a registration after a clean shutdown. It needs the key `clean_starts`.
+    pub(super) claims_clean_start: bool,
+}
+
+impl Packet {
+    /// The message as the plain model sends it.
+    pub(super) fn plain(msg: Msg) -> Self {
+        Self { msg, connection: 0, claims_clean_start: false }
+    }
 }
 
 /// A broker's channel for `AlterPartition` requests.
@@ -53,7 +62,7 @@ impl Channel {
 
     /// True for the delivery of a response that the broker never receives.
     pub(super) fn is_on_closed_connection(&self, action: &ActionOf<Detailed>) -> bool {
-        let Action::Deliver(Envelope { msg: Packet { msg, connection }, .. }) = action else { return false };
+        let Action::Deliver(Envelope { msg: Packet { msg, connection, .. }, .. }) = action else { return false };
         matches!(msg, Msg::AlterPartitionReply { .. }) && *connection != self.connection
     }
 
@@ -90,7 +99,7 @@ impl Channel {
         } else {
             0
         };
-        Packet { msg, connection }
+        Packet { connection, ..Packet::plain(msg) }
     }
 }
 
@@ -116,5 +125,5 @@ pub(in crate::protocols::replication) fn plain(action: &ActionOf<Detailed>) -> A
 }
 
 pub(in crate::protocols::replication) fn on_first_connection(action: &ActionOf<Replication>) -> ActionOf<Detailed> {
-    with_message(action, |msg| Packet { msg, connection: 0 })
+    with_message(action, Packet::plain)
 }

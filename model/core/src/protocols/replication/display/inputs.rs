@@ -39,6 +39,14 @@ pub(super) fn of_response(
         scene.note(format!("{who}'s epoch cache loses epoch {}", old.epochs.latest()));
     }
     let Action::Deliver(envelope) = action else { return };
+    let discards = [
+        (Label::ReplyOld, "it has given up on the request".to_owned()),
+        (Label::ReplyNotReady, format!("it no longer waits for it from {}", broker(envelope.src))),
+        (Label::ReplyOtherOffset, "its fetch offset has moved".to_owned()),
+    ];
+    for (label, reason) in discards {
+        scene.note_if(has(label), format!("{who} discards the response, because {reason}"));
+    }
     let (Msg::FetchReply { sent, .. } | Msg::EpochEndReply { sent, .. }) = envelope.msg else { return };
     let is_used = has(Label::ReplyRecords) || has(Label::Cut);
     if sent.epoch != old.entry.epoch && (is_used || has(Label::ReplyOtherEpoch) || has(Label::ReplyEpochChanged)) {

@@ -26,7 +26,7 @@ use super::rules::{ORACLE, rules};
 use crate::engine::protocol::{Aim, Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World};
-use crate::protocols::exporter::{Exporter, Rendered};
+use crate::protocols::shared::exporter::{Exporter, Rendered};
 
 /// Returns a mutant's name in traces and in the reference implementation. Some released names differ from the model's.
 /// A new mutant has one name and needs no entry.
@@ -74,19 +74,20 @@ pub(super) fn rendered<P: Exporter<Vocabulary = Vocabulary>>(
         path.take(&action, connection)?;
     }
     let Rendering { steps, choices, .. } = path.rendering;
-    let setting = &world.protocol.setting;
-    Rendered::checked(Behaviour { steps, ..behaviour }, |trace, variant| meets(trace, &choices, setting, variant))
+    Rendered::checked(Behaviour { steps, ..behaviour }, |trace, variant| {
+        meets(trace, &choices, &world.protocol, variant)
+    })
 }
 
 /// True if `variant`, without a mutant, turns the same choices into the same steps.
 fn meets(
     trace: &Behaviour<Vocabulary>,
     choices: &[Choice],
-    setting: &Setting,
+    own: &Replication,
     variant: &'static str,
 ) -> Result<bool, String> {
-    let theirs = setting.with_rules(rules(variant).expect("every variant has rules"));
-    let added = Added::new(&theirs, ReplicationRules::of(variant), None);
+    let theirs = own.setting.with_rules(rules(variant).expect("every variant has rules"));
+    let added = Added { details: own.added.details, ..Added::new(&theirs, ReplicationRules::of(variant), None) };
     let world = World::new(Replication::with_added(Setting { mutant: Mutant::None, ..theirs }, added));
     let (rendering, behaviour) = begin(&world)?;
     if behaviour.start != trace.start {

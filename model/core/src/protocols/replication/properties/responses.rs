@@ -200,6 +200,8 @@ impl Observed<'_> {
             Input::Timer(Timer::Unfence(broker)) => {
                 require(new.fenced & bit(broker) == 0, "does not unfence the broker")?;
             }
+            // The model has no leader epoch for the election that would follow. See the key `counts_epochs`.
+            Input::Message(_, Msg::Register { .. }) if old.has_last_epoch() && new == old => {}
             Input::Message(from, Msg::Register { broker_epoch, .. }) => {
                 let latest = broker_epoch.max(old.broker_epochs[usize::from(from)]);
                 require(new.broker_epochs[usize::from(from)] == latest, "does not register the broker's latest epoch")?;

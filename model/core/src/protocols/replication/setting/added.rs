@@ -10,8 +10,8 @@ use super::mutant::Mutant;
 use super::rules::{ORACLE, Rules};
 use crate::engine::protocol::Tier::Full;
 use crate::protocols::replication::log::MAX_BROKERS;
-use crate::protocols::scenario::Scenarios;
-use crate::protocols::tunable::{AnyMutant, Bugs, planted};
+use crate::protocols::shared::scenario::Scenarios;
+use crate::protocols::shared::tunable::{AnyMutant, Bugs, planted};
 
 /// The parameters of a run that are not in its [`Setting`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,9 +23,10 @@ pub(crate) struct Added {
     pub(crate) details: Details,
 }
 
-/// The bounds that [`Bounds`] cannot hold. All but `settles` need the detailed model, unless they have their defaults.
+/// The bounds that [`Bounds`] cannot hold. The first four need the detailed model, unless they have their defaults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[doc(hidden)]
+#[expect(clippy::struct_excessive_bools, reason = "each flag is one key")]
 pub struct Details {
     /// A leader reads a fetch and records its position in two steps.
     pub(crate) split_fetches: bool,
@@ -33,6 +34,12 @@ pub struct Details {
     pub(crate) resends: u8,
     /// The followers that can restart before the controller notices, one bit each.
     pub(crate) unnoticed: u8,
+    /// A registration says if the broker stopped cleanly. Otherwise, every restart counts as unclean.
+    pub(crate) clean_starts: bool,
+    /// A broker also checkpoints a high watermark that has not changed.
+    pub(crate) idle_checkpoints: bool,
+    /// No leader epoch is reserved for a restart. The controller drops a registration for which none is left.
+    pub(crate) counts_epochs: bool,
     /// A state is quiescent even if the bounds allow further faults and writes.
     pub(crate) settles: bool,
 }

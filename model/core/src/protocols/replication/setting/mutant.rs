@@ -5,7 +5,7 @@ use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
 use super::bounds::{Bounds, LATE_RESPONSE, LOST_MESSAGE, Start, led_by};
 use super::rules::ORACLE;
 use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::scenario::Scenarios;
+use crate::protocols::shared::scenario::Scenarios;
 
 /// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]

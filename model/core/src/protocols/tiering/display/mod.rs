@@ -18,8 +18,8 @@ use super::setting::{Bounds, Rules, Setting};
 use super::steps::Step;
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Row, Scene, Status, last_step};
-use crate::protocols::one_actor::step_of;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::one_actor::step_of;
+use crate::protocols::shared::tunable::Bugs;
 
 const COMMITTED: &str = "committed";
 

@@ -2,7 +2,7 @@
 //! other decision.
 
 use crate::engine::protocol::{Aim, Goal};
-use crate::protocols::rendering::parsed;
+use crate::protocols::shared::rendering::parsed;
 use crate::protocols::tiering::configurations::{KAFKA, scenarios};
 use crate::protocols::tiering::labels::Label;
 use crate::protocols::tiering::setting::Mutant;

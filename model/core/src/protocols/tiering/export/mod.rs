@@ -21,8 +21,8 @@ use super::steps::Step;
 use super::violations::{missing_upload, overdue_segment, settle, stuck_follower};
 use crate::engine::protocol::{Exported, Goal, Walk};
 use crate::engine::world::World;
-use crate::protocols::one_actor::step_of;
-use crate::protocols::tunable::Bugs;
+use crate::protocols::shared::one_actor::step_of;
+use crate::protocols::shared::tunable::Bugs;
 
 /// The variant of replication that has the fixes of this model.
 const FIXED_IN_TRACES: &str = "proposal-kept";

@@ -14,7 +14,7 @@ use fencepost_fixtures::open::tiering::{
 };
 use fencepost_fixtures::trace::{self, Behaviour};
 
-use crate::protocols::rendering::{bare_step, parsed};
+use crate::protocols::shared::rendering::{bare_step, parsed};
 use crate::protocols::tiering::cluster::{Broker, Cluster, Replica};
 use crate::protocols::tiering::epochs::Offset;
 use crate::protocols::tiering::fetch::Stage;

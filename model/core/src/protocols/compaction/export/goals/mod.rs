@@ -8,7 +8,7 @@ mod coverage;
 mod mutants;
 
 use crate::engine::protocol::{Aim, Goal};
-use crate::protocols::goal_list::GoalList;
+use crate::protocols::shared::goal_list::GoalList;
 
 /// A violation: configuration, property, id, and the sources to cite.
 type Violation = (&'static str, &'static str, &'static str, &'static [&'static str]);

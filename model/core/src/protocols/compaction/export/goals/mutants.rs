@@ -5,8 +5,8 @@
 use crate::engine::protocol::Aim;
 use crate::protocols::compaction::configurations::ORACLE;
 use crate::protocols::compaction::mutant::{Mutant, scenarios};
-use crate::protocols::goal_list::GoalList;
-use crate::protocols::scenario::{Scenarios, Violation};
+use crate::protocols::shared::goal_list::GoalList;
+use crate::protocols::shared::scenario::{Scenarios, Violation};
 
 /// The mutants and properties that get no second trace with the correct responses (twin), because the fixed variant
 /// violates the same property.

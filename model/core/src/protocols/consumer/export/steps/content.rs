@@ -15,7 +15,7 @@ use crate::protocols::consumer::display::text;
 use crate::protocols::consumer::log::{Epoch, Epochs, Kind, Log, Offset, Record, UNDEFINED};
 use crate::protocols::consumer::message::{Fetched, Msg, NOBODY, Spec};
 use crate::protocols::consumer::rules::History;
-use crate::protocols::rendering::parsed;
+use crate::protocols::shared::rendering::parsed;
 
 impl Rendering<'_> {
     pub(super) fn replica(&self, id: u8) -> BrokerState {

@@ -26,7 +26,7 @@ use crate::protocols::consumer::display::text;
 use crate::protocols::consumer::log::UNDEFINED;
 use crate::protocols::consumer::message::{CLUSTER, CONSUMER, Msg, NOBODY, Spec, Timer};
 use crate::protocols::consumer::{Consumer, Done};
-use crate::protocols::rendering::{MessageNames, bare_step, parsed};
+use crate::protocols::shared::rendering::{MessageNames, bare_step, parsed};
 
 const NOTHING: NoFields = NoFields {};
 

@@ -14,7 +14,7 @@ use crate::protocols::consumer::client::{Client, Effect, Thrown};
 use crate::protocols::consumer::log::{EpochEnd, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Target, Timer};
 use crate::protocols::consumer::rules::History;
-use crate::protocols::rendering::{bare_step, parsed};
+use crate::protocols::shared::rendering::{bare_step, parsed};
 
 impl Rendering<'_> {
     pub(super) fn at_cluster(&mut self, before: &WorldState<Consumer>, timer: Timer) -> Result<(), String> {

@@ -13,7 +13,7 @@ use fencepost_fixtures::KafkaError;
 use super::ORACLE;
 use crate::engine::protocol::{Aim, Goal};
 use crate::protocols::fencing::labels::Label;
-use crate::protocols::goal_list::{Coverage, GoalList};
+use crate::protocols::shared::goal_list::{Coverage, GoalList};
 
 const BASE: &str = "two-members-two-targets";
 

@@ -3,8 +3,8 @@
 
 use super::ORACLE;
 use crate::protocols::fencing::mutant::{self, Mutant};
-use crate::protocols::goal_list::GoalList;
-use crate::protocols::scenario::{Scenarios, Violation};
+use crate::protocols::shared::goal_list::GoalList;
+use crate::protocols::shared::scenario::{Scenarios, Violation};
 
 /// Requests one trace for each planted bug (mutant) and each property that it violates.
 pub(super) fn goals(list: &mut GoalList) {

@@ -6,10 +6,10 @@
 mod coverage;
 
 use crate::engine::protocol::{Aim, Goal};
-use crate::protocols::goal_list::{Broken, GoalList};
 use crate::protocols::replication::mutant;
 use crate::protocols::replication::rules::ORACLE;
-use crate::protocols::scenario::Scenarios;
+use crate::protocols::shared::goal_list::{Broken, GoalList};
+use crate::protocols::shared::scenario::Scenarios;
 
 /// The bugs that this project found, as (trace id, configuration, violated property, sources to cite).
 const FINDINGS: &[(&str, &str, &str, &[&str])] = &[

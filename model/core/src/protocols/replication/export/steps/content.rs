@@ -15,7 +15,6 @@ use fencepost_fixtures::replication::{
 
 use super::Rendering;
 use crate::engine::world::Envelope;
-use crate::protocols::rendering::parsed;
 use crate::protocols::replication::controller::{Image, NOBODY, bit, members};
 use crate::protocols::replication::display::text;
 use crate::protocols::replication::future_replica::{Disk, Future};
@@ -23,6 +22,7 @@ use crate::protocols::replication::log::{Epoch, Log, UNDEFINED};
 use crate::protocols::replication::message::{Fetched, Msg};
 use crate::protocols::replication::replica_state::{Phase, Role as ModelRole};
 use crate::protocols::replication::rules::{Fence, Truncation};
+use crate::protocols::shared::rendering::parsed;
 
 impl Rendering<'_> {
     /// Converts a message. Returns `None` for registrations and metadata, which are not messages in a trace.

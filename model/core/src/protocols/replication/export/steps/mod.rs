@@ -24,7 +24,6 @@ use stateright::Model;
 use self::content::{controller, name, set};
 pub(super) use self::resend::Resending;
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
-use crate::protocols::rendering::{MessageNames, bare_step, parsed};
 use crate::protocols::replication::broker::{Broker, Effect};
 use crate::protocols::replication::controller::{Image, members};
 use crate::protocols::replication::log::Offset;
@@ -32,6 +31,7 @@ use crate::protocols::replication::message::{Fetched, Msg, Sent, Timer};
 use crate::protocols::replication::replica_state::Parked;
 use crate::protocols::replication::step::Input;
 use crate::protocols::replication::{Done, Replication};
+use crate::protocols::shared::rendering::{MessageNames, bare_step, parsed};
 
 const NOTHING: NoFields = NoFields {};
 
@@ -69,6 +69,8 @@ pub struct Rendering<'a> {
     waiting: BTreeMap<(u8, Offset), (Offset, MessageName)>,
     records: BTreeMap<u8, RecordName>,
     images: Vec<Image>,
+    /// Each broker's registrations after a clean shutdown, by their broker epochs. They need the key `clean_starts`.
+    clean_starts: Vec<(u8, u8)>,
     /// The choices made so far, one for each action.
     pub choices: Vec<Choice>,
     /// The trace steps written so far.
@@ -88,6 +90,7 @@ impl<'a> Rendering<'a> {
             waiting: BTreeMap::new(),
             records: BTreeMap::new(),
             images,
+            clean_starts: Vec::new(),
             choices: Vec::new(),
             steps: Vec::new(),
         };
@@ -218,8 +221,8 @@ impl<'a> Rendering<'a> {
         let before = self.state.clone();
         let done = self.world.protocol.done(&before, action);
         let operation = self.operation(&before, action)?;
-        let after = self.world.next_state(&before, *action).ok_or("the step can't be taken")?;
-        self.state = after;
+        self.state = self.world.next_state(&before, *action).ok_or("the step can't be taken")?;
+        let is_clean = self.follow_clean_start(&before, action);
         if let Action::Deliver(envelope) | Action::Drop(envelope) = action {
             self.messages.remove(envelope);
         }
@@ -228,7 +231,7 @@ impl<'a> Rendering<'a> {
             (Action::Deliver(envelope), Some(Done::Controller(ruling))) => {
                 let sends = self.sends(envelope.dst, &ruling.sends, None, &mut BTreeMap::new());
                 if let Msg::Register { broker_epoch, .. } = envelope.msg {
-                    self.registers(&before, envelope.src, broker_epoch);
+                    self.registers(&before, envelope.src, broker_epoch, is_clean);
                 } else {
                     self.controlled(&before.actors.controller.now, &now, operation, sends);
                 }
@@ -250,6 +253,29 @@ impl<'a> Rendering<'a> {
         Ok(())
     }
 
+    /// Adds what the plain model lacks to a step that it has just taken. Returns true for a clean registration.
+    fn follow_clean_start(&mut self, before: &WorldState<Replication>, action: &ActionOf<Replication>) -> bool {
+        let Replication { setting, added, .. } = &self.world.protocol;
+        match *action {
+            Action::Timeout(id, timer) if added.details.clean_starts && id < self.brokers() => {
+                if before.actors.all[usize::from(id)].starts_cleanly(timer) {
+                    self.clean_starts.push((id, self.broker(id).broker_epoch));
+                }
+                false
+            }
+            Action::Deliver(Envelope { src, msg: msg @ Msg::Register { broker_epoch, .. }, .. })
+                if self.clean_starts.contains(&(src, broker_epoch)) =>
+            {
+                let controller = &mut self.state.actors.controller;
+                controller.clone_from(&before.actors.controller);
+                controller.step_with(setting, added, Input::Message(src, msg), true);
+                self.state.actors.prune();
+                before.actors.controller.now.believes_clean_start(src, broker_epoch)
+            }
+            _ => false,
+        }
+    }
+
     fn controlled(
         &mut self,
         before: &Image,
@@ -267,7 +293,7 @@ impl<'a> Rendering<'a> {
     }
 
     /// Appends the steps for a registration. If the broker was still active, a step that fences it comes first.
-    fn registers(&mut self, before: &WorldState<Replication>, broker: u8, broker_epoch: u8) {
+    fn registers(&mut self, before: &WorldState<Replication>, broker: u8, broker_epoch: u8, is_clean: bool) {
         let mut now = before.actors.controller.now;
         let last = self.state.actors.controller.now;
         if last == now {
@@ -281,7 +307,7 @@ impl<'a> Rendering<'a> {
             self.controlled(&now, &between.now, Operation::Fence(name(broker)), BTreeMap::new());
             now = between.now;
         }
-        let registers = Registers { broker: name(broker), broker_epoch: i64::from(broker_epoch), unclean: true };
+        let registers = Registers { broker: name(broker), broker_epoch: i64::from(broker_epoch), unclean: !is_clean };
         self.controlled(&now, &last, Operation::Register(registers), BTreeMap::new());
     }
 

@@ -8,10 +8,10 @@ use fencepost_fixtures::replication::{
 use super::content::{broker_change, id_of, name, partition};
 use super::{NOTHING, Rendering};
 use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::rendering::{bare_step, parsed};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::controller::Image;
 use crate::protocols::replication::message::{Damage, Election as Chosen, Msg, Sent, Timer};
+use crate::protocols::shared::rendering::{bare_step, parsed};
 
 impl Rendering<'_> {
     pub(super) fn operation(

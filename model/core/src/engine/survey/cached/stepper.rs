@@ -1,0 +1,115 @@
+//! The cached steps for a story's search, which takes one chosen step at a time and keeps every edge.
+
+use stateright::Model;
+
+use super::memo::Memo;
+use super::misses::{Compute, Misses, Step};
+use super::reads::Reads;
+use super::{NETWORK, Parts, Tables, VIOLATED};
+use crate::engine::limits::Limits;
+use crate::engine::path::walk;
+use crate::engine::plot::{self, Move, Obstacle, Played, Plot, Stepper, Verbs};
+use crate::engine::survey::space::{Facts, LabelSets};
+use crate::engine::world::{ActionOf, World, WorldState};
+
+/// Searches the runs that tell a story, and verifies each violation without the caches.
+pub(crate) fn play<P: Reads>(protocol: &P, plot: &Plot<'_>, limits: &Limits) -> Played {
+    let (tables, verbs) = (Tables::new(World::new(protocol.clone())), P::VERBS.expect("the model has stories"));
+    let mut stepper = Cached {
+        tables: &tables,
+        misses: Misses::new(&tables),
+        unlimited: World::new((verbs.unlimited)(protocol)),
+        verbs,
+        parts: Parts::default(),
+        state: tables.world.initial(),
+        actions: Vec::new(),
+        unlimited_actions: Vec::new(),
+        facts: Memo::default(),
+        steps: Memo::default(),
+        networks: Memo::default(),
+        pruned: Memo::default(),
+    };
+    let played = plot::play(&mut stepper, plot, limits);
+    for (property, run) in &played.violations {
+        let states = walk(&tables.world, &run.path).expect("the search found this path");
+        let holds = protocol.properties()[*property].holds;
+        assert!(states.iter().any(|(state, _)| !holds(&tables.world, state)), "a cached violation is a real one");
+    }
+    played
+}
+
+/// The caches have the keys that `expander` describes.
+struct Cached<'a, P: Reads> {
+    tables: &'a Tables<P>,
+    misses: Misses<'a, P>,
+    verbs: Verbs<P>,
+    unlimited: World<P>,
+    /// The entered state, in both forms. A step's name can depend on all of it.
+    parts: Parts,
+    state: WorldState<P>,
+    actions: Vec<ActionOf<P>>,
+    unlimited_actions: Vec<ActionOf<P>>,
+    facts: Memo<8, Facts>,
+    steps: Memo<3, Step>,
+    networks: Memo<3, u32>,
+    pruned: Memo<2, u32>,
+}
+
+impl<P: Reads> Stepper for Cached<'_, P> {
+    fn enter(&mut self, state: &Parts) {
+        self.tables.rebuild(&mut self.state, &self.parts, state);
+        self.parts = *state;
+    }
+
+    fn moves(&mut self, moves: &mut Vec<(Option<usize>, Move)>) {
+        let (world, name) = (&self.tables.world, self.verbs.name);
+        self.actions.clear();
+        world.actions(&self.state, &mut self.actions);
+        self.unlimited.actions(&self.state, &mut self.unlimited_actions);
+        // Both lists are in the same order.
+        let mut enabled = self.actions.iter().enumerate().peekable();
+        for action in self.unlimited_actions.drain(..) {
+            let (index, step) = (enabled.next_if(|(_, own)| **own == action), name(world, &self.state, &action));
+            moves.push((index.filter(|_| !step.is_blocked).map(|(index, _)| index), step));
+        }
+        assert!(enabled.next().is_none(), "a model without budgets has every step of the model");
+    }
+
+    fn take(&mut self, action: usize) -> Parts {
+        let Self { tables, misses, parts, .. } = self;
+        let (event, mut next) = (tables.event(self.actions[action]), *parts);
+        let step = self.steps.get(event.key(parts), || misses.step(parts, event, &mut LabelSets::default()));
+        next[event.actor()] = step.local;
+        next[VIOLATED] |= step.violated;
+        if event.delivered() | step.output != 0 {
+            let key = [parts[NETWORK], event.delivered(), step.output];
+            next[NETWORK] ^= self.networks.get(key, || misses.network(key));
+        }
+        if P::PRUNES {
+            let last = tables.actors().end - 1;
+            let unneeded = |id| P::unneeded(id, tables.local_state(&next, id), tables.local_state(&next, last));
+            let key = [next[usize::from(last)], (0..last).map(unneeded).fold(u32::MAX, |all, one| all & one)];
+            if key[1] != 0 {
+                next[usize::from(last)] = self.pruned.get(key, || misses.pruned(key));
+            }
+        }
+        next
+    }
+
+    fn facts(&mut self, wanted: Facts) -> Facts {
+        let Self { tables, parts, .. } = self;
+        let mut views = [*tables.networks.data(parts[NETWORK]), 0, 0, 0, 0, 0, 0, parts[VIOLATED]];
+        for ((view, locals), part) in views[1..].iter_mut().zip(&tables.locals).zip(*parts) {
+            *view = *locals.data(part);
+        }
+        self.facts.get(views, || wanted.of(&tables.world, &self.state))
+    }
+
+    fn obstacle(&self, verb: &str, arguments: &[&str]) -> Obstacle {
+        self.verbs.why_not(&self.tables.world.protocol, &self.state, verb, arguments)
+    }
+
+    fn limit(&self, step: &Move) -> String {
+        (self.verbs.limit)(&self.tables.world.protocol, &self.state, step)
+    }
+}

@@ -1,0 +1,172 @@
+//! What to do, in about fifteen lines: the default output of `findings` in a terminal.
+
+use std::borrow::Borrow;
+use std::fmt::Write;
+
+use indexmap::IndexMap;
+
+use super::advice;
+use super::text::{by_feature, undecided};
+use super::{Assessment, Entry, Given, Group, ReleaseSource};
+use crate::settings::first_advisable;
+
+/// The number of pieces of advice under each heading, and of names in a line.
+pub(crate) const MOST: usize = 3;
+
+pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
+    let target = assessments.last().expect("there is a release");
+    let mut out = losses(target, given);
+    match assessments {
+        [old, new] => out += &upgrade(old, new),
+        _ => out += &later_fixes(target),
+    }
+    out += &advice::sentences("During an outage", target, given, |notes| notes.in_outage);
+    if assessments.len() == 1 {
+        out += &advice::sentences("At any time", target, given, |notes| notes.at_any_time);
+        out += &advice::other_losses(target, given);
+        let limits = causes(target.entries.iter().filter(|entry| entry.applies() && entry.group() == Group::Limits));
+        out.extend((!limits.is_empty()).then(|| format!("Known limits: {}.\n", some(&limits))));
+    }
+    let is_bug =
+        |entry: &&Entry| entry.fixed().is_some() || entry.finding().is_some_and(|one| one.lead().counts_as_bug());
+    let bugs = || target.entries.iter().filter(is_bug);
+    let applying = causes(bugs().filter(|entry| entry.applies())).len();
+    let possible = causes(bugs().filter(|entry| entry.applies() || entry.is_unknown())).len() - applying;
+    let _ = writeln!(
+        out,
+        "In all, {applying} known bugs apply, and {possible} may. `--format full` lists them. `findings WORD` looks up a name or a log line."
+    );
+    out
+}
+
+/// The release, and where it comes from unless the user has named it.
+fn subject(assessment: &Assessment, given: &Given) -> String {
+    let release = assessment.release;
+    match &given.release_source {
+        ReleaseSource::Flag => format!("Kafka {release}"),
+        ReleaseSource::File(place) => format!("Kafka {release} (from {place})"),
+        ReleaseSource::Assumed => format!("Kafka {release} (assumed; use --release)"),
+    }
+}
+
+fn unread(given: &Given) -> String {
+    match &given.settings.unread[..] {
+        [] => String::new(),
+        parts => {
+            format!("  Not read: {}. That can override what was read, which therefore rules out no bug.\n", some(parts))
+        }
+    }
+}
+
+/// What a look-up of single bugs must say first.
+pub(crate) fn basis(assessments: &[Assessment], given: &Given) -> String {
+    let is_plain = matches!(given.release_source, ReleaseSource::Flag) && given.settings.unread.is_empty();
+    let first = assessments.first().filter(|_| !is_plain);
+    first.map(|assessment| format!("{}\n{}", subject(assessment, given), unread(given))).unwrap_or_default()
+}
+
+/// The bugs that need a backport, and the losses that the settings permit. Every format starts with them.
+pub(crate) fn losses(assessment: &Assessment, given: &Given) -> String {
+    let Assessment { losses, unknown_settings, .. } = assessment;
+    let returned = returned(assessment);
+    let verdict = match (losses.is_empty(), given.is_empty) {
+        (true, _) if !returned.is_empty() => "your settings switch off some of Kafka's fixes",
+        (true, _) if !given.settings.unread.is_empty() => "your files were only partly read",
+        (true, _) => "no setting that you gave permits the loss of acknowledged records",
+        (false, true) => "its defaults permit the loss of acknowledged records",
+        (false, false) => "your settings permit the loss of acknowledged records",
+    };
+    let (mut out, mut subject) = (String::new(), subject(assessment, given));
+    let fixed = assessment.entries.iter().filter(|entry| entry.applies()).filter_map(Entry::fixed);
+    for bug in fixed.filter(|bug| !bug.backport_request.is_empty()) {
+        let (id, fix, advice) =
+            (&bug.id, bug.fixes_after(assessment.release), bug.advice.as_deref().unwrap_or_default());
+        let _ = writeln!(out, "{subject}: upgrade to {fix}, which fixes {id}.\n  {}.\n  {advice}", bug.title);
+        subject = format!("Kafka {}", assessment.release);
+    }
+    let _ = writeln!(out, "{subject}: {verdict}.");
+    for loss in losses {
+        let _ = writeln!(out, "  {}. With {}, {}.", loss.action, loss.values.join(" and "), loss.harm);
+    }
+    out += &returned;
+    if !unknown_settings.is_empty() {
+        let reason = if given.settings.unread.is_empty() { "Not given" } else { "Not certain" };
+        let _ = writeln!(out, "  {reason}, so not checked: {}.", unknown_settings.join(", "));
+    }
+    out + &unread(given)
+}
+
+/// The fixes that the settings switch off, unless a loss already names the setting.
+fn returned(assessment: &Assessment) -> String {
+    let is_new = |condition: &&str| assessment.losses.iter().all(|loss| !condition.starts_with(loss.setting));
+    let mut by_values = IndexMap::<_, Vec<_>>::new();
+    for entry in assessment.entries.iter().filter(|entry| entry.applies() && entry.returns.met.iter().any(is_new)) {
+        by_values.entry(entry.returns.values.join(" and ")).or_default().push(entry.name);
+    }
+    let mut out = String::new();
+    for (values, names) in by_values {
+        let _ = writeln!(out, "  With {values}, these fixes have no effect: {}.", names.join(", "));
+    }
+    out
+}
+
+fn later_fixes(assessment: &Assessment) -> String {
+    let applying = assessment.entries.iter().filter(|entry| entry.applies());
+    let (names, fixes): (Vec<_>, Vec<_>) = applying
+        .map(|entry| (entry.name, entry.bug.fixed_in()))
+        .filter(|(_, fixed)| !fixed.is_empty() && !assessment.release.has_fix(fixed))
+        .unzip();
+    // The earliest release that has all the fixes, and that its own report does not tell its users to leave.
+    let targets = fixes.iter().flatten().copied().map(first_advisable);
+    let Some(target) = targets.filter(|one| fixes.iter().all(|fixed| one.has_fix(fixed))).min() else {
+        return String::new();
+    };
+    format!("Kafka has fixed these bugs by {target}: {}.\n", some(&names))
+}
+
+fn upgrade(old: &Assessment, new: &Assessment) -> String {
+    let change = format!(
+        "The {} from {} to {}",
+        if old.release <= new.release { "upgrade" } else { "downgrade" },
+        old.release,
+        new.release
+    );
+    let waiting = fixed_by_a_feature(old, new);
+    let condition = |name: &str| waiting.contains(&name).then_some(" (once its feature is on)");
+    let fixed = causes(old.only_here(new)).into_iter().map(|name| [name, condition(name).unwrap_or_default()].concat());
+    let (fixed, groups) = (fixed.collect::<Vec<_>>(), by_feature(new.only_here(old), old.release));
+    let mut out =
+        format!("{change} removes {}.\n", if fixed.is_empty() { "no known bug".to_owned() } else { some(&fixed) });
+    out += if groups.is_empty() { "It adds no known bug.\n" } else { "It adds:\n" };
+    for (feature, entries) in groups {
+        let _ = writeln!(out, "  {feature}: {}", some(&causes(entries.into_iter())));
+    }
+    let undecided = causes(undecided(old, new));
+    if !undecided.is_empty() {
+        let _ = writeln!(out, "Unknown for one of the two releases: {}.", some(&undecided));
+    }
+    out
+}
+
+/// The name of the first entry with each root cause.
+pub(crate) fn causes<'a>(entries: impl Iterator<Item = &'a Entry>) -> Vec<&'static str> {
+    let mut all = IndexMap::new();
+    for entry in entries {
+        all.entry(entry.finding().map_or(entry.name, |finding| finding.lead().name)).or_insert(entry.name);
+    }
+    all.into_values().collect()
+}
+
+/// The bugs whose fix in `new` needs a feature that an upgrade leaves off.
+pub(super) fn fixed_by_a_feature(old: &Assessment, new: &Assessment) -> Vec<&'static str> {
+    let is_off = |returns: &String| new.losses.iter().any(|loss| returns.starts_with(loss.setting));
+    let fixed = old.only_here(new).filter_map(Entry::fixed);
+    fixed.filter(|bug| bug.returns_if.as_ref().is_some_and(is_off)).map(|bug| bug.id.as_str()).collect()
+}
+
+pub(crate) fn some(names: &[impl Borrow<str>]) -> String {
+    match names.split_at_checked(MOST) {
+        Some((first, rest @ [_, ..])) => format!("{} and {} more", first.join(", "), rest.len()),
+        _ => names.join(", "),
+    }
+}

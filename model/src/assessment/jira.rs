@@ -1,0 +1,167 @@
+//! A finding as an issue for Kafka's Jira, in Kafka's terms and without ours.
+
+use std::fmt::Write;
+
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::{Bug, history};
+
+use crate::bugs::{Known, Outcome, Presence, in_words, lines, runs};
+use crate::findings::Finding;
+use crate::render::bug::{same_cause, seen, tested};
+use crate::settings::{Effect, Loss, exception};
+
+pub(crate) fn report(finding: &'static Finding) -> String {
+    let notes = &finding.notes;
+    let mut out = String::new();
+    if notes.private {
+        out += "PRIVATE: one client can harm other tenants. Send this to security@kafka.apache.org, and do not file it in public.\n\n";
+    }
+    let (kind, priority) = match (notes.kind, notes.harm) {
+        ("bug", "loss") if !notes.early_expiry => ("Bug", "Critical"),
+        ("bug", "minor") => ("Bug", "Minor"),
+        ("bug", _) => ("Bug", "Major"),
+        _ => ("Improvement", "Minor"),
+    };
+    let _ = writeln!(out, "Summary: {}\nType: {kind}\nPriority: {priority}", finding.title);
+    let _ = writeln!(out, "Component: {}\nAffects versions: {}", notes.component, versions(finding));
+    out.extend(notes.introduced_by.map(|change| format!("Introduced by: {change}\n")));
+    if !notes.related.is_empty() {
+        let _ = writeln!(out, "Related: {}", notes.related.join(", "));
+    }
+    let mut section = |heading: &str, paragraphs: Vec<String>| {
+        let _ = write!(out, "\n{}\n{}\n", escaped(heading), escaped(&paragraphs.join("\n\n")));
+    };
+    section("Description", vec![format!("{} Impact: {}.", notes.conditions, finding.impact)]);
+    let steps: Vec<_> = notes.steps.iter().zip(1..).map(|(step, number)| format!("{number}. {step}")).collect();
+    section("Steps to reproduce", vec![steps.join("\n")]);
+    section("Expected result", vec![notes.expected.to_owned()]);
+    let observed = notes.symptoms.iter().map(|symptom| format!("Observed: {}", seen(symptom)));
+    section(
+        "Actual result",
+        vec![[notes.actual.to_owned()].into_iter().chain(observed).collect::<Vec<_>>().join("\n")],
+    );
+    let place = format!("The cause is in {}.", notes.root_cause);
+    section(
+        "Cause",
+        [place.as_str(), notes.cause].iter().chain(notes.analysis).map(|text| (*text).to_owned()).collect(),
+    );
+    let is_partner = |other: &&Finding| {
+        let shares_cause = same_cause(finding).any(|same| same.name == other.name);
+        shares_cause || notes.filed_with == Some(other.name) || other.notes.filed_with == Some(finding.name)
+    };
+    for Finding { title, notes, .. } in Finding::all().filter(is_partner) {
+        let texts = [notes.conditions, notes.actual, notes.cause].join(" ");
+        section(&format!("Related case: {title}"), vec![texts]);
+    }
+    section("Proposed fix", fix(finding));
+    section("Workaround", vec![workaround(finding)]);
+    let _ = writeln!(out, "\nTest\n{}", test(finding));
+    let _ = writeln!(out, "\nEarlier reports, as of {}: {}", notes.searched, escaped(notes.upstream));
+    out
+}
+
+/// A request to fix a bug on the lines that lack Kafka's own fix.
+pub(crate) fn backport(bug: &Bug) -> String {
+    let ran = |outcome| {
+        let with_it = runs(bug.demo.as_deref().unwrap_or_default()).filter(|(_, run)| run.bug == outcome);
+        with_it.map(|(release, _)| release.to_string()).collect::<Vec<_>>().join(", ")
+    };
+    let affected = in_words(&lines().into_iter().filter(|line| bug.affects(*line)).collect::<Vec<_>>());
+    format!(
+        "Summary: Backport {} to {affected}\nType: Bug\nPriority: Critical\n\
+         Affects versions: {} (reproduced); not reproduced on {}.\n\nDescription\n{}\n",
+        bug.id,
+        ran(Outcome::Present),
+        ran(Outcome::Absent),
+        escaped(&format!("{}.\n\n{}", bug.title, bug.backport_request.join("\n\n"))),
+    )
+}
+
+/// Keeps Jira from reading the text as links, macros, tables, emphasis or emoticons.
+fn escaped(text: &str) -> String {
+    let mut out = String::new();
+    for (at, letter) in text.char_indices() {
+        let rest = &text[at + letter.len_utf8()..];
+        let starts_word =
+            !text[..at].ends_with(char::is_alphanumeric) && rest.starts_with(|next: char| !next.is_whitespace());
+        let is_markup = match letter {
+            '[' | ']' | '{' | '}' | '|' => true,
+            '*' | '_' | '-' | '+' | '^' | '~' | '!' | '?' => starts_word,
+            '(' => ["x)", "y)", "n)", "i)", "/)", "on)", "off)"].iter().any(|emoticon| rest.starts_with(emoticon)),
+            _ => false,
+        };
+        out.extend(is_markup.then_some('\\').into_iter().chain([letter]));
+    }
+    out
+}
+
+/// The releases that were run, with the bug and without it.
+fn versions(finding: &Finding) -> String {
+    let notes = &finding.notes;
+    let listed = [notes.classes, notes.cluster, notes.scripted].concat().into_iter().filter_map(KafkaRelease::named);
+    let mut ran: Vec<_> = listed.chain(runs(finding.name).map(|(ran, _)| ran)).collect();
+    ran.sort_unstable();
+    ran.dedup();
+    let with = |word: &str| {
+        let releases = ran.iter().filter(|release| Presence::recorded(finding, **release).word() == word);
+        releases.map(ToString::to_string).collect::<Vec<_>>().join(", ")
+    };
+    let mut text = format!("{} (reproduced)", with("present"));
+    if !with("absent").is_empty() {
+        let _ = write!(text, "; not reproduced on {}", with("absent"));
+    }
+    let features = history().features.iter().filter(|feature| notes.features.contains(&feature.id.as_str()));
+    match features.max_by_key(|feature| feature.since) {
+        Some(feature) => format!("{text}. It needs {} ({}). Other releases were not run.", feature.title, feature.id),
+        None => format!("{text}. Other releases were not run."),
+    }
+}
+
+fn fix(Finding { notes, .. }: &Finding) -> Vec<String> {
+    let mut texts = vec![notes.fix.to_owned()];
+    match (notes.patch_review, notes.patch_withdrawn) {
+        (Some(review), None) => texts.push(format!("The attached patch is a proposal for review. {review}")),
+        (_, Some(reason)) => texts.push(format!("No patch is attached, because an attempt was withdrawn. {reason}")),
+        (None, None) => {}
+    }
+    texts.extend(notes.patch_upstream.map(|need| format!("The change needs {need}.")));
+    if notes.patch_withdrawn.is_none() {
+        for other in notes.patch_needs.iter().filter_map(|name| Known::named(name)) {
+            texts.push(format!("The patch includes the fix for this problem, which it needs: {}.", other.title()));
+        }
+    }
+    vec![texts.join(" ")]
+}
+
+fn workaround(finding: &Finding) -> String {
+    let Some(workaround) = finding.notes.workaround else {
+        let safe = finding.notes.ruled_out_by.iter().filter(|condition| !Loss::is_permitted_by(condition));
+        let sentences = safe.map(|condition| match exception(condition, Effect::RulesOut) {
+            Some(command) => format!("It does not occur if {condition}, unless {command}."),
+            None => format!("It does not occur if {condition}."),
+        });
+        return sentences.reduce(|all, one| format!("{all} {one}")).unwrap_or_else(|| "None is known.".to_owned());
+    };
+    let risks = finding.notes.workaround_sets_up.iter().filter_map(|name| Known::named(name));
+    let risks: Vec<_> = risks.map(|other| format!("\n- {}", other.title())).collect();
+    let heading = if risks.is_empty() { "" } else { " It can lead to these other problems:" };
+    format!("{workaround} {}{heading}{}", tested(finding), risks.concat())
+}
+
+fn test(Finding { notes, .. }: &Finding) -> String {
+    match notes.patch_test {
+        Some(command) => {
+            format!(
+                "The attached unit test needs no cluster, and fails without a fix:\n{{noformat}}\n{command}\n{{noformat}}"
+            )
+        }
+        None => "There is no unit test yet. Follow the steps above.".to_owned(),
+    }
+}
+
+#[test]
+fn markup_stays_text() {
+    assert_eq!(escaped("[1,2] {a} __offsets *b* -1 f(x)"), r"\[1,2\] \{a\} \_\_offsets \*b* \-1 f\(x)");
+    let plain = "read_committed on t-0, 2 * 3\n- Class#method (why?)";
+    assert_eq!(escaped(plain), plain);
+}

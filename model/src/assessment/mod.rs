@@ -1,0 +1,303 @@
+//! Which bugs one release has, and which of them the user's settings rule out. The submodules word that for `findings`.
+
+pub(crate) mod actions;
+mod advice;
+pub(crate) mod jira;
+pub(crate) mod json;
+pub(crate) mod lookup;
+pub(crate) mod text;
+
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::{Bug, history};
+
+use crate::bugs::{Evidence, Known, Outcome, Presence, Setup, counterexample, is_modelled, runs};
+use crate::embedded::MODELS;
+use crate::findings::{Finding, terms};
+use crate::settings::{Check, Effect, Loss, Mode, Returns, Settings};
+
+/// What the user has said, apart from the release.
+#[derive(Default)]
+pub(crate) struct Given {
+    pub(crate) settings: Settings,
+    pub(crate) bounds: Vec<Bound>,
+    /// True if the user gave no setting at all.
+    pub(crate) is_empty: bool,
+    pub(crate) release_source: ReleaseSource,
+}
+
+/// Where the release of a report comes from.
+#[derive(Default)]
+pub(crate) enum ReleaseSource {
+    #[default]
+    Flag,
+    /// A file and a line.
+    File(String),
+    Assumed,
+}
+
+/// The features in Kafka's history that a setting switches off.
+const SWITCHES: [(&str, &str); 5] = [
+    ("KIP-405", "remote.log.storage.system.enable is false"),
+    ("KIP-848", "group.coordinator.rebalance.protocols lacks consumer"),
+    ("KIP-966", "eligible.leader.replicas.version is 0"),
+    ("KIP-1023", "follower.fetch.last.tiered.offset.enable is false"),
+    ("KIP-1071", "group.coordinator.rebalance.protocols lacks streams"),
+];
+
+/// True for a condition that switches a whole feature off.
+pub(crate) fn is_switch(condition: &str) -> bool {
+    let of_models = MODELS.iter().flat_map(|model| model.off_if);
+    SWITCHES.iter().map(|(_, switch)| switch).chain(of_models).any(|switch| *switch == condition)
+}
+
+/// A model's bound from `--set`.
+pub(crate) struct Bound {
+    pub(crate) protocol: &'static str,
+    pub(crate) key: String,
+    pub(crate) value: String,
+}
+
+/// A finding, a bug of Kafka's history or a known limit, in one release.
+pub(crate) struct Entry {
+    pub(crate) bug: Known,
+    pub(crate) name: &'static str,
+    pub(crate) impact: &'static str,
+    pub(crate) presence: Presence,
+    /// The claims that were checked on this release's line.
+    pub(crate) checks: Vec<Check>,
+    /// The user's settings that rule it out, in words.
+    pub(crate) ruled_out: Option<String>,
+    pub(crate) returns: Returns,
+}
+
+/// The lists of a report.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Group {
+    Findings,
+    FixedLater,
+    /// The bugs of Kafka's history that no release fixes.
+    Unfixed,
+    Limits,
+}
+
+impl Entry {
+    /// True if the release has the bug, and the user may meet it.
+    pub(crate) fn applies(&self) -> bool {
+        self.ruled_out.is_none() && matches!(self.presence, Presence::Present(_))
+    }
+
+    pub(crate) fn is_absent(&self) -> bool {
+        matches!(self.presence, Presence::Absent(_))
+    }
+
+    /// True if the user may meet the bug, should the release have it.
+    pub(crate) fn is_unknown(&self) -> bool {
+        self.ruled_out.is_none() && matches!(self.presence, Presence::Unknown(_))
+    }
+
+    pub(crate) fn group(&self) -> Group {
+        match self.bug {
+            Known::Finding(_) => Group::Findings,
+            Known::Fixed(bug) if bug.fixed.is_empty() => Group::Unfixed,
+            Known::Fixed(_) => Group::FixedLater,
+            Known::Limit(..) => Group::Limits,
+        }
+    }
+
+    pub(crate) fn finding(&self) -> Option<&'static Finding> {
+        if let Known::Finding(finding) = self.bug { Some(finding) } else { None }
+    }
+
+    pub(crate) fn fixed(&self) -> Option<&'static Bug> {
+        if let Known::Fixed(bug) = self.bug { Some(bug) } else { None }
+    }
+}
+
+pub(crate) struct Assessment {
+    pub(crate) release: KafkaRelease,
+    /// The findings by rank, then Kafka's history and the known limits. Every assessment has the same, in the same order.
+    pub(crate) entries: Vec<Entry>,
+    pub(crate) losses: Vec<Loss>,
+    /// The settings that could permit other losses.
+    pub(crate) unknown_settings: Vec<&'static str>,
+}
+
+impl Assessment {
+    /// Assesses the bugs that `is_wanted` selects. `installed` is the release from which the cluster is upgraded.
+    pub(crate) fn new(
+        [release, installed]: [KafkaRelease; 2],
+        given: &Given,
+        is_wanted: &dyn Fn(Known) -> bool,
+    ) -> Self {
+        let is_possible = |condition: &'static str| {
+            given.settings.check(condition, Effect::Permits, release).is_some_and(|check| check.is_possible())
+        };
+        let mut entries = Vec::new();
+        for bug in Known::all().filter(|bug| is_wanted(*bug)) {
+            let mut returns = Returns::default();
+            let (name, impact, presence, by_bounds) = match bug {
+                Known::Finding(finding) => {
+                    let presence = early_access(finding, release, &is_possible);
+                    let presence = presence.unwrap_or_else(|| Presence::of(finding, release));
+                    (finding.name, finding.impact, presence, given.lacks_bounds_of(finding))
+                }
+                Known::Fixed(fixed) => {
+                    returns = given.settings.returns(fixed, release);
+                    (fixed.id.as_str(), fixed.impact.as_str(), of_fixed(fixed, release, !returns.met.is_empty()), false)
+                }
+                Known::Limit(limit, _) => {
+                    let Some(report) = &limit.report else { continue };
+                    let presence = Presence::of_limit(&report.name, &report.features, release);
+                    (report.name.as_str(), report.impact.as_str(), presence, false)
+                }
+            };
+            let checks = checks(bug, release, &given.settings);
+            let ruled_out = reason(&checks).or_else(|| by_bounds.then(|| "the bounds of --set".to_owned()));
+            entries.push(Entry { bug, name, impact, presence, checks, ruled_out, returns });
+        }
+        let (losses, unknown_settings) = given.settings.losses(release, installed);
+        Self { release, entries, losses, unknown_settings }
+    }
+
+    /// Each bug in this release and in the other.
+    pub(crate) fn beside<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = (&'a Entry, &'a Entry)> {
+        self.entries.iter().zip(&other.entries)
+    }
+
+    /// The bugs that the user may meet in this release, and that the other is known not to have.
+    pub(crate) fn only_here<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Entry> {
+        self.beside(other).filter(|(here, there)| here.applies() && there.is_absent()).map(|(here, _)| here)
+    }
+
+    /// The bugs that count as fixed, although a setting that the user has not given can bring them back.
+    pub(crate) fn unchecked_fixes(&self) -> impl Iterator<Item = &Entry> {
+        self.entries.iter().filter(|entry| entry.is_absent() && !entry.returns.unknown.is_empty())
+    }
+
+    /// The subjects for which the models do not cover this release.
+    pub(crate) fn not_modelled(&self) -> Vec<&'static str> {
+        MODELS.iter().filter(|model| !is_modelled(model.name(), self.release)).map(|model| model.subject).collect()
+    }
+
+    /// Where the models are not faithful to this release: each protocol with its sentences.
+    pub(crate) fn assumptions(&self) -> Vec<(&'static str, String)> {
+        let modelled = MODELS.iter().filter(|model| is_modelled(model.name(), self.release));
+        let all =
+            modelled.map(|model| (model.name(), self.release.assumptions(model.name()).collect::<Vec<_>>().join(" ")));
+        all.filter(|(_, text)| !text.is_empty()).collect()
+    }
+
+    /// The arguments of `show` for a bug that Kafka has fixed.
+    pub(crate) fn counterexample(&self, bug: &'static Bug) -> String {
+        let of_release = counterexample(bug, Some(self.release));
+        of_release.map_or_else(|| bug.id.replace(' ', "-"), |(name, property)| format!("{name} --violates {property}"))
+    }
+
+    /// When Kafka fixed the bug, as seen from this release. `None` if it has not.
+    pub(crate) fn fixed_in(&self, entry: &Entry) -> Option<String> {
+        let bug = entry.fixed().filter(|bug| !bug.fixed.is_empty())?;
+        Some(match &entry.returns.met[..] {
+            [] => bug.fixes_after(self.release),
+            conditions => format!("{}, but not if {}", bug.fixes_after(bug.since), conditions.join(" or ")),
+        })
+    }
+}
+
+impl Given {
+    /// Returns the releases of `--release`, or else the oldest one in the files, or else the latest.
+    pub(crate) fn choose_releases(&mut self, named: Vec<KafkaRelease>) -> Result<Vec<KafkaRelease>, String> {
+        let (mut chosen, mut source) = match self.settings.releases.iter().min() {
+            _ if !named.is_empty() => (named, ReleaseSource::Flag),
+            Some((oldest, place)) => (vec![*oldest], ReleaseSource::File(place.clone())),
+            None => (vec![KafkaRelease::latest()], ReleaseSource::Assumed),
+        };
+        let (last, mode) = (Mode::last_with_zookeeper(), &self.settings.mode);
+        if let Some(place) = mode.zookeeper().filter(|_| !chosen.iter().copied().any(Mode::supports_zookeeper)) {
+            let problem = format!("{place} points to ZooKeeper, but Kafka {} has no ZooKeeper mode", chosen[0]);
+            let warning = match (&source, mode.is_proved()) {
+                (ReleaseSource::Flag, true) => {
+                    return Err(format!("{problem}; give the release that you run, such as --release {last}"));
+                }
+                // A mere sign can be a leftover, so a named release outweighs it.
+                (ReleaseSource::Flag | ReleaseSource::File(_), false) => problem,
+                _ => {
+                    (chosen, source) = (vec![last], ReleaseSource::Assumed);
+                    format!("{problem}, so this report is for {last}; see --release")
+                }
+            };
+            self.settings.warnings.push(warning);
+        }
+        self.release_source = source;
+        let is_chosen = |release: KafkaRelease| chosen.iter().any(|own| own.shares_branch(release));
+        if let Some((other, place)) = self.settings.releases.iter().find(|(release, _)| !is_chosen(*release)) {
+            let warning = format!("{place} names Kafka {other}, but this report is for {}; see --release", chosen[0]);
+            self.settings.warnings.push(warning);
+        }
+        Ok(chosen)
+    }
+
+    /// True if the finding needs a feature that is off. A change of that switch can still lead to the bug.
+    pub(crate) fn lacks_feature_of(&self, finding: &Finding, release: KafkaRelease) -> bool {
+        let switches = SWITCHES.iter().filter(|(feature, _)| finding.notes.features.contains(feature));
+        let mut checks = switches.filter_map(|(_, switch)| self.settings.check(switch, Effect::RulesOut, release));
+        checks.any(|check| check.met == Some(true))
+    }
+
+    fn lacks_bounds_of(&self, Finding { notes, .. }: &Finding) -> bool {
+        let bound = |key: &str| {
+            let bound = self.bounds.iter().rfind(|bound| bound.key == key && bound.protocol == notes.protocol);
+            bound.map(|bound| bound.value.clone())
+        };
+        !terms::meet(notes.needs, &bound)
+    }
+}
+
+/// Nothing was run on the early access of a feature, so its findings are unknown for a user of it.
+fn early_access(finding: &Finding, release: KafkaRelease, is_used: &dyn Fn(&'static str) -> bool) -> Option<Presence> {
+    let needed = history().features.iter().filter(|feature| finding.notes.features.contains(&feature.id.as_str()));
+    let missing: Vec<_> = needed.filter(|feature| release < feature.since).collect();
+    let is_in_use = |(since, condition): &'static (KafkaRelease, String)| *since <= release && is_used(condition);
+    let reason = format!("you use the early access of {}", missing.first()?.title);
+    missing
+        .iter()
+        .all(|feature| feature.early_access.as_ref().is_some_and(is_in_use))
+        .then_some(Presence::Unknown(reason))
+}
+
+/// The history's ranges come from Kafka's sources, so they also hold where no model covers the release.
+fn of_fixed(bug: &Bug, release: KafkaRelease, returns: bool) -> Presence {
+    if !(bug.affects(release) || returns) {
+        let reason =
+            if release < bug.since { format!("it dates from {}", bug.since) } else { "it is fixed".to_owned() };
+        return Presence::Absent(reason);
+    }
+    let is_shown = bug.shown_by.is_some() && is_modelled(&bug.protocol, release);
+    let read = if is_shown { Evidence::Model } else { Evidence::Sources };
+    let shown = runs(bug.demo.as_deref().unwrap_or_default())
+        .filter(|(ran, run)| ran.shares_branch(release) && run.bug == Outcome::Present);
+    Presence::Present([read].into_iter().chain(shown.map(|(ran, _)| Evidence::Run(Setup::Cluster, ran))).collect())
+}
+
+fn checks(bug: Known, release: KafkaRelease, settings: &Settings) -> Vec<Check> {
+    let check = |(condition, effect)| {
+        let mut check = settings.check(condition, effect, release)?;
+        let lines = bug.checked_on(condition, effect);
+        check.checked_on = lines.iter().map(|line| line.minor()).collect();
+        // The code of a feature that is off does not run, so one confirmation covers every release.
+        let is_general = effect == Effect::RulesOut
+            && is_switch(condition)
+            && (!lines.is_empty() || bug.source_confirms(condition))
+            && !bug.refutes(condition);
+        (effect == Effect::MakesRarer || is_general || lines.iter().any(|line| line.shares_branch(release)))
+            .then_some(check)
+    };
+    bug.claims().into_iter().filter_map(check).collect()
+}
+
+fn reason(checks: &[Check]) -> Option<String> {
+    let ruling = Check::ruling_out(checks);
+    let values = ruling.iter().flat_map(|check| check.values.clone());
+    let parts: Vec<_> =
+        values.chain(ruling.iter().filter_map(|check| Some(format!("unless {}", check.unless?)))).collect();
+    (!parts.is_empty()).then(|| parts.join(", "))
+}

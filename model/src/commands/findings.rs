@@ -1,0 +1,267 @@
+//! `fencepost-model findings`.
+
+use std::fs::File;
+use std::io::{self, IsTerminal, Read};
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use fencepost_fixtures::program::{Outputs, UNFINISHED, printable, write_interim_report, write_report};
+use fencepost_fixtures::variants::KafkaRelease;
+
+use super::limits::CUT_SHORT;
+use super::{CliError, print, warn};
+use crate::assessment::{Assessment, Bound, Given, actions, jira, json, lookup, text};
+use crate::bugs::{Known, Match};
+use crate::engine::keys::About;
+use crate::findings::Finding;
+use crate::registry::custom::{Question, key_and_value};
+use crate::registry::{GENERAL, Registry, UnknownName};
+use crate::render::unmodelled::mentions;
+use crate::route::kafka_bugs_named;
+use crate::settings::Setting;
+
+/// The output of `kafka-configs.sh --describe --all` has about 5 kB per topic.
+const MAX_FILE_BYTES: u64 = 256 << 20;
+/// A key of `--set` that is this similar to a known one gets a warning.
+const SIMILAR: f64 = 0.85;
+
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  fencepost-model findings --release 3.9.1
+  fencepost-model findings --release 3.9.1 --config server.properties --config consumer.properties
+  fencepost-model findings --set cleanup.policy=delete --set unclean.leader.election.enable=false
+  fencepost-model findings --release 3.7.1 --release latest
+  fencepost-model findings 'existed in isrMembers, but not in the topics map'
+  fencepost-model findings lost-ack --format report")]
+pub(super) struct Arguments {
+    /// A bug's name, words from its description, or a log line, exception or metric; `-` reads them from standard input
+    #[arg(value_name = "WORD")]
+    words: Vec<String>,
+    /// A Kafka release, such as 3.9.1; give two to see what an upgrade changes [default: that of the files, or latest]
+    #[arg(long)]
+    release: Vec<String>,
+    /// Read settings from a broker's or client's properties, from the output of `kafka-configs.sh --describe`, or
+    /// from YAML for Docker Compose, a ConfigMap or Strimzi; repeatable, and `-` is standard input
+    #[arg(long, value_name = "FILE")]
+    #[expect(clippy::doc_markdown, reason = "the comment is the help")]
+    config: Vec<PathBuf>,
+    /// A Kafka setting, or a bound of a model; it overrides the files
+    #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value)]
+    set: Vec<(String, String)>,
+    /// Output format [default: actions on a terminal, otherwise full]
+    #[arg(long, value_enum)]
+    format: Option<Format>,
+    /// Write the report as JSON to this file
+    #[arg(long, value_name = "FILE")]
+    json: Option<PathBuf>,
+    /// Print a Markdown table of all findings
+    #[arg(long, conflicts_with_all = ["words", "release", "set", "config", "format", "json"])]
+    markdown: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, clap::ValueEnum)]
+enum Format {
+    /// What to set, and what to avoid
+    Actions,
+    /// One line per bug, on one screen
+    Summary,
+    /// Each bug's conditions, settings and workaround
+    Full,
+    /// One finding as an issue for Kafka's Jira, or a request for a backport
+    Report,
+}
+
+impl Arguments {
+    pub(super) fn run(&self, registry: &Registry) -> Result<u8, CliError> {
+        if Finding::all().all(|finding| registry.finding(finding.name).is_none()) {
+            return Err(CliError::Usage("this program has no findings"));
+        }
+        if self.markdown {
+            print(text::markdown())?;
+            return Ok(0);
+        }
+        let in_json = |source| CliError::File { path: self.json.clone().unwrap_or_default(), source };
+        if let Some(path) = &self.json {
+            Outputs::reading(&self.config).claim_report(path).map_err(in_json)?;
+            write_interim_report(path, &json::failure(UNFINISHED, CUT_SHORT)).map_err(in_json)?;
+        }
+        let save = |text: String| self.json.as_ref().map_or(Ok(()), |path| write_report(path, &text));
+        let read = || {
+            let (named, mut given) = (self.releases()?, self.given(registry)?);
+            Ok::<_, CliError>((
+                given.choose_releases(named).map_err(CliError::invalid)?,
+                given,
+                self.matches(registry)?,
+            ))
+        };
+        let (releases, given, (matches, mentioned)) = read().inspect_err(|error| {
+            // The error itself is reported, so a second one adds nothing.
+            let _ = save(json::failure(&error.to_string(), error.exit_code()));
+        })?;
+        given.settings.warnings.iter().for_each(|warning| warn(warning));
+        let is_wanted =
+            |bug: Known| self.words.is_empty() || matches.iter().any(|found| found.bug.name() == bug.name());
+        let assess = |release: &KafkaRelease| Assessment::new([*release, releases[0]], &given, &is_wanted);
+        let assessments: Vec<_> = releases.iter().map(assess).collect();
+        let saved = if self.json.is_some() { save(json::report(&assessments, &given)) } else { Ok(()) };
+        let usual = if io::stdout().is_terminal() { Format::Actions } else { Format::Full };
+        let text = match (self.format.unwrap_or(usual), &matches[..]) {
+            (Format::Report, [Match { bug: Known::Finding(finding), .. }]) => jira::report(finding),
+            (Format::Report, [Match { bug: Known::Fixed(bug), .. }]) => jira::backport(bug),
+            (Format::Report, _) => unreachable!("`matches` has checked that"),
+            (_, []) if !self.words.is_empty() => mentioned,
+            (Format::Actions, []) => actions::report(&assessments, &given),
+            (format, []) => text::report(&assessments, &given, format == Format::Summary),
+            (_, _) => {
+                let asked = if self.release.is_empty() && given.is_empty { &[] } else { &assessments[..] };
+                let bugs = lookup::report(&matches, asked, self.format == Some(Format::Full));
+                [actions::basis(asked, &given), bugs, mentioned].concat()
+            }
+        };
+        // A file's name or a topic's may have control characters.
+        print(text.lines().flat_map(|line| [printable(line), "\n".to_owned()]).collect::<String>())?;
+        saved.map_err(in_json)?;
+        Ok(0)
+    }
+
+    /// The bugs that the words select, and what else mentions them if they are an id that no bug has.
+    fn matches(&self, registry: &Registry) -> Result<(Vec<Match>, String), CliError> {
+        let mut text = self.words.join(" ");
+        if text == "-" {
+            let bytes = read(Path::new("-")).map_err(|source| CliError::File { path: "-".into(), source })?;
+            text = String::from_utf8_lossy(&bytes).into_owned();
+        }
+        let matches = lookup::matches(&text);
+        let mentioned = if kafka_bugs_named(&text).is_empty() { mentions(&text, registry) } else { None };
+        if matches.is_empty() && mentioned.is_none() && !self.words.is_empty() {
+            let is_name = !text.is_empty() && !text.contains(char::is_whitespace);
+            let message = match KafkaRelease::named(&text) {
+                Some(release) => format!("`{text}` is a release; use --release {release}"),
+                None if Path::new(&text).is_file() => {
+                    format!(
+                        "`{text}` is a file; give Kafka's settings to --config, and a question or a story to `check`"
+                    )
+                }
+                None if is_name => UnknownName::new("finding", &text, Known::all().map(Known::name)).to_string(),
+                None => "no known bug has these words or this symptom; try fewer words".to_owned(),
+            };
+            return Err(CliError::invalid(message));
+        }
+        let has_report = match matches[..] {
+            [Match { bug: Known::Finding(_), .. }] => true,
+            [Match { bug: Known::Fixed(bug), .. }] => !bug.backport_request.is_empty(),
+            _ => false,
+        };
+        if self.format == Some(Format::Report) && !has_report {
+            return Err(CliError::Usage("--format report needs the name of one finding, such as lost-ack"));
+        }
+        Ok((matches, mentioned.unwrap_or_default()))
+    }
+
+    fn releases(&self) -> Result<Vec<KafkaRelease>, CliError> {
+        let latest = KafkaRelease::latest();
+        let named = |name: &String| {
+            if let Some(release) = KafkaRelease::of_vendor(name) {
+                warn(&format!(
+                    "{name} is read as Apache Kafka {release}; its vendor may have later fixes and other defaults"
+                ));
+            }
+            let hint = match KafkaRelease::of_confluent(name) {
+                Some(release) => {
+                    format!("Confluent Platform {name} has Kafka {}, so use --release {release}", release.minor())
+                }
+                None => "for Amazon MSK or Confluent Platform, give the version of Apache Kafka".to_owned(),
+            };
+            let unknown = format!(
+                "`{name}` is not a Kafka release that fencepost knows; the latest is {}\n{hint}",
+                latest.minor()
+            );
+            KafkaRelease::named(name).ok_or_else(|| CliError::invalid(unknown))
+        };
+        match self.release.len() {
+            0..=2 => self.release.iter().map(named).collect(),
+            _ => Err(CliError::Usage("--release takes one release, or two to compare")),
+        }
+    }
+
+    fn given(&self, registry: &Registry) -> Result<Given, CliError> {
+        let mut given = Given { is_empty: self.config.is_empty() && self.set.is_empty(), ..Given::default() };
+        for path in &self.config {
+            let bytes = read(path).map_err(|source| CliError::File { path: path.clone(), source })?;
+            let name = if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() };
+            given.settings.read(&name, &bytes).map_err(CliError::invalid)?;
+        }
+        if self.set.is_empty() {
+            return Ok(given);
+        }
+        let general = |protocol| {
+            registry.customize(&Question { base: format!("{protocol}/fixed/{GENERAL}"), ..Question::default() })
+        };
+        let models: Vec<_> = registry.protocols.iter().filter_map(|entry| general(entry.name).ok()).collect();
+        let keys: Vec<_> =
+            models.iter().flat_map(|model| model.bounds.iter().map(|key| (model.protocol, key))).collect();
+        for (name, value) in &self.set {
+            set(&mut given, name, value, &keys)?;
+        }
+        Ok(given)
+    }
+}
+
+fn read(path: &Path) -> io::Result<Vec<u8>> {
+    let source: Box<dyn Read> =
+        if path == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
+    let mut bytes = Vec::new();
+    if source.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)? as u64 > MAX_FILE_BYTES {
+        return Err(io::Error::other("the file is larger than 256 MiB"));
+    }
+    Ok(bytes)
+}
+
+/// Handles one `--set`. `keys` are the bounds of all models, with their protocols.
+fn set(given: &mut Given, name: &str, value: &str, keys: &[(&'static str, &About)]) -> Result<(), CliError> {
+    if given.settings.mode.set(name, value) {
+        return Ok(());
+    }
+    let invalid = |allowed: &str| Err(CliError::invalid(format!("{name}={value} is not allowed; allowed: {allowed}")));
+    let bounds: Vec<_> = keys.iter().filter(|(_, key)| key.is_named(name)).collect();
+    let fits_a_bound = bounds.iter().any(|(_, key)| is_plausible(key, &key.translated(name, value)));
+    match Setting::named(&name.to_ascii_lowercase()).map(|setting| (setting, setting.parse(value))) {
+        Some((setting, Ok(value))) => given.settings.set(setting, value),
+        _ if fits_a_bound => given.bounds.extend(bounds.iter().map(|(protocol, key)| Bound {
+            protocol,
+            key: key.name.clone(),
+            value: key.translated(name, value),
+        })),
+        Some((_, Err(allowed))) => return invalid(&allowed),
+        None if !bounds.is_empty() => return invalid(&bounds[0].1.allowed),
+        None => {
+            let of_models =
+                keys.iter().flat_map(|(_, key)| [Some(key.name.as_str()), key.kafka_name.map(|(name, _)| name)]);
+            let names = of_models.flatten().map(str::to_owned).chain(Setting::names().map(str::to_owned));
+            let unknown = UnknownName::new("setting", name, names);
+            let nearest = unknown.nearest.first().map_or("", String::as_str);
+            // Kafka's names have dots. Anything else, and the start of a known name, is a typing error.
+            if !name.contains('.') || nearest.starts_with(name) {
+                return Err(CliError::invalid(format!(
+                    "no finding depends on it, as far as fencepost knows: {unknown}"
+                )));
+            }
+            if strsim::normalized_damerau_levenshtein(name, nearest) >= SIMILAR {
+                given.settings.warnings.push(format!("no finding depends on `{name}`; did you mean {nearest}?"));
+            }
+            given.settings.ignored += 1;
+        }
+    }
+    Ok(())
+}
+
+/// Real settings exceed the models' ranges, so any number will do where a number does.
+fn is_plausible(key: &About, value: &str) -> bool {
+    let words = key.allowed.split([' ', ',']);
+    let is_number = |text: &str| text.parse::<u64>().is_ok();
+    value.split(',').all(|item| {
+        item == "none" && !key.value.is_boolean() && !key.value.is_number()
+            || words.clone().any(|word| word.eq_ignore_ascii_case(item) || is_number(word) && is_number(item))
+    })
+}

@@ -1,0 +1,220 @@
+//! The format of question files: their keys, their meaning, their printed form and their schema.
+
+mod printing;
+mod schema;
+mod starter;
+
+use std::fmt;
+
+use fencepost_fixtures::program::printable;
+use fencepost_fixtures::variants::bug_names::is_id;
+use fencepost_fixtures::variants::history::history;
+use serde::de::{Error, MapAccess, Visitor};
+use serde::{Deserialize, Deserializer};
+use serde_json::{Value, json};
+
+pub(crate) use self::printing::{print, print_story};
+pub(crate) use self::schema::{schema, with_all_properties};
+use crate::check::causes;
+use crate::check::own::{Expected, ExpectedVerdict};
+use crate::engine::keys::{About, text};
+use crate::engine::program;
+use crate::engine::protocol::Walks;
+use crate::registry::custom::{Custom, Question, QuestionError};
+use crate::registry::{GENERAL, Registry};
+use crate::route::question_named;
+use crate::story::{Storyline, Timing, Written};
+
+const VERDICTS: &str = "holds, holds unconditionally, not violated, not exercised, fails, or fails in N";
+const BECAUSE: &str = " because ";
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, expecting = "a mapping with the key `configuration`")]
+pub(crate) struct ConfigFile {
+    pub(crate) configuration: String,
+    /// The configuration whose values `--print-config` wrote into `set` and `rules`.
+    printed_from: Option<String>,
+    set: Option<Entries>,
+    rules: Option<Entries>,
+    walks: Option<Walks>,
+    unconditional: Option<bool>,
+    expect: Option<Entries>,
+    title: Option<String>,
+    #[serde(default, deserialize_with = "even_if_empty")]
+    steps: Option<Written>,
+    timing: Option<Timing>,
+}
+
+fn even_if_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Written>, D::Error> {
+    Written::deserialize(deserializer).map(Some)
+}
+
+/// A mapping in the file's order. A repeated key is an error, so that no line is silently ignored.
+#[derive(Clone, Default)]
+struct Entries {
+    pairs: Vec<(String, String)>,
+    /// The keys that have no value.
+    empty: Vec<String>,
+}
+
+impl<'de> Deserialize<'de> for Entries {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(Self::default())
+    }
+}
+
+impl<'de> Visitor<'de> for Entries {
+    type Value = Self;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("lines of the form `key: value`")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(mut self, mut map: A) -> Result<Self, A::Error> {
+        while let Some((key, value)) = map.next_entry::<String, Value>()? {
+            if self.pairs.iter().any(|(known, _)| *known == key) {
+                return Err(A::Error::custom(format!("duplicate key `{key}`")));
+            }
+            self.empty.extend(value.is_null().then(|| key.clone()));
+            self.pairs.push((key, if value.is_array() { format!("[{}]", text(&value)) } else { text(&value) }));
+        }
+        Ok(self)
+    }
+}
+
+impl ConfigFile {
+    pub(crate) fn question(&self, registry: &Registry) -> Result<Question, QuestionError> {
+        let name = &self.configuration;
+        if let Some(origin) = self.printed_from.as_ref().filter(|origin| *origin != name) {
+            return Err(QuestionError::Invalid(format!(
+                "the keys under `set` and `rules` were printed from {origin}, and would override those of {name}\n\
+                 Delete `printed_from` and the keys that you have not changed, or start again with `check {name} --print-config`."
+            )));
+        }
+        let mut question = question_named(name, registry)?;
+        if self.steps.is_some() && question.base.matches('/').count() == 1 {
+            question.base = format!("{}/{GENERAL}", question.base);
+        }
+        let mut bounds = self.set.clone().unwrap_or_default().pairs;
+        if self.printed_from.is_some() {
+            let start = registry.customize(&question)?;
+            bounds.retain(|(key, value)| !(brings_a_bug_back(key, value) && start.bound(key) == Some(json!(false))));
+            // A printed default must not replace a bound that the steps need.
+            let is_default = |key: &str, value: &str| {
+                start.bound(key).is_some_and(|own| text(&own) == value.trim_matches(['[', ']']))
+            };
+            bounds.retain(|(key, value)| self.steps.is_none() || !is_default(key, value));
+        }
+        question.bounds.extend(bounds);
+        question.rules.extend(self.rules.clone().unwrap_or_default().pairs);
+        question.walks = self.walks.or(question.walks);
+        question.unconditional = self.unconditional.unwrap_or(question.unconditional);
+        Ok(question)
+    }
+
+    /// Builds the file's question after the flags have changed it.
+    pub(crate) fn build(
+        &self,
+        question: Question,
+        registry: &Registry,
+    ) -> Result<(Option<Storyline>, Custom), QuestionError> {
+        let Some(steps) = &self.steps else {
+            let needless = |_| Err(QuestionError::Invalid("`timing` needs `steps`".to_owned()));
+            return self.timing.map_or_else(|| Ok((None, registry.customize(&question)?)), needless);
+        };
+        let (mut story, custom) = Storyline::new(steps, question, registry)?;
+        (story.title, story.timing) =
+            (self.title.as_deref().map(|title| printable(title.trim())), self.timing.unwrap_or_default());
+        Ok((Some(story), custom))
+    }
+
+    /// Returns warnings for suspicious lines of the configuration file. Earlier releases accepted such lines, so they
+    /// are not errors.
+    pub(crate) fn warnings(&self, custom: &Custom) -> Vec<String> {
+        let sections = || self.set.iter().chain(&self.rules);
+        let empty = sections().flat_map(|entries| &entries.empty);
+        let mut warnings: Vec<_> = empty
+            .map(|key| format!("`{key}` has no value, so it is `none`; write `none`, or delete the line"))
+            .collect();
+        let set = || self.set.iter().flat_map(|entries| &entries.pairs).map(|(name, _)| name.as_str());
+        let rules = || self.rules.iter().flat_map(|entries| &entries.pairs).map(|(name, _)| name.as_str());
+        let bound_names = |key: &About| {
+            let in_rules = rules().filter(|name| key.has_kafka_name(name));
+            set().filter(|name| key.is_named(name)).chain(in_rules).collect::<Vec<_>>()
+        };
+        let rule_names = |key: &About| rules().filter(|name| key.is_named(name)).collect::<Vec<_>>();
+        for names in custom.bounds.iter().map(bound_names).chain(custom.rules.iter().map(rule_names)) {
+            if let [first, .., last] = names[..] {
+                warnings.push(format!("`{first}` and `{last}` are the same key; only `{last}` counts"));
+            }
+        }
+        let in_name = Question::parse(&self.configuration).unwrap_or_default().bounds;
+        for key in custom.bounds.iter().filter(|key| !bound_names(key).is_empty()) {
+            let overridden = in_name
+                .iter()
+                .filter(|(name, value)| key.is_named(name) && key.translated(name, value) != text(&key.value));
+            warnings
+                .extend(overridden.map(|(name, value)| format!("`set` overrides {name}={value} in `configuration`")));
+        }
+        warnings
+    }
+
+    pub(crate) fn expected(&self, custom: &Custom, registry: &Registry) -> Result<Expected, QuestionError> {
+        let mut expected = Expected::default();
+        for (key, value) in self.expect.iter().flat_map(|entries| &entries.pairs) {
+            let invalid = |wanted| QuestionError::Invalid(format!("expect.{key}: `{value}` is not {wanted}"));
+            if key == "states" {
+                expected.states = Some(value.parse().map_err(|_| invalid("a number"))?);
+                continue;
+            }
+            if key == "impossible" && self.steps.is_some() {
+                expected.impossible = Some(value.parse().map_err(|_| invalid("the number of a step"))?);
+                continue;
+            }
+            let start = value.to_ascii_lowercase().find(BECAUSE);
+            let verdict = ExpectedVerdict::parse(value[..start.unwrap_or(value.len())].trim_end());
+            let unknown = |error| QuestionError::Invalid(format!("{error}\n{}", property_advice(custom.protocol)));
+            let (verdict, property) =
+                (verdict.ok_or_else(|| invalid(VERDICTS))?, custom.subject.find_property(key).map_err(unknown)?);
+            if let Some(start) = start {
+                if !verdict.is_failure() {
+                    return Err(invalid("a failure, so it cannot have a cause"));
+                }
+                let names = cause_names(&value[start + BECAUSE.len()..]);
+                let names = names
+                    .iter()
+                    .map(|name| causes::resolve(name, custom, registry))
+                    .collect::<Result<Vec<_>, _>>()?
+                    .concat();
+                if names.is_empty() {
+                    return Err(invalid("followed by a cause"));
+                }
+                expected.causes.insert(property, names);
+            }
+            if expected.verdicts.insert(property, verdict).is_some() {
+                return Err(QuestionError::Invalid(format!("expect.{key}: this property already has a verdict")));
+            }
+        }
+        Ok(expected)
+    }
+}
+
+pub(crate) fn property_advice(protocol: &str) -> String {
+    format!("`{} properties {protocol}` lists the properties", program())
+}
+
+/// True if a release has an old bug again when a user gives this value. A printed default must not have that effect, so a
+/// printed file keeps the user's own value in its configuration's name.
+fn brings_a_bug_back(key: &str, value: &str) -> bool {
+    value == "false" && history().bugs.iter().any(|bug| bug.returns_without.as_ref().is_some_and(|[own, _]| own == key))
+}
+
+/// Splits a list such as `lost-ack, KIP 279 and KIP-320`.
+fn cause_names(list: &str) -> Vec<String> {
+    let mut names: Vec<String> = Vec::new();
+    for word in list.split([',', ' ']).filter(|word| !["", "and"].contains(word)) {
+        let tracker = names.pop_if(|last| is_id(&format!("{last} {word}")));
+        names.push(tracker.map_or_else(|| word.to_owned(), |tracker| format!("{tracker} {word}")));
+    }
+    names
+}

@@ -1,0 +1,100 @@
+//! The JSON Schema of question files.
+
+use std::collections::BTreeSet;
+
+use fencepost_fixtures::variants::bug_names::is_id;
+use fencepost_fixtures::variants::design::{Fix, STATES};
+use serde_json::{Map, Value, json};
+
+use crate::engine::keys::About;
+use crate::registry::custom::{MAX_WALK_STEPS, Question, QuestionError};
+use crate::registry::names::Name;
+use crate::registry::release::fixes;
+use crate::registry::{Entry, Registry, Subject};
+use crate::story::{Vocabulary, vocabularies};
+
+/// The protocol's first configuration that also has its optional properties.
+pub(crate) fn with_all_properties(entry: &Entry) -> Option<&dyn Subject> {
+    entry.subjects.iter().rev().max_by_key(|subject| subject.properties().len()).map(|subject| &**subject)
+}
+
+/// The file's JSON Schema. The configuration's name selects the keys.
+pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
+    let verdict = json!({"type": "string", "pattern": "^(holds|holds unconditionally|not violated|fails( in [0-9]+)?( because .+)?|not exercised)$"});
+    let count = json!({"type": "integer", "minimum": 0});
+    let steps = json!({"type": "integer", "minimum": 0, "maximum": MAX_WALK_STEPS});
+    let mapping = |keys: Map<String, Value>| json!({"type": ["object", "null"], "properties": keys, "additionalProperties": false});
+    let mut protocols = Vec::new();
+    for subject in registry.protocols.iter().filter_map(with_all_properties) {
+        let custom = registry.customize(&Question::parse(subject.name())?)?;
+        let names =
+            subject.properties().into_iter().flat_map(|property| [property.id, subject.property_name(property.id)]);
+        let verdicts = names.map(|name| (name.to_owned(), json!({"$ref": "#/$defs/verdict"})));
+        let has_rule = |fix: &&Fix| fix.rules.iter().any(|(key, _)| custom.rules.iter().any(|rule| rule.name == *key));
+        let own = || fixes().iter().filter(|fix| fix.model == custom.protocol);
+        let mut rules = mapping(key_schemas(&custom.rules));
+        if let Some(names) =
+            name_pattern(fixes().iter().filter(has_rule).chain(own().filter(|fix| fix.planted().is_some())))
+        {
+            rules["patternProperties"] = json!({format!("^({names})$"): {"enum": STATES.map(|(word, _)| word)}});
+        }
+        let bugs = name_pattern(own()).map(|names| format!("|^({names})(:.+)?$")).unwrap_or_default();
+        let vocabulary = vocabularies().get(custom.protocol);
+        let bounds = if vocabulary.is_some() { "(/[^/]+)?" } else { "/[^/]+" };
+        protocols.push(json!({"title": custom.protocol, "properties": {
+            "configuration": {"pattern": format!("^{}/[^/]+{bounds}${bugs}", Name::of(subject.name()).protocol)},
+            "set": mapping(key_schemas(&custom.bounds)),
+            "rules": rules,
+            "steps": vocabulary.map_or(json!(false), Vocabulary::schema),
+            "expect": mapping(verdicts.chain(["states", "impossible"].map(|key| (key.to_owned(), count.clone()))).collect()),
+        }}));
+    }
+    Ok(json!({
+        "$schema": "https://json-schema.org/draft/2020-12/schema",
+        "title": "A configuration for fencepost-model",
+        "type": "object",
+        "required": ["configuration"],
+        "additionalProperties": false,
+        "properties": {
+            "configuration": {"type": "string", "description": "PROTOCOL/VARIANT[+MUTANT]/BOUNDS, or a bug's name"},
+            "printed_from": {"type": "string", "description": "The configuration that the keys were printed from"},
+            "set": {"description": "Changed bounds"},
+            "rules": {"description": "Changed rules"},
+            "expect": {"description": "Expected verdicts, and the number of states"},
+            "title": {"type": "string", "description": "What a story is about"},
+            "steps": {"description": "The events of a story, in their order"},
+            "timing": {"enum": ["rest", "any"], "description": "If the system settles before each step of the story"},
+            "unconditional": {"type": "boolean", "description": "Drop the conditions of the properties"},
+            "walks": {
+                "description": "Random walks instead of an exhaustive search",
+                "type": "object",
+                "properties": {"number": count, "seed": count, "steps": steps},
+                "required": ["number", "seed", "steps"],
+                "additionalProperties": false,
+            },
+        },
+        "anyOf": protocols,
+        "$defs": {"verdict": verdict},
+    }))
+}
+
+/// The alternatives of a regular expression for the bugs' names. An id also matches in lower case, and with any separator.
+fn name_pattern<'a>(bugs: impl Iterator<Item = &'a Fix>) -> Option<String> {
+    let names: BTreeSet<_> = bugs.flat_map(|fix| fix.aliases.iter().chain([&fix.name])).collect();
+    let pattern = |name: &&str| match name.split_once(['-', ' ']).filter(|_| is_id(name)) {
+        Some((tracker, number)) => format!("({tracker}|{})[-_ ]?{number}", tracker.to_lowercase()),
+        None => (*name).to_owned(),
+    };
+    names.into_iter().map(pattern).reduce(|all, one| format!("{all}|{one}"))
+}
+
+fn key_schemas(keys: &[About]) -> Map<String, Value> {
+    let mut schemas = Map::new();
+    for key in keys {
+        schemas.entry(&key.name).or_insert(key.schema.clone())["description"] = json!(key.help);
+        if let Some((name, _)) = key.kafka_name {
+            schemas.insert(name.to_owned(), json!({"description": format!("Kafka's name for {}", key.name)}));
+        }
+    }
+    schemas
+}

@@ -1,0 +1,58 @@
+//! What the question file of a model's starter bounds guards, what it misses, and one change that makes it fail.
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+
+use fencepost_fixtures::yaml;
+
+use crate::embedded::{Model, Starter};
+use crate::protocols::{LATEST_STARTER, THREE_BROKER_STARTER};
+use crate::registry::custom::{Custom, Question};
+use crate::registry::names::Name;
+
+/// For each `MODEL/BOUNDS`, the bugs of Kafka's history with which the question passes. `.ci/checks/starters.py` writes it.
+const MISSES: &str = include_str!("../../starters.yaml");
+const MISSES_PER_LINE: usize = 6;
+
+/// No fenced broker returns in these bounds, so an unclean election has no candidate.
+const WITH_THREE_BROKERS: Starter = Starter { property: "isr-has-committed", unsafe_change: "--rule KIP-279=undone" };
+
+impl Starter {
+    /// Returns `None` if the configuration has other bounds.
+    pub(crate) fn of(custom: &Custom) -> Option<&'static Self> {
+        let question = Question::parse(custom.subject.name()).ok().filter(Question::has_starter_bounds)?;
+        if Name::of(&question.base).bounds == THREE_BROKER_STARTER {
+            return Some(&WITH_THREE_BROKERS);
+        }
+        Model::named(custom.protocol).map(|model| &model.starter)
+    }
+
+    /// The comment at the top of the file of the configuration `name`.
+    pub(crate) fn introduction(&self, name: Name<'_>) -> String {
+        let mut out = format!(
+            "# With the starter bounds and Kafka 4.4's rules, this question passes. One unsafe change violates {}:\n\
+             #   fencepost-model check --config FILE {}\n\
+             # After you edit the file, try such a change again. If the question still passes, it guards nothing.\n",
+            self.property, self.unsafe_change
+        );
+        let table: BTreeMap<String, Vec<String>> = yaml::from_checked_str(MISSES).expect("the built-in table is valid");
+        let misses_of = |bounds: &str| table.get(&format!("{}/{bounds}", name.protocol)).map_or(&[][..], Vec::as_slice);
+        let misses = misses_of(name.bounds);
+        out.push_str("# It misses the findings in Kafka 4.4, so run `hunt` too.");
+        out.push_str(if misses.is_empty() { "\n" } else { " It also misses these bugs of earlier releases:\n" });
+        for line in misses.chunks(MISSES_PER_LINE) {
+            let _ = writeln!(out, "#   {}", line.join(", "));
+        }
+        if name.bounds == THREE_BROKER_STARTER {
+            let _ = writeln!(
+                out,
+                "# These bounds avoid the finding lost-ack, because the first leader writes nothing. To see it, add\n\
+                 #   --set writes=1,0,0 --set fences=0\n\
+                 # No replica joins the ISR, and no election can be unclean, so check the bounds `{LATEST_STARTER}` too."
+            );
+        } else if misses_of(LATEST_STARTER).len() < misses.len() {
+            let _ = writeln!(out, "# The bounds `{LATEST_STARTER}` miss fewer.");
+        }
+        out + "\n"
+    }
+}

@@ -1,0 +1,17 @@
+# The steps of kip-101.yaml, with a design that the review of KIP-279 rejects:
+# if the answer has no epoch, the follower truncates to the smaller of that answer and its high watermark.
+configuration: replication/kip-320-below-ibp-2.0+min-with-high-watermark
+set: {start.records: 1}
+steps:
+- produce: A
+- hold: {from: A, to: B, message: fetch_reply}
+- restart: B
+- crash: A
+- elect: B
+expect:
+  leader-has-committed: fails
+  isr-has-committed: fails
+  no-acked-record-lost: fails
+  watermark-replicated: fails
+  latest-offset-monotonic: fails
+  truncation-is-minimal: fails
