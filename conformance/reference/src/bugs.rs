@@ -10,25 +10,19 @@ pub trait Mutant: Copy {
     fn number(self) -> u8;
 }
 
-macro_rules! mutants {
-    ($($mutant:ty),*) => {$(
+/// Implements [`Mutant`] for an enum without fields.
+macro_rules! impl_mutant {
+    ($mutant:ty) => {
         const _: () = assert!(<$mutant as strum::VariantArray>::VARIANTS.len() <= u128::BITS as usize);
 
-        impl Mutant for $mutant {
+        impl $crate::bugs::Mutant for $mutant {
             fn number(self) -> u8 {
                 self as u8
             }
         }
-    )*};
+    };
 }
-
-mutants!(
-    crate::client::slip::Slip,
-    crate::coordinator::Mutation,
-    crate::replica::slip::Slip,
-    crate::replica::tiering::TierBug,
-    crate::storage::mutation::Mutation
-);
+pub(crate) use impl_mutant;
 
 /// A set of mutants.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

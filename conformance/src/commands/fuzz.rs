@@ -18,7 +18,7 @@ use super::output::{cannot_write, conclude, enter_error, print, print_or_enter};
 use super::target::{TargetArgs, launcher};
 use crate::fuzz::campaign::{Campaign, Difference};
 use crate::fuzz::{Fuzzer, Subject};
-use crate::replay::design::{Choice, Played, unknown_variant};
+use crate::replay::design::{Choice, TargetDesign, unknown_variant};
 use crate::replay::replayer::Verdict;
 use crate::report::kips::judge_histories;
 use crate::report::promises::Judged;
@@ -104,7 +104,7 @@ fn protocol_value(subject: Subject) -> PossibleValue {
 }
 
 /// The design that `name` selects, or the reason why the subject's operations cannot run under it.
-pub(super) fn design_of(subject: Subject, name: &str) -> Result<Played, String> {
+pub(super) fn design_of(subject: Subject, name: &str) -> Result<TargetDesign, String> {
     let played = Choice::new(Some(name), &[]).design(subject.protocol())?;
     let lacks = |feature| played.design.release.is_some_and(|release| !release.has(feature));
     match subject {

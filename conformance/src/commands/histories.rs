@@ -9,7 +9,7 @@ use indicatif::ProgressBar;
 
 use crate::bootstrap::Cluster;
 use crate::fuzz::promises::{Address, Mode, Progress, Stage};
-use crate::replay::design::Played;
+use crate::replay::design::TargetDesign;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Hello, Settings};
 
@@ -35,7 +35,7 @@ impl<'a> Venue<'a> {
     }
 
     /// A stage on which the bugs of `design` are excused. A target that has variants runs that design.
-    pub(super) fn stage(&self, target: &'a mut dyn Implementation, mode: &Mode, design: &'a Played) -> Stage<'a> {
+    pub(super) fn stage(&self, target: &'a mut dyn Implementation, mode: &Mode, design: &'a TargetDesign) -> Stage<'a> {
         let Self { hello, cluster, step_timeout, allowed, cancelled } = *self;
         let mut settings = Settings::default();
         if !hello.variants.is_empty() {

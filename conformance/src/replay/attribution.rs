@@ -11,7 +11,7 @@ use fencepost_fixtures::variants::history::Amount;
 use super::annotation::{Annotated, Annotation};
 use super::bugs::{failing_with, fixes, is_own_trace};
 use super::cause::{Cause, Mismatch};
-use super::design::Played;
+use super::design::TargetDesign;
 use super::forms::{Form, Source, forms, play, with_fix};
 use super::observed::{Observed, Prediction, View};
 use super::presence::{Presence, Sign, decide};
@@ -92,7 +92,7 @@ impl<'a> Controls<'a> {
     }
 
     /// The designs that have this bug's fix, and lack that of one of the `others`.
-    fn rivals(&self, form: &Form, others: impl Iterator<Item = &'static Fix>) -> impl Iterator<Item = Played> {
+    fn rivals(&self, form: &Form, others: impl Iterator<Item = &'static Fix>) -> impl Iterator<Item = TargetDesign> {
         others
             .filter_map(|other| with_fix(form.protocol, &form.fixed.design, other, false))
             .filter(|rival| rival.design.has(self.fix))

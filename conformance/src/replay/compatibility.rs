@@ -14,7 +14,7 @@ use fencepost_fixtures::variants::history::history;
 use fencepost_fixtures::{Protocol, variants};
 
 use super::annotation::{Annotated, Expected};
-use super::design::{Played, as_observed, design_for, design_named};
+use super::design::{TargetDesign, as_observed, design_for, design_named};
 use super::document::{is_judged_by_contract, replay_on_reference};
 use super::fingerprint::oracle;
 use super::reason::Reason;
@@ -45,7 +45,10 @@ impl Release {
     /// Its design for a trace. `slip` is the mutant that the target runs.
     fn expected(self, trace: &Document, slip: Option<&str>) -> Option<Expected> {
         let design = as_observed(design_for(trace, &self.0.to_string())?, slip);
-        Some(Expected { design: Played::new(trace.header().protocol, design, None).name, label: self.to_string() })
+        Some(Expected {
+            design: TargetDesign::new(trace.header().protocol, design, None).name,
+            label: self.to_string(),
+        })
     }
 
     /// A warning for the report, unless stock brokers of this minor release are known to pass.

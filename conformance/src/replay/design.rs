@@ -156,7 +156,7 @@ pub(super) fn recorded_design(trace: &Document) -> Result<Option<Design>, String
 }
 
 /// A design in the terms of a target's [`Settings`].
-pub(crate) struct Played {
+pub(crate) struct TargetDesign {
     pub(crate) design: Design,
     /// The variant, followed by its changed rules and its bugs.
     pub(crate) name: String,
@@ -164,7 +164,7 @@ pub(crate) struct Played {
     pub(super) mutant: Option<String>,
 }
 
-impl Played {
+impl TargetDesign {
     pub(crate) fn new(protocol: Protocol, design: Design, mutant: Option<String>) -> Self {
         let plain = family(protocol).design(design.variant).expect("the design has a variant");
         let rules = design.rules.iter().filter(|(key, value)| plain.rules.get(*key) != Some(value));
@@ -237,7 +237,7 @@ impl<'a> Choice<'a> {
         let Changed { design, mut notes, warnings, .. } = changed(protocol, &start, &self.rules)?;
         let Some(typed) = self.variant else { return Ok(warnings) };
         notes.extend(warnings.iter().map(|warning| format!("warning: {warning}")));
-        let played = Played::new(protocol, design, None);
+        let played = TargetDesign::new(protocol, design, None);
         if played.name != played.design.variant {
             let name = if is_reference { &played.name } else { played.design.variant };
             notes.insert(0, format!("For {protocol}, {typed} ran as {}.", name.replace(RULE_PREFIX, " ")));
@@ -257,12 +257,12 @@ impl<'a> Choice<'a> {
     }
 
     /// The design for inputs that no model has made, or the reason why the reference cannot play it.
-    pub(crate) fn design(&self, protocol: Protocol) -> Result<Played, String> {
-        Ok(Played::new(protocol, self.applied_to(protocol, &as_observed(self.start(protocol)?, None))?, None))
+    pub(crate) fn design(&self, protocol: Protocol) -> Result<TargetDesign, String> {
+        Ok(TargetDesign::new(protocol, self.applied_to(protocol, &as_observed(self.start(protocol)?, None))?, None))
     }
 
     /// The design for this trace, or the reason why the reference cannot play it.
-    pub(crate) fn played(&self, trace: &Document) -> Result<Played, String> {
+    pub(crate) fn played(&self, trace: &Document) -> Result<TargetDesign, String> {
         let header = trace.header();
         let (protocol, name) = (header.protocol, self.variant.unwrap_or(&header.variant));
         let recorded = if self.variant.is_none() { recorded_design(trace)? } else { None };
@@ -280,7 +280,7 @@ impl<'a> Choice<'a> {
         }
         let design = self.applied_to(protocol, &start)?;
         let mutant = mutant.filter(|_| bug.map_or(is_own, |bug| design.planted.contains(&bug)));
-        Ok(Played::new(protocol, design, mutant))
+        Ok(TargetDesign::new(protocol, design, mutant))
     }
 
     fn applied_to(&self, protocol: Protocol, start: &Design) -> Result<Design, String> {

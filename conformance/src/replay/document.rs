@@ -4,7 +4,7 @@ use fencepost_fixtures::open::{Document, Released as _};
 use fencepost_fixtures::trace::{Body, Trace};
 
 use super::annotation::Annotated;
-use super::design::{Played, recorded_design};
+use super::design::{TargetDesign, recorded_design};
 use super::replayer::{Replay, replay_with_own_cleaner, replay_without};
 use super::standard::records_a_bug;
 use crate::protocols::adapter::base_name;
@@ -49,8 +49,11 @@ pub(crate) fn replay_annotated(
     if is_reference && settings.variant.is_none() && !hello.variants.is_empty() {
         match recorded_design(document) {
             Ok(Some(design)) => {
-                let own =
-                    Played::new(header.protocol, design, settings.slip.or(header.mutant.as_deref()).map(str::to_owned));
+                let own = TargetDesign::new(
+                    header.protocol,
+                    design,
+                    settings.slip.or(header.mutant.as_deref()).map(str::to_owned),
+                );
                 return replay_annotated(document, hello, implementation, own.settings(true, settings));
             }
             Ok(None) => {}

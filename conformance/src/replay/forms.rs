@@ -7,7 +7,7 @@ use fencepost_fixtures::variants::design::{Design, Fix};
 
 use super::annotation::Annotated;
 use super::compatibility::Release;
-use super::design::{Played, family};
+use super::design::{TargetDesign, family};
 use super::document::replay_on_reference;
 use crate::protocols::adapter::has_mutant;
 use crate::targets::{Hello, Settings};
@@ -15,10 +15,10 @@ use crate::targets::{Hello, Settings};
 /// A design of the reference that has a bug, and the same design without it.
 pub(super) struct Form {
     pub(super) protocol: Protocol,
-    pub(super) buggy: Played,
-    pub(super) fixed: Played,
+    pub(super) buggy: TargetDesign,
+    pub(super) fixed: TargetDesign,
     /// `buggy` with this fix alone, if undoing it has also undone the fixes that build on it.
-    pub(super) first_fixed: Option<Played>,
+    pub(super) first_fixed: Option<TargetDesign>,
     pub(super) source: Source,
 }
 
@@ -37,7 +37,7 @@ pub(super) fn forms(protocol: Protocol, fix: &Fix, bases: impl Iterator<Item = D
     let mut forms = Vec::new();
     for base in bases {
         let fixed =
-            || with_fix(protocol, &base, fix, true).unwrap_or_else(|| Played::new(protocol, base.clone(), None));
+            || with_fix(protocol, &base, fix, true).unwrap_or_else(|| TargetDesign::new(protocol, base.clone(), None));
         if let Some(buggy) = with_fix(protocol, &base, fix, false) {
             let first_fixed = with_fix(protocol, &buggy.design, fix, true).filter(|it| it.design != fixed().design);
             forms.push(Form { protocol, buggy, fixed: fixed(), first_fixed, source: Source::Undone });
@@ -52,13 +52,19 @@ pub(super) fn forms(protocol: Protocol, fix: &Fix, bases: impl Iterator<Item = D
     forms.extend(last.into_iter().chain(variant).filter(|old| !old.has(fix)).filter_map(|old| {
         let fixed = with_fix(protocol, &Release::baseline().design(protocol)?, fix, true)?;
         let first_fixed = with_fix(protocol, &old, fix, true);
-        Some(Form { protocol, buggy: Played::new(protocol, old, None), fixed, first_fixed, source: Source::Release })
+        Some(Form {
+            protocol,
+            buggy: TargetDesign::new(protocol, old, None),
+            fixed,
+            first_fixed,
+            source: Source::Release,
+        })
     }));
     forms
 }
 
 /// `base` with the fix applied or undone, if the protocol has that fix.
-pub(super) fn with_fix(protocol: Protocol, base: &Design, fix: &Fix, is_applied: bool) -> Option<Played> {
+pub(super) fn with_fix(protocol: Protocol, base: &Design, fix: &Fix, is_applied: bool) -> Option<TargetDesign> {
     let (family, mut design) = (family(protocol), base.clone());
     family.can_change(fix).then(|| {
         family.set_fix(&mut design, fix, is_applied);
@@ -68,21 +74,21 @@ pub(super) fn with_fix(protocol: Protocol, base: &Design, fix: &Fix, is_applied:
                 family.set_fix(&mut design, later, false);
             }
         }
-        Played::new(protocol, design, None)
+        TargetDesign::new(protocol, design, None)
     })
 }
 
-pub(super) fn mutants(protocol: Protocol, base: &Design, fix: &Fix) -> Vec<Played> {
+pub(super) fn mutants(protocol: Protocol, base: &Design, fix: &Fix) -> Vec<TargetDesign> {
     let names = fix.bug.and_then(|bug| bug.same_mistake.get(&protocol)).into_iter().flatten();
     let plant = |name: &String| {
         assert!(has_mutant(protocol, name), "history.yaml, {}: {protocol} has no mutant `{name}`", fix.name);
-        Played::new(protocol, base.clone(), Some(name.clone()))
+        TargetDesign::new(protocol, base.clone(), Some(name.clone()))
     };
     names.map(plant).collect()
 }
 
 /// Replays a trace on the reference with this design. The reference shows only what a target with this `hello` does.
-pub(super) fn play(trace: &Document, design: &Played, hello: &Hello, settings: Settings<'_>) -> Annotated {
+pub(super) fn play(trace: &Document, design: &TargetDesign, hello: &Hello, settings: Settings<'_>) -> Annotated {
     replay_on_reference(trace, hello, design.settings(true, settings))
 }
 

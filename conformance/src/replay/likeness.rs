@@ -4,7 +4,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Design;
 
 use super::compatibility::Release;
-use super::design::{Played, family};
+use super::design::{TargetDesign, family};
 use super::fingerprint::{Fingerprint, RuledOut};
 use super::observed::{Observed, View};
 
@@ -31,7 +31,7 @@ impl Fingerprint {
     }
 
     fn difference<'o>(&self, design: Design, observed: &'o [Observed<'o>], view: View<'_>) -> Option<&'o Observed<'o>> {
-        let design = Played::new(self.protocol, design, None);
+        let design = TargetDesign::new(self.protocol, design, None);
         let mut compared = observed.iter().filter(|it| it.result.protocol == self.protocol && it.result.was_compared());
         compared.find(|trace| !trace.responds_as(&design, view))
     }

@@ -12,7 +12,7 @@ use fencepost_fixtures::variants::design::Design;
 
 use super::annotation::{Annotated, Annotation, Annotations};
 use super::compatibility::Release;
-use super::design::{Played, design_named, family};
+use super::design::{TargetDesign, design_named, family};
 use super::document::is_judged_by_contract;
 use super::fingerprint::oracle;
 use super::forms::play;
@@ -49,7 +49,7 @@ impl View<'_> {
         [family.design(family.fixed), release.design(protocol), chosen].into_iter().flatten()
     }
 
-    pub(super) fn predict(self, trace: &Document, design: &Played) -> Prediction {
+    pub(super) fn predict(self, trace: &Document, design: &TargetDesign) -> Prediction {
         // A design can give a trace's responses, and still break a promise in the cleanings that follow them.
         let keeps_promises =
             !is_judged_by_contract(trace, self.hello) || oracle(trace.header().protocol) == Some(&design.name);
@@ -142,7 +142,7 @@ impl<'a> Observed<'a> {
         }
     }
 
-    pub(super) fn responds_as(&self, design: &Played, run: View<'_>) -> bool {
+    pub(super) fn responds_as(&self, design: &TargetDesign, run: View<'_>) -> bool {
         self.matches(&self.view(run).predict(self.expected(), design))
     }
 

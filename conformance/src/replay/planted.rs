@@ -10,7 +10,7 @@ use fencepost_fixtures::variants::reference::TIERING;
 
 use super::bugs::{fixes, ids_of, protocol_of};
 use super::compatibility::Release;
-use super::design::{Played, family};
+use super::design::{TargetDesign, family};
 use super::fingerprint::oracle;
 use super::forms::{mutants, play, with_fix};
 use crate::protocols::reference::Reference;
@@ -59,7 +59,7 @@ fn fails_because_of(trace: &Document, passing: &[Design], fix: &Fix, hello: &Hel
     if passes_with_finding || lacks_tier {
         return false;
     }
-    let fails_at = |design: &Played| Some(play(trace, design, hello, Settings::default()).failure()?.at);
+    let fails_at = |design: &TargetDesign| Some(play(trace, design, hello, Settings::default()).failure()?.at);
     // Undoing a fix also undoes those that build on it, so the fix alone must get the reference further.
     let needs_fix = with_fix(protocol, base, fix, false).is_some_and(|undone| {
         let alone = || with_fix(protocol, &undone.design, fix, true).filter(|alone| alone.design != *base);

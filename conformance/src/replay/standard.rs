@@ -7,7 +7,7 @@ use fencepost_fixtures::variants::design::Fix;
 use super::annotation::{Annotated, Expected};
 use super::bugs::{fixes, names_bugs, protocol_of};
 use super::compatibility::Release;
-use super::design::{Choice, Played, family};
+use super::design::{Choice, TargetDesign, family};
 use super::document::replay_annotated;
 use super::fingerprint::oracle;
 use super::recording::record_with;
@@ -90,7 +90,7 @@ impl Fixes {
     }
 
     /// The variant and the bug that a driver runs for `chosen`, with the fixes.
-    pub(crate) fn applied_to(&self, protocol: Protocol, chosen: &Played) -> Expected {
+    pub(crate) fn applied_to(&self, protocol: Protocol, chosen: &TargetDesign) -> Expected {
         let mut design = family(protocol).design(chosen.design.variant).expect("the design has a variant");
         design
             .planted
@@ -98,14 +98,17 @@ impl Fixes {
         for fix in self.of(protocol) {
             family(protocol).set_fix(&mut design, fix, true);
         }
-        Expected { label: format!("{} with the fix", design.variant), design: Played::new(protocol, design, None).name }
+        Expected {
+            label: format!("{} with the fix", design.variant),
+            design: TargetDesign::new(protocol, design, None).name,
+        }
     }
 
     /// Plays the trace with the responses of the fixed variant plus the fixes.
     pub(crate) fn judge_extended(&self, trace: &Document, play: impl FnOnce(&Document) -> Annotated) -> Annotated {
         let (protocol, family) = (trace.header().protocol, family(trace.header().protocol));
         let fixed = family.design(family.fixed).expect("every protocol has a fixed variant");
-        let expected = self.applied_to(protocol, &Played::new(protocol, fixed, None));
+        let expected = self.applied_to(protocol, &TargetDesign::new(protocol, fixed, None));
         let Some(recorded) = record_with(trace, &expected.design, None) else { return expected.does_not_apply() };
         let mut played = play(&recorded);
         played.annotation.expected_from = Some(expected);
@@ -154,15 +157,16 @@ impl Fixes {
             for (fix, is_applied) in fixes.iter().filter_map(|fix| Some((fix, is_applied?))) {
                 family(protocol).set_fix(&mut design, fix, is_applied);
             }
-            Played::new(protocol, design, other_mutant.map(str::to_owned))
+            TargetDesign::new(protocol, design, other_mutant.map(str::to_owned))
         };
         let (unchanged, applied, undone) = (with(None), with(Some(true)), with(Some(false)));
         let expected = record_with(trace, &applied.name, applied.mutant.as_deref());
         let expected = expected.ok_or_else(|| format!("the trace's inputs do not apply to {}", applied.name))?;
         let mut reference = Reference::default();
         let hello = reference.open_hello().expect("the reference has a description");
-        let mut play =
-            |design: &Played| replay_annotated(&expected, &hello, &mut reference, design.settings(true, settings));
+        let mut play = |design: &TargetDesign| {
+            replay_annotated(&expected, &hello, &mut reference, design.settings(true, settings))
+        };
         let without = play(&undone);
         let with = without.failure().map(|_| play(&applied)).filter(|with| with.replay.verdict == Verdict::Passed);
         let with = with.ok_or("in these steps, the design responds alike with the fix and without it")?;

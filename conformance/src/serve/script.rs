@@ -4,7 +4,7 @@
 //! brokers control: their logs, the leader in their metadata, and how many records they release. Every script ends with
 //! a healthy cluster and one last record, so that each client is judged after it has had the chance to catch up.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::names::{BrokerName, MessageName};
 use fencepost_fixtures::open::Document;
@@ -92,7 +92,7 @@ impl Script {
         setup.iter().try_for_each(|setup| builder.set_up(setup))?;
         let (decisive_step, mut decisive) = (trace.header.decisive.unwrap_or(steps.len()), Decisive::default());
         for step in steps {
-            match builder.step(step) {
+            match builder.step(step, builder.step + 1 == decisive_step) {
                 Ok(()) if builder.step == decisive_step => decisive = builder.decisive(step),
                 Ok(()) => {}
                 Err(invalid @ Unplayable::Invalid(_)) => return Err(invalid),
@@ -169,9 +169,10 @@ struct Builder {
     /// The position of the trace's consumer.
     position: Option<i64>,
     got_error: bool,
-    sent: BTreeSet<MessageName>,
+    /// Each message that was sent, and whether it is an empty response.
+    sent: BTreeMap<MessageName, bool>,
     /// The messages that were sent before the latest metadata.
-    overtaken: BTreeSet<MessageName>,
+    overtaken: BTreeMap<MessageName, bool>,
 }
 
 impl Builder {
@@ -216,15 +217,24 @@ impl Builder {
         Ok(())
     }
 
-    fn step(&mut self, step: &Step<Consumer>) -> Result<(), Unplayable> {
+    fn step(&mut self, step: &Step<Consumer>, is_decisive: bool) -> Result<(), Unplayable> {
         self.step += 1;
         if self.got_error {
             return Err(Unplayable::AfterError);
         }
         let at = step.at.as_ref().ok_or_else(|| invalid("a step has no `at`"))?;
+        if let Operation::Deliver(name) = &step.operation
+            && let Some(is_empty_response) = self.overtaken.get(name)
+        {
+            // A late request matters only if its response does.
+            let gets_nothing = at.as_str() != CONSUMER && step.sends.values().all(|message| is_empty(&message.content));
+            if is_decisive || !is_empty_response && !gets_nothing {
+                return Err(Unplayable::LateResponse);
+            }
+        }
         self.apply(at, &step.operation)?;
         for (name, message) in &step.sends {
-            self.sent.insert(name.clone());
+            self.sent.insert(name.clone(), is_empty(&message.content));
             match &message.content {
                 Content::Fetch(fetch) => self.position = Some(fetch.offset),
                 Content::FetchReply(Ok(reply)) => {
@@ -257,7 +267,6 @@ impl Builder {
             }
             Operation::Recreate(_) => return Err(Unplayable::Recreate),
             Operation::Fail(_) => return Err(Unplayable::LateResponse),
-            Operation::Deliver(name) if self.overtaken.contains(name) => return Err(Unplayable::LateResponse),
             Operation::Metadata(metadata) => {
                 let broker = self.index(metadata.leader.as_ref().ok_or(Unplayable::NoLeader)?)?;
                 self.advertise(Leader { broker, epoch: metadata.leader_epoch.and_then(convert::known) })?;
@@ -390,6 +399,11 @@ impl Builder {
         self.changed = true;
         self.end_phase()
     }
+}
+
+/// True for a fetch response without a record, an error or a redirection. When it arrives makes no difference.
+fn is_empty(message: &Content) -> bool {
+    matches!(message, Content::FetchReply(Ok(reply)) if reply.records.is_empty() && reply.preferred_replica.is_none())
 }
 
 fn open_transactions(broker: &Broker) -> BTreeSet<String> {

@@ -245,7 +245,8 @@ impl Client {
             Input::Fail(correlation) => self.on_failure(correlation),
             Input::Elapse => self.elapse(),
             Input::Restart => {
-                *self = Self { next_correlation: self.next_correlation, ..Self::new(self.setup) };
+                let Self { setup, bugs, has_classic_seek, next_correlation, .. } = *self;
+                *self = Self { has_classic_seek, next_correlation, ..Self::with_bugs(setup, bugs) };
             }
         }
         None

@@ -90,6 +90,8 @@ pub enum Slip {
     ReadsOpenTransaction,
 }
 
+crate::bugs::impl_mutant!(Slip);
+
 impl Slip {
     /// Every value, in declaration order.
     pub const ALL: &'static [Self] = Self::VARIANTS;

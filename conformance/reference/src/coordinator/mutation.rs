@@ -217,6 +217,8 @@ pub enum Mutation {
     ClassicPartialChecks,
 }
 
+crate::bugs::impl_mutant!(Mutation);
+
 impl Mutation {
     /// Every value, in declaration order.
     pub const ALL: &'static [Self] = Self::VARIANTS;

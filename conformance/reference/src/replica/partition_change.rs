@@ -141,20 +141,24 @@ impl Controller {
     /// Ends the reassignment if `isr` allows that (`PartitionReassignmentReplicas#maybeCompleteReassignment`).
     fn complete(&self, assignment: &mut Assignment, isr: &mut Vec<BrokerId>) -> bool {
         let Assignment { replicas, adding, removing } = &*assignment;
-        let (target, remaining) = (without(replicas, removing), without(isr, removing));
-        let added = if self.books.fixes.reassigns_from_original { &without(adding, removing) } else { adding };
-        let is_in_sync = |brokers: &[BrokerId]| without(brokers, &remaining).is_empty();
-        // Mutant: waits for exactly the target's replicas, also those that the reassignment does not touch (KAFKA-19975).
-        let is_ready = if self.bugs.has(Slip::CompletionNeedsAll) {
-            is_in_sync(&target)
-        } else {
-            is_in_sync(added) && (removing.len() <= adding.len() || is_in_sync(&target))
-        };
-        let is_complete = adding.len() + removing.len() > 0 && !remaining.is_empty() && is_ready;
-        if is_complete {
-            (*assignment, *isr) = (Assignment { replicas: target, ..Assignment::default() }, remaining);
+        if adding.is_empty() && removing.is_empty() {
+            return false;
         }
-        is_complete
+        let (new_replicas, new_isr) = (without(replicas, removing), without(isr, removing));
+        let are_in_new_isr = |brokers: &[BrokerId]| brokers.iter().all(|broker| new_isr.contains(broker));
+        let added = if self.books.fixes.reassigns_from_original { &without(adding, removing) } else { adding };
+        // The added replicas must have caught up. If the replication factor falls, all that stay must be in sync too.
+        // Mutant: requires that of every reassignment (KAFKA-19975).
+        let is_ready = if self.bugs.has(Slip::CompletionNeedsAll) {
+            are_in_new_isr(&new_replicas)
+        } else {
+            are_in_new_isr(added) && (removing.len() <= adding.len() || are_in_new_isr(&new_replicas))
+        };
+        if new_isr.is_empty() || !is_ready {
+            return false;
+        }
+        (*assignment, *isr) = (Assignment { replicas: new_replicas, ..Assignment::default() }, new_isr);
+        true
     }
 
     fn next_elr(&self, target: &PartitionState, change: &Change) -> Vec<BrokerId> {

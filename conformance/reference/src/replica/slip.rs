@@ -160,6 +160,8 @@ pub enum Slip {
     DirectoryClearsElr,
 }
 
+crate::bugs::impl_mutant!(Slip);
+
 impl Slip {
     /// Every value, in declaration order.
     pub const ALL: &'static [Self] = Self::VARIANTS;

@@ -199,6 +199,8 @@ pub enum Mutation {
     LargestEpochMarkerRejected,
 }
 
+crate::bugs::impl_mutant!(Mutation);
+
 impl Mutation {
     /// Every value, in declaration order.
     pub const ALL: &'static [Self] = Self::VARIANTS;

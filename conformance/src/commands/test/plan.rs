@@ -17,10 +17,11 @@ use crate::fuzz::promises::Mode;
 use crate::fuzz::promises::replicas::{COMMITTED, MAJORITY, commits_by_majority};
 use crate::protocols::with_trace;
 use crate::replay::compatibility::Release;
-use crate::replay::design::Played;
+use crate::replay::design::TargetDesign;
 use crate::replay::document::replay_annotated;
 use crate::replay::observed::View;
 use crate::replay::replayer::Verdict;
+use crate::replay::runner::TraceResult;
 use crate::replay::standard::records_a_bug;
 use crate::report::kips::Request;
 use crate::report::promises::Judged;
@@ -116,7 +117,7 @@ impl<'a> Plan<'a> {
     }
 
     /// The design whose bugs are excused, or the reason why the release lacks the subject.
-    pub(super) fn design(&self, subject: Subject) -> Result<Played, String> {
+    pub(super) fn design(&self, subject: Subject) -> Result<TargetDesign, String> {
         design_of(subject, &self.release().map_or("fixed".to_owned(), |release| release.0.to_string()))
     }
 
@@ -203,8 +204,9 @@ impl<'a> Plan<'a> {
         required.into_iter().filter(|protocol| !is_judged(protocol)).map(advise).collect()
     }
 
-    /// One sentence for each thing that the run does not test, with the way to test it.
-    pub(super) fn left_out(&self) -> Vec<String> {
+    /// One sentence for each thing that the run does not test, with the way to test it. `built_in` has the results of
+    /// [`Self::traces`].
+    pub(super) fn left_out(&self, built_in: &[TraceResult]) -> Vec<String> {
         if self.arguments.saved_only {
             return vec!["Everything but the saved files. Remove --saved-only.".to_owned()];
         }
@@ -214,6 +216,13 @@ impl<'a> Plan<'a> {
                 if self.protocols.contains(&Protocol::Fencing) { ", static members and classic groups" } else { "" };
             let advice = format!("If yours must be like Kafka, add --compatible-with {}", Release::baseline());
             all.push(format!("Kafka's exact responses{groups}. {advice}."));
+        } else if built_in.iter().all(|one| {
+            one.id.as_str().starts_with(CONVERGENCE) || matches!(one.verdict, None | Some(Verdict::Inconclusive(_)))
+        }) {
+            all.push(
+                "Kafka's exact responses, because the target could run no trace of them. --verbose says why."
+                    .to_owned(),
+            );
         }
         if self.cluster.is_some() {
             all.extend(

@@ -9,7 +9,6 @@ use std::path::{Path, PathBuf};
 use fencepost_fixtures::yaml::{self, YamlError};
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use super::Mode;
 
@@ -108,22 +107,6 @@ pub(super) fn write(promise: Option<&str>, bug: Option<&str>, history: &[impl Se
 
 /// A value in YAML's flow style. A map has no braces around it.
 pub(super) fn entries(value: &impl Serialize) -> String {
-    match serde_json::to_value(value).expect("all keys are strings") {
-        Value::Object(map) => {
-            let entry = |(key, value): (String, Value)| format!("{}: {}", flow(&key.into()), flow(&value));
-            map.into_iter().map(entry).collect::<Vec<_>>().join(", ")
-        }
-        other => flow(&other),
-    }
-}
-
-fn flow(value: &Value) -> String {
-    match value {
-        Value::Object(_) => format!("{{{}}}", entries(value)),
-        Value::Array(items) => format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", ")),
-        Value::String(text) if text.chars().all(|it| it.is_ascii_alphanumeric() || matches!(it, '-' | '_')) => {
-            yaml::to_string(text).expect("a string can be written as YAML").trim_end().to_owned()
-        }
-        other => other.to_string(),
-    }
+    let line = yaml::to_line(&serde_json::to_value(value).expect("all keys are strings"));
+    line.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(&line).to_owned()
 }

@@ -55,11 +55,11 @@ pub(crate) trait Judge {
     /// The histories of one seed. A released seed keeps its histories, so new inputs go into a further one.
     fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Self::Step>>;
     /// Resets the target, and plays one history.
-    fn play(history: &[Self::Step], stage: &mut Stage<'_>) -> Result<Played, Fault>;
+    fn play(history: &[Self::Step], stage: &mut Stage<'_>) -> Result<Observed, Fault>;
     /// The bugs of this design that the judge recognises.
     fn bugs(design: &Design) -> BTreeSet<&'static str>;
     /// True if this history, which breaks `promise`, would also test it after a repair.
-    fn tests(promise: &str, history: &[Self::Step], played: &Played, stage: &Stage<'_>) -> bool;
+    fn tests(promise: &str, history: &[Self::Step], played: &Observed, stage: &Stage<'_>) -> bool;
     /// Tries to show the breach of a shrunk history with fewer requests.
     fn abridge(promise: &str, example: &mut Example<Self::Step>, stage: &mut Stage<'_>) -> Result<(), Fault>;
 }
@@ -147,7 +147,7 @@ pub(crate) struct Progress {
 
 /// What one history has shown.
 #[derive(Default)]
-pub(crate) struct Played {
+pub(crate) struct Observed {
     operations: usize,
     /// How often each promise was tested. A judge may count other situations too.
     tested: BTreeMap<&'static str, u64>,
@@ -186,7 +186,7 @@ pub(crate) struct Example<S> {
     is_test: bool,
 }
 
-impl Played {
+impl Observed {
     fn count(&mut self, situation: &'static str) {
         *self.tested.entry(situation).or_default() += 1;
     }
@@ -228,7 +228,7 @@ impl Stage<'_> {
         if self.progress.has_stalled { full.min(short) } else { full }
     }
 
-    fn play<J: Judge>(&mut self, history: &[J::Step]) -> Result<Played, Fault> {
+    fn play<J: Judge>(&mut self, history: &[J::Step]) -> Result<Observed, Fault> {
         if self.cancelled.load(Ordering::Relaxed) {
             return Err(Fault::new(FaultKind::Interrupted, "the run was interrupted"));
         }

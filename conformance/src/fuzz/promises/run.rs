@@ -8,7 +8,7 @@ use fencepost_fixtures::program::write_new_file;
 
 use super::file::{self, Saved};
 use super::shrink::shrink;
-use super::{End, Example, Judge, Output, Played, Stage};
+use super::{End, Example, Judge, Observed, Output, Stage};
 use crate::report::printable_path;
 use crate::report::promises::{Judged, PromiseResult};
 use crate::targets::Fault;
@@ -41,7 +41,7 @@ impl<S: Clone> Tally<S> {
     }
 
     /// Returns false if further histories are pointless.
-    fn add<J: Judge<Step = S>>(&mut self, seed: u64, history: &[S], played: &Played, stage: &Stage<'_>) -> bool {
+    fn add<J: Judge<Step = S>>(&mut self, seed: u64, history: &[S], played: &Observed, stage: &Stage<'_>) -> bool {
         let judged = &mut self.judged;
         for result in &mut judged.promises {
             let name = result.promise.name;

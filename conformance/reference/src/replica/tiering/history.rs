@@ -35,6 +35,8 @@ pub enum TierBug {
     LastUploadCountedTwice,
 }
 
+crate::bugs::impl_mutant!(TierBug);
+
 impl TierFixes {
     pub(super) fn has(self, bug: TierBug) -> bool {
         self.bugs.has(bug)

@@ -11,7 +11,7 @@ use strum::VariantArray as _;
 use super::commits::{Commits, Sent};
 use super::history::{Assignment, Name, Partition, Step, Topic, partitions, topics_of};
 use super::members::Member;
-use crate::fuzz::promises::{Address, End, Played, Stage};
+use crate::fuzz::promises::{Address, End, Observed, Stage};
 use crate::protocols::fencing::phrases;
 use crate::protocols::playable::Playable as _;
 use crate::targets::{Action, Answered, Fault, FaultKind, Feature, Input, Kind, Place, Ready, Reset, Target};
@@ -36,7 +36,7 @@ pub(super) struct Exchange {
 
 #[derive(Default)]
 pub(super) struct Outcome {
-    pub(super) played: Played,
+    pub(super) played: Observed,
     /// The number of the last commit before each breach.
     pub(super) commits_before: BTreeMap<&'static str, i64>,
     /// The positions of the heartbeats that were joins.
@@ -70,7 +70,7 @@ pub(super) struct Group<'a> {
 
 pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent) -> Result<Outcome, Fault> {
     let refused = |why: String| {
-        Ok(Outcome { played: Played { end: End::Refused(why), ..Played::default() }, ..Outcome::default() })
+        Ok(Outcome { played: Observed { end: End::Refused(why), ..Observed::default() }, ..Outcome::default() })
     };
     let (hello, patience) = (stage.hello, stage.patience());
     let Some(mut coordinator) = stage.target.open_fencing().filter(|_| hello.kinds.contains(&Kind::Wire)) else {

@@ -28,7 +28,7 @@ use fencepost_fixtures::variants::design::Design;
 use self::commits::Sent;
 use self::history::Step;
 use super::shrink::minimize;
-use super::{Example, Judge, Played, Stage};
+use super::{Example, Judge, Observed, Stage};
 use crate::fuzz::Subject;
 use crate::report::kips::Criterion;
 use crate::report::promises::Promise;
@@ -75,7 +75,7 @@ impl Judge for Coordinator {
         vec![generate::plain(seed, &hello.features), generate::varied(seed, &hello.features)]
     }
 
-    fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Played, Fault> {
+    fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Observed, Fault> {
         Ok(group::play(history, stage, Sent::All)?.played)
     }
 
@@ -83,7 +83,7 @@ impl Judge for Coordinator {
         findings::bugs(design)
     }
 
-    fn tests(promise: &str, _: &[Step], played: &Played, _: &Stage<'_>) -> bool {
+    fn tests(promise: &str, _: &[Step], played: &Observed, _: &Stage<'_>) -> bool {
         played.has(promise)
     }
 

@@ -16,7 +16,7 @@ use serde_json::json;
 use self::history::{Replica, Step};
 use self::plan::{Expected, Plan, Request, plan};
 use super::shrink::attempt;
-use super::{End, Example, Judge, Played, Stage};
+use super::{End, Example, Judge, Observed, Stage};
 use crate::fuzz::Subject;
 use crate::protocols::playable::Difference;
 use crate::protocols::replication::{phrases, watermarks};
@@ -93,14 +93,14 @@ impl Judge for Replicas {
         vec![history::generate(seed)]
     }
 
-    fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Played, Fault> {
+    fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Observed, Fault> {
         let Plan { configure, requests, left_out } = plan(history, stage);
         let trace = &"replication/convergence/history".parse().expect("a valid id");
         let shows_watermarks = stage.hello.features.contains(&Feature::HighWatermarks);
         let mut target = stage.target.open_replication().ok_or_else(|| Fault::broken("the target has no replicas"))?;
-        let mut played = Played { left_out, ..Played::default() };
+        let mut played = Observed { left_out, ..Observed::default() };
         if let Ready::Skipped(why) = target.reset(&Reset { trace, configure: &configure, settings: stage.settings })? {
-            return Ok(Played { end: End::Refused(why), ..played });
+            return Ok(Observed { end: End::Refused(why), ..played });
         }
         for (Request { at, operation, expected }, number) in requests.iter().zip(1..) {
             let (name, setup) = (at.name(), Setup::Do { at: vec![at.name()], operation: operation.clone() });
@@ -112,7 +112,7 @@ impl Judge for Replicas {
             let answered = reply.map_err(|fault| with_advice(fault, &requests[..number]))?.answered;
             if let Answered::Skipped(why) = answered {
                 played.skipped.insert(format!("`{}`: {why}", operation.name()));
-                return Ok(Played { end: End::Early, ..played });
+                return Ok(Observed { end: End::Early, ..played });
             }
             played.operations += 1;
             let wrong = judge_log(expected.as_ref(), &answered)?;
@@ -124,7 +124,7 @@ impl Judge for Replicas {
             // After a wrong log, no later result is known.
             if let Some((promise, harm, difference)) = wrong {
                 played.breach(promise, None, &stage.excused, || describe(&requests[..number], harm, &difference));
-                return Ok(Played { end: End::Early, ..played });
+                return Ok(Observed { end: End::Early, ..played });
             }
             let (true, Some(expected), Answered::Answer(got)) = (shows_watermarks, expected, answered) else {
                 continue;
@@ -155,7 +155,7 @@ impl Judge for Replicas {
         fixes().iter().filter(|fix| fix.name == LOST_ACK && !design.has(fix)).map(|fix| fix.name).collect()
     }
 
-    fn tests(promise: &str, history: &[Step], _: &Played, stage: &Stage<'_>) -> bool {
+    fn tests(promise: &str, history: &[Step], _: &Observed, stage: &Stage<'_>) -> bool {
         let mut judged = plan(history, stage).requests.into_iter().filter_map(|request| request.expected);
         judged.any(|expected| promise == WATERMARK || expected.tests.contains(&promise))
     }
