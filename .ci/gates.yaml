@@ -88,6 +88,10 @@
       guards: A sample of releases and bugs means the same in the checker, in its traces and in the replayer.
       needs: [programs]
       run: python3 .ci/checks/release_laws.py --bin-dir "$bin" --sample 2 --count 2
+    story-laws-sample:
+      guards: Every verb of a story happens, and a few random stories keep the laws of the manual.
+      needs: [programs]
+      run: python3 .ci/checks/story_laws.py --bin-dir "$bin" --count 2
     recipe-sample:
       guards: The CI job that the manual recommends fails for a sample of regressions.
       needs: [programs]

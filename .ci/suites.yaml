@@ -4,7 +4,6 @@
 #   inputs    patterns of the files whose change makes the item due, where `!` excludes; the default is the whole tree.
 #             Prose counts only if a pattern is its exact name, and the record never does.
 #   rotates   a change does not block a tag, because the nightly run gets to the item in turn
-#   was       other names that select the entry
 #
 # `{}` stands for the value. An item is named SUITE/ENTRY/VALUE, and should take at most ten minutes.
 # $SEED is fresh, except that a failed item repeats its seed until it passes.
@@ -29,9 +28,11 @@ release:
     run: bash .ci/checks/installed.sh git
   installed-package:
     guards: Both programs install from their packages.
+    rotates: true
     run: bash .ci/checks/installed.sh package
   package:
     guards: The libraries build from their packages alone.
+    rotates: true
     # Cargo assumes that a package never changes, so each run needs its own folder, and must remove what it unpacked.
     run: |
       trap 'rm -rf "${CARGO_HOME:-$HOME/.cargo}"/registry/src/-*/fencepost-*' EXIT
@@ -74,7 +75,6 @@ models:
         --skip children:: --skip refutation:: --skip within_large_bounds --skip named_targets:: --skip planted_bugs::
   named-targets:
     guards: Every kind of driver gets the right verdict for a KIP's name.
-    was: [slow-tests]
     needs: [tests]
     run: |
       cargo test --release --workspace --test commands named_targets:: -- --ignored
@@ -85,7 +85,6 @@ models:
       cargo test --release --workspace --test commands planted_bugs:: -- --ignored
   claims:
     guards: The models confirm the recorded releases of each finding, and the claims about Kafka's settings.
-    was: [slow-tests]
     needs: [tests]
     run: cargo run --release --example record -- --check presence claims
   pinned-hunts:
@@ -95,7 +94,6 @@ models:
       cargo test --release --workspace --lib refutation:: -- --ignored --nocapture
   compared-rules:
     guards: Within the large bounds, each proposed rule has an effect, and no cost that is not listed.
-    was: [slow-tests]
     each: models
     needs: [tests]
     run: cargo test --release --workspace --test fixes {}::within_large_bounds -- --ignored
@@ -106,24 +104,20 @@ models:
     run: fencepost-model check --all --format summary '{}/*'
   full-audit:
     guards: The searches' caches and hints are right in every state of the default configurations.
-    was: [check-all]
     each: 2
     needs: [programs]
     run: fencepost-model check --list | awk '$1 == "smoke" { print $2 }' | split -n r/{} | xargs fencepost-model audit
   symbolic:
     guards: All configurations match the matrix with the symbolic engine.
-    was: [check-all]
     each: models
     needs: [programs]
     run: fencepost-model check --all --format summary '{}/*' --engine symbolic --memory-limit 12000
   lean:
     guards: All configurations of replication match the matrix with the lean engine.
-    was: [check-all]
     needs: [programs]
     run: fencepost-model check --all --format summary replication --engine lean --memory-limit 12000
   goals:
     guards: A search confirms the path of every generated trace.
-    was: [check-all]
     each: [fencing, compaction, replication, consumer]
     needs: [programs]
     run: fencepost-model export --check --prove-all '{}/*'
@@ -182,6 +176,11 @@ models:
     each: models
     needs: [programs]
     run: python3 .ci/checks/release_laws.py --bin-dir "$bin" {}
+  story-laws:
+    guards: Random stories, short and long, keep the laws of the manual.
+    each: [replication, consumer, compaction, fencing]
+    needs: [programs]
+    run: python3 .ci/checks/story_laws.py --bin-dir "$bin" {}
   rule-agreement:
     guards: The models and the reference agree when one rule of a historic variant changes.
     needs: [programs]
@@ -201,10 +200,10 @@ sweeps:
     guards: The models and the reference agree on seeded random traces of every configuration.
     needs: [programs]
     run: python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
-  more-questions:
-    guards: 70 seeded random questions get consistent answers.
+  all-questions:
+    guards: 300 seeded random questions get consistent answers.
     needs: [programs]
-    run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed 1 --count 70
+    run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed 1 --count 300
   all-proofs:
     guards: All theorems hold, and match the models.
     needs: [programs]
@@ -217,14 +216,6 @@ sweeps:
     guards: Git applies each of our patches and tests to Kafka's sources.
     needs: [java]
     run: python3 $drivers/kafka/fixes/test_commit.py
-  more-fuzz-kafka:
-    guards: Kafka's classes and the reference agree on 200 seeded sequences.
-    needs: [classes, programs]
-    run: bash .ci/checks/fuzz-kafka.sh
-  java-client:
-    guards: Kafka's own consumer gives its documented results under `serve`.
-    needs: [java, programs]
-    run: conformance/clients/survey.py --check java
   all-pages:
     guards: The explorer and the gallery work in Chromium, for every model and finding.
     needs: [chromium, node, programs]
@@ -233,13 +224,11 @@ sweeps:
 demos:
   latest:
     guards: A demo gives its recorded results on the latest Kafka.
-    was: [findings, scenarios, broker, survey]
     each: latest_demos
     inputs: &survey [*cluster, conformance/drivers/kafka-broker/survey_demos.py, conformance/drivers/kafka-broker/explained.yaml]
     run: $drivers/kafka-broker/survey_demos.py --check {}
   older:
     guards: A demo gives its recorded results on an older Kafka.
-    was: [survey]
     each: older_demos
     rotates: true
     inputs: *survey
@@ -280,7 +269,6 @@ demos:
       has_no_result deleted-key log.cleaner.dedupe.buffer.size=8000000
   franz-go-findings:
     guards: The findings in franz-go reproduce.
-    was: [findings]
     needs: [go]
     inputs: [*scripts, conformance/drivers/franz-go/*, '!*.yaml', conformance/drivers/kafka/finding]
     run: $drivers/kafka/finding franz-go
@@ -299,7 +287,6 @@ patches:
     run: $drivers/kafka/check-fixes {}
   together:
     guards: Each patch still removes its bug when all are applied.
-    was: [fixes]
     each: 4
     needs: [patches, programs]
     # These items repeat the replays of `fixes`, so only they depend on all traces and on the replayer.
@@ -322,7 +309,7 @@ targets:
       bash $drivers/kafka/replay {}
       bash $drivers/kafka/replay-at {}
   own-release:
-    guards: Kafka's classes pass `--compatible-with` and 100 sequences of `fuzz` under their own version.
+    guards: Kafka's classes pass every judge of `test` under their own version.
     each: [4.4.0, 4.3.2, 4.3.1, 4.2.1, 4.1.2]
     rotates: true
     needs: ['classes {}', programs]
@@ -336,7 +323,7 @@ targets:
   configured-kafka:
     <<: *stock
     guards: Kafka passes by address with a quota, reauthentication or old transactions, and its coordinator keeps its promises.
-    each: [quota, reauthentication, old-transactions, promises]
+    each: [quota, reauthentication, old-transactions, promises, test]
   named-bugs:
     <<: *stock
     guards: By address, KIP-1251 fails on a Kafka without it, and passes on one with it.
@@ -387,30 +374,21 @@ targets:
     run: PATH=$tools/node/bin:$PATH conformance/clients/rebalances.py --check '{}'
   wrong-members:
     guards: Every wrong member is caught, and the correct one passes every scenario.
-    was: [all-rebalances]
     rotates: true
     needs: [programs]
     run: conformance/clients/wrong/catch.py --all
 
 seeds:
-  all-questions: &questions
-    guards: 300 seeded random questions get consistent answers.
-    rotates: true
-    needs: [programs]
-    run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed 1 --count 300
   questions-fresh:
-    <<: *questions
     guards: Fresh random questions get consistent answers.
     each: models
-    run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed "$SEED" {}
-  all-links: &links
-    guards: The proofs match the models on many states, walks and questions.
     rotates: true
     needs: [programs]
-    run: model/proofs/run --all --states 2000 --walks 100 --questions 100
+    run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed "$SEED" {}
   links-fresh:
-    <<: *links
     guards: The proofs match the models on fresh walks and questions.
+    rotates: true
+    needs: [programs]
     run: model/proofs/run --walks 50 --questions 300 --seed "$SEED"
   agreement-fresh:
     guards: A model and the reference agree on fresh random traces.

@@ -7,7 +7,6 @@ permissions:
   contents: write
 jobs:
   archive:
-    # The programs need a glibc at least as new as that of the machine that built them.
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
@@ -15,9 +14,11 @@ jobs:
         with:
           fetch-depth: 0
       - run: bash .ci/run --tag
-      - run: rustup toolchain install
-      - run: bash .ci/run archive
-      - run: .ci/archive target/archive
+      # Built on Debian 12, the programs need only glibc 2.34, which is that of RHEL 9.
+      - run: >-
+          docker run --rm --user "$(id -u):$(id -g)" --volume "$PWD:/src" --workdir /src
+          --env HOME=/tmp --env OLDEST_GLIBC=2.34 rust:1-bookworm
+          bash -c 'rustup toolchain install && bash .ci/checks/archive.sh && .ci/archive target/archive'
       - run: |
           gh release view "$GITHUB_REF_NAME" >/dev/null || gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md."
           gh release upload "$GITHUB_REF_NAME" target/archive/* --clobber

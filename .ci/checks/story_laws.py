@@ -1,0 +1,233 @@
+"""Checks the laws of docs/stories.md on seeded random stories.
+
+verbs     Every verb happens in one of the stories of `stories.yaml`.
+room      The largest bounds remove no violation, and allow no step that cannot happen.
+growth    A step at the end removes no violation, unless the manual says that it changes the start or a routine step.
+detour    A beginning that restores the leader and the ISR turns no violation into a pass or an impossible step.
+export    The trace of a violation passes on its release. It fails with the fix, or the export says why it cannot.
+clients   `serve` plays the built-in consumer stories of a release, and the classic consumer's seek survives a restart.
+
+A random story starts as a built-in story or one of `stories.yaml`, and then grows by steps of all of them.
+"""
+
+import argparse
+import json
+import random
+import re
+import subprocess
+import sys
+import tempfile
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+SAMPLES = yaml.safe_load(Path(".ci/checks/stories.yaml").read_text())
+VERBS = yaml.safe_load(Path("model/src/story/verbs.yaml").read_text())
+SCHEMAS = {one["title"]: one["properties"] for one in json.loads(Path("model/config.schema.json").read_text())["anyOf"]}
+# This also keeps the searches after a pass short.
+STATE_LIMIT = "--state-limit=2000"
+LIMIT = 4
+
+Step = str | dict[str, Any]
+
+
+def verb(step: Step) -> str:
+    return step.split()[0] if isinstance(step, str) else next(iter(step))
+
+
+@dataclass(frozen=True)
+class Story:
+    configuration: str
+    steps: list[Step]
+    settings: dict[str, Any] = field(default_factory=dict)
+    rules: dict[str, Any] = field(default_factory=dict)
+
+    @classmethod
+    def of(cls, file: dict[str, Any]) -> "Story":
+        return cls(file["configuration"], file["steps"], file.get("set", {}), file.get("rules", {}))
+
+    @property
+    def model(self) -> str:
+        return self.configuration.split("/")[0]
+
+    def __str__(self) -> str:
+        file = {"configuration": self.configuration, "set": self.settings, "rules": self.rules, "steps": self.steps}
+        return json.dumps({key: value for key, value in file.items() if value})
+
+
+@dataclass(frozen=True)
+class Result:
+    # The cause of each violated property, if it has a fix.
+    violated: dict[str, str | None]
+    impossible: int | None
+    is_whole: bool
+    bounds: dict[str, Any] = field(repr=False)
+
+
+class Laws:
+    def __init__(self, bin_dir: Path, folder: Path) -> None:
+        self.bin_dir, self.file, self.report = bin_dir, folder / "story.yaml", folder / "report.json"
+        self.judged: Counter[str] = Counter()
+        self.problems = 0
+
+    def judge(self, law: str, holds: bool, *evidence: object) -> None:
+        self.judged[law] += 1
+        if not holds:
+            self.problems += 1
+            print(f"The law `{law}` is broken:", *evidence, sep="\n  ", flush=True)
+
+    def run(self, program: str, *arguments: str, given: str = "") -> subprocess.CompletedProcess[str]:
+        command = [str(self.bin_dir / f"fencepost-{program}"), *arguments]
+        return subprocess.run(command, input=given, capture_output=True, text=True, check=False)
+
+    def ask(self, command: str, story: Story, *flags: str) -> subprocess.CompletedProcess[str]:
+        self.file.write_text(str(story))
+        return self.run("model", command, str(self.file), STATE_LIMIT, *flags)
+
+    def check(self, story: Story) -> Result | None:
+        """Returns `None` if the checker refuses the file."""
+        self.report.unlink(missing_ok=True)
+        done = self.ask("check", story, "--threads=1", f"--json={self.report}")
+        if done.returncode not in (0, 1, 2, LIMIT):
+            self.judge("room", False, story, done.stderr)
+        verdicts = json.loads(self.report.read_text()).get("verdicts") if self.report.exists() else None
+        if not verdicts:
+            return None
+        first, *failures = verdicts
+        violated = {one["name"]: one.get("kafka_bug") or one.get("finding") for one in failures}
+        is_whole = first["story"]["limit"] is None and not first.get("cut")
+        return Result(violated, (first["story"]["impossible"] or {}).get("step"), is_whole, first["bounds"])
+
+    def verbs(self, model: str) -> None:
+        stories = [Story.of(file) for file in SAMPLES[model]["stories"]]
+        for story in stories:
+            result = self.check(story)
+            self.judge("verbs", result is not None and result.is_whole and not result.impossible, story, result)
+        missing = set(VERBS[model]["verbs"]) - {verb(step) for story in stories for step in story.steps}
+        self.judge("verbs", not missing, f"no story of {model} has {sorted(missing)}")
+
+    def room(self, story: Story, own: Result, dice: random.Random) -> None:
+        schema, budgets = SCHEMAS[story.model]["set"]["properties"], SAMPLES[story.model]["budgets"]
+        largest = {key: schema[key]["maximum"] for key in budgets["counts"]} | budgets["others"]
+        # Some budgets share the model's epochs, so not all can have their maximum at once.
+        while (other := self.check(roomy := replace(story, settings=largest | story.settings))) is None and largest:
+            largest = dict(dice.sample(list(largest.items()), len(largest) * 2 // 3))
+        # A story that has no room for `grip` names the property that it leaves unchecked.
+        if largest and other and other.is_whole and other.bounds.get("grip") == own.bounds.get("grip"):
+            is_kept = own.violated.keys() <= other.violated.keys() and own.impossible in (None, other.impossible)
+            self.judge("room", is_kept, roomy, own, other)
+
+    def is_early(self, story: Story, violated: str) -> bool:
+        """True if the violation does not need what happens after the last step."""
+        text = self.ask("show", story, f"--violates={violated}").stdout
+        step = re.search(rf"(?m)^Step (\d+) violates\s+{violated}\b", text)
+        last = re.search(rf"(?m)^\[{len(story.steps)}\] .*\n(?:\[.*\n)* *(\d+) ", text)
+        return bool(step and last and int(step[1]) <= int(last[1]))
+
+    def growth(self, story: Story, own: Result, step: Step, other: Result) -> None:
+        sample = SAMPLES[story.model]
+        is_routine = "when" in VERBS[story.model]["verbs"].get(verb(step), {})
+        if is_routine or verb(step) in sample["earlier"] or not own.violated:
+            return
+        if any(own.bounds[key] != other.bounds[key] for key in sample["start"]):
+            return
+        lost = [name for name in own.violated if name not in other.violated and self.is_early(story, name)]
+        self.judge("growth", not lost, story, f"and then {step} loses {lost}")
+
+    def detour(self, story: Story, own: Result, dice: random.Random) -> None:
+        detours = SAMPLES[story.model].get("detours")
+        # Leading holds apply before the brokers have met, and no later step leads back to that moment.
+        if not detours or not own.violated or verb(story.steps[0]) == "hold" or "start.isr" in story.settings:
+            return
+        longer = replace(story, steps=dice.choice(detours) + story.steps)
+        other = self.check(longer)
+        self.judge("detour", other is not None and (bool(other.violated) or not other.is_whole), longer, own, other)
+
+    def export(self, story: Story, violated: str, cause: str | None) -> None:
+        shown = self.ask("show", story, f"--violates={violated}", "--format=yaml")
+        if not shown.stdout:
+            self.judge("export", "cannot be written as a trace" in shown.stderr, story, violated, shown.stderr)
+            return
+        on_release = self.run("conformance", "replay", "-", given=shown.stdout)
+        self.judge("export", on_release.returncode == 0, story, violated, on_release.stdout, on_release.stderr)
+        if cause:
+            fixed = self.run("conformance", "replay", "-", f"--rule={cause}=applied", given=shown.stdout)
+            expected = 0 if "cannot tell the bug from its fix" in shown.stderr else 1
+            self.judge("export", fixed.returncode == expected, story, violated, cause, shown.stderr, fixed.stderr)
+
+    def clients(self) -> None:
+        trace = self.file.with_name("trace.yaml")
+        for name in "stories/kip-320-consumer", "stories/kip-320-consumer-fixed":
+            trace.write_text(self.run("model", "show", name, "--format=yaml").stdout)
+            served = self.run("conformance", "serve", str(trace), "--", "false")
+            self.judge("clients", "ended early" in served.stdout + served.stderr, name, served.stdout, served.stderr)
+        # Kafka 4.4.0's classic consumer asks its old leader after this seek, and the newer consumer does not.
+        seeks = self.ask("show", Story("consumer/4.4", ["append A", "restart", "seek 0 1"]), "--format=yaml").stdout
+        classic = self.run("conformance", "replay", "-", "--rule=classic_seek=true", given=seeks)
+        self.judge("clients", classic.returncode == 1, classic.stdout, classic.stderr)
+
+    def grow(self, model: str, dice: random.Random, length: int) -> None:
+        starts = [*built_in(model), *map(Story.of, SAMPLES[model]["stories"])]
+        story = dice.choice(starts)
+        if dice.random() < 0.4:
+            story = replace(story, configuration=f"{model}/{dice.choice(SAMPLES[model]['releases'])}", rules={})
+        story = replace(story, steps=story.steps[: dice.randint(len(story.steps) // 2, 2 * len(story.steps))])
+        own, steps = self.check(story), [step for one in starts for step in one.steps]
+        for _ in range(2 * length):
+            if own is None or own.impossible or not own.is_whole or len(story.steps) >= length:
+                break
+            step = renamed(dice.choice(steps), SAMPLES[model]["peers"], dice)
+            at = len(story.steps) if dice.random() < 0.7 else dice.randrange(len(story.steps))
+            longer = replace(story, steps=[*story.steps[:at], step, *story.steps[at:]])
+            if (other := self.check(longer)) is None:
+                continue
+            if at == len(story.steps):
+                self.growth(story, own, step, other)
+            if other.impossible and dice.random() < 0.3:
+                self.room(longer, other, dice)
+            if other.is_whole and not other.impossible:
+                story, own = longer, other
+        if own is not None:
+            self.room(story, own, dice)
+            self.detour(story, own, dice)
+            for violated, cause in own.violated.items():
+                self.export(story, violated, cause)
+
+
+def built_in(model: str) -> Iterator[Story]:
+    stories = (Story.of(yaml.safe_load(file.read_text())) for file in sorted(Path("model/stories").glob("*.yaml")))
+    return (story for story in stories if story.model == model)
+
+
+def renamed(step: Step, peers: list[str], dice: random.Random) -> Step:
+    """Returns the step as it is, or with its brokers, keys or members exchanged."""
+    names = dict(zip(peers, dice.sample(peers, len(peers)) if dice.random() < 0.5 else peers, strict=True))
+    result: Step = json.loads(re.sub(rf"\b({'|'.join(peers)})\b", lambda name: names[name[0]], json.dumps(step)))
+    return result
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("models", nargs="*", default=list(VERBS), help="default: all that have stories")
+    parser.add_argument("--bin-dir", type=Path, default="target/release")
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--count", type=int, default=60, help="stories per model; every third one is long")
+    args = parser.parse_args()
+    with tempfile.TemporaryDirectory() as folder:
+        laws = Laws(args.bin_dir, Path(folder))
+        for model in args.models:
+            laws.verbs(model)
+            if model == "consumer":
+                laws.clients()
+            for number in range(args.count):
+                laws.grow(model, random.Random(f"{args.seed} {model} {number}"), 24 if number % 3 == 1 else 12)
+    print(", ".join(f"{law}: {count} cases" for law, count in laws.judged.items()) + f"; {laws.problems} problems")
+    return 1 if laws.problems else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
