@@ -132,7 +132,7 @@ impl Scenario {
         match (cut.or(limit.map(|limit| limit.text)), impossible) {
             (Some(undecided), _) => (scenario.problem, scenario.problem_code) = (Some(undecided), CUT_SHORT),
             (_, Some(impossible)) if check.expected.impossible == Some(impossible.step) => {
-                scenario.notes.push(impossible.text)
+                scenario.notes.push(impossible.text);
             }
             (_, Some(impossible)) => scenario.problem = Some(impossible.text),
             _ if run.starts.len() < story.lines().count() => {

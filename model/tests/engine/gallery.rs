@@ -33,7 +33,9 @@ fn the_manual_has_the_current_pages_and_they_need_nothing_else() {
     if std::env::var_os("FENCEPOST_BLESS").is_some() {
         let _ = fs::remove_dir_all(&stored);
         fs::create_dir(&stored).expect("the manual is writable");
-        current.iter().for_each(|(name, text)| fs::write(stored.join(name), text).expect("written"));
+        for (name, text) in &current {
+            fs::write(stored.join(name), text).expect("written");
+        }
     }
     // A package of this crate alone has no manual.
     assert!(!stored.with_file_name("README.md").exists() || files(&stored) == current, "run fixtures/bless");
