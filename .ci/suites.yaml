@@ -4,6 +4,7 @@
 #   inputs    patterns of the files whose change makes the item due, where `!` excludes; the default is the whole tree.
 #             Prose counts only if a pattern is its exact name, and the record never does.
 #   rotates   a change does not block a tag, because the nightly run gets to the item in turn
+#   was       other names that select the entry
 #
 # `{}` stands for the value. An item is named SUITE/ENTRY/VALUE, and should take at most ten minutes.
 # $SEED is fresh, except that a failed item repeats its seed until it passes.
@@ -75,6 +76,7 @@ models:
         --skip children:: --skip refutation:: --skip within_large_bounds --skip named_targets:: --skip planted_bugs::
   named-targets:
     guards: Every kind of driver gets the right verdict for a KIP's name.
+    was: [slow-tests]
     needs: [tests]
     run: |
       cargo test --release --workspace --test commands named_targets:: -- --ignored
@@ -85,6 +87,7 @@ models:
       cargo test --release --workspace --test commands planted_bugs:: -- --ignored
   claims:
     guards: The models confirm the recorded releases of each finding, and the claims about Kafka's settings.
+    was: [slow-tests]
     needs: [tests]
     run: cargo run --release --example record -- --check presence claims
   pinned-hunts:
@@ -94,6 +97,7 @@ models:
       cargo test --release --workspace --lib refutation:: -- --ignored --nocapture
   compared-rules:
     guards: Within the large bounds, each proposed rule has an effect, and no cost that is not listed.
+    was: [slow-tests]
     each: models
     needs: [tests]
     run: cargo test --release --workspace --test fixes {}::within_large_bounds -- --ignored
@@ -104,20 +108,24 @@ models:
     run: fencepost-model check --all --format summary '{}/*'
   full-audit:
     guards: The searches' caches and hints are right in every state of the default configurations.
+    was: [check-all]
     each: 2
     needs: [programs]
     run: fencepost-model check --list | awk '$1 == "smoke" { print $2 }' | split -n r/{} | xargs fencepost-model audit
   symbolic:
     guards: All configurations match the matrix with the symbolic engine.
+    was: [check-all]
     each: models
     needs: [programs]
     run: fencepost-model check --all --format summary '{}/*' --engine symbolic --memory-limit 12000
   lean:
     guards: All configurations of replication match the matrix with the lean engine.
+    was: [check-all]
     needs: [programs]
     run: fencepost-model check --all --format summary replication --engine lean --memory-limit 12000
   goals:
     guards: A search confirms the path of every generated trace.
+    was: [check-all]
     each: [fencing, compaction, replication, consumer]
     needs: [programs]
     run: fencepost-model export --check --prove-all '{}/*'
@@ -202,6 +210,7 @@ sweeps:
     run: python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
   all-questions:
     guards: 300 seeded random questions get consistent answers.
+    was: [more-questions]
     needs: [programs]
     run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed 1 --count 300
   all-proofs:
@@ -224,11 +233,13 @@ sweeps:
 demos:
   latest:
     guards: A demo gives its recorded results on the latest Kafka.
+    was: [findings, scenarios, broker, survey]
     each: latest_demos
     inputs: &survey [*cluster, conformance/drivers/kafka-broker/survey_demos.py, conformance/drivers/kafka-broker/explained.yaml]
     run: $drivers/kafka-broker/survey_demos.py --check {}
   older:
     guards: A demo gives its recorded results on an older Kafka.
+    was: [survey]
     each: older_demos
     rotates: true
     inputs: *survey
@@ -269,6 +280,7 @@ demos:
       has_no_result deleted-key log.cleaner.dedupe.buffer.size=8000000
   franz-go-findings:
     guards: The findings in franz-go reproduce.
+    was: [findings]
     needs: [go]
     inputs: [*scripts, conformance/drivers/franz-go/*, '!*.yaml', conformance/drivers/kafka/finding]
     run: $drivers/kafka/finding franz-go
@@ -287,6 +299,7 @@ patches:
     run: $drivers/kafka/check-fixes {}
   together:
     guards: Each patch still removes its bug when all are applied.
+    was: [fixes]
     each: 4
     needs: [patches, programs]
     # These items repeat the replays of `fixes`, so only they depend on all traces and on the replayer.
@@ -362,6 +375,7 @@ targets:
     run: bash .ci/checks/live-logs.sh
   all-clients:
     guards: A consumer library gives its documented results, also on a real cluster.
+    was: [java-client]
     each: [java, librdkafka, franz-go, kafka-python, sarama, kafka-go, kafkajs, aiokafka]
     rotates: true
     needs: [kafka, go, node, programs]
@@ -374,6 +388,7 @@ targets:
     run: PATH=$tools/node/bin:$PATH conformance/clients/rebalances.py --check '{}'
   wrong-members:
     guards: Every wrong member is caught, and the correct one passes every scenario.
+    was: [all-rebalances]
     rotates: true
     needs: [programs]
     run: conformance/clients/wrong/catch.py --all
@@ -387,6 +402,7 @@ seeds:
     run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed "$SEED" {}
   links-fresh:
     guards: The proofs match the models on fresh walks and questions.
+    was: [all-links]
     rotates: true
     needs: [programs]
     run: model/proofs/run --walks 50 --questions 300 --seed "$SEED"
@@ -403,6 +419,7 @@ seeds:
     run: $drivers/kafka/histories --seed "$SEED" --count 3000
   fuzz-kafka-long:
     guards: Kafka's classes and the reference agree on 2,000 sequences from this seed on.
+    was: [more-fuzz-kafka]
     each: [0, 2000, 4000, 6000, 8000]
     rotates: true
     needs: [classes, programs]

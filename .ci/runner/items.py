@@ -28,6 +28,7 @@ class Check:
     inputs: list[str] = field(default_factory=list)
     data: object = None
     rotates: bool = False
+    was: list[str] = field(default_factory=list)
 
     @property
     def is_item(self) -> bool:
@@ -38,7 +39,7 @@ class Check:
         if not self.is_item:
             return name == self.name
         is_search = "$SEED" in self.run or "/hunts/" in self.name
-        if name in ("nightly", "searches" if is_search else "regression"):
+        if name in [*self.was, "nightly", "searches" if is_search else "regression"]:
             return True
         names = (self.name, self.name.partition("/")[2])
         return any(fnmatch.fnmatchcase(f"{own}/", f"{name.rstrip('/')}/*") for own in names)

@@ -18,7 +18,7 @@ GATES = """
 """
 SUITES = """
 small:
-  file: {guards: x, each: [a, b, c, d], inputs: ['{}*.txt'], run: 'source {}.txt'}
+  file: {guards: x, each: [a, b, c, d], inputs: ['{}*.txt'], run: 'source {}.txt', was: [old]}
 other:
   turn: {guards: x, rotates: true, inputs: [turn.txt], run: 'echo $SEED >>seeds; source turn.txt'}
   tool: {guards: x, rotates: true, inputs: [turn.txt], needs: [nothing], run: 'false'}
@@ -57,7 +57,7 @@ class ScratchTest(unittest.TestCase):
 
     def test_a_commit_stops_at_its_first_failure_and_ignores_the_items(self):
         self.write({"a.txt": "false"})
-        self.assertEqual(self.expect("file", 1, "FAILED: small/file/a"), list("abcd"))
+        self.assertEqual(self.expect("old", 1, "FAILED: small/file/a"), list("abcd"))
         self.assertEqual(self.expect("", 0, "SKIPPED extra (needs a tool)"), ["first", "extra", "last"])
         self.write({"broken": ""})
         self.assertEqual(self.expect("", 1, "FAILED: first"), ["first"])
