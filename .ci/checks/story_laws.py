@@ -29,7 +29,7 @@ SAMPLES = yaml.safe_load(Path(".ci/checks/stories.yaml").read_text())
 VERBS = yaml.safe_load(Path("model/src/story/verbs.yaml").read_text())
 SCHEMAS = {one["title"]: one["properties"] for one in json.loads(Path("model/config.schema.json").read_text())["anyOf"]}
 # This also keeps the searches after a pass short.
-STATE_LIMIT = "--state-limit=2000"
+STATE_LIMIT = "--state-limit=4000"
 LIMIT = 4
 
 Step = str | dict[str, Any]
@@ -37,6 +37,10 @@ Step = str | dict[str, Any]
 
 def verb(step: Step) -> str:
     return step.split()[0] if isinstance(step, str) else next(iter(step))
+
+
+def is_routine(model: str, step: Step) -> bool:
+    return "when" in VERBS[model]["verbs"].get(verb(step), {})
 
 
 @dataclass(frozen=True)
@@ -94,12 +98,12 @@ class Laws:
         done = self.ask("check", story, "--threads=1", f"--json={self.report}")
         if done.returncode not in (0, 1, 2, LIMIT):
             self.judge("room", False, story, done.stderr)
-        verdicts = json.loads(self.report.read_text()).get("verdicts") if self.report.exists() else None
-        if not verdicts:
+        report = json.loads(self.report.read_text()) if self.report.exists() else {}
+        if not report.get("verdicts"):
             return None
-        first, *failures = verdicts
+        first, *failures = report["verdicts"]
         violated = {one["name"]: one.get("kafka_bug") or one.get("finding") for one in failures}
-        is_whole = first["story"]["limit"] is None and not first.get("cut")
+        is_whole = first["story"]["limit"] is None and not report["cut"]
         return Result(violated, (first["story"]["impossible"] or {}).get("step"), is_whole, first["bounds"])
 
     def verbs(self, model: str) -> None:
@@ -130,8 +134,7 @@ class Laws:
 
     def growth(self, story: Story, own: Result, step: Step, other: Result) -> None:
         sample = SAMPLES[story.model]
-        is_routine = "when" in VERBS[story.model]["verbs"].get(verb(step), {})
-        if is_routine or verb(step) in sample["earlier"] or not own.violated:
+        if is_routine(story.model, step) or verb(step) in sample["earlier"] or not own.violated:
             return
         if any(own.bounds[key] != other.bounds[key] for key in sample["start"]):
             return
@@ -140,8 +143,10 @@ class Laws:
 
     def detour(self, story: Story, own: Result, dice: random.Random) -> None:
         detours = SAMPLES[story.model].get("detours")
-        # Leading holds apply before the brokers have met, and no later step leads back to that moment.
-        if not detours or not own.violated or verb(story.steps[0]) == "hold" or "start.isr" in story.settings:
+        # A routine step that the story names waits from the start, so the detour may not get it.
+        if not detours or not own.violated or "start.isr" in story.settings:
+            return
+        if any(is_routine(story.model, step) for step in story.steps):
             return
         longer = replace(story, steps=dice.choice(detours) + story.steps)
         other = self.check(longer)
@@ -177,6 +182,8 @@ class Laws:
             story = replace(story, configuration=f"{model}/{dice.choice(SAMPLES[model]['releases'])}", rules={})
         story = replace(story, steps=story.steps[: dice.randint(len(story.steps) // 2, 2 * len(story.steps))])
         own, steps = self.check(story), [step for one in starts for step in one.steps]
+        if own is not None:
+            self.detour(story, own, dice)
         for _ in range(2 * length):
             if own is None or own.impossible or not own.is_whole or len(story.steps) >= length:
                 break

@@ -72,12 +72,13 @@ fn no_other_flag_that_changes_nothing_changes_a_verdict() {
 fn a_kip_keeps_its_table_within_your_own_bounds_conditions_and_walks() {
     let folder = Folder::new();
     for (arguments, heading) in [
-        ("KIP-279 --set preferred=1", "2 elections, with preferred=1."),
+        ("KIP-279 --set preferred=1", "at most 2 elections, with preferred=1."),
         ("KIP-279:writes=2", "every order of events for 2 brokers, 4 new records"),
         ("KIP-279 --unconditional", "with --unconditional."),
         ("KIP-279 --walks 3000", "only 3000 random orders"),
     ] {
-        expect(&folder, &format!("check {arguments}"), 0, &["KIP-279 fixes KAFKA-6361", heading, "with KIP-279"]);
+        let text = expect(&folder, &format!("check {arguments}"), 0, &["KIP-279 fixes KAFKA-6361", "with KIP-279"]);
+        assert!(text.replace('\n', " ").contains(heading), "{text}");
     }
     expect(&folder, "check KAFKA-13141 --set expires=true", 0, &["expires=true", "With its fix alone"]);
     expect(&folder, "check KIP-279 --rule KIP-320=applied --format summary", 1, &["Only one design ran", "kip-101/"]);

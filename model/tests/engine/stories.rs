@@ -75,18 +75,15 @@ fn a_pass_says_what_other_timings_and_conditions_do() {
 
 #[test]
 fn a_stopped_broker_stays_eligible_and_a_crashed_one_does_not() {
-    for (verb, violates, unclean) in [("stop", false, "unclean: false"), ("crash", true, "unclean: true")] {
+    for (verb, violates) in [("stop", false), ("crash", true)] {
         let folder = with_file(&format!(
             "configuration: replication/4.4\nset: {{elr: true, min_isr: 2}}\nunconditional: true\n\
              steps: [produce A, {verb} B, crash A, start A 0, start B]"
         ));
         let report = expect(&folder, "check s.yaml --state-limit 2000", violates.into(), &[]);
         assert_eq!(report.contains("no-acked-record-lost (P1d) fails"), violates, "{report}");
-        let trace = expect(&folder, "show s.yaml --format yaml", 0, &[]);
-        assert!(
-            trace.lines().rfind(|line| line.contains("register")).is_some_and(|line| line.contains(unclean)),
-            "{trace}"
-        );
+        let trace = expect(&folder, "show s.yaml --format yaml", 0, &["{register: {broker: B"]);
+        assert_eq!(trace.contains("{broker: B, broker_epoch: 2, unclean: true}"), violates, "{trace}");
     }
 }
 

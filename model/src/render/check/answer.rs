@@ -2,7 +2,6 @@
 
 use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
-use indexmap::IndexMap;
 
 use super::counterexample::Counterexample;
 use super::details::{self, headline};
@@ -132,22 +131,15 @@ impl<'a> Answer<'a> {
         failure.or(untested).or_else(|| self.run.missing_evidence.clone()).filter(|_| !self.passes)
     }
 
-    /// The violations besides that of the counterexample. The unexpected ones get one line per cause.
-    pub(super) fn other_violations(&self, lists_each: bool) -> Vec<String> {
-        let (shown, mut causes) = (usize::from(self.counterexample.is_some()), IndexMap::<_, Vec<_>>::new());
-        let is_grouped = |one: &&Violation<'_>| {
-            shown > 0 && !lists_each && one.verdict.path.is_some() && one.verdict.expected == verdict::Answer::Holds
+    /// The violations besides that of the counterexample, one per line. Unless `verbose`, its cause is not repeated.
+    pub(super) fn other_violations(&self, verbose: bool) -> Vec<String> {
+        let shown = usize::from(self.counterexample.is_some());
+        let has_same_cause =
+            |one: &Violation<'_>| shown > 0 && one.cause.is_some() && one.cause == self.violations[0].cause;
+        let line = |one: &Violation<'_>| {
+            if has_same_cause(one) && !verbose { format!("{}: the same cause", one.result) } else { one.line() }
         };
-        let (grouped, single): (Vec<_>, Vec<_>) = self.violations[shown..].iter().partition(is_grouped);
-        for one in grouped {
-            causes.entry(&one.cause).or_default().push(self.run.property_name(&one.verdict.property));
-        }
-        let line = |(cause, names): (&Option<String>, Vec<&str>)| match cause {
-            Some(_) if *cause == self.violations[0].cause => format!("The same cause violates {}.", names.join(", ")),
-            Some(cause) => format!("Also violated: {}: {cause}", names.join(", ")),
-            None => format!("Also violated: {}.", names.join(", ")),
-        };
-        causes.into_iter().map(line).chain(single.into_iter().map(Violation::line)).collect()
+        self.violations[shown..].iter().map(line).collect()
     }
 }
 

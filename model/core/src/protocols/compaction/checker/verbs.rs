@@ -103,7 +103,10 @@ fn limit(_: &Compaction, _: &WorldState<Compaction>, _: &Move) -> String {
 fn obstacle(_: &Compaction, state: &WorldState<Compaction>, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
     let broker = match named(&BROKERS, arguments) {
         Some(id) => state.actors.brokers().nth(id.into())?,
-        None => state.actors.brokers().find(|broker| broker.role == Role::Leader)?,
+        None => match state.actors.brokers().find(|broker| broker.role == Role::Leader) {
+            Some(leader) => leader,
+            None => return Obstacle::first(&[(true, Limit, "the model has no leader until B learns of its election")]),
+        },
     };
     let (log, offset) = (&broker.log, arguments.last().and_then(|word| word.parse::<u8>().ok()));
     let is_outside = offset.is_some_and(|offset| !(log.start..log.end).contains(&offset));

@@ -242,7 +242,9 @@ fn obstacle(model: &Replication, state: &State, verb: &str, arguments: &[&str]) 
         ]),
         _ => None,
     };
-    obstacle.map(|obstacle| obstacle.of(node(state, id)))
+    let needs_epoch = matches!(verb, "elect" | "fence" | "unfence" | "shut_down");
+    let limit = epoch_limit(model, state).filter(|_| needs_epoch).map(|reason| Obstacle { by: Limit, reason });
+    obstacle.map(|obstacle| obstacle.of(node(state, id))).or(limit)
 }
 
 fn of_election(state: &State, id: u8, is_unclean: bool, has_elr: bool) -> Option<Obstacle> {
