@@ -47,14 +47,18 @@ def compiler(root: Path) -> list[str]:
     metadata = json.loads(run(root, "cargo", "metadata", "--format-version=1", "--locked"))
     members = [node for node in metadata["resolve"]["nodes"] if node["id"] in metadata["workspace_members"]]
     direct = {dependency for node in members for dependency in node["dependencies"]}
-    libraries: dict[str, tuple[tuple[bool, int], str]] = {}
+    own = [package for package in metadata["packages"] if package["id"] in metadata["workspace_members"]]
+    asked = [one for package in own for one in package["dependencies"] if one["kind"] != "build"]
+    libraries: dict[str, tuple[tuple[bool, bool, int], str]] = {}
     built = run(root, "cargo", "test", "--release", "--workspace", "--no-run", "--message-format=json")
     for line in built.splitlines():
         message = json.loads(line)
         for file in (file for file in message.get("filenames", []) if file.endswith((".rlib", ".so"))):
             # Of several versions of a crate, the workspace's own sources need the one that they name. A build script's
-            # copy of that version has fewer features.
-            name, rank = message["target"]["name"], (message["package_id"] in direct, len(message["features"]))
+            # copy of that version has other features.
+            name, features = message["target"]["name"], set(message["features"])
+            has_features = all(features >= set(one["features"]) for one in asked if one["name"] == name)
+            rank = (message["package_id"] in direct, has_features, len(features))
             libraries[name] = max(libraries.get(name, (rank, file)), (rank, file))
     variables = [f"{name}={value}" for name, value in COMPILE_TIME_VARIABLES.items()]
     externs = [f"--extern={name}={file}" for name, (_, file) in libraries.items()]

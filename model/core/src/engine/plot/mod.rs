@@ -4,7 +4,7 @@
 //! compiled once for all models.
 //!
 //! A state without a further step can be at rest, or it can have used up a budget. To tell the two apart, the search also
-//! lists each state's steps in a copy of the model that has no budgets ([`Verbs::unlimited`]).
+//! lists each state's steps in a copy of the model that has no budgets (`Verbs::unlimited`).
 
 mod graph;
 mod search;
