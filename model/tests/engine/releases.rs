@@ -40,7 +40,7 @@ fn a_name_keeps_its_release() {
 #[ignore = "runs in the regression run"]
 fn a_hunt_names_a_bug_that_kafka_fixed_later() {
     let folder = Folder::new();
-    let hunt = "hunt compaction/3.0.1 --until KAFKA-13194 --time-limit 600 --threads 1 --report r.json";
+    let hunt = "hunt compaction/3.0.1 --until KAFKA-13194 --time-limit 600 --threads 1 --verbose --report r.json";
     expect(&folder, hunt, 1, &["Kafka bug KAFKA-13194, fixed in 3.1.0", "protocol=1."]);
     let report = folder.report();
     let entries = report["verdicts"].as_array().expect("a list");
