@@ -37,7 +37,7 @@ fn cause(released: Partition, before: &Known, after: &Known, joins: bool, has_sm
     } else if revokes_again && (!has_smaller || revoked.iter().any(is_subscribed)) {
         Some(SECOND_REVOCATION)
     } else {
-        (revokes_again || !is_subscribed(&released)).then_some(SMALLER_SUBSCRIPTION)
+        (has_smaller && (revokes_again || !is_subscribed(&released))).then_some(SMALLER_SUBSCRIPTION)
     }
 }
 
@@ -115,6 +115,8 @@ mod tests {
         assert_eq!(cause(T0, &revoking, &known(&[T], &[T1], &[T1, U0]), false, true), Some(SMALLER_SUBSCRIPTION));
         assert_eq!(cause(T0, &revoking, &known(&[T, U], &[], &[]), true, true), Some(REJOIN));
         assert_eq!(cause(T0, &revoking, &known(&[T], &[T1], &[T1, U0]), false, false), Some(SECOND_REVOCATION));
+        // A partial release of an unsubscribed topic keeps the epoch in every release.
+        assert_eq!(cause(U0, &known(&[T], &[], &[T0, U0]), &known(&[T], &[], &[T0]), false, false), None);
     }
 
     #[test]
