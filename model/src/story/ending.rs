@@ -18,7 +18,7 @@ pub(crate) struct Told {
     pub(crate) impossible: Option<Impossible>,
     /// The limit that kept some run from taking a step. Only the violations are then results.
     pub(crate) limit: Option<Impossible>,
-    /// The steps that had no effect, and the properties that were not checked.
+    /// The steps that had no effect, the work that was left, and the properties that were not checked.
     pub(crate) warnings: Vec<String>,
 }
 
@@ -42,6 +42,8 @@ impl Storyline {
         if played.counted.cut.is_none() && limit.is_none() {
             warnings.extend(self.idle_holds(&played, &used_holds.borrow()));
             warnings.extend(self.idle_events(subject, &played));
+            let model = subject.internal().filter(|_| played.stuck.is_none());
+            warnings.extend(model.and_then(|model| model.left_undone(&played.calm.path)));
         }
         Told { played, impossible, limit, warnings }
     }

@@ -232,6 +232,25 @@ fn a_consumer_that_rejects_the_current_metadata_gets_a_warning() {
 }
 
 #[test]
+fn a_consumer_that_ends_before_a_committed_record_gets_a_warning() {
+    let warning = "Warning: At the end, the consumer has not read the committed record at offset 2.";
+    for (set, steps, is_behind) in [
+        // B returns OFFSET_OUT_OF_RANGE, and A names it again.
+        ("start.ends: [2, 1], preferred: B", "[append A]", true),
+        // B returns no records.
+        ("start.ends: [2, 2], preferred: B", "[append A]", true),
+        ("start.ends: [2, 1], preferred: B", "[append A, follow B]", false),
+        ("start.ends: [2, 1]", "[append A]", false),
+        // An exception is the consumer's answer.
+        ("start.ends: [2, 1], reset: none", "[elect B, append B, append B]", false),
+    ] {
+        let folder = with_file(&format!("configuration: consumer/4.4\nset: {{start.read: 2, {set}}}\nsteps: {steps}"));
+        let text = expect(&folder, "check s.yaml", 0, &[]);
+        assert_eq!(text.split_whitespace().collect::<Vec<_>>().join(" ").contains(warning), is_behind, "{text}");
+    }
+}
+
+#[test]
 fn a_second_violation_does_not_change_the_explanation_of_the_first() {
     let commit = "{hold: {from: a, message: commit}}, commit a";
     let explained = |rest: &str| {

@@ -61,6 +61,12 @@ pub trait Protocol: Clone + fmt::Debug + Send + Sync + Sized + 'static {
     #[doc(hidden)]
     const VERBS: Option<Verbs<Self>> = None;
 
+    /// A warning about work that is left at the end of a story, although no property requires it.
+    #[doc(hidden)]
+    fn left_undone(&self, _: &Self::Actors) -> Option<String> {
+        None
+    }
+
     /// Returns the actors. An actor's id is its index in this list.
     ///
     /// For Stateright's `ActorModel`, use [`ModelActor`](super::actors::ModelActor) instead. The actors of a built-in

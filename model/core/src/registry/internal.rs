@@ -51,6 +51,8 @@ pub trait Internal {
     fn why_not(&self, path: &Indices, verb: &str, arguments: &[&str]) -> Option<Obstacle>;
     /// Any limit of the model that the path has reached.
     fn limit_after(&self, path: &Indices) -> Option<String>;
+    /// See `Protocol::left_undone`.
+    fn left_undone(&self, path: &Indices) -> Option<String>;
     /// See [`Exported::passes_trace`].
     fn passes_trace(&self, trace: &fencepost_fixtures::Document) -> Option<bool>;
     /// Searches the runs that tell a story. `None` if the model has no stories.
@@ -150,6 +152,10 @@ impl<P: Exported> Internal for Typed<P> {
         let obstacle =
             (P::VERBS?.obstacle)(&self.0.protocol, &walk(&self.world(), path).ok()?[path.steps()].0, "", &[]);
         obstacle.map(|obstacle| obstacle.reason)
+    }
+
+    fn left_undone(&self, path: &Indices) -> Option<String> {
+        self.0.protocol.left_undone(&walk(&self.world(), path).ok()?[path.steps()].0.actors)
     }
 
     fn passes_trace(&self, trace: &fencepost_fixtures::Document) -> Option<bool> {

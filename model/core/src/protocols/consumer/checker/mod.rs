@@ -35,6 +35,10 @@ impl Protocol for Consumer {
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
     const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
 
+    fn left_undone(&self, actors: &Actors) -> Option<String> {
+        verbs::unread(&self.setting, actors)
+    }
+
     fn actors(&self) -> &[Actor] {
         &self.actors[..]
     }

@@ -5,6 +5,7 @@ use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
 use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::consumer::Consumer;
+use crate::protocols::consumer::actors::Actors;
 use crate::protocols::consumer::bounds::{Bounds, Setting};
 use crate::protocols::consumer::client::{State, Thrown};
 use crate::protocols::consumer::cluster::Cluster;
@@ -59,6 +60,29 @@ fn name(world: &World<Consumer>, state: &WorldState<Consumer>, action: &ActionOf
         Timer::Commit => own("commit"),
         Timer::Restart => own("restart"),
     }
+}
+
+/// Names the first committed record that the consumer has not reached. An exception and [`STALL`] already say why.
+pub(super) fn unread(setting: &Setting, Actors { cluster, client }: &Actors) -> Option<String> {
+    let (leader, preferred) = (cluster.leader()?, setting.bounds.preferred);
+    let end = if setting.bounds.read_committed { leader.log.last_stable(leader.high) } else { leader.high };
+    let next = client.position.offset;
+    if next >= end || client.thrown.is_some() || client.rejects(setting, cluster.elected()) {
+        return None;
+    }
+    if next == UNDEFINED {
+        return Some("At the end, the consumer has no position. No property requires it to find one.".to_owned());
+    }
+    let reason = if preferred != NOBODY && cluster.broker(preferred).high <= next {
+        let replica = broker(preferred);
+        format!(
+            "Its preferred replica {replica} cannot serve it. The model's leader names {replica} even outside the ISR, \
+             where only `follow: {replica}` updates it."
+        )
+    } else {
+        "No property requires it to read on.".to_owned()
+    };
+    Some(format!("At the end, the consumer has not read the committed record at offset {next}. {reason}"))
 }
 
 fn position(target: Target) -> [&'static str; 2] {
