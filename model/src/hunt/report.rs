@@ -18,6 +18,7 @@ use crate::render::check::counterexample::Counterexample;
 use crate::render::check::markdown::{code_block, escaped, page, row};
 use crate::render::check::table::numbered;
 use crate::render::check::{assumptions, paragraph, scope};
+use crate::render::steps::counted;
 
 pub(crate) fn text(outcome: &Outcome, registry: &Registry, verbose: bool) -> String {
     let mut out = format!("{}\n", headline(outcome));
@@ -146,7 +147,7 @@ fn description(entry: &Entry, with_harm: bool) -> String {
         Some(Stall { goal, rounds, .. }) => format!(
             "The faults stop after {steps} steps, but {rounds} rounds of a fair schedule miss the goal that {goal}."
         ),
-        None => format!("{} fails in {steps} steps{length}.", subject.property_title(id)),
+        None => format!("{} fails in {}{length}.", subject.property_title(id), counted(steps)),
     }];
     let story = subject.story(&case.path);
     if with_harm && cause.limit().is_none() {

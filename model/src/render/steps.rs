@@ -84,8 +84,8 @@ pub(crate) fn text(
     Ok(text)
 }
 
-pub(crate) fn counted(steps: usize) -> String {
-    if steps == 1 { "1 step".to_owned() } else { format!("{steps} steps") }
+pub(crate) fn counted(steps: impl TryInto<u8> + std::fmt::Display + Copy) -> String {
+    if matches!(steps.try_into(), Ok(1)) { "1 step".to_owned() } else { format!("{steps} steps") }
 }
 
 /// The id of each property that the path violates, with the first step that does.

@@ -217,6 +217,20 @@ fn a_setting_under_kafkas_name_keeps_its_value_unless_its_changes_are_asked_for(
 }
 
 #[test]
+fn the_controller_and_tiering_also_keep_their_settings() {
+    for (model, setting, change) in [
+        ("controller", "min.insync.replicas=2", ":settings="),
+        ("controller", "eligible.leader.replicas.version=1", ":switches="),
+        ("controller", "replication.factor=2", ":resizes="),
+        ("tiering", "remote.storage.enable=true", ":switches="),
+    ] {
+        let hunt = format!("hunt {model}/kafka-4.4 --effort 1 --fail-on new --set {setting}");
+        let text = expect(&Folder::new(), &hunt, 0, &["keeps its value"]);
+        assert!(!text.contains(change) && !text.contains(" 1 steps"), "{text}");
+    }
+}
+
+#[test]
 fn the_first_cause_is_in_the_users_own_design_and_others_name_their_rules() {
     let text = expect(&Folder::new(), "hunt fencing/fixed --rule commit_check=none --effort 1 --fail-on new", 1, &[]);
     assert!(text.contains("1. NEW: no-zombie-commit is violated"), "{text}");

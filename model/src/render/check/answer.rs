@@ -11,6 +11,7 @@ use crate::check::outcome::{FEW, Outcome, Run};
 use crate::check::verdict::{self, Verdict};
 use crate::registry::Registry;
 use crate::render::bug::kafka_bug;
+use crate::render::steps::counted;
 use crate::route::{not_tried, recorded_cause, tried};
 
 pub(crate) struct Answer<'a> {
@@ -154,7 +155,7 @@ fn violation<'a>(run: &Run, verdict: &'a Verdict) -> Violation<'a> {
     let result = match verdict.found {
         verdict::Answer::FailsIn(steps) if verdict.as_expected || verdict.expected == verdict::Answer::Holds => {
             let expected = if verdict.as_expected { " (expected)" } else { "" };
-            format!("{} fails in {steps} steps{}{expected}", run.subject.property_title(id), run.length_caveat(id))
+            format!("{} fails in {}{}{expected}", run.subject.property_title(id), counted(steps), run.length_caveat(id))
         }
         _ => headline(run, verdict),
     };
