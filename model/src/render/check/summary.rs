@@ -104,8 +104,8 @@ impl<'a> Summary<'a> {
 
     /// The many runs by protocol, and the named bugs that have no KIP's table.
     pub(super) fn rest(&self, verbose: bool) -> String {
-        let by_protocol = self.many.chunk_by(|a, b| a.protocol == b.protocol);
-        let protocols = || by_protocol.clone().map(|runs| overview::protocol(self.outcome, runs)).collect::<String>();
+        let by_protocol = || self.many.chunk_by(|a, b| a.protocol == b.protocol);
+        let protocols = || by_protocol().map(|runs| overview::protocol(self.outcome, runs)).collect::<String>();
         let mut out = match self.overview() {
             overview if verbose => overview.unwrap_or_default() + &protocols(),
             Some(rows) => rows + &overview::rest(self.outcome),
