@@ -95,3 +95,11 @@ fn an_append_must_fit_into_a_segment() {
         assert_eq!(report.contains("RECORD_LIST_TOO_LARGE"), exit == 1, "{report}");
     }
 }
+
+/// The states follow Kafka's code before the fixes of KAFKA-16146 and KAFKA-16511.
+#[test]
+fn the_old_bugs_of_tiered_storage_treat_the_epochs_as_kafka_did() {
+    for name in ["start-not-checkpointed", "overlap-never-expires"] {
+        replay(&format!("\"$CRATE/tests/data/{name}.yaml\""), 0);
+    }
+}

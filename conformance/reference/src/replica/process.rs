@@ -150,7 +150,10 @@ impl Process {
 
     /// Writes the files that must be current at the end of a step.
     pub(super) fn persist(&mut self) -> Result<(), LogError> {
-        if self.gap_fixes.checkpoints_log_start && self.checkpointed_start != self.log.log_start() {
+        // With KAFKA-16146, the checkpoint also depends on the first segment.
+        let may_differ =
+            self.checkpointed_start != self.log.log_start() || self.log.tier.is_some_and(|tier| tier.omits_log_start);
+        if self.gap_fixes.checkpoints_log_start && may_differ {
             self.setup.checkpoint_log_start(&self.log)?;
             self.checkpointed_start = self.log.log_start();
         }

@@ -44,6 +44,8 @@ pub(crate) struct LocalTier {
     pub(crate) is_truncated: bool,
     /// Mutant: a restart of the log at another offset does not move `local_start` (KAFKA-15695).
     pub(crate) leaves_local_start: bool,
+    /// Mutant: the checkpoint treats the log start offset as if tiering were off (KAFKA-16146).
+    pub(crate) omits_log_start: bool,
 }
 
 impl Log {

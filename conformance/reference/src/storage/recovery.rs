@@ -93,6 +93,7 @@ impl Log {
                 highest_remote: Offset(-1),
                 is_truncated: false,
                 leaves_local_start: false,
+                omits_log_start: false,
             }),
             fs,
         };

@@ -44,18 +44,16 @@ impl TierFixes {
 
     /// Tells a log which of the bugs are its own.
     pub(super) fn configure(self, log: &mut Log) {
-        log.tier.iter_mut().for_each(|tier| tier.leaves_local_start = self.has(TierBug::LocalStartLeftBehind));
+        if let Some(tier) = &mut log.tier {
+            tier.leaves_local_start = self.has(TierBug::LocalStartLeftBehind);
+            tier.omits_log_start = self.has(TierBug::StartNotCheckpointed);
+        }
     }
 
-    /// Gives a log that was just loaded the start offsets that it has with the bugs.
+    /// Gives a log that was just loaded the start offset that it has with the bugs.
     pub(super) fn after_loading(self, log: &mut Log) {
-        if !log.is_tiered() {
-            return;
-        }
-        if self.has(TierBug::RestartDropsRemoteRange) {
+        if log.is_tiered() && self.has(TierBug::RestartDropsRemoteRange) {
             log.log_start = log.local_start();
-        } else if self.has(TierBug::StartNotCheckpointed) && log.log_start() <= log.first_base() {
-            log.log_start = Offset(0);
         }
     }
 }
@@ -85,10 +83,12 @@ impl Context<'_> {
         self.fixes.has(TierBug::SegmentCountedPerEpoch) || self.fixes.has(TierBug::FailedCopyCounted)
     }
 
-    /// True if retention passes over the segment, because it starts below the epoch cache.
+    /// True if retention passes over the segment, because its epochs start below the epoch cache. The segment's first
+    /// offset can be lower still, if the log started inside the segment when it was uploaded.
     pub(super) fn overlooks(&self, segment: &Segment) -> bool {
-        let first = self.log.epochs().entries().first();
-        self.fixes.has(TierBug::OverlapNeverExpires) && first.is_some_and(|entry| segment.first < entry.start_offset)
+        let firsts = segment.epochs.first().zip(self.log.epochs().entries().first());
+        self.fixes.has(TierBug::OverlapNeverExpires)
+            && firsts.is_some_and(|(its, own)| (its.epoch, its.start_offset) < (own.epoch, own.start_offset))
     }
 
     /// Moves the log start offset past a segment whose deletion has finished.
