@@ -286,9 +286,15 @@ impl Lab<'_> {
         let limit = Cause::without_repair(self, case).limit().map(Cause::Limit);
         let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
         // The repair has removed this violation if the one that remains has a known cause of its own.
-        let beside_another = || {
+        let beside = |is_another: &dyn Fn(&Cause) -> bool| {
             let mut candidates = unconfirmed.iter();
-            candidates.find(|(_, other)| !self.cause_within_bounds(other).is_new()).map(|(cause, _)| cause.clone())
+            candidates.find(|(_, other)| is_another(&self.cause_within_bounds(other))).map(|(cause, _)| cause.clone())
+        };
+        // A limit fits by its events alone, whereas Kafka's fix stops these very steps. But a fix that adds messages stops
+        // any steps, so the limit that remains with it must not be on this path too.
+        let kafka_bug = || {
+            let cause = beside(&|rest| !rest.is_new() && (rest.limit().is_none() || !rest.fits(case)));
+            cause.filter(|cause| cause.kafka_bug().is_some())
         };
         let several = || {
             let is_removed = !self.survives(case, &repairs) && self.remaining(case, &repairs).is_none();
@@ -297,11 +303,10 @@ impl Lab<'_> {
         let known = permitted
             .map(Cause::Permitted)
             .or_else(|| self.fixed_event(case, &repairs))
-            // A limit fits by its events alone, whereas Kafka's fix stops these very steps.
-            .or_else(|| limit.as_ref().and_then(|_| beside_another()).filter(|cause| cause.kafka_bug().is_some()))
+            .or_else(|| limit.as_ref().and_then(|_| kafka_bug()))
             .or(limit)
             .or_else(unusual_finding)
-            .or_else(beside_another);
+            .or_else(|| beside(&|rest| !rest.is_new()));
         let by_accident = || accidental.first().map(|cause| earlier_bug(cause, &unconfirmed).unwrap_or(cause.clone()));
         known.or_else(by_accident).unwrap_or_else(several)
     }

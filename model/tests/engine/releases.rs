@@ -47,6 +47,21 @@ fn a_hunt_names_a_bug_that_kafka_fixed_later() {
     assert!(entries.iter().any(|entry| entry["cause"] == "KAFKA-13194" && entry["new"] == false), "{report}");
 }
 
+/// Validation changes the steps after a recreated topic, but does not notice that topic. KIP-320 is about truncations.
+#[test]
+fn a_fix_that_only_changes_the_steps_of_a_known_limit_names_no_bug() {
+    for (unclean, is_named) in [(0, false), (1, true)] {
+        let folder = Folder::new();
+        let set = format!("--set unclean={unclean} --set committed=offset-and-epoch");
+        let hunt = format!("hunt consumer/2.2.0 {set} --effort 1 --seed 0 --fail-on new --report r.json");
+        let text = expect(&folder, &hunt, 0, &["position-outlives-topic"]);
+        let report = folder.report();
+        let mut entries = report["verdicts"].as_array().expect("a list").iter();
+        let is_blamed = entries.any(|entry| entry["cause"] == "KAFKA-7747" && entry["name"] == "truncation-reported");
+        assert_eq!(is_blamed, is_named, "{text}");
+    }
+}
+
 /// Also shows that the table names only existing rules, mutants and bounds.
 #[test]
 #[ignore = "runs in the regression run"]

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::metadata::{Record, Segment, SegmentId};
-use super::{Context, Log, LogError, Offset, SegmentState, TierFixes};
+use super::{Context, Log, LogError, SegmentState, TierFixes};
 
 /// A bug, under the name of its mutant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
