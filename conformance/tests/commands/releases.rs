@@ -96,7 +96,7 @@ fn an_append_must_fit_into_a_segment() {
     }
 }
 
-/// The states follow Kafka's code before the fixes of KAFKA-16146 and KAFKA-16511.
+/// The states are the model's. Kafka 4.4.0's classes confirm the second trace, in which the old bug must have no effect.
 #[test]
 fn the_old_bugs_of_tiered_storage_treat_the_epochs_as_kafka_did() {
     for name in ["start-not-checkpointed", "overlap-never-expires"] {
