@@ -108,6 +108,9 @@ impl Hunt<'_> {
             self.work().spent = replaying + schedule.spent.iter().sum();
             drop(jobs);
         });
+        if let Err(panic) = catch_unwind(AssertUnwindSafe(|| self.confirm_properties())) {
+            self.panicked("the search for a cause", Some(FailedAssertion::of(&*panic)));
+        }
     }
 
     /// The user's design within these bounds. The pins replace their values. `None` if the result is invalid.

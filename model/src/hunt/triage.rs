@@ -4,7 +4,7 @@
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 
 use fencepost_fixtures::variants::history::Bug;
@@ -175,6 +175,8 @@ pub(super) struct Found {
     follow_ups: HashMap<String, u32>,
     /// The names of the properties that each cause was seen to violate.
     violated: HashMap<String, BTreeSet<&'static str>>,
+    /// The first violation of each guessed cause and property.
+    guessed: BTreeMap<(String, &'static str), Case>,
 }
 
 impl Found {
@@ -268,6 +270,33 @@ impl Hunt<'_> {
         }
     }
 
+    /// A fix that adds messages stops the steps of any cause. So a guess gains the property at once only if it is a finding
+    /// that is known to violate it. Any other waits for [`Self::confirm_properties`], unless `--until` names the property.
+    fn note_property(&self, guess: &Cause, case: &Case, applied: &[Repair], care: Care) {
+        let (id, property) = (case.property_id(), case.custom.subject.property_name(case.property_id()));
+        if guess.finding().is_some_and(|finding| finding.properties.contains(&id)) {
+            self.found().note(guess, case);
+        } else if self.wanted.iter().any(|name| name == property) && !self.has_found_wanted() {
+            self.examine(case, applied, care).into_iter().for_each(|entry| self.record(entry));
+        } else {
+            self.found().guessed.entry((name(guess, case), property)).or_insert_with(|| case.clone());
+        }
+    }
+
+    /// Attributes one violation of each property that only a guess connects with an entry.
+    pub(super) fn confirm_properties(&self) {
+        let guessed = std::mem::take(&mut self.found().guessed);
+        for ((guess, property), case) in guessed {
+            let found = self.found();
+            let is_open = found.entry(&guess).is_some_and(|entry| !found.properties_of(entry).contains(&property));
+            drop(found);
+            if is_open && self.lab.limits.stopped().is_none() {
+                let (cause, lowered) = self.lab.lowered_with_cause(&case);
+                self.found().note(&cause, &lowered);
+            }
+        }
+    }
+
     /// Handles a violation on a stored path. `about` is the path's subject, if that is known to violate the property.
     pub(super) fn triage_stored(&self, case: Case, about: Option<&str>) {
         // Several repairs can stop a finding's path, so its own goes first.
@@ -275,7 +304,7 @@ impl Hunt<'_> {
         let fix = fix.filter(|fix| self.repairs.contains(fix) && !self.lab.survives(&case, [fix]));
         let guess = fix.map_or_else(|| self.guess(&case, &[]), |fix| Cause::of_repair(&fix, &case));
         let guessed = name(&guess, &case);
-        self.found().note(&guess, &case);
+        self.note_property(&guess, &case, &[], Care::Brief);
         if self.found().entry(&guessed).is_some_and(Entry::is_new) {
             return;
         }
@@ -303,7 +332,7 @@ impl Hunt<'_> {
     pub(super) fn triage(&self, case: &Case, applied: &[Repair]) -> bool {
         let guess = self.guess(case, applied);
         let guessed = name(&guess, case);
-        self.found().note(&guess, case);
+        self.note_property(&guess, case, applied, Care::Full);
         if !self.found().entry(&guessed).is_some_and(Entry::is_new)
             && let Some(own) = self.beyond_base(case)
             && self.found().is_due(format!("{guessed} beyond the base"), case)

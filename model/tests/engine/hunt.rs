@@ -207,6 +207,19 @@ fn an_entry_lists_the_other_properties_of_its_cause() {
     assert!(folder.report()["verdicts"].to_string().contains("committed-not-truncated"));
 }
 
+/// Validation also changes the steps with which the consumer skips the records of a recreated topic.
+#[test]
+fn an_entry_lists_no_property_of_another_cause() {
+    for (flags, is_listed) in [("--set unclean=0 --set start.epoch=0", false), ("", true)] {
+        let folder = Folder::new();
+        let text = expect(&folder, &format!("hunt consumer/2.2.0 {flags} --effort 1 --report r.json"), 1, &[]);
+        let report = folder.report();
+        let entries = report["verdicts"].as_array().expect("a list").iter();
+        let mut skipping = entries.filter(|entry| entry["properties"].to_string().contains("no-record-skipped"));
+        assert_eq!(skipping.any(|entry| entry["cause"] == "KAFKA-7747"), is_listed, "{text}");
+    }
+}
+
 #[test]
 fn a_setting_under_kafkas_name_keeps_its_value_unless_its_changes_are_asked_for() {
     let hunt =
