@@ -25,7 +25,7 @@ limits:
 
 - cause: After a clean election, the consumer accepts a late fetch response from the old leader. Its records are committed.
   harm: stale read
-  trigger: [CleanElection < LateFetch + !FromDeletedTopic + HandedOut]
+  trigger: [CleanElection < LateFetch|NotFromLeader + !FromDeletedTopic + HandedOut]
   fix: late_fetch=by-leader-epoch
 
 - cause: A committed or stored position has no topic id.
@@ -42,7 +42,7 @@ limits:
 
 - cause: Before KIP-516, the client cannot tell a recreated topic from the deleted one.
   name: limit-no-topic-ids
-  harm: stale read
+  harm: missed truncation
   trigger: [Recreation]
   fix: topic=topic-id-of-metadata
 

@@ -285,16 +285,15 @@ impl Lab<'_> {
         }
         let limit = Cause::without_repair(self, case).limit().map(Cause::Limit);
         let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
-        // The repair has removed this violation if the one that remains has a known cause of its own.
-        let beside = |is_another: &dyn Fn(&Cause) -> bool| {
-            let mut candidates = unconfirmed.iter();
-            candidates.find(|(_, other)| is_another(&self.cause_within_bounds(other))).map(|(cause, _)| cause.clone())
-        };
-        // A limit fits by its events alone, whereas Kafka's fix stops these very steps. But a fix that adds messages stops
-        // any steps, so the limit that remains with it must not be on this path too.
-        let kafka_bug = || {
-            let cause = beside(&|rest| !rest.is_new() && (rest.limit().is_none() || !rest.fits(case)));
-            cause.filter(|cause| cause.kafka_bug().is_some())
+        // The repair has removed this violation if the one that remains has a known cause of its own. But a fix of Kafka's
+        // that adds messages stops any steps, so the limit that remains with it must not be on this path too.
+        let beside_another = || {
+            let is_removed = |(cause, other): &&(Cause, Case)| {
+                let rest = self.cause_within_bounds(other);
+                let is_same_limit = cause.kafka_bug().is_some() && rest.limit().is_some() && rest.fits(case);
+                !rest.is_new() && !is_same_limit
+            };
+            unconfirmed.iter().find(is_removed).map(|(cause, _)| cause.clone())
         };
         let several = || {
             let is_removed = !self.survives(case, &repairs) && self.remaining(case, &repairs).is_none();
@@ -303,10 +302,11 @@ impl Lab<'_> {
         let known = permitted
             .map(Cause::Permitted)
             .or_else(|| self.fixed_event(case, &repairs))
-            .or_else(|| limit.as_ref().and_then(|_| kafka_bug()))
+            // A limit fits by its events alone, whereas Kafka's fix stops these very steps.
+            .or_else(|| limit.as_ref().and_then(|_| beside_another()).filter(|cause| cause.kafka_bug().is_some()))
             .or(limit)
             .or_else(unusual_finding)
-            .or_else(|| beside(&|rest| !rest.is_new()));
+            .or_else(beside_another);
         let by_accident = || accidental.first().map(|cause| earlier_bug(cause, &unconfirmed).unwrap_or(cause.clone()));
         known.or_else(by_accident).unwrap_or_else(several)
     }

@@ -47,18 +47,41 @@ fn a_hunt_names_a_bug_that_kafka_fixed_later() {
     assert!(entries.iter().any(|entry| entry["cause"] == "KAFKA-13194" && entry["new"] == false), "{report}");
 }
 
-/// Validation changes the steps after a recreated topic, but does not notice that topic. KIP-320 is about truncations.
+/// Validation changes the steps after any recreated topic, but stops the consumer only if that topic has a lower epoch.
 #[test]
 fn a_fix_that_only_changes_the_steps_of_a_known_limit_names_no_bug() {
-    for (unclean, is_named) in [(0, false), (1, true)] {
-        let folder = Folder::new();
-        let set = format!("--set unclean={unclean} --set committed=offset-and-epoch");
-        let hunt = format!("hunt consumer/2.2.0 {set} --effort 1 --seed 0 --fail-on new --report r.json");
-        let text = expect(&folder, &hunt, 0, &["position-outlives-topic"]);
-        let report = folder.report();
-        let mut entries = report["verdicts"].as_array().expect("a list").iter();
-        let is_blamed = entries.any(|entry| entry["cause"] == "KAFKA-7747" && entry["name"] == "truncation-reported");
-        assert_eq!(is_blamed, is_named, "{text}");
+    let recreated = "start.ends=1,0,0:start.read=1:recreations=1:metadata=1";
+    for (bounds, is_fixed) in [
+        ("appends=0,2,0", false),
+        ("appends=0,1,0:transactions=1", false),
+        ("appends=0,2,0:seeks=1:targets=end", false),
+        ("appends=2,0,0:start.epoch=1", true),
+    ] {
+        let show = format!("show consumer/2.2.0/general:{recreated}:{bounds} --violates truncation-reported");
+        let text = expect(&Folder::new(), &show, 0, &[]);
+        assert_eq!(text.contains("(KAFKA-7747,"), is_fixed, "{text}");
+        let (code, result) = if is_fixed { (1, "no counterexample") } else { (0, "fails in") };
+        expect(&Folder::new(), &format!("{show} --rule detection=validation"), code, &[result]);
+    }
+}
+
+/// A consumer without leader epochs has the limits of later ones, although its steps differ.
+#[test]
+fn an_old_consumer_has_the_cause_whose_fix_it_lacks() {
+    let recreated = "start.ends=1,0,0:recreations=1";
+    for (bounds, property, cause) in [
+        (format!("{recreated}:appends=2,0,0"), "no-record-skipped", "Before KIP-516"),
+        (
+            format!("{recreated}:start.read=1:appends=0,1,0:transactions=1:metadata=1"),
+            "truncation-reported",
+            "keeps its position when the topic is recreated",
+        ),
+        ("start.ends=2,2,0:start.alone=false:clean=1:metadata=1".to_owned(), "no-zombie-read", "late fetch response"),
+    ] {
+        let text =
+            expect(&Folder::new(), &format!("show consumer/2.2.0/general:{bounds} --violates {property}"), 0, &[]);
+        let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(words.contains("A known limit shows") && words.contains(cause), "{text}");
     }
 }
 
