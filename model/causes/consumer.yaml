@@ -9,6 +9,10 @@ harms:
     poll-returns-fetched, position-follows-calls, consumer-keeps-fetching]
   broker: [response-matches-log]
 
+unrelated:
+  # Validation notices a recreated topic only by accident, when the new topic's epoch is lower.
+  KAFKA-7747: [Recreation]
+
 limits:
 - cause: A late ListOffsets response from the deleted topic raises the last seen epoch, so the new topic's metadata looks stale.
   harm: stale read
@@ -74,6 +78,10 @@ limits:
 - cause: Requests to old brokers carry no leader epoch.
   harm: stale read
   trigger: ["CleanElection|UncleanElection, OldBroker"]
+
+- cause: A deposed old broker cannot fence a fetch, and calls a valid position out of range.
+  harm: false alarm
+  trigger: [CleanElection < OldBroker + OutOfRange]
 
 - cause: Without a leader epoch in its requests, the consumer reads records that a replica is about to truncate.
   harm: missed truncation

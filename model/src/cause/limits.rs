@@ -19,6 +19,9 @@ pub(super) struct Limits {
     /// The names of the properties by their kind of harm, the mildest first.
     #[serde(default)]
     pub(super) harms: IndexMap<String, Vec<String>>,
+    /// The triggers of the violations that a Kafka bug does not explain, by its id.
+    #[serde(default)]
+    pub(super) unrelated: IndexMap<String, Vec<String>>,
     pub(super) limits: Vec<Limit>,
 }
 

@@ -158,6 +158,12 @@ impl Cause {
         }
     }
 
+    /// True for a Kafka bug that is not about the case's events, even if its fix stops the steps.
+    pub(crate) fn is_unrelated(&self, case: &Case) -> bool {
+        let trigger = self.kafka_bug().and_then(|bug| limits::Limits::of(case.custom.protocol)?.unrelated.get(&bug.id));
+        trigger.is_some_and(|trigger| Trigger(trigger).is_on(&case.events()))
+    }
+
     /// True for a bug that started after the last release of the question's design, unless the user has changed that design.
     pub(crate) fn is_later_than(&self, question: &Question) -> bool {
         let name = Name::of(&question.base);
@@ -271,7 +277,7 @@ impl Lab<'_> {
         let (mut accidental, mut unconfirmed) = (Vec::new(), Vec::new());
         for repair in relevant.filter(|repair| !self.survives(case, [*repair])) {
             let cause = Cause::of_repair(repair, case);
-            if cause.is_new() && self.only_stalls(case, repair) {
+            if cause.is_unrelated(case) || cause.is_new() && self.only_stalls(case, repair) {
                 continue;
             }
             // A repair may only change the steps that lead to the violation, so a search must confirm it.
@@ -285,15 +291,10 @@ impl Lab<'_> {
         }
         let limit = Cause::without_repair(self, case).limit().map(Cause::Limit);
         let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
-        // The repair has removed this violation if the one that remains has a known cause of its own. But a fix of Kafka's
-        // that adds messages stops any steps, so the limit that remains with it must not be on this path too.
+        // The repair has removed this violation if the one that remains has a known cause of its own.
         let beside_another = || {
-            let is_removed = |(cause, other): &&(Cause, Case)| {
-                let rest = self.cause_within_bounds(other);
-                let is_same_limit = cause.kafka_bug().is_some() && rest.limit().is_some() && rest.fits(case);
-                !rest.is_new() && !is_same_limit
-            };
-            unconfirmed.iter().find(is_removed).map(|(cause, _)| cause.clone())
+            let mut candidates = unconfirmed.iter();
+            candidates.find(|(_, other)| !self.cause_within_bounds(other).is_new()).map(|(cause, _)| cause.clone())
         };
         let several = || {
             let is_removed = !self.survives(case, &repairs) && self.remaining(case, &repairs).is_none();

@@ -1,7 +1,9 @@
 //! A typo in a limit or a finding must not widen or disable it silently.
 
+use fencepost_fixtures::variants::history::history;
+
 use super::limits::Limits;
-use super::{Case, Cause, Lab, Repair, repaired, trigger_of};
+use super::{Case, Cause, Lab, Repair, Trigger, repaired, trigger_of};
 use crate::engine::fair;
 use crate::engine::simulate::Random;
 use crate::findings::FINDINGS;
@@ -20,7 +22,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         let refusal = registry.customize(&super::repaired(&question, rules.iter().flatten().copied())).err();
         assert_eq!(refusal.map(|error| error.to_string()), None, "{owner}");
     };
-    let Limits { harms, limits } = Limits::of(protocol).expect("a file");
+    let Limits { harms, unrelated, limits } = Limits::of(protocol).expect("a file");
     // Only some configurations have an optional property.
     let own = registry.subjects().filter(|subject| subject.name().starts_with(&format!("{protocol}/")));
     let fullest = own.chain([&model]).max_by_key(|subject| subject.properties().len()).expect("a configuration");
@@ -30,6 +32,10 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
     properties.sort_unstable();
     listed.sort_unstable();
     assert!(limits.is_empty() || listed == properties, "`harms` of {protocol} must list each of {properties:?} once");
+    for (id, trigger) in unrelated {
+        assert!(history().bugs.iter().any(|bug| bug.id == *id && bug.protocol == protocol), "{id}");
+        check(id, Trigger(trigger).names().collect(), &[]);
+    }
     for limit in limits {
         let rules = [&limit.fix, &limit.with, &limit.remains_with].map(Option::as_ref);
         check(&limit.cause, limit.trigger().names().collect(), &rules);

@@ -261,8 +261,9 @@ impl Hunt<'_> {
     /// The likely cause of a violation that was found with the repairs in `applied`. It takes no search.
     fn guess(&self, case: &Case, applied: &[Repair]) -> Cause {
         let stops = |repair: &&Repair| !applied.contains(repair) && !self.lab.survives(case, [*repair]);
-        match self.repairs.iter().find(stops) {
-            Some(repair) => Cause::of_repair(repair, case),
+        let mut causes = self.repairs.iter().filter(stops).map(|repair| Cause::of_repair(repair, case));
+        match causes.find(|cause| !cause.is_unrelated(case)) {
+            Some(cause) => cause,
             None if self.lab.survives(case, &self.repairs) => {
                 self.lab.permitted(case).map_or_else(|| Cause::without_repair(&self.lab, case), Cause::Permitted)
             }

@@ -47,42 +47,36 @@ fn a_hunt_names_a_bug_that_kafka_fixed_later() {
     assert!(entries.iter().any(|entry| entry["cause"] == "KAFKA-13194" && entry["new"] == false), "{report}");
 }
 
-/// Validation changes the steps after any recreated topic, but stops the consumer only if that topic has a lower epoch.
+/// KIP-320 is about truncations. Its validation changes the steps after a recreated topic, and can even stop the consumer there.
 #[test]
 fn a_fix_that_only_changes_the_steps_of_a_known_limit_names_no_bug() {
-    let recreated = "start.ends=1,0,0:start.read=1:recreations=1:metadata=1";
-    for (bounds, is_fixed) in [
-        ("appends=0,2,0", false),
-        ("appends=0,1,0:transactions=1", false),
-        ("appends=0,2,0:seeks=1:targets=end", false),
-        ("appends=2,0,0:start.epoch=1", true),
+    let (position, no_ids) = ("keeps its position when the topic is recreated", "Before KIP-516");
+    for (bounds, cause) in [
+        ("recreations=1:metadata=1:appends=0,2,0", position),
+        ("recreations=1:metadata=1:appends=0,1,0:transactions=1", position),
+        ("recreations=1:metadata=1:appends=0,2,0:seeks=1:targets=end", position),
+        ("recreations=1:metadata=1:appends=2,0,0:start.epoch=1", position),
+        ("recreations=1:appends=2,0,0:start.epoch=1", no_ids),
+        ("recreations=1:appends=2,0,0", no_ids),
+        ("unclean=1:metadata=1:appends=0,2,0", "(KAFKA-7747,"),
     ] {
-        let show = format!("show consumer/2.2.0/general:{recreated}:{bounds} --violates truncation-reported");
-        let text = expect(&Folder::new(), &show, 0, &[]);
-        assert_eq!(text.contains("(KAFKA-7747,"), is_fixed, "{text}");
-        let (code, result) = if is_fixed { (1, "no counterexample") } else { (0, "fails in") };
-        expect(&Folder::new(), &format!("{show} --rule detection=validation"), code, &[result]);
+        let configuration = format!("consumer/2.2.0/general:start.ends=1,0,0:start.read=1:{bounds}");
+        assert_explains(&configuration, "truncation-reported", cause);
     }
 }
 
-/// A consumer without leader epochs has the limits of later ones, although its steps differ.
 #[test]
-fn an_old_consumer_has_the_cause_whose_fix_it_lacks() {
-    let recreated = "start.ends=1,0,0:recreations=1";
-    for (bounds, property, cause) in [
-        (format!("{recreated}:appends=2,0,0"), "no-record-skipped", "Before KIP-516"),
-        (
-            format!("{recreated}:start.read=1:appends=0,1,0:transactions=1:metadata=1"),
-            "truncation-reported",
-            "keeps its position when the topic is recreated",
-        ),
-        ("start.ends=2,2,0:start.alone=false:clean=1:metadata=1".to_owned(), "no-zombie-read", "late fetch response"),
-    ] {
-        let text =
-            expect(&Folder::new(), &format!("show consumer/2.2.0/general:{bounds} --violates {property}"), 0, &[]);
-        let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(words.contains("A known limit shows") && words.contains(cause), "{text}");
-    }
+fn a_fetch_without_a_leader_epoch_has_its_known_limits() {
+    let late = "consumer/2.2.0/general:start.ends=2,2,0:start.alone=false:clean=1:metadata=1";
+    assert_explains(late, "no-zombie-read", "accepts a late fetch response from the old leader");
+    let deposed = "consumer/4.4/general:brokers=3:start.ends=1,0,0:start.alone=false:start.high=1:start.read=1:clean=2\
+                   :follows=1,1,1:transactions=1:metadata=1:old_brokers=true";
+    assert_explains(deposed, "no-false-out-of-range", "A deposed old broker cannot fence a fetch");
+}
+
+fn assert_explains(configuration: &str, property: &str, cause: &str) {
+    let text = expect(&Folder::new(), &format!("show {configuration} --violates {property}"), 0, &[]);
+    assert!(text.split_whitespace().collect::<Vec<_>>().join(" ").contains(cause), "{text}");
 }
 
 /// Also shows that the table names only existing rules, mutants and bounds.
