@@ -158,3 +158,7 @@
   configuration: consumer/kafka-4.4/general:start.ends=0,0,0:unclean=3:appends=2,1,0:metadata=4:commits=1:restarts=1
   property: P5-calm
   path: 0/0/0/1/1/1/0/1/0/0/0/0/1/1/0/2/2/4/2/0
+- about: limit-a-deposed-old-broker-cannot-fence
+  configuration: consumer/kafka-4.4/general:brokers=3:start.ends=1,0,0:start.alone=false:start.high=1:start.read=1:old_brokers=true:clean=2:follows=1,1,1:transactions=1:metadata=1
+  property: P5-range
+  path: 0/0/0/0/4/4/1/2/3/2/3/1/0/0/0/0

@@ -15,6 +15,7 @@ use crate::findings::Finding;
 /// One protocol's file. `model/causes/README.md` describes the fields.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(clippy::struct_field_names, reason = "the fields are the keys of the file")]
 pub(super) struct Limits {
     /// The names of the properties by their kind of harm, the mildest first.
     #[serde(default)]
