@@ -401,8 +401,26 @@ fn the_bugs_of_tiered_storage_apply_only_where_it_is_on() {
 #[test]
 fn each_release_has_its_own_defaults() {
     let folder = folder(&[("s", "broker.id=1\n")]);
-    statuses(&folder, "--config s --release 0.10.2", &[("KAFKA-7747", "applies"), ("KAFKA-1211", "applies")]);
-    statuses(&folder, "--config s --release 0.11", &[("KAFKA-7747", "ruled-out")]);
+    for (release, is_unclean) in [("0.10.2", true), ("0.11", false)] {
+        let text = expect(&folder, &format!("findings --config s --release {release}"), 0, &[]);
+        assert_eq!(text.contains("Set unclean.leader.election.enable=false"), is_unclean, "{text}");
+    }
+    statuses(&folder, "--config s --release 0.10.2", &[("KAFKA-1211", "applies")]);
+}
+
+/// KIP-320 also fences a deposed leader, and every election leaves one.
+#[test]
+fn clean_elections_do_not_rule_out_a_fetch_without_a_leader_epoch() {
+    let folder = Folder::new();
+    statuses(&folder, "--release 2.2 --set unclean.leader.election.enable=false", &[("KAFKA-7747", "applies")]);
+    let bounds = "brokers=3:start.ends=1,0,0:start.alone=false:start.high=1:start.read=1:clean=2:follows=1,1,1\
+                  :transactions=1:metadata=1:unclean=0";
+    expect(
+        &folder,
+        &format!("show consumer/2.2/general:{bounds} --violates no-false-out-of-range"),
+        0,
+        &["KAFKA-7747"],
+    );
 }
 
 #[test]
