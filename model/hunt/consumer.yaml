@@ -27,6 +27,8 @@ faults:
   a reset to the end: [reset=latest]
   a read replica: ["preferred=B:follows=1"]
   a recreated topic: ["recreations=1:start.epoch=1", "recreations=1:start.epoch=2:appends=2,2,0"]
+  # Without topic ids, only such a topic's metadata does not look stale.
+  a recreated topic with the same epoch: [recreations=1]
   transactions: ["transactions=1:read_committed=true"]
 off:
   old_format: old message formats

@@ -117,6 +117,8 @@ pub(crate) struct Outcome {
     failed_assertion: Option<FailedAssertion>,
     fail_on: FailOn,
     unconditional: bool,
+    /// The argument of `--until`, if no entry has that cause or property.
+    pub(crate) missed: Option<String>,
     /// True if the hunt ended at the cause of `--until`.
     pub(crate) has_found_wanted: bool,
 }
@@ -272,7 +274,9 @@ impl<'a> Hunt<'a> {
             let remoteness = entry.is_new().then(|| (!entry.other_rules.is_empty(), !entry.cause.is_new()));
             (!entry.is_new(), remoteness, entry.cause.permitted().is_some(), place.is_none(), place, entry.harm())
         });
+        let is_listed = self.has_found_wanted() || entries.iter().any(|entry| self.wanted.contains(&entry.name()));
         Outcome {
+            missed: self.options.until.clone().filter(|until| until != "new" && !is_listed),
             assumptions: Vec::from_iter(self.design.assumptions.clone()),
             notes: self.design.notes.clone(),
             label,

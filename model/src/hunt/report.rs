@@ -22,6 +22,7 @@ use crate::render::steps::counted;
 
 pub(crate) fn text(outcome: &Outcome, registry: &Registry, verbose: bool) -> String {
     let mut out = format!("{}\n", headline(outcome));
+    out.extend(outcome.missed.iter().map(|until| paragraph(&format!("The hunt did not find {until}."))));
     out.extend(outcome.label.ignored.iter().map(|sentence| paragraph(sentence)));
     out.extend(outcome.failed_assertion.iter().map(ToString::to_string));
     for (number, entry) in (1..).zip(&outcome.entries) {

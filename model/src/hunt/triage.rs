@@ -272,16 +272,21 @@ impl Hunt<'_> {
     }
 
     /// A fix that adds messages stops the steps of any cause. So a guess gains the property at once only if it is a finding
-    /// that is known to violate it. Any other waits for [`Self::confirm_properties`], unless `--until` names the property.
+    /// that is known to violate it. Any other waits for [`Self::confirm_properties`]. The property of `--until` needs no guess.
     fn note_property(&self, guess: &Cause, case: &Case, applied: &[Repair], care: Care) {
         let (id, property) = (case.property_id(), case.custom.subject.property_name(case.property_id()));
-        if guess.finding().is_some_and(|finding| finding.properties.contains(&id)) {
-            self.found().note(guess, case);
-        } else if self.wanted.iter().any(|name| name == property) && !self.has_found_wanted() {
+        if self.wants_property_of(case) && !self.has_found_wanted() {
             self.examine(case, applied, care).into_iter().for_each(|entry| self.record(entry));
+        } else if guess.finding().is_some_and(|finding| finding.properties.contains(&id)) {
+            self.found().note(guess, case);
         } else {
             self.found().guessed.entry((name(guess, case), property)).or_insert_with(|| case.clone());
         }
+    }
+
+    /// True if `--until` names the violated property. An entry then has such a violation, even if its cause has worse ones.
+    fn wants_property_of(&self, case: &Case) -> bool {
+        self.wanted.iter().any(|name| name == case.custom.subject.property_name(case.property_id()))
     }
 
     /// Attributes one violation of each property that only a guess connects with an entry.
@@ -355,7 +360,9 @@ impl Hunt<'_> {
     /// Shrinks and attributes a violation. Returns `None` if it adds nothing to the entries.
     pub(super) fn examine(&self, case: &Case, applied: &[Repair], care: Care) -> Option<Entry> {
         let is_known = |cause: &Cause, case: &Case| {
-            self.found().entry(&name(cause, case)).is_some_and(|entry| entry.harm() <= (harm(cause, case), false))
+            let rank = (!self.wants_property_of(case), (harm(cause, case), false));
+            let is_as_good = |entry: &Entry| (!self.wants_property_of(&entry.case), entry.harm()) <= rank;
+            self.found().entry(&name(cause, case)).is_some_and(is_as_good)
         };
         let (cause, lowered) = self.lab.lowered_with_cause(case);
         self.found().note(&cause, &lowered);
@@ -415,7 +422,7 @@ impl Hunt<'_> {
     pub(super) fn record(&self, entry: Entry) {
         let (mut found, name) = (self.found(), entry.name());
         found.note(&entry.cause, &entry.case);
-        let rank = |entry: &Entry| (!entry.is_new(), entry.harm());
+        let rank = |entry: &Entry| (!entry.is_new(), !self.wants_property_of(&entry.case), entry.harm());
         if found.entry(&name).is_some_and(|known| rank(known) <= rank(&entry)) {
             return;
         }

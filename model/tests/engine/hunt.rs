@@ -207,6 +207,30 @@ fn an_entry_lists_the_other_properties_of_its_cause() {
     assert!(folder.report()["verdicts"].to_string().contains("committed-not-truncated"));
 }
 
+#[test]
+fn the_property_of_until_has_its_steps_in_the_report() {
+    for (design, property) in [("consumer/2.2.2", "no-false-out-of-range"), ("consumer/4.4", "no-record-skipped")] {
+        let hunt = format!("hunt {design} --effort 2 --until {property}");
+        let text = expect(&Folder::new(), &hunt, 1, &[&format!("--violates {property}")]);
+        assert!(!text.contains("did not find"), "{text}");
+    }
+}
+
+#[test]
+fn a_hunt_says_that_it_missed_the_cause_of_until() {
+    let hunt = "hunt consumer/4.4 --effort 1 --until truncation-throws";
+    expect(&Folder::new(), hunt, 1, &["The hunt did not find truncation-throws."]);
+}
+
+/// A recreated topic also truncates the log, and most topics never leave their first epoch.
+#[test]
+fn a_truncation_needs_no_unclean_election() {
+    let (folder, clean) = (Folder::new(), "--set unclean.leader.election.enable=false");
+    let hunt = format!("hunt consumer/2.5.0 {clean} --effort 4 --until KAFKA-10113");
+    expect(&folder, &hunt, 1, &["Kafka bug KAFKA-10113"]);
+    crate::findings::statuses(&folder, &format!("--release 2.5.0 {clean}"), &[("KAFKA-10113", "applies")]);
+}
+
 /// Validation also changes the steps with which the consumer skips the records of a recreated topic.
 #[test]
 fn an_entry_lists_no_property_of_another_cause() {
