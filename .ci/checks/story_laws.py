@@ -4,6 +4,8 @@ verbs     Every verb happens in one of the stories of `stories.yaml`.
 room      The largest bounds remove no violation, and allow no step that cannot happen.
 growth    A step at the end removes no violation, unless the manual says that it changes the start or a routine step.
 detour    A beginning that restores the leader and the ISR turns no violation into a pass or an impossible step.
+prefix    A step that cannot happen cannot happen without the later steps either, unless one of those is its missing cause.
+delays    With `timing: any`, a further hold changes no verdict, unless the result named that hold.
 export    The trace of a violation passes on its release. It fails with the fix, or the export says why it cannot.
 clients   `serve` plays the built-in consumer stories of a release, and the classic consumer's seek survives a restart.
 
@@ -70,6 +72,8 @@ class Result:
     impossible: int | None
     is_whole: bool
     bounds: dict[str, Any] = field(repr=False)
+    # The words of the holds that `timing: any` has left out.
+    left_out: set[str] = field(repr=False)
 
 
 class Laws:
@@ -92,10 +96,10 @@ class Laws:
         self.file.write_text(str(story))
         return self.run("model", command, str(self.file), STATE_LIMIT, *flags)
 
-    def check(self, story: Story) -> Result | None:
+    def check(self, story: Story, *flags: str) -> Result | None:
         """Returns `None` if the checker refuses the file."""
         self.report.unlink(missing_ok=True)
-        done = self.ask("check", story, "--threads=1", f"--json={self.report}")
+        done = self.ask("check", story, "--threads=1", f"--json={self.report}", *flags)
         if done.returncode not in (0, 1, 2, LIMIT):
             self.judge("room", False, story, done.stderr)
         report = json.loads(self.report.read_text()) if self.report.exists() else {}
@@ -104,7 +108,8 @@ class Laws:
         first, *failures = report["verdicts"]
         violated = {one["name"]: one.get("kafka_bug") or one.get("finding") for one in failures}
         is_whole = first["story"]["limit"] is None and not report["cut"]
-        return Result(violated, (first["story"]["impossible"] or {}).get("step"), is_whole, first["bounds"])
+        left_out = {hold.split()[1] for one in first["story"]["left_out"] for hold in one["holds"]}
+        return Result(violated, (first["story"]["impossible"] or {}).get("step"), is_whole, first["bounds"], left_out)
 
     def verbs(self, model: str) -> None:
         stories = [Story.of(file) for file in SAMPLES[model]["stories"]]
@@ -152,6 +157,32 @@ class Laws:
         other = self.check(longer)
         self.judge("detour", other is not None and (bool(other.violated) or not other.is_whole), longer, own, other)
 
+    def prefix(self, story: Story, own: Result, step: int) -> None:
+        other = self.check(shorter := replace(story, steps=story.steps[:step]))
+        if other is None or any(own.bounds[key] != other.bounds[key] for key in SAMPLES[story.model]["start"]):
+            return
+        # A later step can name the very routine step or election that this one needs. The story then contradicts itself
+        # with that step alone.
+        needed = set(re.findall(r"\b[A-D]\b", str(shorter.steps[-1])))
+        elections = [one for one in story.steps[step:] if verb(one) == "elect" and needed & set(str(one))]
+        later = elections + [one for one in story.steps[step:] if is_routine(story.model, one)]
+        is_told = other.is_whole and not other.impossible
+        ends = (self.check(replace(story, steps=[*shorter.steps, one])) for one in later)
+        self.judge("prefix", not is_told or any(one and one.impossible for one in ends), story, own, other)
+
+    def delays(self, story: Story, dice: random.Random) -> None:
+        """The search must be whole, so this shortens the story until it is."""
+        while not ((own := self.check(story, "--timing=any")) and own.is_whole) and len(story.steps) > 1:
+            story = replace(story, steps=story.steps[: len(story.steps) * 2 // 3])
+        if own is None or not own.is_whole:
+            return
+        vocabulary = VERBS[story.model]
+        words = vocabulary["nodes"].split() + [name for name in vocabulary["verbs"] if is_routine(story.model, name)]
+        for word in dice.sample([word for word in words if word not in own.left_out], 4):
+            other = self.check(held := replace(story, steps=[f"hold {word}", *story.steps]), "--timing=any")
+            is_same = other is not None and other.violated.keys() == own.violated.keys()
+            self.judge("delays", is_same and bool(other and other.impossible) == bool(own.impossible), held, own, other)
+
     def export(self, story: Story, violated: str, cause: str | None) -> None:
         shown = self.ask("show", story, f"--violates={violated}", "--format=yaml")
         # The reference of the verbs says that such a story has no trace.
@@ -198,6 +229,8 @@ class Laws:
                 continue
             if at == len(story.steps):
                 self.growth(story, own, step, other)
+            if other.impossible and other.impossible < len(longer.steps):
+                self.prefix(longer, other, other.impossible)
             if other.impossible and dice.random() < 0.3:
                 self.room(longer, other, dice)
             if other.is_whole and not other.impossible:
@@ -205,6 +238,7 @@ class Laws:
         if own is not None:
             self.room(story, own, dice)
             self.detour(story, own, dice)
+            self.delays(story, dice)
             for violated, cause in own.violated.items():
                 self.export(story, violated, cause)
 

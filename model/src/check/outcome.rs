@@ -7,11 +7,11 @@ use std::sync::Arc;
 
 use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::plan::Decider;
 use super::scope::Unviolated;
-use super::story::Telling;
+use super::story::{Telling, Variation};
 use super::verdict::{Report, Verdict};
 use crate::cause::{Cause, known_cause};
 use crate::engine::assertion::FailedAssertion;
@@ -115,15 +115,15 @@ impl Outcome {
         self.verdicts(run).iter().filter(|verdict| !verdict.as_expected)
     }
 
-    /// The sentences that every format prints about a run, also without `--verbose`.
-    pub(crate) fn notes(&self, run: &Run) -> Vec<String> {
+    /// The sentences that every format prints about a run. `worded` gives those of a story's variation, if any.
+    pub(crate) fn notes(&self, run: &Run, worded: &dyn Fn(&Variation) -> Option<String>) -> Vec<String> {
         let mut notes = Vec::from_iter(run.note.clone());
-        if let Some(Telling { impossible, variations, .. }) = &run.telling
-            && self.unexpected(run).next().is_none()
-        {
+        let Some(Telling { story, impossible, variations, .. }) = &run.telling else { return notes };
+        if self.unexpected(run).next().is_none() {
             notes.extend(impossible.iter().map(|one| format!("As expected: {}", one.text)));
-            notes.extend(variations.iter().map(|one| one.text.clone()));
+            notes.extend(variations.iter().filter_map(worded));
         }
+        notes.extend(story.left_out_in_words());
         notes
     }
 
@@ -199,7 +199,7 @@ impl Outcome {
             if !run.warnings.is_empty() {
                 summary["warnings"] = json!(run.warnings);
             }
-            if let notes @ [_, ..] = &self.notes(run)[..] {
+            if let notes @ [_, ..] = &self.notes(run, &|one| Some(one.text.clone()))[..] {
                 summary["notes"] = json!(notes);
             }
             if let Some(depth) = run.complete_depth {
@@ -217,20 +217,25 @@ impl Outcome {
                 if run.sampled.contains(&id) {
                     line["shortest"] = json!(false);
                 }
-                match run.causes.get(id) {
-                    Some(Cause::Finding(finding)) => line["finding"] = json!(finding.name),
-                    Some(Cause::FixedInKafka(bug, _)) => line["kafka_bug"] = json!(bug.id),
-                    Some(Cause::Limit(limit)) => {
-                        line["known_limit"] = json!(limit.cause);
-                        if let Some(finding) = limit.finding() {
-                            line["finding"] = json!(finding.name);
-                        }
-                    }
-                    Some(Cause::Permitted(when)) => line["permitted"] = json!(when),
-                    _ => {}
-                }
+                add_cause(line, run.causes.get(id));
             }
         }
         format!("{json:#}\n")
+    }
+}
+
+/// Adds the keys that name a known cause.
+pub(super) fn add_cause(line: &mut Value, cause: Option<&Cause>) {
+    match cause {
+        Some(Cause::Finding(finding)) => line["finding"] = json!(finding.name),
+        Some(Cause::FixedInKafka(bug, _)) => line["kafka_bug"] = json!(bug.id),
+        Some(Cause::Limit(limit)) => {
+            line["known_limit"] = json!(limit.cause);
+            if let Some(finding) = limit.finding() {
+                line["finding"] = json!(finding.name);
+            }
+        }
+        Some(Cause::Permitted(when)) => line["permitted"] = json!(when),
+        _ => {}
     }
 }

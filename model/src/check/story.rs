@@ -4,16 +4,15 @@ use fencepost_fixtures::variants::KafkaRelease;
 use serde_json::{Value, json};
 
 use super::Options;
+use super::outcome::add_cause;
 use super::own::OwnCheck;
 use super::plan::{Item, Results, collect};
 use super::verdict::Verdict;
-use crate::cause::harm_rank;
+use crate::cause::{Cause, Mistake, harm_rank};
 use crate::engine::limits::{Cut, Limits};
 use crate::engine::plot::Run;
 use crate::engine::program;
 use crate::engine::runs::Shortest;
-use crate::registry::names::Name;
-use crate::registry::release::Release;
 use crate::registry::{Registry, Subject};
 use crate::story::{Impossible, Storyline, Timing, Told};
 
@@ -48,12 +47,18 @@ pub(crate) struct Variation {
     /// `timing` or `unconditional`.
     name: &'static str,
     /// The properties that fail only there, the most harmful first.
-    violated: Vec<&'static str>,
+    pub(crate) violated: Vec<&'static str>,
     /// True if every run was told to its end.
     complete: bool,
     pub(crate) text: String,
     /// The command that shows the first violation.
     pub(crate) command: Option<String>,
+    /// The known cause of the first violation.
+    #[serde(skip)]
+    pub(crate) cause: Option<Cause>,
+    /// True if the search was cut short without a result. Only the JSON and `--verbose` report that.
+    #[serde(skip)]
+    pub(crate) is_undecided: bool,
 }
 
 /// Returns `None` unless the question has a story.
@@ -142,8 +147,7 @@ impl Telling {
 
     /// A pass or a forbidden step says little about a ticket of an old release, unless the model has that bug.
     pub(super) fn unknown_bugs(&self) -> Option<String> {
-        let Name { protocol, variant, .. } = Name::of(&self.story.given.base);
-        let release = Release::of(protocol, variant).and(KafkaRelease::named(variant))?;
+        let release = self.story.release()?;
         let denies = self.limit.is_none() && (self.failed == 0 || self.impossible.is_some());
         let note = format!("This model has at most the bugs that `findings` lists for Kafka {release}.");
         (denies && release < KafkaRelease::latest()).then(|| note + " It plays any other ticket as fixed.")
@@ -151,16 +155,22 @@ impl Telling {
 
     /// What the story does without the conditions that it has left, if that was tried.
     pub(crate) fn without_conditions(&self) -> Option<&String> {
-        self.variations.iter().find(|one| one.name == "unconditional").map(|one| &one.text)
+        self.variations.iter().find(|one| one.name == "unconditional" && !one.is_undecided).map(|one| &one.text)
     }
 
     pub(super) fn json(&self) -> Value {
         let stop = |stop: &Option<Impossible>| stop.as_ref().map(|one| json!({"step": one.step, "reason": one.text}));
+        let variation = |one: &Variation| {
+            let mut json = json!(one);
+            add_cause(&mut json, one.cause.as_ref());
+            json
+        };
         json!({
             "timing": self.story.timing.to_string(),
             "impossible": stop(&self.impossible),
             "limit": stop(&self.limit),
-            "variations": self.variations,
+            "variations": self.variations.iter().map(variation).collect::<Vec<_>>(),
+            "left_out": self.story.left_out,
         })
     }
 
@@ -168,32 +178,44 @@ impl Telling {
     pub(super) fn vary(&mut self, registry: &Registry, limits: &Limits) {
         let states = limits.states.map_or(VARIATION_STATES, |own| own.min(VARIATION_STATES));
         let limits = Limits { states: Some(states), ..limits.clone() };
-        if self.story.timing == Timing::Rest {
-            let story = Storyline::with_timing(self.story.clone(), Timing::Any);
-            let passes =
-                if self.failed == 0 { "Every timing passes." } else { "No other timing violates another property." };
-            let words = Words { name: "timing", flag: "--timing any", with: "With other timings", passes };
-            self.variations.push(self.variation(&story, story.subject(registry, false).as_ref(), &words, &limits));
+        let any = (self.story.timing == Timing::Rest).then(|| self.story.with_timing(Timing::Any, registry));
+        if let Some(Ok((story, custom))) = any {
+            let left_out = story.left_out_in_words().map(|text| format!(" {text}")).unwrap_or_default();
+            let passes = format!("With `timing: any`, nothing new fails.{left_out}");
+            let words = Words { name: "timing", flag: "--timing any", with: "With other timings", passes: &passes };
+            self.variations.push(self.variation(registry, (&story, custom.subject.as_ref()), &words, &limits));
         }
         if !self.left.is_empty() {
             let with = format!("Some properties are not claimed {}. If they were", self.left.join(" or "));
             let passes = format!("{with}, the story would still pass.");
             let words = Words { name: "unconditional", flag: "--unconditional", with: &with, passes: &passes };
-            self.variations.push(self.variation(
-                &self.story,
-                self.story.subject(registry, true).as_ref(),
-                &words,
-                &limits,
-            ));
+            let subject = self.story.subject(registry, true);
+            self.variations.push(self.variation(registry, (&self.story, subject.as_ref()), &words, &limits));
         }
     }
 
-    fn variation(&self, story: &Storyline, subject: &dyn Subject, words: &Words<'_>, limits: &Limits) -> Variation {
+    fn variation(
+        &self,
+        registry: &Registry,
+        (story, subject): (&Storyline, &dyn Subject),
+        words: &Words<'_>,
+        limits: &Limits,
+    ) -> Variation {
         let (played, properties) = (story.play(subject, limits), subject.properties());
         let new = played.violations.keys().filter(|index| self.failed >> *index & 1 == 0);
-        let mut ids: Vec<_> = new.map(|index| properties[*index].id).collect();
-        ids.sort_by_key(|id| harm_rank(story.protocol, id));
-        let violated: Vec<_> = ids.iter().map(|id| subject.property_name(id)).collect();
+        let mut new: Vec<_> = new.copied().collect();
+        new.sort_by_key(|index| harm_rank(story.protocol, properties[*index].id));
+        let violated: Vec<_> = new.iter().map(|index| subject.property_name(properties[*index].id)).collect();
+        // The experiments that name a cause would meet a failed assertion again.
+        let first = new.first().filter(|_| played.counted.cut != Some(Cut::Panicked));
+        let cause = first.and_then(|index| {
+            let (path, property) = (&played.violations[index].path, properties[*index].id);
+            story.cause(registry, subject, *index, path).or_else(|| {
+                // A fix that the user has undone is no known cause of the design, but it has a bug.
+                let told = crate::cause::Told { subject, path, property, story: &subject.story(path)? };
+                Some(Mistake::of(registry, told, None).cause).filter(|cause| cause.kafka_bug().is_some())
+            })
+        });
         let (Words { name, flag, with, passes }, states) = (words, limits.states.unwrap_or_default());
         let escapes = self.impossible.as_ref().filter(|one| played.calm.starts.len() >= one.step);
         let text = match (&violated[..], escapes, played.counted.cut) {
@@ -213,7 +235,10 @@ impl Telling {
         let command = violated
             .first()
             .map(|first| format!("{} show {} {flag} --violates {first}{limit}", program(), self.arguments));
-        Variation { name, violated, complete: played.counted.cut.is_none() && played.blocked.is_none(), text, command }
+        let complete = played.counted.cut.is_none() && played.blocked.is_none();
+        let is_large = played.counted.cut.is_some_and(|cut| cut != Cut::Panicked);
+        let is_undecided = is_large && violated.is_empty() && escapes.is_none();
+        Variation { name, violated, complete, text, command, cause, is_undecided }
     }
 }
 

@@ -100,8 +100,8 @@ impl Overrides {
         for path in self.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.iter().flatten() {
             let (file, in_file) = (question_files::read(path)?, |error| CliError::in_file(path, error));
             let given = self.applied_to(file.question(registry).map_err(in_file)?, walks);
-            let built = file.build(given.clone(), registry).map_err(|error| with_meant_keys(error, &given, registry));
-            let (story, custom) = built.map_err(in_file)?;
+            let built = file.build(given.clone(), self.timing, registry);
+            let (story, custom) = built.map_err(|error| in_file(with_meant_keys(error, &given, registry)))?;
             let expected = file.expected(&custom, registry).map_err(in_file)?;
             for warning in file.warnings(&custom) {
                 warn(&format!("{}: {warning}", path.display()));
@@ -123,12 +123,8 @@ impl Overrides {
             });
         }
         for check in &mut checks {
-            if let Some(timing) = self.timing {
-                check
-                    .story
-                    .as_mut()
-                    .ok_or(CliError::Usage("--timing needs a story, which is a question file with `steps`"))?
-                    .timing = timing;
+            if self.timing.is_some() && check.story.is_none() {
+                return Err(CliError::Usage("--timing needs a story, which is a question file with `steps`"));
             }
             let idle = without_effect(&check.custom, &|key| check.changes(key));
             check.custom.warnings.extend(idle);

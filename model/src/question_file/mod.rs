@@ -112,19 +112,20 @@ impl ConfigFile {
         Ok(question)
     }
 
-    /// Builds the file's question after the flags have changed it.
+    /// Builds the file's question after the flags have changed it. `timing` replaces the file's.
     pub(crate) fn build(
         &self,
         question: Question,
+        timing: Option<Timing>,
         registry: &Registry,
     ) -> Result<(Option<Storyline>, Custom), QuestionError> {
         let Some(steps) = &self.steps else {
             let needless = |_| Err(QuestionError::Invalid("`timing` needs `steps`".to_owned()));
             return self.timing.map_or_else(|| Ok((None, registry.customize(&question)?)), needless);
         };
-        let (mut story, custom) = Storyline::new(steps, question, registry)?;
-        (story.title, story.timing) =
-            (self.title.as_deref().map(|title| printable(title.trim())), self.timing.unwrap_or_default());
+        let timing = timing.or(self.timing).unwrap_or_default();
+        let (mut story, custom) = Storyline::new(steps, question, timing, registry)?;
+        story.title = self.title.as_deref().map(|title| printable(title.trim()));
         Ok((Some(story), custom))
     }
 

@@ -1,8 +1,10 @@
 //! The bounds in which a story's events can happen.
 //!
 //! An event's budget is the number of times that the story names it. A routine step gets the model's maximum if the story
-//! can cause it at all. The search reports any step that a budget blocks, so a mistake here never gives a pass.
+//! can cause it at all. Some delays are steps of their own only if the story mentions them, or if they are cheap and
+//! the timing is `any`. The search reports any step that a budget blocks, so a mistake here never gives a pass.
 
+use super::Timing;
 use super::syntax::{Hold, Kind, Pattern, Step};
 use crate::engine::keys::text;
 use crate::registry::custom::Custom;
@@ -16,25 +18,6 @@ const PER_BROKER: usize = 7;
 /// The most metadata responses, back-offs and offset fetches of a client.
 const PER_CLIENT: usize = 15;
 const ROLLS: usize = 16;
-
-/// `base` is the configuration without the user's bounds, which are `given`.
-pub(super) fn derive(steps: &[Step], base: &Custom, given: &[(String, String)]) -> Vec<(String, String)> {
-    let story = Needs { steps, base, given };
-    let all = match base.protocol {
-        "replication" => story.replication(),
-        "consumer" => story.consumer(),
-        "compaction" => story.compaction(),
-        "fencing" => story.fencing(),
-        other => unreachable!("{other} has no verbs"),
-    };
-    all.into_iter().flatten().collect()
-}
-
-/// A flag that only records history, and the property that needs it. A long story may have no room for it.
-pub(super) fn observer(steps: &[Step], base: &Custom) -> Option<(&'static str, &'static str)> {
-    let commits = base.protocol == "fencing" && Needs { steps, base, given: &[] }.all("commit txn_commit") > 0;
-    commits.then_some(("grip", "held-partition-commit-accepted"))
-}
 
 /// `None` leaves the configuration's value.
 type Bound = Option<(String, String)>;
@@ -56,13 +39,45 @@ fn each(key: &str, brokers: &[&str], count: impl Fn(&str) -> usize) -> Bound {
     set_if(true, key, &format!("{:?}", brokers.iter().map(|broker| count(broker)).collect::<Vec<_>>()))
 }
 
-struct Needs<'a> {
-    steps: &'a [Step],
-    base: &'a Custom,
-    given: &'a [(String, String)],
+#[derive(Clone, Copy)]
+pub(super) struct Needs<'a> {
+    pub(super) steps: &'a [Step],
+    /// The configuration without the user's bounds, which are `given`.
+    pub(super) base: &'a Custom,
+    pub(super) given: &'a [(String, String)],
+    pub(super) timing: Timing,
+    /// A word that counts as mentioned by a further hold.
+    pub(super) held: Option<&'a str>,
 }
 
 impl Needs<'_> {
+    pub(super) fn derived(&self) -> Vec<(String, String)> {
+        let all = match self.base.protocol {
+            "replication" => self.replication(),
+            "consumer" => self.consumer(),
+            "compaction" => self.compaction(),
+            "fencing" => self.fencing(),
+            other => unreachable!("{other} has no verbs"),
+        };
+        all.into_iter().flatten().collect()
+    }
+
+    /// The derived bounds, and then the user's.
+    pub(super) fn with_given(&self) -> Vec<(String, String)> {
+        [&self.derived(), self.given].concat()
+    }
+
+    /// A flag that only records history, and the property that needs it. A long story may have no room for it.
+    pub(super) fn observer(&self) -> Option<(&'static str, &'static str)> {
+        let commits = self.base.protocol == "fencing" && self.all("commit txn_commit") > 0;
+        commits.then_some(("grip", "held-partition-commit-accepted"))
+    }
+
+    /// True if the model needs the cheap delay that the bound `key` adds, and that these words name.
+    fn delays(&self, key: &str, words: &str) -> bool {
+        self.mentions(words) || self.timing == Timing::Any && !self.is_given(key)
+    }
+
     fn events(&self) -> impl Iterator<Item = &Pattern> {
         self.steps.iter().filter_map(Step::event)
     }
@@ -83,14 +98,14 @@ impl Needs<'_> {
     }
 
     /// True if an event or a hold has one of these words, as its verb or as an argument.
-    fn mentions(&self, words: &str) -> bool {
+    pub(super) fn mentions(&self, words: &str) -> bool {
         let has = |step: &Step, word: &str| match &step.kind {
             Kind::Event(one) | Kind::Hold(Hold::Steps(one)) => one.verb == word || one.arguments.contains(&word),
             Kind::Hold(Hold::Node(node)) => *node == word,
             Kind::Hold(Hold::Link(ends)) => ends.contains(&word),
             Kind::Release(_) | Kind::Settle => false,
         };
-        self.steps.iter().any(|step| words.split(' ').any(|word| has(step, word)))
+        words.split(' ').any(|word| self.held == Some(word) || self.steps.iter().any(|step| has(step, word)))
     }
 
     /// How many of the names are needed for the last one that a step or one of the user's bounds mentions.
@@ -189,7 +204,7 @@ impl Needs<'_> {
             self.at_least("start.high", if has_isr { self.value("start.read").parse().unwrap_or(0) } else { 0 }),
             self.at_least("clean", self.count("elect", &["clean"])),
             self.at_least("unclean", self.count("elect", &["unclean"])),
-            flag("late_hearing", self.mentions("lead")),
+            flag("late_hearing", self.delays("late_hearing", "lead")),
             // With `targets` of their own, users get the start that those select outside a story.
             set_if(targets.iter().any(|to| to == "end") && !self.is_given("targets"), "start.at_end", "false"),
             each("follows", brokers, |_| PER_BROKER),
@@ -216,7 +231,7 @@ impl Needs<'_> {
         let has_follower = self.mentions("B fetch") || self.value("replicas") == "2";
         let losses = self.events().filter(|event| event.verb == "crash" && event.arguments[2] != "none").count();
         let (crashes, cuts) = (self.all("crash") > losses, self.all("truncate") + losses);
-        let in_steps = self.mentions("build_map clean_group finish_round abort_round");
+        let in_steps = self.delays("grain", "build_map clean_group finish_round abort_round");
         let isolation = if producers > 0 { "read_committed" } else { "read_uncommitted" };
         let clock = |broker| 1 + self.count("tick", &[broker]);
         let log_end = self.events().fold(0, |end, event| match (event.verb, event.arguments.last()) {
@@ -234,7 +249,7 @@ impl Needs<'_> {
             flag("unkeyed", self.count("append", &["none"]) > 0),
             flag("client_horizons", self.mentions("expired_tombstone")),
             self.at_least("rolls", ROLLS),
-            flag("lagging", self.mentions("high_watermark")),
+            flag("lagging", self.delays("lagging", "high_watermark")),
             set_if(true, "clock", &clock("A").max(clock("B"))),
             set_if(true, "idle_at", &format!("{:?}", [log_end, clock("A"), clock("B"), cuts])),
             self.at_least("other", self.all("append_other")),
@@ -311,7 +326,7 @@ impl Needs<'_> {
             self.at_least("crashes", self.all("crash").min(1)),
             most("restarts", "restart", &[]),
             self.at_least("subscriptions", self.all("subscribe")),
-            flag("interval", self.mentions("interval")),
+            flag("interval", self.delays("interval", "interval")),
             those("statics", &MEMBERS, |one| {
                 self.count("restart", &[one]) + self.count("leave", &[one, "temporarily"]) > 0
             }),

@@ -1,20 +1,21 @@
-//! How the search of a story has ended: at its last step, at a step that the protocol forbids, or at a limit of the model.
+//! How the search of a story has ended: at its last step, at a step that cannot happen, or at a limit of the model.
 
-use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use indexmap::IndexSet;
 
-use super::syntax::Kind;
+use super::syntax::{Kind, Step};
 use super::{Storyline, Timing};
 use crate::engine::limits::Limits;
 use crate::engine::plot::{Blocked, By, Played};
 use crate::registry::Subject;
 
+const UNDECIDED: &str = "The story was not told to its end, so this says nothing about Kafka.";
+
 /// The result of a story's search.
 pub(crate) struct Told {
     pub(crate) played: Played,
-    /// The step that the protocol forbids in every run. `None` if a limit may be the reason.
+    /// The step that cannot happen in any run. `None` if a limit may be the reason.
     pub(crate) impossible: Option<Impossible>,
     /// The limit that kept some run from taking a step. Only the violations are then results.
     pub(crate) limit: Option<Impossible>,
@@ -33,14 +34,14 @@ pub(crate) struct Impossible {
 
 impl Storyline {
     pub(crate) fn tell(&self, subject: &dyn Subject, limits: &Limits) -> Told {
-        let used_holds = RefCell::default();
-        let played = self.search(subject, limits, &used_holds);
+        let (played, used_holds) = self.search(subject, limits);
         let limit = played.blocked.as_ref().map(|blocked| self.at_limit(blocked));
         let limit = limit.or_else(|| self.at_users_bound(played.stuck?, limits));
+        let limit = limit.or_else(|| self.at_replica_order(played.stuck?, subject, &played));
         let impossible = played.stuck.filter(|_| limit.is_none()).map(|index| self.forbidden(index, subject, &played));
-        let mut warnings = Vec::from_iter(self.unchecked.clone());
+        let mut warnings = self.warnings.clone();
         if played.counted.cut.is_none() && limit.is_none() {
-            warnings.extend(self.idle_holds(&played, &used_holds.borrow()));
+            warnings.extend(self.idle_holds(&played, &used_holds));
             warnings.extend(self.idle_events(subject, &played));
             let model = subject.internal().filter(|_| played.stuck.is_none());
             warnings.extend(model.and_then(|model| model.left_undone(&played.calm.path)));
@@ -70,12 +71,12 @@ impl Storyline {
                 )
             }
             (None, Some((first, limit))) if *first == index => {
-                format!("{} exceeds a limit of the model or of your bounds: {limit}.", self.step_named(index))
+                format!("{} exceeds a limit of the model: {limit}.", self.step_named(index))
             }
             (None, _) => format!("{} meets a limit of the model: {reason}.", self.step_named(index)),
         };
-        let tail = "The story was not told to its end, so this says nothing about Kafka.".to_owned();
-        let sentences: Vec<_> = [Some(head), self.replaced_bounds(), Some(tail)].into_iter().flatten().collect();
+        let sentences: Vec<_> =
+            [Some(head), self.replaced_bounds(), Some(UNDECIDED.to_owned())].into_iter().flatten().collect();
         Impossible { step: index + 1, text: sentences.join(" ") }
     }
 
@@ -85,10 +86,36 @@ impl Storyline {
         (other.stuck.is_none_or(|stuck| stuck > index) || other.blocked.is_some()).then(|| Impossible {
             step: index + 1,
             text: format!(
-                "{} meets a limit of your bounds. {} The story was not told to its end, so this says nothing about Kafka.",
+                "{} meets a limit of your bounds. {} {UNDECIDED}",
                 self.step_named(index),
                 self.replaced_bounds().unwrap_or_default()
             ),
+        })
+    }
+
+    /// Kafka's controller prefers the replicas in the order of the partition's list, which a story cannot set. If the
+    /// stuck step's broker would have won the last election with another order, Kafka can take that step.
+    fn at_replica_order(
+        &self,
+        index: usize,
+        subject: &dyn Subject,
+        Played { calm, .. }: &Played,
+    ) -> Option<Impossible> {
+        let (model, event) = (subject.internal()?, self.steps[index].event()?);
+        let needs_leader = matches!(event.verb, "produce" | "shrink_isr" | "elect");
+        let broker = *event.arguments.first().filter(|_| needs_leader)?;
+        let moves = model.moves_on(&calm.path);
+        let at = moves.iter().rposition(|step| step.verb == "elect" || step.effect.is_some())?;
+        let election = moves[at].effect.as_deref().filter(|election| election.has_rival(broker))?;
+        let tells = |(start, step): (&usize, &Step)| *start == at && step.event().is_some_and(|one| one.fits(election));
+        let is_refused = matches!(model.why_not(&calm.path, event.verb, &event.arguments)?.by, By::Check(_));
+        (is_refused && !calm.starts.iter().zip(&self.steps).any(tells)).then(|| {
+            let reason = format!(
+                "its controller chose {} among several replicas, in alphabetical order. `elect: {broker}` chooses another",
+                election.arguments[0]
+            );
+            let text = format!("{} meets a limit of the model: {reason}. {UNDECIDED}", self.step_named(index));
+            Impossible { step: index + 1, text }
         })
     }
 
@@ -96,7 +123,11 @@ impl Storyline {
         let (model, path) = (subject.internal().expect("a story has a model"), &played.calm.path);
         let event = self.steps[index].event().expect("only an event can be impossible");
         let obstacle = model.why_not(path, event.verb, &event.arguments).expect("the model has stories");
-        assert!(obstacle.by == By::Protocol, "the search has reported every limit");
+        let check = match obstacle.by {
+            By::Check(method) => format!(" Kafka checks that in `{method}`."),
+            By::Story => String::new(),
+            By::Limit | By::NoEffect => unreachable!("the search has dealt with every other obstacle"),
+        };
         let moves = model.next_moves(path);
         let effects = moves.iter().filter(|one| one.is_routine).filter_map(|one| one.effect.as_deref());
         let possible: IndexSet<_> =
@@ -105,7 +136,7 @@ impl Storyline {
             "" => "nothing else can happen there".to_owned(),
             list => format!("these can happen there: {list}"),
         };
-        let head = format!("{} cannot happen: {}.", self.step_named(index), obstacle.reason);
+        let head = format!("{} cannot happen: {}.{check}", self.step_named(index), obstacle.reason);
         Impossible { step: index + 1, text: format!("{head} Within the story's bounds, {instead}.") }
     }
 
@@ -113,7 +144,8 @@ impl Storyline {
     fn idle_holds(&self, played: &Played, used: &BTreeSet<usize>) -> Vec<String> {
         let mut holds = self.steps.iter().enumerate().filter(|(_, step)| matches!(step.kind, Kind::Hold(_)));
         if self.timing == Timing::Any {
-            let warning = |_| "With `timing: any`, every step can be late, so the holds have no effect.".to_owned();
+            let warning =
+                |_| "With `timing: any`, a hold delays nothing. It only adds what it names to the search.".to_owned();
             return Vec::from_iter(holds.next().map(warning));
         }
         let settles = self.steps.iter().position(|step| matches!(step.kind, Kind::Settle));
@@ -133,7 +165,7 @@ impl Storyline {
         .collect()
     }
 
-    fn idle_events(&self, subject: &dyn Subject, Played { calm, .. }: &Played) -> Vec<String> {
+    fn idle_events(&self, subject: &dyn Subject, Played { calm, idle: skipped, .. }: &Played) -> Vec<String> {
         let moves = subject.internal().expect("a story has a model").moves_on(&calm.path);
         let events = calm
             .starts
@@ -142,7 +174,9 @@ impl Storyline {
             .filter_map(|(index, at)| Some((index, self.steps[index].event()?, moves.get(*at)?)));
         let idle =
             events.filter(|(_, event, step)| event.fits(step)).filter_map(|(index, _, step)| Some((index, step.idle?)));
-        let mut all: Vec<_> = idle.map(|(index, reason)| (self.step_named(index), reason)).collect();
+        let skipped = skipped.iter().map(|(index, reason)| (*index, reason.as_str()));
+        let idle: BTreeMap<_, _> = idle.chain(skipped).collect();
+        let mut all: Vec<_> = idle.into_iter().map(|(index, reason)| (self.step_named(index), reason)).collect();
         for (at, step) in moves.iter().enumerate() {
             if let Some(reason) = step.idle.filter(|reason| all.iter().all(|(_, known)| known != reason)) {
                 let after = calm.starts.partition_point(|start| *start <= at).min(self.lines().count());

@@ -5,33 +5,38 @@
 //! | `vocabulary` | each model's verbs |
 //! | `syntax` | reads the steps |
 //! | `bounds` | the bounds that the steps need |
+//! | `room` | the steps that compete for a limit of the model |
+//! | `schedule` | which routine steps wait before each of the story's steps |
+//! | `coverage` | the delays that `timing: any` leaves out, and the features that a release lacks |
 //! | `ending` | why a story stops early, and the input that had no effect |
 //! | `shipped` | the stories of the KIPs |
 
 mod bounds;
+mod coverage;
 mod ending;
+mod room;
+mod schedule;
 mod shipped;
 mod syntax;
 #[cfg(test)]
 mod tests;
 mod vocabulary;
 
-use std::cell::RefCell;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde::Deserialize;
 
+use self::bounds::Needs;
+pub(crate) use self::coverage::LeftOut;
 pub(crate) use self::ending::{Impossible, Told};
 pub(crate) use self::shipped::{shipped, stories_of};
+use self::syntax::Step;
 pub(crate) use self::syntax::Written;
-use self::syntax::{Kind, Pattern, Step};
-use self::vocabulary::When;
 pub(crate) use self::vocabulary::{Vocabulary, vocabularies};
 use crate::cause::{Cause, Lab, Retelling};
 use crate::engine::limits::Limits;
 use crate::engine::path::Indices;
-use crate::engine::plot::{Line, Move, Played, Plot, Run, Turn};
+use crate::engine::plot::{Played, Run};
 use crate::engine::script::Script;
 use crate::registry::custom::{Custom, Question, QuestionError};
 use crate::registry::{Registry, Subject};
@@ -43,7 +48,7 @@ pub(crate) enum Timing {
     /// The system settles before each step, apart from what is held.
     #[default]
     Rest,
-    /// An event can follow any routine step, and nothing is held.
+    /// An event can follow any routine step, and nothing is held. The result names the delays that this leaves out.
     Any,
 }
 
@@ -62,8 +67,10 @@ pub(crate) struct Storyline {
     /// The index of the first step for which the model has no room, and the limit.
     beyond: Option<(usize, String)>,
     replaced: Option<Replaced>,
-    /// Names a property whose bound does not fit the story.
-    unchecked: Option<String>,
+    /// The property whose bound does not fit the story, and the features that the story's release lacks.
+    warnings: Vec<String>,
+    /// With `timing: any`, what only a hold adds to the search.
+    pub(crate) left_out: Vec<LeftOut>,
 }
 
 /// The derived bounds that the user has replaced, as `key=value`, and the configuration that has them after all.
@@ -74,11 +81,10 @@ impl Storyline {
     pub(crate) fn new(
         written: &Written,
         given: Question,
+        timing: Timing,
         registry: &Registry,
     ) -> Result<(Self, Custom), QuestionError> {
-        let with =
-            |bounds| registry.customize(&Question { bounds, walks: Some(Question::EXHAUSTIVE), ..given.clone() });
-        let base = with(Vec::new())?;
+        let base = configured(&given, Vec::new(), registry)?;
         let Some(vocabulary) = vocabularies().get(base.protocol) else {
             let models = vocabularies().keys().cloned().collect::<Vec<_>>().join(", ");
             return Err(QuestionError::Invalid(format!("`steps` needs one of these models: {models}")));
@@ -87,24 +93,46 @@ impl Storyline {
             return Err(QuestionError::Invalid("a story is searched in full, so it takes no random walks".to_owned()));
         }
         let steps = vocabulary.steps(written).map_err(QuestionError::Invalid)?;
-        let derived = |count: usize| bounds::derive(&steps[..count], &base, &given.bounds);
-        let all = |count: usize| [derived(count), given.bounds.clone()].concat();
+        Self::of_steps(steps, given, &base, timing, registry)
+    }
+
+    /// The same steps with another timing, which needs bounds of its own.
+    pub(crate) fn with_timing(&self, timing: Timing, registry: &Registry) -> Result<(Self, Custom), QuestionError> {
+        let base = configured(&self.given, Vec::new(), registry)?;
+        Self::of_steps(self.steps.clone(), self.given.clone(), &base, timing, registry)
+    }
+
+    /// `base` is the configuration without the user's bounds.
+    fn of_steps(
+        steps: Vec<Step>,
+        given: Question,
+        base: &Custom,
+        timing: Timing,
+        registry: &Registry,
+    ) -> Result<(Self, Custom), QuestionError> {
+        let (with, vocabulary) = (|bounds| configured(&given, bounds, registry), &vocabularies()[base.protocol]);
+        let needs = Needs { steps: &steps, base, given: &given.bounds, timing, held: None };
+        let all = |count: usize| Needs { steps: &steps[..count], ..needs }.with_given();
         let (count, beyond) = match with(all(steps.len())) {
             Ok(_) => (steps.len(), None),
             Err(error) => {
                 // The user's bounds may be valid only with those of the first steps.
                 let first = (0..steps.len()).find(|count| with(all(*count)).is_ok()).ok_or(error)?;
-                let exceeding = (first..).find_map(|last| Some((last, with(all(last + 1)).err()?.to_string())));
-                let (last, limit) = exceeding.expect("all steps together exceed a limit");
-                (last, Some((last, limit.replace('\n', ". "))))
+                let exceeding = (first..).find_map(|last| Some((last, with(all(last + 1)).err()?)));
+                let (last, error) = exceeding.expect("all steps together exceed a limit");
+                let rivals = room::rivals(Needs { steps: &steps[..=last], ..needs }, &|bounds| with(bounds).is_ok());
+                (last, Some((last, rivals.unwrap_or_else(|| error.to_string().replace('\n', ". ")))))
             }
         };
-        let (mut bounds, mut unchecked) = (all(count), None);
-        if let Some((key, property)) = bounds::observer(&steps, &base) {
+        let (mut bounds, mut warnings) = (all(count), Vec::new());
+        if let Some((key, property)) = needs.observer() {
             let observed = [vec![(key.to_owned(), "true".to_owned())], bounds.clone()].concat();
-            match with(observed.clone()) {
-                Ok(_) => bounds = observed,
-                Err(error) => unchecked = Some(format!("{property} was not checked, because {error}.")),
+            if with(observed.clone()).is_ok() {
+                bounds = observed;
+            } else {
+                warnings.push(format!(
+                    "{property} was not checked, because the model has no room to follow so many changes of ownership."
+                ));
             }
         }
         let custom = with(bounds.clone())?;
@@ -115,17 +143,16 @@ impl Storyline {
             };
             !key.starts_with("start.") && is_given(&given, &custom, key) && is_other()
         };
-        let replaced: Vec<_> = derived(steps.len()).into_iter().filter(is_replaced).collect();
+        let replaced: Vec<_> = needs.derived().into_iter().filter(is_replaced).collect();
         let replaced = (!replaced.is_empty()).then(|| {
             let keys = replaced.iter().map(|(key, value)| format!("{key}={value}")).collect();
             (keys, with([bounds.clone(), replaced].concat()).ok().map(|custom| custom.subject))
         });
-        let (title, timing, protocol) = (None, Timing::Rest, custom.protocol);
-        Ok((Self { title, timing, given, protocol, bounds, vocabulary, steps, beyond, replaced, unchecked }, custom))
-    }
-
-    pub(crate) fn with_timing(self, timing: Timing) -> Self {
-        Self { timing, ..self }
+        warnings.extend(coverage::missing_features(needs, &given, &custom, vocabulary));
+        let (title, protocol, left_out) = (None, custom.protocol, coverage::left_out(needs, vocabulary));
+        let story =
+            Self { title, timing, given, protocol, bounds, vocabulary, steps, beyond, replaced, warnings, left_out };
+        Ok((story, custom))
     }
 
     /// The story's configuration once more, so that its events are recorded separately.
@@ -144,26 +171,7 @@ impl Storyline {
     }
 
     pub(crate) fn play(&self, subject: &dyn Subject, limits: &Limits) -> Played {
-        self.search(subject, limits, &RefCell::default())
-    }
-
-    /// `used_holds` gets the index of each hold that has stopped a step.
-    fn search(&self, subject: &dyn Subject, limits: &Limits, used_holds: &RefCell<BTreeSet<usize>>) -> Played {
-        let line = |index: usize| Line {
-            waits: match self.steps[index].kind {
-                Kind::Settle => true,
-                _ => self.timing == Timing::Rest && !self.is_leading_hold(index),
-            },
-            // No model knows a reason for an empty verb, so the search calls that a limit.
-            event: if self.is_beyond(index) {
-                Some(("", &[][..]))
-            } else {
-                self.steps[index].event().map(|event| (event.verb, &event.arguments[..]))
-            },
-        };
-        let turn = |at, step: &Move| self.turn(at, step, &mut used_holds.borrow_mut());
-        let plot = Plot { lines: (0..self.steps.len()).map(line).collect(), turn: &turn };
-        subject.internal().and_then(|model| model.play(&plot, limits)).expect("a model with verbs plays stories")
+        self.search(subject, limits).0
     }
 
     /// The experiments that name a cause, with every fix confirmed on the story itself.
@@ -180,48 +188,6 @@ impl Storyline {
         path: &Indices,
     ) -> Option<Cause> {
         self.lab(registry).known_cause(subject, property, path)
-    }
-
-    fn is_leading_hold(&self, index: usize) -> bool {
-        self.steps[..=index].iter().all(|step| matches!(step.kind, Kind::Hold(_)))
-    }
-
-    fn is_beyond(&self, index: usize) -> bool {
-        self.beyond.as_ref().is_some_and(|(first, _)| index == *first)
-    }
-
-    /// What a step of the model does before the story's step with this index.
-    fn turn(&self, index: usize, step: &Move, used_holds: &mut BTreeSet<usize>) -> Turn {
-        let (past, ahead) = self.steps.split_at(index);
-        let when = self.vocabulary.verbs[step.verb].when;
-        let Some(next) = ahead.first() else {
-            let happens = step.is_routine && !stays_fenced(past, step) || when == When::Last;
-            return if happens { Turn::Routine } else { Turn::Waits };
-        };
-        let event = |index: usize| self.steps.get(index).and_then(Step::event).filter(|_| !self.is_beyond(index));
-        let brings_about =
-            |index| event(index).zip(step.effect.as_deref()).is_some_and(|(event, effect)| event.fits(effect));
-        if event(index).is_some_and(|event| event.fits(step)) {
-            return Turn::Tells(1 + usize::from(brings_about(index + 1)));
-        }
-        let naming = if when == When::Unnamed { &self.steps[..] } else { ahead };
-        let holds =
-            next.held.iter().filter(|(_, hold)| self.timing == Timing::Rest && step.is_routine && hold.stops(step));
-        let is_held = holds.map(|(hold, _)| used_holds.insert(*hold)).count() > 0;
-        if !step.is_routine || is_held || events(naming).any(|event| event.fits(step)) || stays_fenced(past, step) {
-            return Turn::Waits;
-        }
-        match &step.effect {
-            _ if brings_about(index) => Turn::Tells(1),
-            Some(effect) if events(ahead).any(|event| event.verb == effect.verb) => Turn::Waits,
-            // With `timing: any`, the routine steps before a hold can as well come after it.
-            _ if self.is_leading_hold(index)
-                || self.timing == Timing::Any && matches!(next.kind, Kind::Hold(_) | Kind::Release(_)) =>
-            {
-                Turn::Waits
-            }
-            _ => Turn::Routine,
-        }
     }
 
     /// A heading for each step of the story that a run reaches, with the number of the model's steps before it.
@@ -248,16 +214,8 @@ impl Retelling for Storyline {
     }
 }
 
-fn events(steps: &[Step]) -> impl DoubleEndedIterator<Item = &Pattern> {
-    steps.iter().filter_map(Step::event)
-}
-
-/// True for the step that would unfence a broker which the story has fenced.
-fn stays_fenced(past: &[Step], step: &Move) -> bool {
-    let decides = |event: &&Pattern| {
-        matches!(event.verb, "fence" | "unfence" | "start") && event.arguments[0] == step.arguments[0]
-    };
-    step.verb == "unfence" && events(past).rfind(decides).is_some_and(|event| event.verb == "fence")
+fn configured(given: &Question, bounds: Vec<(String, String)>, registry: &Registry) -> Result<Custom, QuestionError> {
+    registry.customize(&Question { bounds, walks: Some(Question::EXHAUSTIVE), ..given.clone() })
 }
 
 /// True if the question sets the bound with this name, also by Kafka's name for it.

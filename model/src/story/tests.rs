@@ -8,14 +8,14 @@ use crate::engine::path::Indices;
 
 fn story(configuration: &str, steps: &str) -> Result<(Storyline, Custom), String> {
     let written = fencepost_fixtures::yaml::from_str(steps).expect("YAML");
-    Storyline::new(&written, Question::parse(configuration).expect("a name"), &Registry::shipped())
+    Storyline::new(&written, Question::parse(configuration).expect("a name"), Timing::Rest, &Registry::shipped())
         .map_err(|error| error.to_string())
 }
 
 /// The names of the violated properties, and why a step cannot happen.
 fn result(configuration: &str, steps: &str, timing: Timing) -> (Vec<&'static str>, Option<String>) {
-    let (story, Custom { subject, .. }) = story(configuration, steps).expect("a valid story");
-    let story = Storyline { timing, ..story };
+    let (story, _) = story(configuration, steps).expect("a valid story");
+    let (story, Custom { subject, .. }) = story.with_timing(timing, &Registry::shipped()).expect("valid bounds");
     let Told { played, impossible, limit, .. } = story.tell(subject.as_ref(), &Limits::default());
     let names = played.violations.keys().map(|index| subject.property_name(subject.properties()[*index].id));
     (names.collect(), impossible.or(limit).map(|one| one.text))
@@ -63,9 +63,9 @@ fn an_impossible_step_has_its_reason() {
         ("replication", "produce B", "B is not the leader"),
         ("replication", "hold B, elect B, produce B", "B has not applied the metadata"),
         ("replication", "fence B, elect B", "B is not in the ISR"),
-        ("consumer", "elect B unclean, elect A", "only an `unclean` election"),
+        ("consumer", "elect B, elect B", "B already leads"),
         ("compaction", "append k, clean, clean", "the cleaner has no work"),
-        ("fencing", "commit b", "member b owns no partition"),
+        ("fencing", "crash a, commit a", "member a has crashed"),
     ] {
         let text = result(&format!("{model}/fixed/general"), &format!("[{steps}]"), Timing::Rest).1.unwrap_or_default();
         assert!(text.contains(reason) && text.contains("can happen there"), "{steps}: {text}");

@@ -3,6 +3,8 @@
 
 replication:
   nodes: A B C D controller
+  optional: {a pause while the leader handles a fetch: [finish_fetch], further brokers: [C, D]}
+  features: {KIP-497: [resend], KIP-966: [elr]}
   verbs:
     produce: {takes: {broker: A B C D, records: =1 2}, does: "A leader appends one batch, with `acks=all`."}
     elect: {takes: {leader: A B C D, kind: =clean unclean}, does: "The controller elects a leader. An unclean election needs every ISR member down or fenced."}
@@ -37,6 +39,8 @@ replication:
 
 consumer:
   nodes: A B C consumer
+  optional: {a follower in the first ISR: [high_watermark], a third broker: [C]}
+  features: {KIP-320: [divergence, divergence-offset]}
   verbs:
     append: {takes: {broker: A B C, kind: =plain transactional}, does: "A leader appends a record."}
     end_transaction: {takes: {broker: A B C}, does: "A leader appends the commit marker."}
@@ -65,6 +69,7 @@ consumer:
 
 compaction:
   nodes: A B consumer
+  optional: {a follower: [fetch, B], a consumer: [read, consumer]}
   verbs:
     append:
       takes: {key: k l m none, record: =value tombstone expired_tombstone, producer: =plain p q}
@@ -97,6 +102,8 @@ compaction:
 
 fencing:
   nodes: a b c coordinator assignor producer
+  optional: {offset fetches: [fetch], further members: [b, c]}
+  features: {KIP-1263: [interval]}
   verbs:
     join: {takes: &member {member: a b c}, does: "A member joins, or returns after `leave`. That moves no partition."}
     target:

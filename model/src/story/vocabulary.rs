@@ -11,6 +11,11 @@ use serde_json::{Map, Value, json};
 #[serde(deny_unknown_fields)]
 pub(crate) struct Vocabulary {
     pub(super) nodes: Words,
+    /// What a story's search has only if a step mentions it, each with the words of the holds that do.
+    pub(super) optional: IndexMap<String, Vec<String>>,
+    /// The words of steps that need a feature of Kafka, and the flags that do. `history.yaml` has the other bounds.
+    #[serde(default)]
+    pub(super) features: IndexMap<String, Vec<String>>,
     pub(super) verbs: IndexMap<String, Verb>,
 }
 

@@ -42,7 +42,7 @@ fn an_impossible_step_fails_unless_it_is_the_expected_one() {
 #[test]
 fn only_a_whole_search_with_work_passes() {
     let folder = with_file(RACE);
-    expect(&folder, "check s.yaml --rule KIP-1251=applied", 0, &["Every timing passes"]);
+    expect(&folder, "check s.yaml --rule KIP-1251=applied", 0, &["With `timing: any`, nothing new fails"]);
     expect(&folder, "check s.yaml --rule KIP-1251=applied --state-limit 9", 4, &["CUT SHORT"]);
     expect(&folder, "show s.yaml --state-limit 9", 4, &["not decided"]);
     expect(&with_file("configuration: replication/fixed\nsteps: [{elect: B}]"), "check s.yaml", 2, &["NOTHING TESTED"]);

@@ -253,6 +253,7 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     let planted = returned.as_ref().filter(may_show).filter(|one| release.is_some() && one.bug.protocol == P::NAME);
     planted.inspect(|one| start.plant(one.bug, true));
 
+    let given = start.clone();
     let Changed { mut design, plain, notes, mut warnings } =
         family.changed(&start, &question.rules).map_err(QuestionError::Invalid)?;
     let (plain, mut checked) = (Question { rules: plain, ..question.clone() }, variant.rules.clone());
@@ -273,7 +274,8 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     P::validate(&bounds, mutant).map_err(QuestionError::Invalid)?;
     let mut described = (about(P::keys(&mut bounds)), about(rule_keys(schema, &mut rules)));
     let of_release = release.as_ref().and_then(|release| release.assumptions(&described.0, &applied));
-    let of_bounds = returned.iter().map(|bug| bug.note(planted.is_some()));
+    let is_repaired = planted.is_some_and(|one| one.shows && !design.planted.contains(&one.bug));
+    let of_bounds = returned.iter().filter(|_| !is_repaired).map(|bug| bug.note(planted.is_some()));
     let of_bounds: Vec<_> = of_bounds.chain(P::blind_spot(&bounds).map(str::to_owned)).collect();
     let assumptions = notes.iter().chain(&of_release).chain(&of_bounds).cloned().reduce(|all, one| all + " " + &one);
     if let Some(Returned { switch, shows, .. }) = planted {
@@ -288,7 +290,7 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     let bugs = bugs.filter(|bug| release.as_ref().is_none_or(|release| bug.is_modelled_in(release.version)));
     let bugs = bugs.filter_map(|bug| bug.mutant.as_deref()).map(find_mutant).collect::<Result<Vec<_>, _>>()?;
     let (kept, added): (Vec<_>, Vec<_>) = design.planted.iter().copied().partition(|bug| start.planted.contains(bug));
-    warnings.extend(idle_fixes(&start, &design, &in_model));
+    warnings.extend(release::idle_fixes(&family, &question.rules, [&given, &design], &in_model));
 
     let full_name = |name: Name<'_>, bounds: &[About], start: &Design| {
         let mut full_name = name.to_string();
@@ -332,19 +334,6 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
         warnings,
         equivalent,
     })
-}
-
-/// A warning for each fix that the user has applied or undone, and that changes nothing within these bounds.
-fn idle_fixes(start: &Design, design: &Design, bounds: &[About]) -> Vec<String> {
-    let changes =
-        [("undoing", design, start), ("applying", start, design)].into_iter().flat_map(|(verb, with, without)| {
-            let idle = with
-                .planted
-                .iter()
-                .filter(move |bug| !without.planted.contains(bug) && !release::has_effect(bug, bounds));
-            idle.map(move |bug| format!("{verb} {} has an effect only in bounds with `{}`", bug.id, bug.only_with))
-        });
-    changes.collect()
 }
 
 /// The design's rules as typed values.

@@ -51,6 +51,40 @@ pub(super) fn has_effect(bug: &Bug, bounds: &[About]) -> bool {
     terms::meet(&bug.only_with, &|name| bounds.iter().find(|key| key.name == name).map(|key| text(&key.value)))
 }
 
+/// A warning for each fix that `rules` apply or undo, and that can have no effect. The designs are those before and after
+/// the rules.
+pub(super) fn idle_fixes(
+    family: &Family<'_>,
+    rules: &[(String, String)],
+    [start, design]: [&Design; 2],
+    bounds: &[About],
+) -> Vec<String> {
+    let is_moved = |fix: &Fix| start.has(fix) != design.has(fix);
+    let mut repeated = Vec::new();
+    for (index, (name, value)) in rules.iter().enumerate() {
+        // A printed file has every mutant's key, with another pair of words.
+        let is_named = ["applied", "undone"].iter().any(|word| value.eq_ignore_ascii_case(word));
+        let fixes = if is_named { Fix::named(family.fixes, name) } else { continue };
+        let without = || family.changed(start, &[&rules[..index], &rules[index + 1..]].concat());
+        if !fixes.iter().any(|fix| is_moved(fix)) && without().is_ok_and(|other| other.design == *design) {
+            repeated.extend(fixes.iter().map(|fix| fix.name));
+        }
+    }
+    let warning = |fix: &Fix| {
+        let is_left_out = |bug: &Bug| start.release.is_some_and(|release| !bug.is_modelled_in(release));
+        let reason = match fix.planted() {
+            Some(bug) if is_left_out(bug) => "has no effect, because the model of this release leaves that bug out",
+            Some(bug) if !has_effect(bug, bounds) => &format!("has an effect only in bounds with `{}`", bug.only_with),
+            _ if is_moved(fix) => return None,
+            _ if design.has(fix) => "has no effect, because the design already has that fix",
+            _ => "has no effect, because the design lacks that fix",
+        };
+        Some(format!("{} {} {reason}", if design.has(fix) { "applying" } else { "undoing" }, fix.name))
+    };
+    let is_asked = |fix: &&Fix| !rules.is_empty() && (repeated.contains(&fix.name) || is_moved(fix));
+    family.own_fixes().filter(is_asked).filter_map(warning).collect()
+}
+
 /// The rule that switches the bug's mutant.
 pub(super) fn key_of(bug: &Bug, mut is_present: bool) -> About {
     Key::choice(&bug.key(), &mut is_present, [(PRESENT, true), (FIXED, false)], &format!("{}: {}", bug.id, bug.title))

@@ -5,12 +5,14 @@ use std::fmt::Write;
 
 use indexmap::{IndexMap, IndexSet};
 
+use super::answer::in_words;
 use super::paragraph;
 use super::scope::{self, list};
 use super::table::grouped;
 use crate::cause::{Cause, harm_rank};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::plan::Decider;
+use crate::check::story::Variation;
 use crate::check::verdict::{Answer, Verdict};
 use crate::engine::keys::{is_on, text};
 use crate::engine::limits::Cut;
@@ -244,7 +246,7 @@ pub(super) fn scope(outcome: &Outcome, run: &Run) -> String {
 /// A run's notes, and what its count of states shows.
 pub(super) fn remarks(outcome: &Outcome, run: &Run) -> Vec<String> {
     let (summary, violations) = outcome.verdicts(run).split_first().expect("every run has a summary");
-    let mut all = outcome.notes(run);
+    let mut all = outcome.notes(run, &variation);
     if run.decider == (Decider::Symbolic { other_count: true }) {
         all.push("A step that reads two actors violates a property, so --engine fencepost counts more states.".into());
     }
@@ -253,6 +255,19 @@ pub(super) fn remarks(outcome: &Outcome, run: &Run) -> Vec<String> {
         all.push("The state count equals that of the unchanged bounds. Another bound may block your change.".into());
     }
     all
+}
+
+/// A story's result under a weaker assumption, with the cause of its first violation.
+fn variation(one: &Variation) -> Option<String> {
+    let cause = one.cause.as_ref().filter(|cause| cause.permitted().is_none()).and_then(|cause| in_words(cause, true));
+    let cause = cause.map(|cause| format!(" The cause of {}: {}.", one.violated[0], cause.trim_end_matches('.')));
+    (!one.is_undecided).then(|| one.text.clone() + &cause.unwrap_or_default())
+}
+
+/// The searches after a story's pass that were too large to decide anything.
+pub(super) fn undecided(run: &Run) -> String {
+    let all = run.telling.iter().flat_map(|telling| &telling.variations);
+    all.filter(|one| one.is_undecided).map(|one| paragraph(&one.text)).collect()
 }
 
 /// The warnings of a configuration whose whole result is not shown.

@@ -206,7 +206,7 @@ pub(super) fn question(outcome: &Outcome, answer: &Answer<'_>, verbose: bool) ->
                 .iter()
                 .map(|asked| paragraph(&format!("Checked {}.", fencepost_fixtures::program::printable(asked)))),
         );
-        return out + &details::scope(outcome, run) + &details::labelled(commands);
+        return out + &details::scope(outcome, run) + &details::undecided(run) + &details::labelled(commands);
     }
     out.extend((answer.passes && !not_tried.is_empty()).then(|| format!("  Not tried: {}.\n", not_tried.join(", "))));
     out.extend(caveats.iter().filter_map(|(kind, text)| match kind {

@@ -7,11 +7,14 @@
 //! lists each state's steps in a copy of the model that has no budgets (`Verbs::unlimited`).
 
 mod graph;
+mod obstacle;
 mod search;
 
+use fencepost_fixtures::variants::KafkaRelease;
 use smallvec::SmallVec;
 
 pub use self::graph::Run;
+pub use self::obstacle::{By, Obstacle};
 pub(crate) use self::search::play;
 pub use self::search::{Blocked, Played};
 use super::limits::Limits;
@@ -38,12 +41,21 @@ pub struct Move {
     pub idle: Option<&'static str>,
     /// Another event that the step brings about, as fencing the leader brings about an election.
     pub effect: Option<Box<Move>>,
+    /// For such an election, the brokers that win it with another order of the replicas, one bit each.
+    pub(crate) rivals: u8,
 }
 
 impl Move {
     pub(crate) fn event(at: &'static str, verb: &'static str, arguments: &[&'static str]) -> Self {
         let arguments = SmallVec::from_slice(arguments);
-        Self { verb, arguments, at, from: "", is_routine: false, is_blocked: false, idle: None, effect: None }
+        let (is_routine, is_blocked, idle, effect, rivals) = Default::default();
+        Self { verb, arguments, at, from: "", is_routine, is_blocked, idle, effect, rivals }
+    }
+
+    /// True for an election that `broker` would have won if the partition listed its replicas in another order.
+    #[must_use]
+    pub fn has_rival(&self, broker: &str) -> bool {
+        named(&BROKERS, &[broker]).is_some_and(|id| self.rivals >> id & 1 == 1)
     }
 
     pub(crate) fn delivery(from: &'static str, to: &'static str, message: &'static str) -> Self {
@@ -74,36 +86,6 @@ pub(crate) fn named(names: &[&str], arguments: &[&str]) -> Option<u8> {
     arguments.iter().find_map(|word| (0..).zip(names).find_map(|(id, name)| (name == word).then_some(id)))
 }
 
-/// What prevents a step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "hidden")]
-pub enum By {
-    /// Kafka would not take the step either.
-    Protocol,
-    /// The model has no room for the step, or leaves it out. That says nothing about Kafka.
-    Limit,
-}
-
-/// Why a step does not happen in a state.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "hidden")]
-pub struct Obstacle {
-    pub by: By,
-    pub reason: String,
-}
-
-impl Obstacle {
-    /// The first reason whose condition is true.
-    pub(crate) fn first(reasons: &[(bool, By, &str)]) -> Option<Self> {
-        reasons.iter().find(|(applies, ..)| *applies).map(|&(_, by, reason)| Self { by, reason: reason.to_owned() })
-    }
-
-    /// Makes `node` the subject of the reason.
-    pub(crate) fn of(self, node: &str) -> Self {
-        Self { reason: format!("{node} {}", self.reason), ..self }
-    }
-}
-
 /// A line of a story.
 #[derive(Clone, Copy, Debug)]
 #[expect(clippy::exhaustive_structs, reason = "hidden")]
@@ -131,6 +113,8 @@ pub struct Plot<'a> {
     pub lines: Vec<Line<'a>>,
     /// Takes the index of the next line, which is the number of lines after the last.
     pub turn: &'a dyn Fn(usize, &Move) -> Turn,
+    /// The oldest release that the design stands for.
+    pub release: Option<KafkaRelease>,
 }
 
 /// How a model speaks in stories.
@@ -150,11 +134,16 @@ pub struct Verbs<P: Protocol> {
 impl<P: Protocol> Verbs<P> {
     /// A step counts as forbidden only if the state shows the protocol's reason.
     pub(crate) fn why_not(&self, protocol: &P, state: &WorldState<P>, verb: &str, arguments: &[&str]) -> Obstacle {
-        let lost = Obstacle::first(&[(verb == "deliver", By::Protocol, "no such message is in flight")]);
-        lost.or_else(|| (self.obstacle)(protocol, state, verb, arguments)).unwrap_or_else(|| Obstacle {
-            by: By::Limit,
-            reason: "the model has no such step in that state".to_owned(),
-        })
+        let own = || (self.obstacle)(protocol, state, verb, arguments);
+        let obstacle = match (verb, arguments) {
+            // Kafka sends these again and again, whereas the models send one only if it can change something.
+            ("deliver", [_, _, "" | "fetch" | "fetch_reply"]) => own()
+                .filter(|obstacle| obstacle.by == By::Story)
+                .or_else(|| Obstacle::only(By::Limit, "no such message is in flight, and the model repeats no fetch")),
+            ("deliver", _) => Obstacle::only(By::Story, "no such message is in flight"),
+            _ => own(),
+        };
+        obstacle.unwrap_or_else(|| Obstacle::new(By::Limit, "the model has no such step in that state"))
     }
 }
 

@@ -10,7 +10,7 @@ use foldhash::fast::FixedState;
 use hashbrown::HashTable;
 
 use super::graph::{Edge, Graph, Node, Run, narrow};
-use super::{By, Move, Plot, State, Stepper, Turn};
+use super::{By, Move, Obstacle, Plot, State, Stepper, Turn};
 use crate::engine::limits::{Cut, Limits, Progress};
 use crate::engine::runs::{Cost, Counted};
 use crate::engine::survey::{Facts, ones};
@@ -32,6 +32,8 @@ pub struct Played {
     pub stuck: Option<usize>,
     /// The first step that a limit of the model has kept some run from taking.
     pub blocked: Option<Blocked>,
+    /// The lines that happened without a step of the model, each with the reason why it has no effect.
+    pub idle: BTreeMap<usize, String>,
 }
 
 #[derive(Clone, Debug)]
@@ -91,16 +93,17 @@ struct Search<'a> {
     identity: Identity,
     moves: Vec<(Option<usize>, Move)>,
     blocked: Option<Blocked>,
+    idle: BTreeMap<usize, String>,
 }
 
 pub(crate) fn play(model: &mut dyn Stepper, plot: &Plot<'_>, limits: &Limits) -> Played {
     let (start, end) = (Instant::now(), plot.lines.len());
-    let (graph, facts, turns, identity, moves, blocked) = Default::default();
+    let (graph, facts, turns, identity, moves, blocked, idle) = Default::default();
     let entries = vec![Vec::new(); end + 1];
-    let mut search = Search { model, plot, limits, graph, facts, entries, turns, identity, moves, blocked };
+    let mut search = Search { model, plot, limits, graph, facts, entries, turns, identity, moves, blocked, idle };
     let all_phases = AssertUnwindSafe(|| (0..=end).try_for_each(|position| search.phase(position)));
     let cut = catch_unwind(all_phases).map_or(Some(Cut::Panicked), Result::err);
-    let Search { mut graph, facts: Facts { failed, applied }, blocked, entries, .. } = search;
+    let Search { mut graph, facts: Facts { failed, applied }, blocked, idle, entries, .. } = search;
     drop(entries);
     graph.told.sort_by_key(|(from, _)| *from);
     let reached = graph.nodes.last().map_or(0, |node| node.position as usize);
@@ -111,7 +114,7 @@ pub(crate) fn play(model: &mut dyn Stepper, plot: &Plot<'_>, limits: &Limits) ->
     let generated = 1 + edges.filter(|edge| (edge.to as usize) < graph.nodes.len()).count() as u64;
     let progress = Progress { unique: graph.nodes.len() as u64, generated, depth: 0 };
     let counted = Counted { progress, failed, applied, ignored: None, cut, cost: Cost::since(start) };
-    Played { counted, violations, calm, stuck: (cut.is_none() && reached < end).then_some(reached), blocked }
+    Played { counted, violations, calm, stuck: (cut.is_none() && reached < end).then_some(reached), blocked, idle }
 }
 
 impl Search<'_> {
@@ -148,14 +151,35 @@ impl Search<'_> {
         }
         // One step tells at most two lines.
         let is_stuck = self.entries[position + 1..].iter().take(2).all(Vec::is_empty);
-        if let Some((verb, arguments)) = line.event.filter(|_| is_stuck && self.blocked.is_none()) {
-            self.blocked = ready.iter().find_map(|node| {
-                self.model.enter(state_of(*node));
-                let obstacle = self.model.obstacle(verb, arguments);
-                (obstacle.by == By::Limit).then_some(Blocked { position, routine: None, reason: obstacle.reason })
-            });
+        if let Some(event) = line.event.filter(|_| is_stuck) {
+            self.without_step(position, event, ready.iter().map(|node| (*node, *state_of(*node))));
         }
         Ok(())
+    }
+
+    /// No run has a step for this line. It happens where it would change nothing, or else it may have met a limit.
+    fn without_step(
+        &mut self,
+        position: usize,
+        (verb, arguments): (&str, &[&str]),
+        ready: impl Iterator<Item = (u32, State)>,
+    ) {
+        let mut limit = None;
+        for (node, state) in ready {
+            self.model.enter(&state);
+            let Obstacle { by, reason, .. } = self.model.obstacle(verb, arguments).in_release(self.plot.release);
+            match by {
+                By::NoEffect => {
+                    self.entries[position + 1].push((node, None, state));
+                    self.idle.entry(position).or_insert(reason);
+                }
+                By::Limit => limit = limit.or(Some(reason)),
+                By::Check(_) | By::Story => {}
+            }
+        }
+        if self.blocked.is_none() && !self.idle.contains_key(&position) {
+            self.blocked = limit.map(|reason| Blocked { position, routine: None, reason });
+        }
     }
 
     /// Takes the steps of the entered state. The routine ones need `phase`: its first node, and its states.

@@ -1,6 +1,6 @@
 //! The names of the compaction model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::plot::By::{Limit, Protocol};
+use crate::engine::plot::By::{self, Check, Limit, NoEffect, Story};
 use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
 use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
@@ -8,7 +8,7 @@ use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::Part;
 use crate::protocols::compaction::batch::NONE;
 use crate::protocols::compaction::bounds::{Bounds, Setting};
-use crate::protocols::compaction::broker::Role;
+use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::recovery::Moment;
 use crate::protocols::compaction::round::Round;
@@ -16,6 +16,7 @@ use crate::protocols::compaction::round::Round;
 pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle, unlimited, limit, play };
 const KEYS: [&str; 3] = ["k", "l", "m"];
 const PRODUCERS: [&str; 3] = ["plain", "p", "q"];
+const SELECTION: By = Check("LogCleanerManager#grabFilthiestCompactedLog");
 
 fn name(world: &World<Compaction>, state: &WorldState<Compaction>, action: &ActionOf<Compaction>) -> Move {
     let node = |id| match world.protocol.part(id) {
@@ -97,77 +98,117 @@ fn unlimited(model: &Compaction) -> Compaction {
 }
 
 fn limit(_: &Compaction, _: &WorldState<Compaction>, _: &Move) -> String {
-    "the bound `rolls` is used up, and the model allows 16".to_owned()
+    "the log has rolled as often as the bound `rolls` allows, which is at most 16 times".to_owned()
 }
 
-fn obstacle(_: &Compaction, state: &WorldState<Compaction>, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
+fn obstacle(model: &Compaction, state: &WorldState<Compaction>, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
     let broker = match named(&BROKERS, arguments) {
         Some(id) => state.actors.brokers().nth(id.into())?,
         None => match state.actors.brokers().find(|broker| broker.role == Role::Leader) {
             Some(leader) => leader,
-            None => return Obstacle::first(&[(true, Limit, "the model has no leader until B learns of its election")]),
+            None => return Obstacle::only(Limit, "the model has no leader until B learns of its election"),
         },
     };
     let (log, offset) = (&broker.log, arguments.last().and_then(|word| word.parse::<u8>().ok()));
-    let is_outside = offset.is_some_and(|offset| !(log.start..log.end).contains(&offset));
     let in_round = (broker.round.is_some(), Limit, "the model does not have that step during a cleaning round");
-    let only = |by, reason| Obstacle::first(&[(true, by, reason)]);
+    let is_beyond = (offset.is_some_and(|offset| offset > log.end), Story, "the log has no such offset");
+    let is_deleted = (offset.is_some_and(|to| to < log.start), Limit, "the model never lowers the log start offset");
+    let (bounds, only) = (&model.setting.bounds, Obstacle::only);
     match verb {
-        "clean" => Obstacle::first(&[
-            (broker.round.is_some(), Protocol, "a round is still running"),
-            (broker.is_uncleanable(), Protocol, "the cleaner has marked the partition as uncleanable"),
-            (!broker.world.compacts, Protocol, "cleanup.policy is `delete`"),
-            (
-                true,
-                Protocol,
-                "the cleaner has no work: it needs enough new records in closed segments, below any open transaction",
-            ),
-        ]),
-        "clean_other" => only(Protocol, "the second log has no work for the cleaner, or it is not that log's turn"),
+        "clean" | "clean_other" => of_cleaner(bounds, broker, verb == "clean_other"),
         "build_map" | "clean_group" | "finish_round" | "abort_round" => {
-            only(Protocol, "no round is at that point; see `hold: clean_group`")
+            only(Story, "no round is at that point; see `hold: clean_group`")
         }
         "crash" => Obstacle::first(&[
             (
                 arguments[0] != "none" && !broker.round.as_ref().is_some_and(Round::has_group),
-                Protocol,
+                Story,
                 "no round is about to swap segments; see `hold: clean_group`",
             ),
-            (is_outside, Protocol, "the log has no such offset"),
+            is_beyond,
+            is_deleted,
+            (offset == Some(log.end), Limit, "the model loses at least one record; leave out `loses_from`"),
             (offset.is_some(), Limit, "the model loses records only between rounds, and keeps the snapshots then"),
             (true, Limit, "with a follower, the model crashes between rounds only with `loses_snapshots`"),
         ]),
-        "roll" => Obstacle::first(&[(!log.can_roll(), Protocol, "the active segment is empty")]),
-        "read" => only(Limit, "the model's consumer reads the log once, up to the end offset of its first response"),
-        "fetch" => only(Protocol, "B has no fetch in flight"),
+        "roll" => Obstacle::first(&[(!log.can_roll(), Check("LogSegment#shouldRoll"), "the active segment is empty")]),
+        "read" => Obstacle::first(&[
+            (state.actors.reader.at >= log.end, NoEffect, "the consumer has read the whole log"),
+            (true, Limit, "the model's consumer reads the log once, up to the end offset of its first response"),
+        ]),
+        "fetch" => Obstacle::first(&[
+            (state.actors.broker.role != Role::Leader, Story, "B is the leader"),
+            (true, Limit, "B has no fetch in flight that the model's leader would respond to"),
+        ]),
         "end_transaction" => {
             only(Limit, "the producer has no open transaction; `empty_transactions` allows a marker without one")
         }
-        "high_watermark" => Obstacle::first(&[(log.high == log.end, Protocol, "the high watermark is at the log end")]),
-        "truncate" => Obstacle::first(&[(is_outside, Protocol, "the log has no such offset"), in_round]),
+        "high_watermark" => Obstacle::first(&[(log.high == log.end, Story, "the high watermark is at the log end")]),
+        "truncate" => Obstacle::first(&[
+            (offset == Some(log.end), NoEffect, "the log ends there"),
+            is_beyond,
+            is_deleted,
+            in_round,
+        ]),
         "delete_records" => Obstacle::first(&[
-            (offset.is_some_and(|to| to <= log.start), Protocol, "the log start offset is already there"),
-            (offset.is_some_and(|to| to > log.high), Protocol, "that offset is above the high watermark"),
+            (offset.is_some_and(|to| to <= log.start), NoEffect, "the log start offset is already there"),
+            (
+                offset.is_some_and(|to| to > log.high),
+                Check("UnifiedLog#maybeIncrementLogStartOffset"),
+                "that offset is above the high watermark",
+            ),
             in_round,
             (true, Limit, "the model deletes only records that are stable and replicated"),
         ]),
-        "delete_segments" => Obstacle::first(&[
-            (
-                log.segments.get(1).is_none_or(|next| next.base > log.high),
-                Protocol,
-                "the log has no closed segment that is committed",
-            ),
-            in_round,
-        ]),
-        "expire_producers" => only(Protocol, "no producer has been idle for `expiry` ticks"),
+        "delete_segments" => {
+            let (next, retention) = (log.segments.get(1), Check("UnifiedLog#deletableSegments"));
+            Obstacle::first(&[
+                (next.is_none() && !log.can_roll(), retention, "the log is empty"),
+                (next.map_or(log.end, |next| next.base) > log.high, retention, "the oldest segment is not committed"),
+                (next.is_none(), Limit, "the model's retention does not roll the active segment; add `roll`"),
+                in_round,
+            ])
+        }
+        "expire_producers" => {
+            only(Check("ProducerStateManager#isProducerExpired"), "no producer has been idle for `expiry` ticks")
+        }
         "lose_checkpoint" => {
-            Obstacle::first(&[(log.checkpoint == NONE, Protocol, "the cleaner has written no checkpoint"), in_round])
+            Obstacle::first(&[(log.checkpoint == NONE, Story, "the cleaner has written no checkpoint"), in_round])
         }
-        "alter" if arguments[0] == "delete_retention" => {
-            only(Limit, "the model changes delete.retention.ms once, to the value of `altered`")
-        }
+        "alter" if arguments[0] == "delete_retention" => Obstacle::first(&[
+            (
+                bounds.altered == Some(broker.world.retention),
+                NoEffect,
+                "delete.retention.ms has the value of `altered`",
+            ),
+            (true, Limit, "the model changes delete.retention.ms once, to the value of `altered`"),
+        ]),
         "alter" => Obstacle::first(&[in_round]),
         "elect" => only(Limit, "the model elects B once, after it has caught up"),
         _ => None,
     }
+}
+
+/// The reasons why the cleaner takes no log, or not the second one.
+fn of_cleaner(bounds: &Bounds, broker: &Broker, is_second: bool) -> Option<Obstacle> {
+    let (log, world) = (&broker.log, &broker.world);
+    let first_dirty = if log.checkpoint == NONE { log.start } else { log.checkpoint };
+    let ratios = "the cleaner's choice depends on dirty ratios, and the model counts batches instead of bytes";
+    if is_second {
+        return Obstacle::first(&[
+            (world.other == 0, SELECTION, "the second log has no work for the cleaner"),
+            (true, Limit, if broker.round.is_some() { "the model has only one cleaner thread" } else { ratios }),
+        ]);
+    }
+    Obstacle::first(&[
+        (broker.round.is_some(), SELECTION, "a round is still running"),
+        (broker.is_uncleanable(), SELECTION, "the cleaner has marked the partition as uncleanable"),
+        (!world.compacts, SELECTION, "cleanup.policy is `delete`"),
+        (first_dirty < log.active() && (bounds.dirty_percent > 0 || world.other > 0), Limit, ratios),
+        (
+            true,
+            SELECTION,
+            "the cleaner has no work: it needs enough new records in closed segments, below any open transaction",
+        ),
+    ])
 }

@@ -1,12 +1,12 @@
 //! The names of the consumer model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::plot::By::{Limit, Protocol};
+use crate::engine::plot::By::{Check, Limit, NoEffect, Story};
 use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
 use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::consumer::Consumer;
 use crate::protocols::consumer::actors::Actors;
-use crate::protocols::consumer::bounds::{Bounds, Setting};
+use crate::protocols::consumer::bounds::{Bounds, Commits, Setting};
 use crate::protocols::consumer::client::{State, Thrown};
 use crate::protocols::consumer::cluster::Cluster;
 use crate::protocols::consumer::display::text::place;
@@ -125,46 +125,61 @@ fn limit(_: &Consumer, _: &WorldState<Consumer>, step: &Move) -> String {
         "elapse" => "elapses",
         verb => verb,
     };
-    format!("the bound `{key}` is used up")
+    format!("your bound `{key}` allows no further `{}`", step.verb)
 }
 
 fn obstacle(model: &Consumer, state: &WorldState<Consumer>, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
     let (cluster, client, id) = (&state.actors.cluster, &state.actors.client, named(&BROKERS, arguments));
     match verb {
-        "commit" => Obstacle::first(&[
-            (client.state != State::Fetching, Protocol, "the consumer has no position that is ready for fetching"),
-            (true, Limit, "the model commits only a position above 0 that it has not committed yet"),
-        ]),
+        "commit" => {
+            let ((offset, epoch, _), position) = (client.committed, client.position);
+            let has_epoch = epoch == position.epoch || model.setting.bounds.committed == Commits::OffsetAlone;
+            let is_stored = offset != UNDEFINED && offset == position.offset && has_epoch;
+            Obstacle::first(&[
+                (is_stored, NoEffect, "that position is already committed"),
+                (
+                    client.state != State::Fetching,
+                    Limit,
+                    "the model commits only a position that is ready for fetching",
+                ),
+                (true, Limit, "the model commits only an offset above 0 that it has not committed yet"),
+            ])
+        }
         "seek" => {
             let has_divergence = matches!(client.thrown, Some(Thrown::Truncation(_, _, at)) if at.end != UNDEFINED);
             let (to, has_stored) = (arguments[0], client.committed.0 != UNDEFINED);
             Obstacle::first(&[
                 (to == "beginning", Limit, "the model seeks there only after an error; use `seek: 0`"),
-                (to.starts_with("divergence") && !has_divergence, Protocol, "no exception has reported a divergence"),
-                ((to.starts_with("stored") || to == "nearest") && !has_stored, Protocol, "no position was stored"),
-                (to == "nearest" && !model.setting.rules.seeks_nearest, Protocol, "this design has no such call"),
-                (to == "found", Protocol, "`find_offset` has returned no offset"),
+                (to.starts_with("divergence") && !has_divergence, Story, "no exception has reported a divergence"),
+                ((to.starts_with("stored") || to == "nearest") && !has_stored, Story, "no position was stored"),
+                (to == "nearest" && !model.setting.rules.seeks_nearest, Story, "this design has no such call"),
+                (to == "found", Story, "`find_offset` has returned no offset"),
             ])
         }
         "find_offset" => Obstacle::first(&[
-            (!model.setting.rules.finds_offsets, Protocol, "this design has no such call"),
+            (!model.setting.rules.finds_offsets, Story, "this design has no such call"),
             (true, Limit, "the model makes that call only after a reported truncation, when the leader is known"),
         ]),
         "metadata" => {
             let fits = |wanted: &str, word: &str| wanted.is_empty() || wanted == word;
-            let exists = cluster
-                .answers()
-                .any(|one| fits(arguments[0], broker(one.leader)) && fits(arguments[1], numeral(one.epoch)));
+            let named = || {
+                cluster
+                    .answers()
+                    .filter(|one| fits(arguments[0], broker(one.leader)) && fits(arguments[1], numeral(one.epoch)))
+            };
             Obstacle::first(&[
-                (!exists, Protocol, "there was no such election"),
-                (true, Limit, "the model does not repeat the metadata that the consumer already has"),
+                (named().next().is_none(), Story, "there was no such election"),
+                (named().any(|one| one == client.known), NoEffect, "the consumer already has that metadata"),
             ])
         }
-        "poll" => Obstacle::first(&[(true, Protocol, "the consumer is already polling")]),
+        "poll" => Obstacle::first(&[(!client.idle, NoEffect, "the model's application keeps polling by itself")]),
         "elapse" => {
             let backs_off = matches!(client.state, State::AwaitReset | State::AwaitValidation) && client.waits;
+            let is_settled =
+                client.state == State::Fetching && client.known == cluster.elected() && client.fetching != 0;
             Obstacle::first(&[
-                (!backs_off, Protocol, "the consumer is not backing off"),
+                (is_settled, Story, "the consumer is not backing off"),
+                (!backs_off, Limit, "the model's consumer backs off only before a reset or a validation"),
                 (client.asking != NOBODY, Limit, "the model has no timeout for a request in flight; use `fail`"),
             ])
         }
@@ -185,39 +200,37 @@ fn at_broker(cluster: &Cluster, verb: &str, id: u8, is_unclean: bool) -> Option<
     let too_early = (leader.is_none(), Limit, "cannot take over in the model before the current leader has");
     let obstacle = match verb {
         "elect" => {
-            // Kafka's ISR can have a follower that has not fetched in the new epoch yet, and a lone leader can expand it.
-            let is_out_of_sync = leader.is_some_and(|leader| {
-                one.log.common_end(leader.log) < leader.high || leader.alone && one.leader_epoch != leader.leader_epoch
-            });
+            // Kafka's ISR can have a follower that has not fetched in the new epoch yet. A leader that starts alone
+            // expands it, and an ISR can shrink at any time, but the model has neither event.
+            let lacks_committed =
+                leader.is_some_and(|leader| !leader.alone && one.log.common_end(leader.log) < leader.high);
             Obstacle::first(&[
-                (is_elected, Protocol, "already leads"),
+                (is_elected, Story, "already leads"),
                 too_early,
-                (is_unclean && cluster.is_clean(id), Protocol, "is in the ISR, so its election is clean"),
+                (is_unclean && cluster.is_clean(id), Limit, "is in the ISR, and no replica leaves it in the model"),
                 (
-                    !is_unclean && is_out_of_sync,
-                    Protocol,
+                    !is_unclean && lacks_committed,
+                    Check("PartitionChangeBuilder#isValidNewLeader"),
                     "is not in the ISR, so only an `unclean` election can choose it",
                 ),
                 (
                     !is_unclean && !cluster.is_clean(id),
                     Limit,
-                    "is in the model's ISR only if it follows in the current epoch, and the leader did not start alone",
+                    "is in the model's ISR only if it follows in the current epoch, and the leader did not start alone; use `unclean`",
                 ),
             ])
         }
         "append" | "end_transaction" | "high_watermark" => {
             let is_open = one.log.last_stable(one.log.end()) < one.log.end();
-            let is_copied =
-                (0..).zip(&cluster.all).any(|(other, copy)| other != id && copy.log.common_end(one.log) > one.high);
             Obstacle::first(&[
-                (!one.leads, Protocol, "is not the leader"),
-                (
-                    verb == "high_watermark" && !is_copied,
-                    Protocol,
-                    "has no uncommitted record that a follower has copied",
-                ),
+                (!one.leads, Check("Partition#leaderLogIfLocal"), "is not the leader"),
+                (verb == "high_watermark" && one.high == one.log.end(), Story, "has no uncommitted record"),
                 (verb == "high_watermark", Limit, "commits in the model only when a follower has its whole log"),
-                (verb == "end_transaction" && !is_open, Protocol, "has no open transaction"),
+                (
+                    verb == "end_transaction" && !is_open,
+                    Limit,
+                    "has no open transaction, and the model has no empty one",
+                ),
                 (
                     true,
                     Limit,
@@ -225,12 +238,23 @@ fn at_broker(cluster: &Cluster, verb: &str, id: u8, is_unclean: bool) -> Option<
                 ),
             ])
         }
-        "follow" => Obstacle::first(&[
-            (is_elected, Protocol, "is the leader"),
-            (true, Protocol, "has nothing to copy from a leader"),
-        ]),
+        "follow" => {
+            let has_everything = leader.is_some_and(|leader| {
+                let mut followed = *one;
+                followed.follow(leader);
+                followed == *one
+            });
+            Obstacle::first(&[
+                (is_elected, Story, "is the leader"),
+                (has_everything, NoEffect, "has nothing to copy from the leader"),
+                (leader.is_none(), Limit, "follows in the model only after the leader has learnt of its election"),
+            ])
+        }
         "recreate" => Obstacle::first(&[too_early]),
-        "lead" => Obstacle::first(&[(true, Protocol, "has no election to learn of")]),
+        "lead" => Obstacle::first(&[
+            (is_elected && cluster.topic > 0, Limit, "leads a recreated topic at once in the model"),
+            (!is_elected || leader.is_some(), Story, "has no election to learn of"),
+        ]),
         _ => None,
     };
     obstacle.map(|obstacle| obstacle.of(broker(id)))

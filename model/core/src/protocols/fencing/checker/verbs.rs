@@ -2,16 +2,17 @@
 
 use fencepost_fixtures::variants::ClientRule;
 
-use crate::engine::plot::By::{Limit, Protocol};
+use crate::engine::plot::By::{self, Check, Limit, NoEffect, Story};
 use crate::engine::plot::{Move, Obstacle, Verbs, named};
 use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::Role;
 use crate::protocols::fencing::bounds::{Bounds, Setting};
-use crate::protocols::fencing::consumer::Life;
+use crate::protocols::fencing::consumer::{Consumer, Life};
 use crate::protocols::fencing::coordinator::AWAY;
 use crate::protocols::fencing::message::{Msg, Timer};
+use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::fencing::producer::Stage;
 
@@ -21,6 +22,7 @@ pub(super) const VERBS: Verbs<Fencing> = Verbs { name, obstacle, unlimited, limi
 const MEMBERS: [&str; 3] = ["a", "b", "c"];
 const PARTITIONS: [&str; 7] = ["t-0", "t-1", "t-2", "t-3", "u-0", "u-1", "u-2"];
 const FIRST_OF_U: u8 = 4;
+const TOPICS: [&str; 4] = ["none", "t", "u", "both"];
 
 /// A partition's position in [`PARTITIONS`].
 fn place(state: &State, index: u8) -> usize {
@@ -63,7 +65,7 @@ fn name(world: &World<Fencing>, state: &State, action: &ActionOf<Fencing>) -> Mo
         Timer::Leave(epoch) => with("leave", &[at, if epoch == AWAY { "temporarily" } else { "permanently" }]),
         Timer::Crash => with("crash", &[at]),
         Timer::Restart => with("restart", &[at]),
-        Timer::Subscribe(topics) => with("subscribe", &[at, ["none", "t", "u", "both"][usize::from(topics)]]),
+        Timer::Subscribe(topics) => with("subscribe", &[at, TOPICS[usize::from(topics)]]),
         Timer::Fetch(index) => {
             with("fetch", &[at, PARTITIONS[place(state, index)]]).routine_if(is_useful_fetch(world, state, action))
         }
@@ -128,7 +130,7 @@ fn unlimited(model: &Fencing) -> Fencing {
 }
 
 fn limit(_: &Fencing, _: &State, _: &Move) -> String {
-    "the bound `fetches` is used up, and the model allows 15".to_owned()
+    "a member has fetched offsets as often as the bound `fetches` allows, which is at most 15 times".to_owned()
 }
 
 fn obstacle(model: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
@@ -138,25 +140,30 @@ fn obstacle(model: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> O
             let now = owners(state, state.actors.assignor.target);
             let is_current =
                 arguments.iter().zip(now).all(|(wanted, owner)| owner.split('|').any(|word| word == *wanted));
-            Obstacle::first(&[(
-                is_current,
-                Limit,
-                "the model's assignor never repeats its last target; its first gives every partition to member a",
-            )])
+            let reason = "those members are already the target; at the start, member a has every partition";
+            Obstacle::first(&[(is_current, NoEffect, reason)])
         }
         "end_transaction" => Obstacle::first(&[
-            (producer == Stage::Adding, Limit, "the model's producer first waits for the response to its commit"),
-            (producer == Stage::Refused, Protocol, "the producer can only abort after a rejected commit"),
-            (true, Protocol, "no transaction is open"),
+            (
+                producer == Stage::Refused,
+                Check("TransactionManager#beginCommit"),
+                "the producer can only abort after a rejected commit",
+            ),
+            (
+                producer == Stage::Adding || producer == Stage::Idle && state.actors.consumers[0].transaction,
+                Limit,
+                "the model's producer first waits for the response to its commit",
+            ),
+            (producer != Stage::Added, Story, "no transaction is open"),
         ]),
         "fail_over" => Obstacle::first(&[(arguments[0] == "other", Limit, "`set` must name the `other` release")]),
         "replicate" => Obstacle::first(&[
             (broker.held.is_none(), Limit, "writes wait for replication only in a story with a fail-over"),
-            (true, Protocol, "every record is replicated"),
+            (true, Story, "every record is replicated"),
         ]),
-        "interval" => Obstacle::first(&[(true, Protocol, "no assignment interval is running")]),
+        "interval" => Obstacle::first(&[(!broker.now.interval_runs, Story, "no assignment interval is running")]),
         "expire" if broker.now.interval_runs => {
-            Obstacle::first(&[(true, Limit, "the model has no timeout during an assignment interval")])
+            Obstacle::only(Limit, "the model has no timeout during an assignment interval")
         }
         _ => {
             let id = named(&MEMBERS, arguments)?;
@@ -166,52 +173,107 @@ fn obstacle(model: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> O
 }
 
 fn at_member(model: &Fencing, state: &State, verb: &str, id: u8, arguments: &[&str]) -> Option<Obstacle> {
-    let (client, rule) = (&state.actors.consumers[usize::from(id)], model.setting.rules.client);
-    let has = |partitions: Partitions| {
-        let is_meant = |index| ["", "all", PARTITIONS[place(state, index)]].contains(&arguments[1]);
-        partitions.iter().any(is_meant)
-    };
-    let waits = client.open != 0 || rule == ClientRule::Exclusion && client.waiting;
+    let (client, now) = (&state.actors.consumers[usize::from(id)], &state.actors.broker.now);
+    let own = || now.slots().filter(|slot| model.setting.bounds.consumer(*slot) == id).map(|slot| now.member(slot));
+    let is_in_group = own().any(|member| member.epoch == client.epoch && client.epoch > 0);
     let (by, reason) = match (verb, client.life) {
         (_, Life::Unused) | ("restart", Life::Left | Life::Crashed) | ("join", Life::Left) => return None,
-        ("expire", _) => {
-            (Protocol, "has no such timer at the coordinator; a rebalance timeout needs a revocation that is held")
+        ("expire", _) if own().next().is_none() => (Story, "is not in the group"),
+        ("expire", _) if arguments[1] == "session" => return None,
+        ("expire", _) if own().any(|member| member.armed != 0) => {
+            (Limit, "has a rebalance timeout in the model only after it has sent another heartbeat")
         }
-        ("join", Life::Active) => (Protocol, "is already a member; a fenced one rejoins by itself"),
+        ("expire", _) => (
+            Check("GroupMetadataManager#maybeReconcile"),
+            "has no such timer at the coordinator; a rebalance timeout needs a revocation that is held",
+        ),
+        ("join", Life::Active) if is_in_group && now.sessions + now.rebalances > 0 => {
+            (NoEffect, "is in the group; a fenced member rejoins by itself")
+        }
+        ("join", Life::Active) => {
+            (Limit, "is running, and joins again in the model only after it has left or is fenced")
+        }
+        ("join", Life::Crashed | Life::Failed) => {
+            (Limit, "gets no new process in the model, unless it is static; use `restart`, or let another member join")
+        }
         ("restart", _) => (Limit, "restarts in the model only after it has left or crashed"),
         (_, Life::Outside) => (Limit, "has not joined; if a member starts outside the group, so do those after it"),
-        (_, Life::Left) => (Protocol, "has left"),
-        (_, Life::Crashed) => (Protocol, "has crashed"),
-        (_, Life::Failed) => (Protocol, "has stopped after a fatal error"),
-        ("time_out", _) if arguments[1] == "commit" && rule == ClientRule::Free => {
+        (_, Life::Crashed) => (Story, "has crashed"),
+        ("leave" | "heartbeat" | "reconcile", Life::Left) => (Story, "has left"),
+        ("heartbeat" | "reconcile", Life::Failed) => (Story, "has stopped after a fatal error"),
+        (_, Life::Left) => (Limit, "has left, and then does nothing in the model until it joins again"),
+        (_, Life::Failed) => (Limit, "has had a fatal error, and then does nothing in the model"),
+        ("commit" | "txn_commit" | "fetch", Life::Active) => of_offsets(model, state, verb, client, arguments[1])?,
+        (_, Life::Active) => of_membership(model, verb, client, arguments)?,
+    };
+    Obstacle::only(by, reason)
+}
+
+/// The reasons against a running member's other steps.
+fn of_membership(model: &Fencing, verb: &str, client: &Consumer, arguments: &[&str]) -> Option<(By, &'static str)> {
+    let rule = model.setting.rules.client;
+    let takes_at_once = !model.setting.bounds.assign_step && !client.owned.is_empty();
+    Some(match verb {
+        "time_out" if arguments[1] == "commit" && rule == ClientRule::Free => {
             (Limit, "has a timeout for a commit only with the rule `client=listener` or `client=exclusion`")
         }
-        ("time_out", _) if arguments[1] == "commit" || !client.waiting => (Protocol, "waits for no such response"),
-        ("heartbeat", _) => (Protocol, "waits for a response"),
-        ("leave", _) if client.waiting => (Limit, "leaves in the model only without a heartbeat in flight"),
-        ("leave" | "subscribe", _) if client.epoch <= 0 => (Limit, "does that in the model only after it has joined"),
-        ("txn_commit", _) if client.transaction => {
-            (Limit, "has an open transaction, and the model allows one commit in each")
+        "time_out" if arguments[1] == "commit" || !client.waiting => (Story, "waits for no such response"),
+        "heartbeat" => (Limit, "sends a heartbeat in the model only after a response or a `time_out`"),
+        "leave" if client.waiting => (Limit, "leaves in the model only without a heartbeat in flight"),
+        "subscribe" if TOPICS[usize::from(client.topics)] == arguments[1] => {
+            (NoEffect, "already has that subscription")
         }
-        ("commit" | "txn_commit" | "fetch", _) if client.epoch <= 0 => (Protocol, "is still joining"),
-        ("commit" | "txn_commit" | "fetch", _) if client.owned.is_empty() => {
-            (Protocol, "owns no partition; `target` moves one")
+        "leave" | "subscribe" if client.epoch <= 0 => (Limit, "does that in the model only after it has joined"),
+        "reconcile" if client.owned != client.wanted && rule == ClientRule::Listener => {
+            (Limit, "finishes its commit before it revokes; the mutant `+retry-without-listener` does not wait")
         }
-        ("commit" | "txn_commit" | "fetch", _) if !has(client.owned) => (Protocol, "does not own that partition"),
-        ("commit", _) if waits => (Protocol, "waits for an earlier request"),
-        ("commit" | "txn_commit", _) if model.setting.bounds.fetches > 0 && !has(client.positions) => {
-            (Protocol, "has not fetched that partition's offset yet")
+        "reconcile" if client.owned != client.wanted => return None,
+        "reconcile" if takes_at_once => (
+            Limit,
+            "has nothing to revoke, and takes a new partition at once in the model unless you set `assign_step`",
+        ),
+        "reconcile" => (Story, "has no new assignment that it can apply"),
+        "retry" if rule == ClientRule::Listener => (
+            Limit,
+            "retries in the model only a rejected commit for its own partitions; the mutant `+retry-without-listener` also retries for lost ones",
+        ),
+        "retry" => (Limit, "retries a commit in the model only with the rule `client=listener`"),
+        _ => return None,
+    })
+}
+
+/// An application can commit or fetch any offset at any time, so every reason is the modelled client's own choice.
+fn of_offsets(
+    model: &Fencing,
+    state: &State,
+    verb: &str,
+    client: &Consumer,
+    named: &str,
+) -> Option<(By, &'static str)> {
+    let (bounds, rule) = (&model.setting.bounds, model.setting.rules.client);
+    let has = |partitions: Partitions| {
+        partitions.iter().any(|index| ["", "all", PARTITIONS[place(state, index)]].contains(&named))
+    };
+    let commits_own = model.setting.mutant != Mutant::CommitsUnowned;
+    let reason = match verb {
+        "txn_commit" if client.transaction => "has an open transaction, and the model allows one commit in each",
+        _ if client.epoch <= 0 => "is still joining, and the model's client waits for that",
+        "fetch" if !has(client.owned.minus(client.positions)) => {
+            "fetches in the model only the offset of a new partition"
         }
-        ("commit" | "txn_commit", _) if model.setting.bounds.wide_commits => {
-            (Limit, "commits either single partitions or `all` in one story, but not both")
+        "fetch" => return None,
+        _ if commits_own && !has(client.owned) => {
+            "commits in the model only a partition that it owns; `target` moves one, and the mutant \
+             `+commit-without-ownership` commits any"
         }
-        ("fetch", _) if !has(client.owned.minus(client.positions)) => {
-            (Limit, "fetches in the model only the offset of a new partition")
+        "commit" if client.open != 0 || rule == ClientRule::Exclusion && client.waiting => {
+            "waits for an earlier request, as its rule `client` says"
         }
-        ("reconcile", _) => (Protocol, "has no new assignment that it can apply"),
-        ("subscribe", _) => (Protocol, "already has that subscription"),
-        ("retry", _) => (Protocol, "has no rejected commit that its client rule retries"),
+        _ if commits_own && bounds.fetches > 0 && !has(client.positions) => {
+            "first fetches that partition's offset in the model; the mutant `+commit-without-ownership` does not wait"
+        }
+        _ if bounds.wide_commits => "commits either single partitions or `all` in one story, but not both",
         _ => return None,
     };
-    Obstacle::first(&[(true, by, reason)])
+    Some((Limit, reason))
 }

@@ -1,12 +1,13 @@
 //! The names of the replication model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::plot::By::{Limit, Protocol};
+use crate::engine::plot::By::{self, Check, Limit, Story};
 use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
 use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::bounds::{Bounds, Setting};
-use crate::protocols::replication::controller::{NOBODY, Registration, bit};
+use crate::protocols::replication::broker::Broker;
+use crate::protocols::replication::controller::{Image, NOBODY, Registration, bit, members};
 use crate::protocols::replication::future_replica::Disk;
 use crate::protocols::replication::labels::Label;
 use crate::protocols::replication::log::MAX_BROKERS;
@@ -18,6 +19,9 @@ type State = WorldState<Replication>;
 pub(in crate::protocols::replication) const VERBS: Verbs<Replication> =
     Verbs { name, obstacle, unlimited, limit, play };
 const CONTROLLER: &str = "controller";
+const APPEND: By = Check("Partition#appendRecordsToLeader");
+const CANDIDATE: By = Check("PartitionChangeBuilder#isValidNewLeader");
+const CLEAN_FIRST: By = Check("PartitionChangeBuilder#electAnyLeader");
 
 fn node(state: &State, id: u8) -> &'static str {
     if id == state.actors.count { CONTROLLER } else { BROKERS[usize::from(id)] }
@@ -61,7 +65,12 @@ pub(in crate::protocols::replication) fn name_with(
     }
     let kind = if (before.isr | before.elr) & bit(leader) == 0 { "unclean" } else { "clean" };
     let election = Move::event(CONTROLLER, "elect", &[node(state, leader), kind]);
-    if step.verb == election.verb { election } else { Move { effect: Some(Box::new(election)), ..step } }
+    if step.verb == election.verb {
+        return election;
+    }
+    let peers = [before.isr, before.elr].into_iter().find(|set| set & bit(leader) != 0).unwrap_or(0);
+    let rivals = peers & !(before.fenced | before.shutting | bit(leader) | bit(before.leader));
+    Move { effect: Some(Box::new(Move { rivals, ..election })), ..step }
 }
 
 fn message(msg: &Msg) -> &'static str {
@@ -152,13 +161,16 @@ fn epoch_limit(model: &Replication, state: &State) -> Option<String> {
 
 fn limit(model: &Replication, state: &State, step: &Move) -> String {
     let (bounds, [_, _, _, fences, unfences, _]) = (&model.setting.bounds, state.actors.controller.spent);
-    let broker = named(&BROKERS, &step.arguments).map_or(0, bit);
+    let id = named(&BROKERS, &step.arguments).unwrap_or(0);
+    let used_up = |what: &str, count: u8, key: &str| {
+        format!("{what} {count} times, and the model or its bound `{key}` allows no more")
+    };
     match step.verb {
-        "fail" => "the bound `fails` is used up, and the model allows 7 request timeouts per broker".to_owned(),
-        "fence" if fences >= bounds.fences => "the bound `fences` is used up, and the model allows 6".to_owned(),
-        "fence" if bounds.fenced & broker == 0 => "the bound `fenced` leaves that broker out".to_owned(),
+        "fail" => used_up("that broker's requests have timed out", bounds.fails[usize::from(id)], "fails"),
+        "fence" if fences >= bounds.fences => used_up("the controller has fenced a broker", fences, "fences"),
+        "fence" if bounds.fenced & bit(id) == 0 => "the bound `fenced` leaves that broker out".to_owned(),
         "unfence" if unfences >= bounds.unfences => {
-            "the bound `unfences` is used up, and the model allows 6".to_owned()
+            used_up("the controller has unfenced a broker", unfences, "unfences")
         }
         _ => epoch_limit(model, state).expect("every other blocked step needs a leader epoch"),
     }
@@ -166,21 +178,25 @@ fn limit(model: &Replication, state: &State, step: &Move) -> String {
 
 fn obstacle(model: &Replication, state: &State, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
     let (now, bounds) = (&state.actors.controller.now, &model.setting.bounds);
-    let Some(id) = named(&BROKERS, arguments) else {
-        return epoch_limit(model, state).map(|reason| Obstacle { by: Limit, reason });
-    };
+    let limit = || Some(Obstacle::new(Limit, &epoch_limit(model, state)?));
+    let Some(id) = named(&BROKERS, arguments) else { return limit() };
     let broker = state.actors.brokers().get(usize::from(id))?;
     let obstacle = match verb {
-        "elect" => of_election(state, id, arguments.contains(&"unclean"), bounds.elr),
-        "fence" => Obstacle::first(&[(now.fenced & bit(id) != 0, Protocol, "is already fenced")]),
-        "unfence" => Obstacle::first(&[(now.fenced & bit(id) == 0, Protocol, "is not fenced")]),
-        "shut_down" => Obstacle::first(&[(now.shutting & bit(id) != 0, Protocol, "is already shutting down")]),
+        "elect" => of_election(state, bounds, id, arguments.contains(&"unclean")),
+        "fence" => Obstacle::first(&[(now.fenced & bit(id) != 0, Story, "is already fenced")]),
+        "unfence" => Obstacle::first(&[(now.fenced & bit(id) == 0, Story, "is not fenced")]),
+        "shut_down" => Obstacle::first(&[(now.shutting & bit(id) != 0, Story, "is already shutting down")]),
         "start" => {
             let keep = arguments[1].parse().unwrap_or(broker.log.end);
             let is_boundary = keep == broker.log.end || keep < broker.log.end && broker.log.base_of(keep) == keep;
             Obstacle::first(&[
-                (broker.up, Protocol, "is running"),
-                (!is_boundary, Protocol, "has no batch that ends at that offset"),
+                (
+                    broker.up && now.shutting & bit(id) != 0,
+                    Limit,
+                    "does not stop by itself after `shut_down` in the model; add `stop`",
+                ),
+                (broker.up, Story, "is running"),
+                (!is_boundary, Check("LogSegment#recover"), "has no batch that ends at that offset"),
                 (keep < bounds.flushed.cast_signed(), Limit, "keeps the records below the bound `flushed`"),
                 (
                     arguments[2] != "intact",
@@ -191,79 +207,122 @@ fn obstacle(model: &Replication, state: &State, verb: &str, arguments: &[&str]) 
         }
         "expire" => {
             let waits = state.actors.brokers().iter().any(|leader| leader.parked.iter().any(|fetch| fetch.from == id));
-            Obstacle::first(&[(!waits, Protocol, "has no fetch that waits at a leader")])
+            Obstacle::first(&[(!waits, Story, "has no fetch that waits at a leader")])
         }
-        _ if !broker.up => Obstacle::first(&[(true, Protocol, "is down")]),
-        "resend" => Obstacle::first(&[(!broker.in_flight, Protocol, "has no AlterPartition request in flight")]),
-        "produce" | "shrink_isr" => {
-            let (writes, is_short) = (verb == "produce", broker.isr.count_ones() < bounds.effective_min_isr());
-            let is_pair = arguments.contains(&"2");
-            let is_full = broker.log.end + i8::from(is_pair) >= bounds.offsets.cast_signed();
-            Obstacle::first(&[
-                (
-                    !broker.leads() && now.leader == id,
-                    Protocol,
-                    "has not applied the metadata that makes it the leader",
-                ),
-                (!broker.leads(), Protocol, "is not the leader"),
-                (writes && is_short, Protocol, "has fewer ISR members than min.insync.replicas"),
-                (writes && is_full, Limit, "has a full log, and the model has at most 8 offsets"),
-                (
-                    writes && !is_pair && bounds.pairs & bit(id) != 0,
-                    Limit,
-                    "writes batches of only one size in the model",
-                ),
-            ])
+        "disk_offline" | "disk_online" if !broker.up => {
+            Obstacle::only(Limit, "loses and regains a disk in the model only while it runs")
         }
+        _ if !broker.up => Obstacle::only(Story, "is down"),
+        "produce" | "shrink_isr" => at_leader(state, bounds, id, verb == "produce", arguments.contains(&"2")),
+        "metadata" => {
+            let fits = |image: &&Image| ["", numeral(image.epoch)].contains(&arguments[1]);
+            if state.actors.controller.log.iter().filter(fits).any(|image| image.index > broker.index) {
+                Obstacle::only(Limit, "does not apply that metadata in this state of the model")
+            } else {
+                let absent = Obstacle::new(Story, "has no such metadata to apply");
+                // KAFKA-15021.
+                let before = "removing a follower from the ISR also raised the leader epoch";
+                Some(if arguments[1].is_empty() { absent } else { absent.since("3.6", before) })
+            }
+        }
+        _ => at_broker(broker, verb),
+    };
+    let needs_epoch = matches!(verb, "elect" | "fence" | "unfence" | "shut_down");
+    obstacle.map(|obstacle| obstacle.of(node(state, id))).or_else(|| limit().filter(|_| needs_epoch))
+}
+
+/// The reasons that a running broker's own state shows.
+fn at_broker(broker: &Broker, verb: &str) -> Option<Obstacle> {
+    let disk = broker.future.disk;
+    match verb {
+        "resend" => Obstacle::first(&[(!broker.in_flight, Story, "has no AlterPartition request in flight")]),
         "restart" => Obstacle::first(&[
             (broker.role != Role::Follower, Limit, "restarts unnoticed only as a follower; use `crash` and `start`"),
             (broker.in_flight, Limit, "restarts unnoticed only without an AlterPartition request in flight"),
         ]),
         "alter_log_dirs" => Obstacle::first(&[
-            (broker.role == Role::None, Protocol, "has no metadata for the partition"),
             (
-                broker.future.disk != Disk::None || broker.future.moves > 0,
-                Limit,
-                "can move its replica only once in the model",
+                broker.role == Role::None,
+                Check("ReplicaManager#alterReplicaLogDirs"),
+                "has no metadata for the partition",
             ),
+            (disk != Disk::None || broker.future.moves > 0, Limit, "can move its replica only once in the model"),
         ]),
-        "fail" => Obstacle::first(&[(broker.outstanding == [0; MAX_BROKERS], Protocol, "has no request in flight")]),
-        "poll" => Obstacle::first(&[(true, Protocol, "is not a follower, or waits for a response")]),
-        "metadata" => Obstacle::first(&[(bounds.batch == u8::MAX, Protocol, "has no such metadata to apply")]),
-        "finish_fetch" => Obstacle::first(&[(true, Protocol, "is not in the middle of a fetch")]),
+        "fail" => Obstacle::first(&[(broker.outstanding == [0; MAX_BROKERS], Story, "has no request in flight")]),
+        "poll" => Obstacle::first(&[
+            (broker.role != Role::Follower, Story, "is not a follower"),
+            (true, Limit, "sends its next request in the model only after a response; use `expire` or `fail`"),
+        ]),
+        "finish_fetch" => Obstacle::first(&[
+            (!broker.leads(), Story, "is not the leader"),
+            (true, Limit, "is not in the middle of a fetch, and the model repeats no fetch; use `expire`"),
+        ]),
         "copy" | "disk_offline" | "disk_online" => Obstacle::first(&[
             (
-                broker.future.disk == Disk::None,
-                Protocol,
-                "has no future replica; `hold: copy` keeps a move from finishing",
+                disk == Disk::None && verb != "copy",
+                Limit,
+                "has no future replica, and no other disk fails in the model; `hold: copy` keeps a move from finishing",
             ),
-            (broker.future.disk == Disk::Away, Protocol, "has lost that disk"),
-            (verb == "disk_online", Protocol, "has that disk"),
+            (disk == Disk::None, Story, "has no future replica; `hold: copy` keeps a move from finishing"),
+            (disk == Disk::Away, Story, "has lost that disk"),
+            (verb == "disk_online", Story, "has that disk"),
         ]),
         _ => None,
-    };
-    let needs_epoch = matches!(verb, "elect" | "fence" | "unfence" | "shut_down");
-    let limit = epoch_limit(model, state).filter(|_| needs_epoch).map(|reason| Obstacle { by: Limit, reason });
-    obstacle.map(|obstacle| obstacle.of(node(state, id))).or(limit)
+    }
 }
 
-fn of_election(state: &State, id: u8, is_unclean: bool, has_elr: bool) -> Option<Obstacle> {
+/// The reasons against a write, or else against a smaller ISR.
+fn at_leader(state: &State, bounds: &Bounds, id: u8, writes: bool, is_pair: bool) -> Option<Obstacle> {
+    let (now, brokers) = (&state.actors.controller.now, state.actors.brokers());
+    let broker = &brokers[usize::from(id)];
+    if !broker.leads() {
+        let by = if writes { APPEND } else { Check("Partition#maybeShrinkIsr") };
+        if now.leader == id {
+            return Obstacle::only(by, "has not applied the metadata that makes it the leader");
+        }
+        let (obstacle, may_win) = (Obstacle::new(by, "is not the leader"), now.leader == NOBODY && now.is_active(id));
+        return Some(if may_win { obstacle.since("0.11", "unclean elections were on by default") } else { obstacle });
+    }
+    if writes && broker.isr.count_ones() < bounds.effective_min_isr() {
+        let obstacle = Obstacle::new(APPEND, "has fewer ISR members than min.insync.replicas");
+        let may_rejoin = members(now.fenced).any(|other| brokers[usize::from(other)].up);
+        let before = "a leader could add a follower to the ISR whose ZooKeeper session had expired";
+        return Some(if may_rejoin { obstacle.since("2.8", before) } else { obstacle });
+    }
+    let is_full = broker.log.end + i8::from(is_pair) >= bounds.offsets.cast_signed();
+    Obstacle::first(&[
+        (writes && is_full, Limit, "has a full log, and the model has at most 8 offsets"),
+        (writes && !is_pair && bounds.pairs & bit(id) != 0, Limit, "writes batches of only one size in the model"),
+    ])
+}
+
+fn of_election(state: &State, bounds: &Bounds, id: u8, is_unclean: bool) -> Option<Obstacle> {
     let now = &state.actors.controller.now;
     let (is_in_sync, is_electable) = (now.isr & bit(id) != 0, (now.isr | now.elr) & bit(id) != 0);
     let is_second = (0..id).any(|other| now.is_active(other));
-    Obstacle::first(&[
-        (now.leader == id, Protocol, "already leads"),
-        (!now.is_active(id) && !state.actors.all[usize::from(id)].up, Protocol, "is down"),
+    let outside = if bounds.elr {
+        "is not in the ISR and not an eligible leader replica, so it can lead only uncleanly or as the last known leader"
+    } else if bounds.effective_min_isr() > 1 {
+        "is not in the ISR, and eligible leader replicas (`elr`) are off, so only an `unclean` election can choose it"
+    } else {
+        "is not in the ISR, so only an `unclean` election can choose it"
+    };
+    let obstacle = Obstacle::first(&[
+        (now.leader == id, Story, "already leads"),
+        (!now.is_active(id) && !state.actors.all[usize::from(id)].up, Story, "is down"),
+        (!is_electable && !is_unclean, CANDIDATE, outside),
+        (is_electable && is_unclean, CLEAN_FIRST, "is in the ISR or eligible, so its election is clean"),
+        (now.fenced & bit(id) != 0, CANDIDATE, "is fenced"),
+    ]);
+    let before = "the controller refused only a fenced broker";
+    let stops = || (!now.is_active(id)).then(|| Obstacle::new(CANDIDATE, "is shutting down").since("3.3", before));
+    obstacle.or_else(stops).or_else(|| Obstacle::first(&[
+        (!is_in_sync && !is_unclean, CANDIDATE, "is only eligible, so it can lead only when the ISR is empty"),
+        (is_unclean && now.leader != NOBODY, CLEAN_FIRST, "can be elected uncleanly only when no ISR member can lead"),
         (
-            !is_electable && !is_unclean && has_elr,
-            Protocol,
-            "is not in the ISR and not an eligible leader replica, so it can lead only uncleanly or as the last known leader",
+            is_unclean && is_second,
+            Limit,
+            "comes after another running broker, and the model's partition lists its replicas in alphabetical order",
         ),
-        (!is_electable && !is_unclean, Protocol, "is not in the ISR, so only an `unclean` election can choose it"),
-        (is_electable && is_unclean, Protocol, "is in the ISR or eligible, so its election is clean"),
-        (!now.is_active(id), Protocol, "is fenced or shutting down"),
-        (!is_in_sync && !is_unclean, Protocol, "is only eligible, so it can lead only when the ISR is empty"),
-        (is_unclean && now.leader != NOBODY, Protocol, "can be elected uncleanly only when no ISR member can lead"),
-        (is_unclean && is_second, Protocol, "comes after another running broker, which an unclean election prefers"),
-    ])
+    ]))
 }

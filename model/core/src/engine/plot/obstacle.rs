@@ -1,0 +1,63 @@
+//! Why a story's event has no step in a state of a model.
+//!
+//! Only a named check in Kafka's code or a contradiction within the story lets a report say "cannot happen". The good
+//! behaviour of a modelled client is neither, and nor is an event that the model lacks.
+
+use fencepost_fixtures::variants::KafkaRelease;
+
+/// What prevents a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(clippy::exhaustive_enums, reason = "hidden")]
+pub enum By {
+    /// This method of Kafka refuses the step.
+    Check(&'static str),
+    /// The step contradicts the story, as the crash of a broker that is down does.
+    Story,
+    /// The model has no room for the step, or leaves it out. That says nothing about Kafka.
+    Limit,
+    /// Nothing prevents it. The model has no step because the state would stay the same, so the story goes on.
+    NoEffect,
+}
+
+/// Why a step does not happen in a state.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Obstacle {
+    pub by: By,
+    pub reason: String,
+    /// The first release for which the reason holds, and what the model leaves out of the earlier ones.
+    since: Option<(&'static str, &'static str)>,
+}
+
+impl Obstacle {
+    pub(crate) fn new(by: By, reason: &str) -> Self {
+        Self { by, reason: reason.to_owned(), since: None }
+    }
+
+    pub(crate) fn only(by: By, reason: &str) -> Option<Self> {
+        Self::first(&[(true, by, reason)])
+    }
+
+    /// The first reason whose condition is true.
+    pub(crate) fn first(reasons: &[(bool, By, &str)]) -> Option<Self> {
+        reasons.iter().find(|(applies, ..)| *applies).map(|&(_, by, reason)| Self::new(by, reason))
+    }
+
+    /// Makes `node` the subject of the reason.
+    pub(crate) fn of(self, node: &str) -> Self {
+        Self { reason: format!("{node} {}", self.reason), ..self }
+    }
+
+    /// Makes it a limit of the model in the releases before `release`. `before` says what those did.
+    pub(crate) fn since(self, release: &'static str, before: &'static str) -> Self {
+        Self { since: Some((release, before)), ..self }
+    }
+
+    pub(super) fn in_release(self, release: Option<KafkaRelease>) -> Self {
+        let Some(((first, before), release)) = self.since.zip(release) else { return self };
+        if release >= KafkaRelease::named(first).expect("an obstacle names a release") {
+            return self;
+        }
+        Self::new(By::Limit, &format!("{} in the model, but before Kafka {first}, {before}", self.reason))
+    }
+}
