@@ -169,6 +169,8 @@ def main(releases: list[str]) -> None:
                 formats.exports(old, MODEL, CONFORMANCE)
             if release == formats.STORIES.name:
                 formats.stories_and_histories(old, MODEL, CONFORMANCE)
+            if release == formats.PROMISES.name:
+                formats.histories_with_a_promise(old, MODEL, CONFORMANCE)
             if (examples := old / "conformance/bugs/exported.yaml").exists():
                 formats.require_passes(old, CONFORMANCE, examples)
             questions(release, old)

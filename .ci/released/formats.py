@@ -16,6 +16,7 @@ CHECKSUMS = SAMPLES.with_name("a3898ecd")
 BUG_NAMES = SAMPLES.with_name("cce64f4f")
 EXPORTS = SAMPLES.with_name("91345319")
 STORIES = SAMPLES.with_name("048afba7")
+PROMISES = SAMPLES.with_name("2fd3a43c")
 
 
 def keys(value: object, path: str = "") -> Iterator[str]:
@@ -126,6 +127,18 @@ def stories_and_histories(old: Path, model: Path, conformance: Path) -> None:
     run(old, *repeat, STORIES / "history-replication.yaml")
     if "FAIL owner-accepted" not in run(old, *repeat, STORIES / "history-fencing.yaml", "--variant=4.2.1", codes=(1,)):
         sys.exit("the saved history no longer shows the refused commit")
+
+
+def histories_with_a_promise(old: Path, model: Path, conformance: Path) -> None:
+    """The saved history still tells a wrong coordinator from a right one, and the report of `test` keeps its keys."""
+    run(old, model, "check", "model/stories")
+    right = old / "conformance/drivers/python/coordinator.py"
+    (old / "wrong.py").write_text(right.read_text().replace("<= member.epoch:", "== member.epoch:"))
+    saved: list[str | Path] = [conformance, "test", PROMISES / "history-promise.yaml", "--saved-only"]
+    run(old, *saved, f"--target=python3 {right}")
+    run(old, *saved, "--target=python3 wrong.py", codes=(1,))
+    run(old, conformance, "test", "--target=python3 wrong.py", "--count=5", "--out=saved", "--json=test.json", codes=(1,))
+    require_keys(PROMISES / "test.json", old / "test.json")
 
 
 def require_passes(old: Path, conformance: Path, file: Path) -> None:
