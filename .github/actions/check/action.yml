@@ -11,7 +11,7 @@ inputs:
     description: The folder for the reports, the question files that the hunts save, and the gallery.
     default: fencepost-results
   artifact:
-    description: The name under which that folder is uploaded, also if the job fails. Set it to '' to upload nothing. In a matrix of jobs, each job after the first adds its index to the default name.
+    description: The name under which that folder is uploaded, also if the job fails. Set it to '' to upload nothing. Give each use in a workflow run its own name, because only the first upload under a name is kept. In a matrix of jobs, each job after the first adds its index to the default name.
     default: fencepost-results
   program:
     description: An installed fencepost-model. By default, the action builds its own revision with Cargo, and caches it.
@@ -55,8 +55,10 @@ runs:
         INPUT_OUT: ${{ inputs.out }}
         INPUT_PROGRAM: ${{ inputs.program }}
         INPUT_REVISION: ${{ steps.sources.outputs.revision }}
+    # Another step or job may have taken the name, which must not hide the result of the check.
     - if: ${{ !cancelled() && inputs.artifact != '' }}
       uses: actions/upload-artifact@v7
+      continue-on-error: true
       with:
         # Two jobs of one run cannot upload under the same name.
         name: ${{ inputs.artifact == 'fencepost-results' && strategy.job-index > 0 && format('fencepost-results-{0}', strategy.job-index) || inputs.artifact }}
