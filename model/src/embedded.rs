@@ -118,6 +118,7 @@ pub(crate) static MODELS: &[Model] = &[
             (CLEAN, ""),
             ("replication.factor is 1", "replicas=1"),
             ("eligible.leader.replicas.version is 0", "elr=false"),
+            // A broker stops when its only directory fails, so it reports no failure.
             ("log.dirs has one entry", "disk_failures=0"),
         ],
         "leader-has-acked" fails with "--set min.insync.replicas=1"
@@ -155,7 +156,6 @@ pub(crate) static MODELS: &[Model] = &[
         off if [],
         under [
             (CLEAN, "unclean=0"),
-            ("client.rack is unset", "preferred=none"),
             ("replica.selector.class is unset", "preferred=none"),
             ("auto.offset.reset is none", "reset=none"),
         ],

@@ -30,20 +30,6 @@ RELEASES = yaml.safe_load((ROOT / "fixtures/history.yaml").read_text(encoding="u
 ATTEMPTS = 2
 # Up to this many runs on a release, each compiles its own scenario.
 FEW_RUNS = 3
-PROTOCOLS = "group.coordinator.rebalance.protocols"
-TIERING = "remote.log.storage.system.enable"
-# The brokers' setting with which a second run checks a condition: Kafka must refuse a request before the bug appears.
-# A client with another group.protocol never sends that request, so the same run checks the client's condition.
-REFUSALS = {
-    f"{PROTOCOLS} lacks consumer": f"{PROTOCOLS}=classic",
-    f"{PROTOCOLS} lacks streams": f"{PROTOCOLS}=classic,consumer",
-    "group.protocol is classic": f"{PROTOCOLS}=classic",
-    "group.protocol is consumer": f"{PROTOCOLS}=classic,consumer",
-    f"{TIERING} is false": f"{TIERING}=false",
-}
-REFUSED = "UnsupportedVersionException|InvalidConfigurationException: Tiered Storage functionality is disabled"
-# All demos of tiered storage have the same set-up, which Kafka refuses, so one of them runs for all.
-REFUSED_DEMOS = {f"{TIERING} is false": "late-upload"}
 # No model covers this release, and ELR is off there by default. So the demo runs again without it.
 WITHOUT_ELR = ("4.0.2", "eligible.leader.replicas.version is 0", "eligible.leader.replicas.version=0")
 Keys = dict[str, Any]
@@ -186,18 +172,11 @@ class Demos:
         else:
             return next((result for result in results if result["bug"] == "unknown"), results[0])
         result = results[-1]
-        for condition in finding.get("ruled_out_by", []):
-            if condition in REFUSALS and condition not in result["ruled_out_by"]:
-                demo = REFUSED_DEMOS.get(condition) or finding["demo"]
-                refused, _ = self.run(demo, release, 1, REFUSALS[condition])
-                if re.search("^bug: ", refused, re.MULTILINE):
-                    result["ruled_out_by"][condition] = False
-                elif re.search(REFUSED, refused):
-                    result["ruled_out_by"][condition] = True
-            elif (release, condition) == WITHOUT_ELR[:2] and condition not in result["ruled_out_by"]:
-                without = judge(self.run(finding["demo"], release, 1, WITHOUT_ELR[2])[0].splitlines())["bug"]
-                if without != "unknown":
-                    result["ruled_out_by"][condition] = without == "absent"
+        line, condition, setting = WITHOUT_ELR
+        if release == line and condition in finding.get("ruled_out_by", []) and condition not in result["ruled_out_by"]:
+            without = judge(self.run(finding["demo"], release, 1, setting)[0].splitlines())["bug"]
+            if without != "unknown":
+                result["ruled_out_by"][condition] = without == "absent"
         result["symptoms"] = [symptom for symptom in finding.get("symptoms", []) if shows(output + log, symptom)]
         return {key: value for key, value in result.items() if value not in ([], {})}
 

@@ -7,8 +7,8 @@ use indexmap::IndexMap;
 
 use super::advice;
 use super::text::{by_feature, undecided};
-use super::{Assessment, Entry, Given, Group, ReleaseSource};
-use crate::settings::first_advisable;
+use super::{Assessment, Entry, Given, Group, ReleaseSource, assumption};
+use crate::bugs::Known;
 
 /// The number of pieces of advice under each heading, and of names in a line.
 pub(crate) const MOST: usize = 3;
@@ -16,16 +16,18 @@ pub(crate) const MOST: usize = 3;
 pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
     let target = assessments.last().expect("there is a release");
     let mut out = losses(target, given);
-    match assessments {
-        [old, new] => out += &upgrade(old, new),
-        _ => out += &later_fixes(target),
+    let mut occasions = advice::OCCASIONS.as_slice();
+    if let [old, new] = assessments {
+        out += &upgrade(old, new);
+        occasions = &occasions[..1];
     }
-    out += &advice::sentences("During an outage", target, given, |notes| notes.in_outage);
-    if assessments.len() == 1 {
-        out += &advice::sentences("At any time", target, given, |notes| notes.at_any_time);
-        out += &advice::other_losses(target, given);
-        let limits = causes(target.entries.iter().filter(|entry| entry.applies() && entry.group() == Group::Limits));
-        out.extend((!limits.is_empty()).then(|| format!("Known limits: {}.\n", some(&limits))));
+    out += &later_fixes(target);
+    out += &advice::report(target, occasions);
+    let limits = causes(target.entries.iter().filter(|entry| entry.applies() && entry.group() == Group::Limits));
+    out.extend((!limits.is_empty()).then(|| format!("Known limits: {}.\n", some(&limits))));
+    let mut entries = assessments.iter().flat_map(|assessment| &assessment.entries);
+    if out.contains(advice::IMPOSSIBLE) || entries.any(Entry::is_ruled_out_by_a_setting) {
+        out += &assumption();
     }
     let is_bug =
         |entry: &&Entry| entry.fixed().is_some() || entry.finding().is_some_and(|one| one.lead().counts_as_bug());
@@ -79,9 +81,9 @@ pub(crate) fn losses(assessment: &Assessment, given: &Given) -> String {
     let (mut out, mut subject) = (String::new(), subject(assessment, given));
     let fixed = assessment.entries.iter().filter(|entry| entry.applies()).filter_map(Entry::fixed);
     for bug in fixed.filter(|bug| !bug.backport_request.is_empty()) {
-        let (id, fix, advice) =
-            (&bug.id, bug.fixes_after(assessment.release), bug.advice.as_deref().unwrap_or_default());
-        let _ = writeln!(out, "{subject}: upgrade to {fix}, which fixes {id}.\n  {}.\n  {advice}", bug.title);
+        let Some(target) = assessment.upgrade_for(&[Known::Fixed(bug)]) else { continue };
+        let (id, advice) = (&bug.id, bug.advice.as_deref().unwrap_or_default());
+        let _ = writeln!(out, "{subject}: upgrade to {target}, which fixes {id}.\n  {}.\n  {advice}", bug.title);
         subject = format!("Kafka {}", assessment.release);
     }
     let _ = writeln!(out, "{subject}: {verdict}.");
@@ -111,17 +113,10 @@ fn returned(assessment: &Assessment) -> String {
 }
 
 fn later_fixes(assessment: &Assessment) -> String {
-    let applying = assessment.entries.iter().filter(|entry| entry.applies());
-    let (names, fixes): (Vec<_>, Vec<_>) = applying
-        .map(|entry| (entry.name, entry.bug.fixed_in()))
-        .filter(|(_, fixed)| !fixed.is_empty() && !assessment.release.has_fix(fixed))
-        .unzip();
-    // The earliest release that has all the fixes, and that its own report does not tell its users to leave.
-    let targets = fixes.iter().flatten().copied().map(first_advisable);
-    let Some(target) = targets.filter(|one| fixes.iter().all(|fixed| one.has_fix(fixed))).min() else {
-        return String::new();
-    };
-    format!("Kafka has fixed these bugs by {target}: {}.\n", some(&names))
+    let waiting = assessment.entries.iter().filter(|entry| assessment.awaits_fix(entry));
+    let (names, bugs): (Vec<_>, Vec<_>) = waiting.map(|entry| (entry.name, entry.bug)).unzip();
+    let target = assessment.upgrade_for(&bugs).filter(|_| !bugs.is_empty());
+    target.map(|target| format!("Kafka has fixed these bugs by {target}: {}.\n", some(&names))).unwrap_or_default()
 }
 
 fn upgrade(old: &Assessment, new: &Assessment) -> String {

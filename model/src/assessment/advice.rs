@@ -6,16 +6,25 @@ use std::mem::discriminant;
 use indexmap::IndexMap;
 
 use super::actions::{MOST, some};
-use super::{Assessment, Entry, Given, is_switch};
+use super::{Assessment, Entry, is_switch};
 use crate::findings::{Finding, Notes};
 use crate::settings::{Effect, Loss};
 
-/// What avoids a finding that has no sentence of advice. The more specific ones come first.
+/// A heading, and a finding's sentence of advice under it.
+type Occasion = (&'static str, fn(&Notes) -> Option<&'static str>);
+
+pub(super) const OCCASIONS: [Occasion; 2] =
+    [("During an outage", |notes| notes.in_outage), ("At any time", |notes| notes.at_any_time)];
+
+pub(super) const IMPOSSIBLE: &str = "Impossible if";
+
+/// What avoids a loss that no printed sentence names. The more specific ones come first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Remedy {
     Setting(&'static str),
     CleanElections,
     Workaround,
+    Sentence(&'static str),
     FeatureOff(&'static str),
     Unknown,
 }
@@ -25,43 +34,51 @@ impl Remedy {
         let safe = notes.ruled_out_by.iter().filter(|condition| !Loss::is_permitted_by(condition));
         let settings = safe.map(|one| if is_switch(one) { Self::FeatureOff(one) } else { Self::Setting(one) });
         let clean = notes.takes.contains(&"an unclean election").then_some(Self::CleanElections);
-        settings.chain(clean).chain(notes.workaround.map(|_| Self::Workaround)).min().unwrap_or(Self::Unknown)
+        let others = [
+            clean,
+            notes.workaround.map(|_| Self::Workaround),
+            notes.in_outage.or(notes.at_any_time).map(Self::Sentence),
+        ];
+        settings.chain(others.into_iter().flatten()).min().unwrap_or(Self::Unknown)
     }
 
     fn heading(self) -> String {
         match self {
-            Self::Setting(condition) | Self::FeatureOff(condition) => format!("Impossible if {condition}"),
+            Self::Setting(condition) | Self::FeatureOff(condition) => format!("{IMPOSSIBLE} {condition}"),
             Self::CleanElections => "Only after an unclean election".to_owned(),
             Self::Workaround => "`findings NAME` has a workaround for".to_owned(),
+            Self::Sentence(text) => text.trim_end_matches('.').to_owned(),
             Self::Unknown => "We know no way to avoid".to_owned(),
         }
     }
 }
 
-/// The advice of the worst findings that have such a sentence.
-pub(crate) fn sentences(
-    heading: &str,
-    assessment: &Assessment,
-    given: &Given,
-    of: fn(&Notes) -> Option<&'static str>,
-) -> String {
-    let mut all = IndexMap::new();
-    for finding in likely(assessment, given) {
-        if let Some(text) = of(&finding.notes) {
-            all.entry(text).or_insert(finding.name);
+/// The advice of the worst findings for each occasion, and then every loss that it does not name.
+pub(super) fn report(assessment: &Assessment, occasions: &[Occasion]) -> String {
+    let (findings, mut named, mut out) = (likely(assessment), Vec::new(), String::new());
+    for (heading, sentence_of) in occasions {
+        let mut sentences = IndexMap::<_, Vec<_>>::new();
+        for Finding { name, notes, .. } in &findings {
+            let Some(text) = sentence_of(notes) else { continue };
+            let names = sentences.entry(text).or_default();
+            if names.is_empty() || notes.harm == "loss" {
+                names.push(*name);
+            }
+        }
+        out.extend((!sentences.is_empty()).then(|| format!("{heading}:\n")));
+        for (text, names) in sentences.into_iter().take(MOST) {
+            let _ = writeln!(out, "  {text} [{}]", names.join(", "));
+            named.extend(names);
         }
     }
-    let lines: String = all.iter().take(MOST).flat_map(|(text, name)| ["  ", text, " [", name, "]\n"]).collect();
-    if lines.is_empty() { lines } else { format!("{heading}:\n{lines}") }
+    out + &other_losses(findings.into_iter().filter(|one| one.notes.harm == "loss" && !named.contains(&one.name)))
 }
 
-/// The losses without such a sentence, by what avoids them.
-pub(crate) fn other_losses(assessment: &Assessment, given: &Given) -> String {
+/// These losses, by what avoids them.
+fn other_losses(losses: impl Iterator<Item = &'static Finding>) -> String {
     let mut groups = IndexMap::<_, Vec<_>>::new();
-    for Finding { name, notes, .. } in likely(assessment, given) {
-        if notes.harm == "loss" && notes.in_outage.or(notes.at_any_time).is_none() {
-            groups.entry(Remedy::of(notes)).or_default().push(*name);
-        }
+    for Finding { name, notes, .. } in losses {
+        groups.entry(Remedy::of(notes)).or_default().push(*name);
     }
     groups.sort_keys();
     let sentence = |(remedy, names): &(Remedy, Vec<&str>)| format!("{}: {}.", remedy.heading(), some(names));
@@ -74,13 +91,13 @@ pub(crate) fn other_losses(assessment: &Assessment, given: &Given) -> String {
 }
 
 /// The findings that are not ruled out, by rank. Those that the user is not known to be exposed to come last.
-fn likely(assessment: &Assessment, given: &Given) -> impl Iterator<Item = &'static Finding> {
+fn likely(assessment: &Assessment) -> Vec<&'static Finding> {
     let mut entries: Vec<_> = assessment.entries.iter().filter(|entry| entry.applies() || entry.is_unknown()).collect();
     entries.sort_by_key(|entry| {
         let is_off = entry.checks.iter().any(|check| check.effect == Effect::RulesOut && check.is_met_by_default);
         (entry.is_unknown(), is_off)
     });
-    entries.into_iter().filter_map(Entry::finding).filter(|one| !given.lacks_feature_of(one, assessment.release))
+    entries.into_iter().filter_map(Entry::finding).collect()
 }
 
 #[cfg(test)]
@@ -88,6 +105,7 @@ mod tests {
     use fencepost_fixtures::variants::KafkaRelease;
 
     use super::*;
+    use crate::assessment::Given;
     use crate::bugs::Known;
     use crate::settings::Setting;
 
@@ -95,7 +113,7 @@ mod tests {
     fn advice(finding: &Finding, release: &str, given: &Given) -> String {
         let release = KafkaRelease::named(release).expect("a release");
         let own = Assessment::new([release; 2], given, &|bug: Known| bug.name() == finding.name);
-        sentences("", &own, given, |notes| notes.in_outage.or(notes.at_any_time)) + &other_losses(&own, given)
+        report(&own, &OCCASIONS)
     }
 
     #[test]
@@ -110,20 +128,13 @@ mod tests {
     }
 
     #[test]
-    fn a_feature_that_is_off_gets_no_advice_in_any_release() {
-        for (feature, key, value) in [
-            ("KIP-405", "remote.log.storage.system.enable", "false"),
-            ("KIP-950", "remote.log.storage.system.enable", "false"),
-            ("KIP-848", "group.coordinator.rebalance.protocols", "classic"),
-            ("KIP-966", "eligible.leader.replicas.version", "0"),
-        ] {
-            let mut given = Given::default();
-            given.settings.set(Setting::named(key).expect("a setting"), value.to_owned());
-            let findings: Vec<_> = Finding::all().filter(|one| one.notes.features.contains(&feature)).collect();
-            assert!(!findings.is_empty(), "{feature}");
-            for (finding, release) in findings.iter().flat_map(|one| ["3.7.1", "4.0", "4.4"].map(|name| (one, name))) {
-                assert_eq!(advice(finding, release, &given), "", "{key} in {release}");
-            }
+    fn tiered_storage_that_is_off_gets_no_advice_in_any_release() {
+        let mut given = Given::default();
+        given.settings.set(Setting::named("remote.log.storage.system.enable").expect("a setting"), "false".to_owned());
+        let findings: Vec<_> = Finding::all().filter(|one| one.notes.protocol == "tiering").collect();
+        assert!(!findings.is_empty());
+        for (finding, release) in findings.iter().flat_map(|one| ["3.7.1", "4.0", "4.4"].map(|name| (one, name))) {
+            assert_eq!(advice(finding, release, &given), "", "{} in {release}", finding.name);
         }
     }
 }

@@ -8,7 +8,7 @@ use fencepost_fixtures::variants::history::{Bug, history};
 use crate::bugs::{Known, Outcome, Presence, in_words, lines, runs};
 use crate::findings::Finding;
 use crate::render::bug::{same_cause, seen, tested};
-use crate::settings::{Effect, Loss, exception};
+use crate::settings::{ASSUMPTION, Effect, Loss, exception};
 
 pub(crate) fn report(finding: &'static Finding) -> String {
     let notes = &finding.notes;
@@ -140,7 +140,8 @@ fn workaround(finding: &Finding) -> String {
             Some(command) => format!("It does not occur if {condition}, unless {command}."),
             None => format!("It does not occur if {condition}."),
         });
-        return sentences.reduce(|all, one| format!("{all} {one}")).unwrap_or_else(|| "None is known.".to_owned());
+        let all = sentences.reduce(|all, one| format!("{all} {one}"));
+        return all.map_or_else(|| "None is known.".to_owned(), |all| format!("{all} This assumes that {ASSUMPTION}."));
     };
     let risks = finding.notes.workaround_sets_up.iter().filter_map(|name| Known::named(name));
     let risks: Vec<_> = risks.map(|other| format!("\n- {}", other.title())).collect();

@@ -11,6 +11,7 @@ use crate::engine::program;
 use crate::render::bug::description;
 use crate::render::check::paragraph;
 use crate::route::lead_named;
+use crate::settings::ASSUMPTION;
 
 /// The bugs that `text` names, and unless it is one bug's own name, those that have its words.
 pub(crate) fn matches(text: &str) -> Vec<Match> {
@@ -50,14 +51,16 @@ fn standing(bug: Known, assessments: &[Assessment]) -> String {
     let in_release = |assessment: &Assessment| {
         let entry = assessment.entries.iter().find(|entry| entry.name == bug.name())?;
         let ruled_out = if entry.is_absent() { None } else { entry.ruled_out.as_ref() };
-        let ruled_out =
-            ruled_out.map(|reason| format!(" It is ruled out, because you have {reason}.")).unwrap_or_default();
+        let ruled_out = ruled_out.map(|reason| format!("It is ruled out, because you have {reason}."));
+        let assumption = entry.is_ruled_out_by_a_setting().then(|| format!("This assumes that {ASSUMPTION}."));
+        let sentences = [ruled_out, assumption, assessment.upgrade_advice(entry)].into_iter().flatten();
+        let rest: String = sentences.flat_map(|sentence| [" ".to_owned(), sentence]).collect();
         let (word, grounds) = (entry.presence.word(), entry.presence.grounds());
         let returned = match &entry.returns.values[..] {
             [] => String::new(),
             values => format!(" Its fix has no effect with {}.", values.join(" and ")),
         };
-        Some(paragraph(&format!("In Kafka {}, it is {word}: {grounds}.{returned}{ruled_out}", assessment.release)))
+        Some(paragraph(&format!("In Kafka {}, it is {word}: {grounds}.{returned}{rest}", assessment.release)))
     };
     assessments.iter().filter_map(in_release).collect()
 }

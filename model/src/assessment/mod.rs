@@ -4,6 +4,8 @@ pub(crate) mod actions;
 mod advice;
 pub(crate) mod jira;
 pub(crate) mod json;
+#[cfg(test)]
+mod laws;
 pub(crate) mod lookup;
 pub(crate) mod text;
 
@@ -13,7 +15,7 @@ use fencepost_fixtures::variants::history::{Bug, history};
 use crate::bugs::{Evidence, Known, Outcome, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;
 use crate::findings::{Finding, terms};
-use crate::settings::{Check, Effect, Loss, Mode, Returns, Settings};
+use crate::settings::{ASSUMPTION, Check, Effect, Loss, Mode, Returns, Settings, upgrade};
 
 /// What the user has said, apart from the release.
 #[derive(Default)]
@@ -35,19 +37,22 @@ pub(crate) enum ReleaseSource {
     Assumed,
 }
 
-/// The features in Kafka's history that a setting switches off.
-const SWITCHES: [(&str, &str); 5] = [
-    ("KIP-405", "remote.log.storage.system.enable is false"),
-    ("KIP-848", "group.coordinator.rebalance.protocols lacks consumer"),
-    ("KIP-966", "eligible.leader.replicas.version is 0"),
-    ("KIP-1023", "follower.fetch.last.tiered.offset.enable is false"),
-    ("KIP-1071", "group.coordinator.rebalance.protocols lacks streams"),
+/// The conditions that switch off a feature which has no model of its own.
+const SWITCHES: [&str; 4] = [
+    "group.coordinator.rebalance.protocols lacks consumer",
+    "eligible.leader.replicas.version is 0",
+    "follower.fetch.last.tiered.offset.enable is false",
+    "group.coordinator.rebalance.protocols lacks streams",
 ];
 
 /// True for a condition that switches a whole feature off.
 pub(crate) fn is_switch(condition: &str) -> bool {
-    let of_models = MODELS.iter().flat_map(|model| model.off_if);
-    SWITCHES.iter().map(|(_, switch)| switch).chain(of_models).any(|switch| *switch == condition)
+    SWITCHES.contains(&condition) || MODELS.iter().any(|model| model.off_if.contains(&condition))
+}
+
+/// The line with which a report qualifies all its claims that a setting rules a bug out.
+fn assumption() -> String {
+    format!("Each claim that a setting rules a bug out assumes that {ASSUMPTION}.\n")
 }
 
 /// A model's bound from `--set`.
@@ -95,6 +100,11 @@ impl Entry {
         self.ruled_out.is_none() && matches!(self.presence, Presence::Unknown(_))
     }
 
+    /// True if the release may have the bug, and one of Kafka's settings rules it out.
+    fn is_ruled_out_by_a_setting(&self) -> bool {
+        !self.is_absent() && !Check::ruling_out(&self.checks).is_empty()
+    }
+
     pub(crate) fn group(&self) -> Group {
         match self.bug {
             Known::Finding(_) => Group::Findings,
@@ -115,6 +125,8 @@ impl Entry {
 
 pub(crate) struct Assessment {
     pub(crate) release: KafkaRelease,
+    /// The release from which the cluster is upgraded. Without an upgrade, it is the same.
+    installed: KafkaRelease,
     /// The findings by rank, then Kafka's history and the known limits. Every assessment has the same, in the same order.
     pub(crate) entries: Vec<Entry>,
     pub(crate) losses: Vec<Loss>,
@@ -156,7 +168,7 @@ impl Assessment {
             entries.push(Entry { bug, name, impact, presence, checks, ruled_out, returns });
         }
         let (losses, unknown_settings) = given.settings.losses(release, installed);
-        Self { release, entries, losses, unknown_settings }
+        Self { release, installed, entries, losses, unknown_settings }
     }
 
     /// Each bug in this release and in the other.
@@ -191,6 +203,24 @@ impl Assessment {
     pub(crate) fn counterexample(&self, bug: &'static Bug) -> String {
         let of_release = counterexample(bug, Some(self.release));
         of_release.map_or_else(|| bug.id.replace(' ', "-"), |(name, property)| format!("{name} --violates {property}"))
+    }
+
+    /// The release to upgrade to for the fixes of these bugs.
+    fn upgrade_for(&self, bugs: &[Known]) -> Option<KafkaRelease> {
+        let fixes: Vec<_> = bugs.iter().map(|bug| bug.fixed_in()).collect();
+        upgrade::target([self.release, self.installed], |one| fixes.iter().all(|fixed| one.has_fix(fixed)))
+    }
+
+    /// True if the user may meet the bug, and only a later release has its fix.
+    fn awaits_fix(&self, entry: &Entry) -> bool {
+        let fixed = entry.bug.fixed_in();
+        entry.applies() && !fixed.is_empty() && !self.release.has_fix(&fixed)
+    }
+
+    /// A sentence with the release to upgrade to. The first release with the bug's fix can lack other fixes.
+    fn upgrade_advice(&self, entry: &Entry) -> Option<String> {
+        let target = self.awaits_fix(entry).then(|| self.upgrade_for(&[entry.bug]))??;
+        Some(format!("For the fix, upgrade to {target}."))
     }
 
     /// When Kafka fixed the bug, as seen from this release. `None` if it has not.
@@ -236,13 +266,6 @@ impl Given {
         Ok(chosen)
     }
 
-    /// True if the finding needs a feature that is off. A change of that switch can still lead to the bug.
-    pub(crate) fn lacks_feature_of(&self, finding: &Finding, release: KafkaRelease) -> bool {
-        let switches = SWITCHES.iter().filter(|(feature, _)| finding.notes.features.contains(feature));
-        let mut checks = switches.filter_map(|(_, switch)| self.settings.check(switch, Effect::RulesOut, release));
-        checks.any(|check| check.met == Some(true))
-    }
-
     fn lacks_bounds_of(&self, Finding { notes, .. }: &Finding) -> bool {
         let bound = |key: &str| {
             let bound = self.bounds.iter().rfind(|bound| bound.key == key && bound.protocol == notes.protocol);
@@ -286,7 +309,7 @@ fn checks(bug: Known, release: KafkaRelease, settings: &Settings) -> Vec<Check> 
         // The code of a feature that is off does not run, so one confirmation covers every release.
         let is_general = effect == Effect::RulesOut
             && is_switch(condition)
-            && (!lines.is_empty() || bug.source_confirms(condition))
+            && (!lines.is_empty() || bug.unused_feature(condition).is_some())
             && !bug.refutes(condition);
         (effect == Effect::MakesRarer || is_general || lines.iter().any(|line| line.shares_branch(release)))
             .then_some(check)

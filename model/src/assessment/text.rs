@@ -7,7 +7,7 @@ use fencepost_fixtures::variants::history::history;
 use indexmap::IndexMap;
 
 use super::actions;
-use super::{Assessment, Entry, Given, Group};
+use super::{Assessment, Entry, Given, Group, assumption};
 use crate::bugs::{Known, Outcome, runs};
 use crate::engine::program;
 use crate::findings::Finding;
@@ -35,6 +35,9 @@ pub(crate) fn report(assessments: &[Assessment], given: &Given, is_brief: bool) 
         _ => list(&assessments[0], is_brief),
     };
     rest += &settings(assessments, given, is_brief);
+    if !is_brief || assessments.iter().flat_map(|one| &one.entries).any(Entry::is_ruled_out_by_a_setting) {
+        rest += &assumption();
+    }
     for assessment in assessments {
         rest += &scope(assessment, is_brief);
     }
@@ -243,6 +246,7 @@ fn entry(entry: &Entry, of: &Assessment, given: &Given) -> String {
         facts = bug::of_limit(limit, protocol);
         command = format!("  {} show {}\n", program(), entry.name);
     }
+    facts.extend(of.upgrade_advice(entry));
     for (effect, heading, joint) in bug::CLAIMS {
         let checks: Vec<_> = entry.checks.iter().filter(|check| check.effect == effect).collect();
         let claims: Vec<_> = checks.iter().filter_map(|check| bug::claim(entry.bug, check.claim, effect)).collect();
@@ -299,13 +303,15 @@ fn settings(assessments: &[Assessment], given: &Given, is_brief: bool) -> String
     }
     let is_inherited =
         |check: &Check| check.is_of_topics() && !check.values.iter().all(|value| value.ends_with("(--set)"));
-    let mut deciding = ruled_out.values().flat_map(|entry| Check::ruling_out(&entry.checks));
-    if deciding.any(is_inherited) {
+    let deciding = || ruled_out.values().flat_map(|entry| Check::ruling_out(&entry.checks));
+    if deciding().any(is_inherited) {
         out += &paragraph(if given.settings.has_topics() {
             "This holds for the topics in your files. Kafka's internal topics are always compacted."
         } else {
             "A topic can override a broker's setting, and Kafka's internal topics are always compacted. Add the output of `kafka-topics.sh --describe` with --config."
         });
+    } else if deciding().any(|check| check.setting == "cleanup.policy") {
+        out += &paragraph("This holds for your own topics. Kafka's internal topics are always compacted.");
     }
     let files: Vec<_> = given.settings.files.iter().map(|(file, kinds)| format!("{file} ({kinds})")).collect();
     if !files.is_empty() && !is_brief {

@@ -1,14 +1,27 @@
 //! The claims that a setting prevents a bug, or fails to. A claim counts only on the lines where a run has checked it: the
 //! bug's demo (`model/results/demos.json`), or a search of the bug's own configuration (`model/results/claims.json`, from `crate::record`).
+//! The exception is a setting that keeps Kafka from starting a feature which the bug needs. No run can check that claim,
+//! because Kafka refuses its first request.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::{Feature, history};
 
 use super::{Known, lines, runs};
 use crate::embedded::Model;
 use crate::settings::Effect;
+
+/// Each feature with a condition under which no request reaches its code.
+const UNUSED_IF: [(&str, &str); 6] = [
+    ("KIP-405", "remote.log.storage.system.enable is false"),
+    ("KIP-848", "group.coordinator.rebalance.protocols lacks consumer"),
+    ("KIP-848", "group.protocol is classic"),
+    ("KIP-1071", "group.coordinator.rebalance.protocols lacks streams"),
+    ("KIP-1071", "group.protocol is classic"),
+    ("KIP-1071", "group.protocol is consumer"),
+];
 
 /// By the bug's name and the claim's key, the lines on which the model confirms it, with spaces between them.
 pub(crate) type Searched = BTreeMap<String, BTreeMap<String, String>>;
@@ -50,9 +63,10 @@ impl Known {
         }
     }
 
-    /// True if Kafka's source settles the claim. Without tiered storage, a broker creates no `RemoteLogManager`.
-    pub(crate) fn source_confirms(self, condition: &str) -> bool {
-        matches!(self, Self::Fixed(_)) && condition == "remote.log.storage.system.enable is false"
+    /// The feature that the bug needs, and that is not in use under this condition.
+    pub(crate) fn unused_feature(self, condition: &str) -> Option<&'static Feature> {
+        let (id, _) = UNUSED_IF.iter().find(|(id, own)| *own == condition && self.features().contains(id))?;
+        history().features.iter().find(|feature| feature.id == *id)
     }
 
     /// The lines on which a run has confirmed the claim. Where the demo and the model differ, the demo decides.

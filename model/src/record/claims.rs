@@ -20,9 +20,6 @@ use crate::registry::custom::Question;
 use crate::settings::Effect;
 
 const STATES: u64 = 3_000_000;
-const CLASSIC: &str = "group.protocol is classic";
-/// How the events start that only a heartbeat of the consumer protocol causes.
-const OF_HEARTBEATS: [&str; 5] = ["Next", "Stable", "Epoch", "Static", "GroupFull"];
 
 /// The bounds that stand for a condition in a model.
 pub(super) fn bounds(protocol: &str, condition: &str) -> Option<&'static str> {
@@ -96,16 +93,6 @@ impl Checker<'_> {
                 found.reported_finding().map(|finding| finding.name).or(found.kafka_bug().map(|bug| bug.id.as_str()));
             (name.is_none_or(|name| name == bug.name()), found.repair())
         };
-        if (condition, effect) == (CLASSIC, Effect::RulesOut)
-            && Model::named(case.custom.protocol).is_some_and(|model| model.off_if.contains(&CLASSIC))
-        {
-            // The model has no classic member. The bug must need a heartbeat's effect, which such a member does not send.
-            return case
-                .events()
-                .iter()
-                .flatten()
-                .any(|event| OF_HEARTBEATS.iter().any(|start| event.starts_with(start)));
-        }
         let Some(mut question) = question_with(case, condition) else { return false };
         if effect == Effect::None {
             return self.lab.moved(case, question).is_some();

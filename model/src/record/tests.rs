@@ -46,10 +46,12 @@ fn a_search_confirms_a_true_claim_and_no_false_one() {
 }
 
 #[test]
-fn every_claim_of_a_finding_was_checked_on_some_release() {
+fn every_claim_of_a_finding_was_checked_on_some_release_or_names_a_needed_feature() {
     let mut unchecked = Vec::new();
     for bug in Finding::all().map(Known::Finding) {
         let claims = bug.claims().into_iter().filter(|(_, effect)| *effect != Effect::MakesRarer);
+        let claims =
+            claims.filter(|(condition, effect)| *effect == Effect::None || bug.unused_feature(condition).is_none());
         let claims = claims.filter(|(condition, effect)| bug.checked_on(condition, *effect).is_empty());
         unchecked.extend(claims.map(|(condition, effect)| format!("{}: {}", bug.name(), key(condition, effect))));
     }

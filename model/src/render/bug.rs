@@ -12,7 +12,7 @@ use crate::cause::Limit;
 use crate::engine::program;
 use crate::findings::Finding;
 use crate::route::Example;
-use crate::settings::{Effect, Loss, exception};
+use crate::settings::{ASSUMPTION, Effect, Loss, exception};
 
 /// The words that introduce the conditions with each effect, and those that join them.
 pub(crate) const CLAIMS: [(Effect, &str, &str); 3] = [
@@ -33,20 +33,22 @@ pub(crate) fn description(bug: Known) -> String {
     for (effect, heading, joint) in CLAIMS {
         let claims = bug.claims().into_iter().filter(|(_, own)| *own == effect);
         let claims: Vec<_> = claims.filter_map(|(condition, _)| claim(bug, condition, effect)).collect();
-        facts.extend((!claims.is_empty()).then(|| format!("{heading} {}.", claims.join(joint))));
+        let assumption =
+            if effect == Effect::RulesOut { format!(" This assumes that {ASSUMPTION}.") } else { String::new() };
+        facts.extend((!claims.is_empty()).then(|| format!("{heading} {}.{assumption}", claims.join(joint))));
     }
     let commands: Vec<_> = commands.iter().map(|command| format!("  {command}\n")).collect();
     let facts: String = facts.iter().map(|fact| paragraph(fact)).collect();
     format!("{}: {}\n{facts}{}", bug.name(), bug.title(), commands.concat())
 }
 
-/// A condition with the releases on which it was checked, or `None` if there are none.
+/// A condition with the feature that it switches off, or else the releases on which it was checked. `None` if it has neither.
 pub(crate) fn claim(bug: Known, condition: &str, effect: Effect) -> Option<String> {
     if effect == Effect::MakesRarer {
         return Some(condition.to_owned());
     }
-    if bug.source_confirms(condition) {
-        return Some(format!("{condition} (read in Kafka's source)"));
+    if let Some(feature) = bug.unused_feature(condition).filter(|_| effect == Effect::RulesOut) {
+        return Some(format!("{condition} (the bug needs {})", feature.title));
     }
     let lines = bug.checked_on(condition, effect).into_iter();
     let (ran, searched): (Vec<_>, Vec<_>) = lines.partition(|line| bug.cluster_confirms(condition, effect, *line));

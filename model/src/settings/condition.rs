@@ -12,6 +12,10 @@ use super::{Possible, Settings, Value};
 /// A report names at most this many places that have one value.
 const NAMED_SOURCES: usize = 3;
 
+/// What each claim that a setting rules a bug out assumes. A file has only today's value, but eligible leader replicas,
+/// groups, compacted logs and remote segments outlive their switches.
+pub(crate) const ASSUMPTION: &str = "the setting has never had another value";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Effect {
@@ -35,6 +39,8 @@ pub(crate) struct Check {
     pub(crate) checked_on: Vec<String>,
     /// What an operator can do by command although the condition is met.
     pub(crate) unless: Option<&'static str>,
+    /// [`ASSUMPTION`], if the condition rules the bug out.
+    assumes: Option<&'static str>,
     pub(crate) effect: Effect,
     /// True if all the user's topics, brokers or clients meet it, false if one does not, and otherwise `None`.
     pub(crate) met: Option<bool>,
@@ -60,13 +66,8 @@ pub(crate) struct Check {
 
 /// The command that can bring a bug back although this condition rules it out. It completes "unless ...".
 pub(crate) fn exception(condition: &str, effect: Effect) -> Option<&'static str> {
-    match (condition, effect) {
-        ("unclean.leader.election.enable is false", Effect::RulesOut) => {
-            Some("an operator holds an unclean election with kafka-leader-election.sh")
-        }
-        ("replication.factor is 1", Effect::RulesOut) => Some("a reassignment adds a replica, even for a while"),
-        _ => None,
-    }
+    ((condition, effect) == ("replication.factor is 1", Effect::RulesOut))
+        .then_some("a reassignment adds a replica, even for a while")
 }
 
 impl Settings {
@@ -121,6 +122,7 @@ impl Settings {
             claim: condition,
             checked_on: Vec::new(),
             unless: exception(condition, effect),
+            assumes: (effect == Effect::RulesOut).then_some(ASSUMPTION),
             effect,
             met: if effect == Effect::None { None } else { met },
             values: described(setting, own().chain(of_limits)),

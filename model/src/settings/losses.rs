@@ -3,10 +3,9 @@
 //! Each loss depends on one setting, so making a setting less safe can only add to the list.
 
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
 use serde::Serialize;
 
-use super::{Effect, Settings};
+use super::{Effect, Settings, upgrade};
 
 const ELR: &str = "eligible.leader.replicas.version";
 
@@ -72,20 +71,13 @@ impl Loss {
     }
 }
 
-/// The first release from this one on that no report tells its users to leave because of a loss.
-pub(crate) fn first_advisable(release: KafkaRelease) -> KafkaRelease {
-    let grave = history().bugs.iter().filter(|bug| !bug.backport_request.is_empty() && bug.affects(release));
-    grave
-        .filter_map(|bug| bug.fixed.iter().find(|fix| **fix > release))
-        .max()
-        .map_or(release, |fix| first_advisable(*fix))
-}
-
 /// The advice for a cluster without ELR, if it needs another release for that.
-fn upgrade_for_elr(release: KafkaRelease) -> Option<String> {
-    let since = history().features.iter().find(|feature| feature.id == "KIP-966").expect("the history has ELR").since;
-    let target = first_advisable(release.max(since));
-    (target != release).then(|| format!("Upgrade to {target} or later, and switch ELR on"))
+fn upgrade_for_elr(release: KafkaRelease, installed: KafkaRelease) -> Option<String> {
+    let has_elr = |one: KafkaRelease| one.has("KIP-966");
+    if has_elr(release) && upgrade::is_advisable(release) {
+        return None;
+    }
+    upgrade::target([release, installed], has_elr).map(|target| format!("Upgrade to {target}, and switch ELR on"))
 }
 
 impl Settings {
@@ -94,7 +86,8 @@ impl Settings {
     pub(crate) fn losses(&self, release: KafkaRelease, installed: KafkaRelease) -> (Vec<Loss>, Vec<&'static str>) {
         let (mut losses, mut unknown) = (Vec::new(), Vec::new());
         for Kind { condition, action, harm, example } in KINDS {
-            let action = upgrade_for_elr(release).filter(|_| condition.starts_with(ELR)).unwrap_or(action.to_owned());
+            let upgrade = condition.starts_with(ELR).then(|| upgrade_for_elr(release, installed));
+            let action = upgrade.flatten().unwrap_or(action.to_owned());
             let loss = |setting, values, assumed| Loss { setting, action, harm, values, assumed, check: example };
             let Some(check) = self.check(condition, Effect::Permits, release) else {
                 assert!(condition.starts_with(ELR), "every release has the other settings");

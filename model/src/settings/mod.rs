@@ -9,6 +9,7 @@
 //! | `condition` | whether the settings rule a bug out |
 //! | `losses` | the losses that they permit |
 //! | `returns` | the fixes that they switch off |
+//! | `upgrade` | the release to which a report sends the user |
 //! | `mode` | whether the cluster uses `ZooKeeper` |
 
 mod compose;
@@ -21,12 +22,13 @@ mod returns;
 mod syntax;
 mod table;
 mod tree;
+pub(crate) mod upgrade;
 
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::IndexMap;
 
-pub(crate) use self::condition::{Check, Effect, exception};
-pub(crate) use self::losses::{Loss, first_advisable};
+pub(crate) use self::condition::{ASSUMPTION, Check, Effect, exception};
+pub(crate) use self::losses::Loss;
 pub(crate) use self::mode::Mode;
 pub(crate) use self::returns::Returns;
 pub(crate) use self::table::Setting;

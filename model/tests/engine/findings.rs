@@ -50,6 +50,14 @@ pub(crate) fn statuses(folder: &Folder, flags: &str, expected: &[(&str, &str)]) 
     }
 }
 
+/// Asserts whether the files are known to leave unclean elections off everywhere.
+fn elections_are_clean(folder: &Folder, flags: &str, expected: bool) {
+    let entries = entries(folder, flags);
+    let check = &entries.iter().find(|entry| entry["name"] == "late-answer").expect("a finding")["settings"][0];
+    assert_eq!(check["claim"], "unclean.leader.election.enable is false");
+    assert_eq!(check["met"] == true, expected, "{flags}: {check}");
+}
+
 #[test]
 fn the_options_of_tiered_storage_rule_out_their_findings() {
     let broker = "node.id=1\nprocess.roles=broker\nremote.log.storage.system.enable=true\n";
@@ -144,11 +152,66 @@ fn switching_elr_off_brings_back_the_loss_that_it_prevents() {
 
 #[test]
 fn a_claim_counts_only_on_the_releases_where_it_was_checked() {
-    let (folder, name) = (Folder::new(), "recreated-topic-keeps-offsets");
-    statuses(&folder, &format!("--release 4.1.1 --set group.protocol=consumer {name}"), &[(name, "applies")]);
-    statuses(&folder, &format!("--release 4.4 --set group.protocol=consumer {name}"), &[(name, "ruled-out")]);
-    // The offsets topic is compacted in every cluster.
-    statuses(&folder, "--release 2.1.1 --set cleanup.policy=delete KAFKA-8335", &[("KAFKA-8335", "applies")]);
+    let (folder, name) = (Folder::new(), "failed-disk-elected");
+    statuses(&folder, &format!("--release 4.0.2 --set log.dirs=/a {name}"), &[(name, "applies")]);
+    statuses(&folder, &format!("--release 4.4 --set log.dirs=/a {name}"), &[(name, "ruled-out")]);
+}
+
+#[test]
+fn a_value_that_is_a_step_or_leaves_another_trigger_or_the_same_harm_rules_nothing_out() {
+    let folder = Folder::new();
+    let downgrades =
+        ["downgrade-forgets-rebalance", "downgrade-skips-handover", "conversion-fails-sync", "timed-out-join-stays"];
+    let cases: [(&str, &str, &[&str]); 14] = [
+        ("4.4", "log.dirs=/a", &["dropped-disk-elected"]),
+        ("4.4", "log.cleaner.enable=false", &["checkpoint-above-a-truncation"]),
+        ("4.4", "group.protocol=classic", &downgrades),
+        ("4.4", "group.coordinator.rebalance.protocols=classic", &downgrades),
+        ("4.4", "group.protocol=consumer", &["recreated-topic-keeps-offsets"]),
+        ("4.4", "client.rack=", &["late-out-of-range"]),
+        (
+            "4.4",
+            "unclean.leader.election.enable=false",
+            &["unclean-election-after-compaction", "late-answer", "replaced-record"],
+        ),
+        (
+            "4.4",
+            "eligible.leader.replicas.version=0",
+            &["dropped-disk-elected", "deleted-records-return", "reassignment-waits-after-election"],
+        ),
+        ("4.4", "replication.factor=1", &["dropped-disk-elected"]),
+        ("3.6", "replication.factor=1", &["KIP-966", "KAFKA-15583"]),
+        ("4.2.2", "eligible.leader.replicas.version=0", &["PR-20716"]),
+        ("4.2.2", "group.protocol=classic", &["KAFKA-20601"]),
+        // The offsets topic is compacted in every cluster.
+        (
+            "4.4",
+            "cleanup.policy=delete",
+            &["compaction-hides-divergence", "unclean-election-after-compaction", "truncated-marker"],
+        ),
+        ("2.1.1", "cleanup.policy=delete", &["KAFKA-8335", "KAFKA-8522", "KAFKA-17076"]),
+    ];
+    for (release, value, names) in cases {
+        let expected: Vec<_> = names.iter().map(|name| (*name, "applies")).collect();
+        statuses(&folder, &format!("--release {release} --set {value}"), &expected);
+    }
+}
+
+#[test]
+fn a_bug_of_a_feature_that_kafka_refuses_cites_no_run() {
+    let folder = Folder::new();
+    for (name, value, words) in [
+        ("interrupted-bootstrap", "remote.log.storage.system.enable=false", "(the bug needs tiered storage)"),
+        ("compacted-group-log", "group.coordinator.rebalance.protocols=classic", "(the bug needs the streams group"),
+        ("KIP-1251", "group.protocol=classic", "(the bug needs the consumer group protocol)"),
+    ] {
+        let flags = format!("--release 4.2.2 --set {value} {name}");
+        let text = crate::answers::words(&expect(&folder, &format!("findings {flags}"), 0, &[]));
+        assert!(text.contains(words), "{text}");
+        let entry = &entries(&folder, &flags)[0];
+        assert_eq!(entry["status"], "ruled-out");
+        assert_eq!(entry["settings"][0]["checked_on"], serde_json::json!([]));
+    }
 }
 
 #[test]
@@ -163,7 +226,7 @@ fn every_format_starts_with_the_losses_that_the_settings_permit() {
     let (folder, all_safe) = (Folder::new(), safe.map(|pair| format!("--set {pair}")).join(" "));
     let text =
         expect(&folder, &format!("findings --format actions {all_safe}"), 0, &["no setting that you gave permits"]);
-    assert!(text.lines().count() <= 17, "{text}");
+    assert!(text.lines().count() <= 18, "{text}");
     for (change, format) in [
         ("acks=1", "actions"),
         ("replication.factor=1", "summary"),
@@ -244,7 +307,7 @@ fn a_report_on_kafka_4_0_to_4_2_leads_with_the_loss_of_one_disk() {
 #[test]
 fn a_claim_names_the_command_that_defeats_it_and_a_patch_its_cost() {
     let folder = Folder::new();
-    expect(&folder, "findings unclean-election-after-compaction", 0, &["kafka-leader-election.sh"]);
+    expect(&folder, "findings lost-ack", 0, &["unless a reassignment"]);
     let name = "epoch-of-an-emptied-marker";
     statuses(&folder, &format!("{name} --set transaction.version=1"), &[(name, "applies")]);
     expect(
@@ -312,7 +375,7 @@ fn a_brokers_file_is_read_as_kafka_reads_it() {
     }
     // Neither a consumer's defaults nor a topic's cleanup policy follow from a broker's file.
     let expected = [
-        ("late-answer", "ruled-out"),
+        ("late-upload", "ruled-out"),
         ("stale-future-replica", "applies"),
         ("early-auto-commit", "applies"),
         ("early-stamp", "applies"),
@@ -343,15 +406,15 @@ fn only_a_value_that_is_known_to_apply_rules_a_bug_out() {
     ]);
     statuses(&folder, "--config running", &[("lost-ack", "applies"), ("stale-abort-entry", "applies")]);
     // The controller holds unclean elections, and a part of a file implies no default.
-    for (files, status) in [
-        ("running", "ruled-out"),
-        ("west", "ruled-out"),
-        ("east --config west", "applies"),
-        ("broker", "applies"),
-        ("broker --config controller", "ruled-out"),
-        ("part", "applies"),
+    for (files, is_clean) in [
+        ("running", true),
+        ("west", true),
+        ("east --config west", false),
+        ("broker", false),
+        ("broker --config controller", true),
+        ("part", false),
     ] {
-        statuses(&folder, &format!("late-answer --config {files}"), &[("late-answer", status)]);
+        elections_are_clean(&folder, &format!("late-answer --config {files}"), is_clean);
     }
 }
 
@@ -362,23 +425,23 @@ fn yaml_is_read_as_compose_kubernetes_and_strimzi_read_it() {
     let topic = "---\napiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: t}\nspec:\n  replicas: 3\n";
     let service = "services:\n  ui: {image: kafka-ui}\n  a:\n    image: apache/kafka:4.2.1\n    environment:";
     let unclean = "KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE";
-    for (text, status, words) in [
-        (format!("{service}\n      KAFKA_NODE_ID: 1\n"), "ruled-out", "enable=false (the default"),
-        (format!("{service}\n    - KAFKA_NODE_ID=1\n    - {unclean}=true\n"), "applies", "enable=true (f:7)"),
-        (format!("x-all: &all\n  {unclean}: 'true'\n{service}\n      <<: *all\n"), "applies", "enable=true (f:2)"),
-        (format!("{service}\n      {unclean}: ${{UNCLEAN}}\n"), "applies", "Not given"),
-        (format!("{service}\n      KAFKA_NODE_ID: 1\n    env_file: more\n"), "applies", "Not given"),
-        (format!("{strimzi}{topic}"), "ruled-out", "enable=false (the default"),
-        (format!("{strimzi}{topic}  config:\n    unclean.leader.election.enable: true\n"), "applies", "true (topic t)"),
+    for (text, is_clean, words) in [
+        (format!("{service}\n      KAFKA_NODE_ID: 1\n"), true, "enable=false (the default"),
+        (format!("{service}\n    - KAFKA_NODE_ID=1\n    - {unclean}=true\n"), false, "enable=true (f:7)"),
+        (format!("x-all: &all\n  {unclean}: 'true'\n{service}\n      <<: *all\n"), false, "enable=true (f:2)"),
+        (format!("{service}\n      {unclean}: ${{UNCLEAN}}\n"), false, "Not given"),
+        (format!("{service}\n      KAFKA_NODE_ID: 1\n    env_file: more\n"), false, "Not given"),
+        (format!("{strimzi}{topic}"), true, "enable=false (the default"),
+        (format!("{strimzi}{topic}  config:\n    unclean.leader.election.enable: true\n"), false, "true (topic t)"),
         (
             "kind: ConfigMap\ndata:\n  server.properties: |\n    node.id=1\n    unclean.leader.election.enable=true\n"
                 .to_owned(),
-            "applies",
+            false,
             "enable=true (f:5)",
         ),
     ] {
         let folder = folder(&[("f", &text)]);
-        statuses(&folder, "late-answer --config f", &[("late-answer", status)]);
+        elections_are_clean(&folder, "late-answer --config f", is_clean);
         let report = folder.report().to_string();
         let is_unknown = words == "Not given" && report.contains("\"unclean.leader.election.enable\"");
         assert!(is_unknown && !report.contains("enable=false (") || report.contains(words), "{text}: {report}");
@@ -446,14 +509,11 @@ fn one_topic_or_client_is_enough_to_keep_a_finding() {
         ("automatic", "consumer.group.protocol=CONSUMER\n"),
         ("static", "group.instance.id=${POD}\nsession.timeout.ms=600000\n"),
     ]);
-    statuses(
-        &folder,
-        "--config s --config topics",
-        &[("late-answer", "applies"), ("early-stamp", "ruled-out"), ("lost-ack", "applies")],
-    );
+    statuses(&folder, "--config s --config topics", &[("early-stamp", "ruled-out"), ("lost-ack", "applies")]);
+    elections_are_clean(&folder, "--config s --config topics", false);
     statuses(&folder, "--config s --config topics --config zookeeper", &[("early-stamp", "applies")]);
     statuses(&folder, "--config s --config single", &[("lost-ack", "ruled-out")]);
-    statuses(&folder, "--config dynamic --config s", &[("late-answer", "applies")]);
+    elections_are_clean(&folder, "--config dynamic --config s", false);
     statuses(
         &folder,
         "--config manual --config classic",

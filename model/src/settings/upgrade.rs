@@ -1,0 +1,41 @@
+//! Chooses the release that advice to upgrade names. Every such advice gets it from [`target`].
+//!
+//! A later release can lack a fix: 4.2.2 has that of KAFKA-20634, and 4.3.0 does not.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::history::{Change, history};
+
+use crate::bugs::{Known, lines, runs};
+use crate::findings::Finding;
+
+/// For each bug and each change in Kafka, the first release of each branch that has the new code.
+static FIXES: LazyLock<Vec<Vec<KafkaRelease>>> = LazyLock::new(|| {
+    let changes = history().changes.iter().map(Change::first_releases);
+    Known::all().map(Known::fixed_in).chain(changes).collect()
+});
+
+/// The releases that start a line, have a fix, or have run a demo.
+pub(crate) static KNOWN: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
+    let surveyed = Finding::all().flat_map(|finding| runs(finding.name)).map(|(ran, _)| ran);
+    lines().into_iter().chain(FIXES.iter().flatten().copied()).chain(surveyed).collect()
+});
+
+/// False if the report on this release starts by telling its users to leave it.
+pub(super) fn is_advisable(release: KafkaRelease) -> bool {
+    release.bugs().all(|bug| bug.backport_request.is_empty())
+}
+
+/// The newest known patch of the first line that is wanted, advisable, and has every fix of both given releases.
+/// `release` is the subject of the report, and `installed` is the release that the cluster runs today.
+pub(crate) fn target(
+    [release, installed]: [KafkaRelease; 2],
+    is_wanted: impl Fn(KafkaRelease) -> bool,
+) -> Option<KafkaRelease> {
+    let is_newest = |one: KafkaRelease| KNOWN.range(one..).nth(1).is_none_or(|next| !next.shares_branch(one));
+    let present: Vec<_> = FIXES.iter().filter(|fixed| release.has_fix(fixed) || installed.has_fix(fixed)).collect();
+    let mut later = KNOWN.iter().copied().filter(|one| *one > release && is_newest(*one));
+    later.find(|one| is_wanted(*one) && is_advisable(*one) && present.iter().all(|fixed| one.has_fix(fixed)))
+}
