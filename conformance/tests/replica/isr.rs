@@ -10,6 +10,7 @@ use fencepost_reference::replica::metadata::{BrokerRecord, MetadataRecord};
 use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, Node, PartitionEpoch};
 use fencepost_reference::replica::produce::Acks;
 use fencepost_reference::replica::rules::Rules;
+use fencepost_reference::replica::slip::Slip;
 
 use crate::cluster::{A, B, C, Cluster, epoch, oracle, record, record_at};
 use crate::leading::decide;
@@ -94,6 +95,19 @@ pub(crate) fn a_fenced_broker_is_not_proposed(rules: Rules) -> bool {
     cluster.settle(&[A, B]);
     assert_eq!(cluster.end(B), 1);
     cluster.in_flight(A, Node::Controller).is_empty()
+}
+
+/// In the releases with KAFKA-13916, fencing a follower raised the leader epoch, so no write waited for it.
+#[test]
+fn the_high_watermark_does_not_wait_for_a_fenced_follower_that_may_join() {
+    let mut cluster = Cluster::new(2, 1, oracle().with(Slip::FencedReplicaJoins));
+    cluster.lead(&[A, B], A, 1, &[A, B]);
+    cluster.write(A, &["r0"]);
+    cluster.settle(&[A, B]);
+    let fenced = BrokerRecord { broker: B, broker_epoch: BrokerEpoch(1), fenced: true, shutting_down: false };
+    cluster.metadata(A, vec![MetadataRecord::Broker(fenced), record_at(9, Some(A), 1, &[A])]);
+    cluster.write(A, &["r1"]);
+    assert_eq!(cluster.high_watermark(A), 2);
 }
 
 /// KAFKA-13091: the leader recomputes the high watermark after an `AlterPartition` response.

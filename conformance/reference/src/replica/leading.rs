@@ -32,6 +32,9 @@ impl Process {
             in_maximal_isr: maximal.contains(broker),
             about_to_join: !self.slips(Slip::CaughtUpNotAwaited)
                 && remote.is_caught_up(log_end, now)
+                // This also holds with `FencedReplicaJoins`. In the releases with that bug, fencing a follower raised the
+                // leader epoch, so the leader forgot that it had caught up.
+                && self.brokers.is_active(*broker)
                 && is_eligible_with(self.brokers.get(*broker), remote.broker_epoch, self.bugs),
         });
         // Mutant: `RisesUnderMinIsr` ignores the minimum ISR (KAFKA-15583).
@@ -81,8 +84,8 @@ impl Process {
         leader_end: Offset,
         has_read: bool,
     ) -> Result<(), ErrorCode> {
-        // A restarted follower may have lost the records that its old fetch claims (KIP-903). Kafka skips this check
-        // for a fenced broker (`MetadataCache#getAliveBrokerEpoch`), but `is_eligible` compares the epochs again.
+        // A restarted follower may have lost the records that its old fetch claims (KAFKA-15221). Kafka skips this
+        // check for a fenced broker (`MetadataCache#getAliveBrokerEpoch`), but `is_eligible` compares the epochs again.
         let stale = self.brokers.get(follower).is_some_and(|broker| {
             !broker.fenced && request.broker_epoch != BrokerEpoch::UNKNOWN && broker.broker_epoch > request.broker_epoch
         });

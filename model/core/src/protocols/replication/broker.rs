@@ -369,16 +369,17 @@ impl Handler<'_> {
 
     /// Returns true if this broker's metadata allows `broker` to join the ISR (`Partition#isReplicaIsrEligible`).
     pub(super) fn is_eligible(&self, broker: u8) -> bool {
-        let place = usize::from(broker);
         // A fenced or stopping broker could not take over as leader, and would hold the high watermark back.
-        // Mutant: `FencedMayJoin` skips this check.
-        let active = self.broker.inactive & bit(broker) == 0 || self.bugs.has(Mutant::FencedMayJoin);
+        self.broker.inactive & bit(broker) == 0 && self.fetched_since_restart(broker)
+    }
+
+    /// Returns true if the last fetch of `broker` had the broker epoch that this broker's metadata has for it.
+    pub(super) fn fetched_since_restart(&self, broker: u8) -> bool {
+        let place = usize::from(broker);
         // A fetch from before the follower's last restart proves nothing, because the restart may have lost records.
         // Mutant: `BrokerEpochUnchecked` accepts a fetch with any broker epoch.
         let fetched = self.broker.remotes[place].broker_epoch;
-        let same =
-            fetched == self.broker.broker_epochs[place] || fetched != 0 && self.bugs.has(Mutant::BrokerEpochUnchecked);
-        active && same
+        fetched == self.broker.broker_epochs[place] || fetched != 0 && self.bugs.has(Mutant::BrokerEpochUnchecked)
     }
 }
 

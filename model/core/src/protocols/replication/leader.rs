@@ -357,6 +357,13 @@ impl Handler<'_> {
         }
         // Mutant: `EpochStartIgnored` compares only with the high watermark (KAFKA-7128).
         let below_start = end < self.broker.epoch_start && !self.bugs.has(Mutant::EpochStartIgnored);
+        // Mutant: `FencedMayJoin` also adds a fenced or stopping follower (KAFKA-13916). The high watermark did not wait
+        // for one that had stopped fetching, because fencing then raised the leader epoch, which cleared its position.
+        let is_eligible = if self.bugs.has(Mutant::FencedMayJoin) {
+            self.fetched_since_restart(other)
+        } else {
+            self.is_eligible(other)
+        };
         if self.broker.pending != 0 || self.broker.in_flight {
             // Only one ISR change can be pending. The follower's next fetch tries again.
             self.mark(Label::ExpandPending);
@@ -366,7 +373,7 @@ impl Handler<'_> {
         } else if below_start {
             // A new leader's high watermark lags. Its predecessor may have committed any record below the epoch start.
             self.mark(Label::ExpandBelowEpochStart);
-        } else if !self.is_eligible(other) {
+        } else if !is_eligible {
             // The follower is fenced, is shutting down, or fetched with a different broker epoch than the metadata has.
             let fenced = self.broker.inactive & bit(other) != 0;
             self.mark(if fenced { Label::ExpandFenced } else { Label::ExpandStale });
