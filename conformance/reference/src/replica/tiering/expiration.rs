@@ -90,7 +90,7 @@ impl ExpirationTask {
         if context.log.highest_remote().0 < 0 && !context.fixes.has(TierBug::BothTiersCounted) {
             context.log.raise_highest_remote(context.find_highest_remote());
         }
-        let mut excess = retention.bytes.map_or(0, |limit| self.excess(context, limit));
+        let mut excess = retention.bytes.map_or(0, |limit| self.excess(context, limit, uploading));
         let (mut doomed, mut log_start) = (VecDeque::new(), None);
         for id in context.segments_by_epoch().into_iter().take_while(|id| Some(*id) != uploading) {
             let (segment, log) = (&context.remote.segments[id], &*context.log);
@@ -132,11 +132,12 @@ impl ExpirationTask {
     }
 
     /// The bytes by which the log exceeds `limit` (`RLMExpirationTask#buildRetentionSizeData`).
-    fn excess(&mut self, context: &Context<'_>, limit: u64) -> u64 {
+    fn excess(&mut self, context: &Context<'_>, limit: u64, uploading: Option<SegmentId>) -> u64 {
         let (log, segments) = (&*context.log, &context.remote.segments);
         let only_local = log.segments().filter(|segment| segment.base() > log.highest_remote());
         let mut listed = context.segments_by_epoch();
-        listed.retain(|id| context.is_ours(&segments[*id]));
+        // A running upload never counts. In the releases that counted failed ones, retention waited for it (KAFKA-17062).
+        listed.retain(|id| Some(*id) != uploading && context.is_ours(&segments[*id]));
         let local = only_local.map(LocalSegment::size).sum::<u64>() + context.miscounted(&listed);
         let finished: u64 = context.cache.finished().map(|id| segments[id].size).sum();
         if (self.trusts_sizes || local + finished <= limit) && !context.counts_listed() {

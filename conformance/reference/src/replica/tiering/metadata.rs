@@ -88,7 +88,8 @@ impl EpochIndex {
         }
         // A shorter segment still replaces one with the same first offset, which Kafka then no longer lists for the epoch.
         let replaced = self.referenced.insert(first, id);
-        if fixes.finds_covering_segment {
+        // It did list it before KAFKA-15168.
+        if fixes.finds_covering_segment || fixes.has(super::TierBug::OverlapsStayIndexed) {
             self.unreferenced.extend(replaced);
         }
         self.unreferenced.remove(&id);

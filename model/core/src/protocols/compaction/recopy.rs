@@ -347,8 +347,7 @@ impl Rewrite<'_> {
             () => NONE,
         };
         if by_key != NONE && by_key > batch.base && !batch.is_empty() {
-            let kept = self.bugs.has(Mutant::MarkersMapped) && self.keeps_header(&batch, source, trail);
-            return kept.then(|| batch.emptied());
+            return self.keeps_header(&batch, source, trail).then(|| batch.emptied());
         }
         if batch.is_empty() {
             // An earlier round already emptied this marker, so it stays only as long as its header is needed.
@@ -456,9 +455,9 @@ impl Rewrite<'_> {
         // Brokers rebuild producer state from the log. They need the producer's last data batch for its sequence number
         // or, if its epoch has no data, a marker for the epoch.
         let last_of_producer = producer.is_some_and(|producer| match producer.last_data {
-            // Mutant: the producer's last batch is removed like any other (KAFKA-5490).
+            // Mutant: the producer's last batch is removed like any other (resembles KAFKA-5490).
             _ if self.bugs.has(Mutant::ProducerNotKept) => false,
-            // Mutant: every data batch counts as the producer's last, so its header stays (KAFKA-8335).
+            // Mutant: every data batch counts as the producer's last, so its header stays (resembles KAFKA-8335).
             _ if self.bugs.has(Mutant::ProducerBySequence) && !batch.is_control() => true,
             NONE => batch.is_control() && batch.epoch == producer.epoch,
             last_data => batch.last() == last_data,

@@ -10,7 +10,7 @@ use super::copy::find_uploaded;
 use super::epochs::Offset;
 use super::labels::Label;
 use super::log::Log;
-use super::remote::{Segment, SegmentIds, State, Update, View};
+use super::remote::{Segment, SegmentId, SegmentIds, State, Update, View};
 use super::setting::{Context, Mutant};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -76,7 +76,15 @@ fn is_below_start(segment: &Segment, log: &Log) -> bool {
 }
 
 /// The size of the partition, as `buildRetentionSizeData` adds it up: the local segments that are not uploaded, and the remote ones.
-fn total_size(log: &Log, view: &View<'_>, limit: u8, trusts_segments: &mut bool, context: &Context<'_>) -> u8 {
+/// `upload` is the segment that the leader is copying.
+fn total_size(
+    log: &Log,
+    view: &View<'_>,
+    upload: Option<SegmentId>,
+    limit: u8,
+    trusts_segments: &mut bool,
+    context: &Context<'_>,
+) -> u8 {
     let uploaded = log.uploaded.saturating_sub(context.has(Mutant::LastUploadCountedTwice).into());
     let local: u8 = log.ranges().filter(|(base, _)| *base >= uploaded).map(|(base, next)| next - base).sum();
     let finished: u8 = view.finished().map(|id| view.segment(id).size()).sum();
@@ -87,7 +95,9 @@ fn total_size(log: &Log, view: &View<'_>, limit: u8, trusts_segments: &mut bool,
     let (mut visited, mut remote) = (SegmentIds::new(), 0);
     for id in log.epochs.entries().flat_map(|(epoch, _)| view.list(epoch)) {
         // An unfinished copy has its records on the local disk too, and a segment is listed under each of its epochs.
-        let is_finished = view.state(id) == State::CopyFinished || context.has(Mutant::FailedCopyCounted);
+        // Mutant: `FailedCopyCounted` counts a failed copy (KAFKA-17062). Those releases never ran retention during a copy.
+        let is_finished =
+            view.state(id) == State::CopyFinished || context.has(Mutant::FailedCopyCounted) && Some(id) != upload;
         let is_new = !visited.contains(&id) || context.has(Mutant::SegmentCountedPerEpoch);
         if is_finished && is_new && is_within_epochs(view.segment(id), log, context) {
             visited.push(id);
@@ -130,7 +140,7 @@ impl Cluster {
         let (view, mut log) = (self.remote.view(self.leader, context.setting), *self.leader_log());
         let mut trusts_segments = self.expiration_task.trusts_segments;
         look_up_uploads(&mut log, &view, context);
-        total_size(&log, &view, limit, &mut trusts_segments, context)
+        total_size(&log, &view, self.copy_task.upload, limit, &mut trusts_segments, context)
     }
 
     /// A run up to its first deletion.
@@ -142,7 +152,8 @@ impl Cluster {
         look_up_uploads(&mut log, &view, context);
         let mut task = self.expiration_task.clone();
         let excess = context.setting.bounds.retention_size.map_or(0, |limit| {
-            total_size(&log, &view, limit, &mut task.trusts_segments, context).saturating_sub(limit)
+            total_size(&log, &view, self.copy_task.upload, limit, &mut task.trusts_segments, context)
+                .saturating_sub(limit)
         });
         let (chosen, start) = self.choose(&log, &view, excess, context);
         // No consumer must be sent to a segment that is gone, so the log start offset moves first. If the high watermark lags

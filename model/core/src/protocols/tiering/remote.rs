@@ -124,11 +124,13 @@ impl Index {
     ) {
         let (bit, end, highest) = (1 << epoch, new.end_of(epoch), &mut self.highest[usize::from(epoch)]);
         let covers_the_rest = *highest <= end && !context.has(Mutant::OverlapsStayIndexed);
+        // Before KAFKA-15168, only a segment with the same start was superseded, and it stayed listed.
+        let keeps_replaced = context.rules().finds_covering_segment || context.has(Mutant::OverlapsStayIndexed);
         for (entry, old) in self.entries.iter_mut().zip(segments).filter(|(entry, _)| entry.referenced & bit != 0) {
             let key = old.epochs.start_of(epoch).expect("a segment is indexed only under its own epochs");
             // A lookup takes the entry with the highest key, and does not look behind it.
             context.mark_if(key <= start && end < old.end_of(epoch), Label::LongerSegmentHidden);
-            if key >= start && covers_the_rest || key == start && context.rules().finds_covering_segment {
+            if key >= start && covers_the_rest || key == start && keeps_replaced {
                 // The old segment stays listed, so that it expires.
                 (entry.referenced, entry.unreferenced) = (entry.referenced & !bit, entry.unreferenced | bit);
                 context.mark(Label::SegmentSuperseded);

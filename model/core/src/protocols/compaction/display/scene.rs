@@ -28,7 +28,7 @@ pub(crate) fn scene(protocol: &Compaction, walk: &Walk<Compaction>) -> Scene {
     for (name, broker) in LOGS.into_iter().zip(actors.brokers()) {
         let row = scene.add_row(name);
         row.fact_if(bounds.replicas > 1, "role", if broker.role == Role::Leader { "leader" } else { "follower" });
-        replica(row, broker);
+        replica(row, broker, bounds.deletes || bounds.deletes_records);
         inputs::of_broker(row, protocol, broker);
         log_choice(row, protocol, broker);
         producer_state(row, protocol, &broker.log);
@@ -116,7 +116,9 @@ fn is_reopened(broker: &Broker, producer: u8, offset: u8) -> bool {
         && (broker.log.producer(producer).open..broker.truth.after_last_marker(&broker.log, producer)).contains(&offset)
 }
 
-fn replica(row: &mut Row, broker: &Broker) {
+/// `deletes` is true if the bounds delete segments or records, which Kafka does only with the policy `delete`.
+fn replica(row: &mut Row, broker: &Broker, deletes: bool) {
+    let compacting = if deletes { "compact,delete" } else { "compact" };
     let log = &broker.log;
     let aborted: Vec<_> = log
         .aborted
@@ -125,7 +127,7 @@ fn replica(row: &mut Row, broker: &Broker) {
         .collect();
     row.fact("clock", broker.clock)
         .fact("delete.retention.ms", broker.world.retention)
-        .fact("cleanup.policy", if broker.world.compacts { "compact" } else { "delete" })
+        .fact("cleanup.policy", if broker.world.compacts { compacting } else { "delete" })
         .fact_if(!aborted.is_empty(), "abort index", aborted.join(", "))
         .fact_if(broker.world.other > 0, "other log's dirty batches", broker.world.other)
         .fact("active segment", log.active());
