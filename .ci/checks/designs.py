@@ -104,9 +104,15 @@ def mutants(model: str) -> dict[str, list[str]]:
     return variants
 
 
+def is_withdrawn(bug: Any) -> bool:
+    """True if the bug's mutant only resembles its ticket, and belongs to no release."""
+    return "modelled_since" in bug and [bug["modelled_since"]] == bug["fixed"][-1:]
+
+
 def history(model: str) -> list[Any]:
     """Returns the bugs that Kafka has fixed, and that violate a property of the model."""
     bugs = [bug for bug in read("fixtures/history.yaml")["bugs"] if bug["protocol"] == model and bug["fixed"]]
+    bugs = [bug for bug in bugs if not is_withdrawn(bug)]
     return [bug for bug in bugs if "shown_by" in bug or bug.get("mutant") in mutants(model)]
 
 

@@ -2,7 +2,8 @@
 
 bugs    A bug's trace passes on the release that it came from, also with a fix that this release has, and fails with its
         own fix. So does a counterexample that the checker finds in the whole release. `model/untraced.txt` lists the
-        bugs that no trace can show.
+        bugs that no trace can show. The trace of a withdrawn mutant passes as it is written, and fails on a release
+        with that ticket.
 paths   A random path of a release passes as it is written, and under the name of that release.
 files   An edit of a printed file asks the same question as the flags for that edit.
 
@@ -23,6 +24,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+from designs import is_withdrawn
 from models import model_names
 
 HISTORY = yaml.safe_load(Path("fixtures/history.yaml").read_text())
@@ -77,6 +79,11 @@ class Laws:
             if name in UNTRACED or bug["fixed"] == [bug["since"]]:
                 continue
             shown = self.run("model", "show", name, "--format=yaml")
+            if is_withdrawn(bug):
+                yield self.replay(f"show {name}", shown.stdout, "passed")
+                yield self.replay(f"show {name}", shown.stdout, "failed", f"--rule={name}=applied")
+                yield self.replay(f"show {name}", shown.stdout, "failed", f"--variant={bug['since']}")
+                continue
             if not (found := re.search(rf"{name} in Kafka ([\d.]+)", shown.stdout)):
                 yield f"show {name} names no release\n{shown.stderr}"
                 continue

@@ -16,6 +16,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import yaml
+from designs import is_withdrawn
 
 INDEX = Path("conformance/bugs/index.json")
 EXPORTED = Path("conformance/bugs/exported.yaml")
@@ -35,6 +36,8 @@ class Bug:
     tickets: list[str] = field(default_factory=list)
     # A design with our fixes, on which its traces must pass.
     fixed: str = "fixed"
+    # True if its mutant only resembles the ticket.
+    is_withdrawn: bool = False
     # The other fields are empty for a bug in Kafka's history.
     is_finding: bool = False
     aliases: list[str] = field(default_factory=list)
@@ -49,7 +52,8 @@ def known_bugs() -> Iterator[Bug]:
     for entry in yaml.safe_load(Path("fixtures/history.yaml").read_text())["bugs"]:
         tickets = entry.get("names", []) if entry["id"].startswith("KIP-") else []
         releases = [entry["since"], *entry.get("fixed", [])[-1:]]
-        yield Bug(entry["id"], releases=releases, tickets=tickets, fixed=FIXED.get(entry["protocol"], "fixed"))
+        fixed = FIXED.get(entry["protocol"], "fixed")
+        yield Bug(entry["id"], releases=releases, tickets=tickets, fixed=fixed, is_withdrawn=is_withdrawn(entry))
     for path in sorted(Path("model/core/findings").glob("*.json")):
         keys = json.loads(path.read_text())
         aliases = sorted({keys[key] for key in ("alias", "jira", "demo", "patch") if key in keys} - {path.stem})
@@ -107,7 +111,7 @@ class Route:
     def problems_of_page(self, bug: Bug) -> Iterator[str]:
         file = self.pages / f"{bug.name.lower()}.html"
         page = file.read_text() if file.exists() else ""
-        if " is the bug." not in page:
+        if ("The planted bug acts" if bug.is_withdrawn else " is the bug.") not in page:
             yield "it has no page that blames a step"
         elif bug.rule or not bug.is_finding:
             if "does not violate the property" not in page:
@@ -147,7 +151,8 @@ class Route:
         ids = {header[key] for header in same for key in ("id", "twin") if key in header}
         self.index[bug.name]["traces"] = sorted({*bug.traces, *ids})
         has_twin = any("twin" in header for header in same)
-        if not bug.traces and (not has_twin or (mutant and self.pass_on_first_release(bug, ids))):
+        is_in_release = mutant and not bug.is_withdrawn
+        if not bug.traces and (not has_twin or (is_in_release and self.pass_on_first_release(bug, ids))):
             self.index[bug.name]["exported"] = own["id"]
             self.exported.append(trace)
 
@@ -167,7 +172,8 @@ class Route:
             return
         names = bug.tickets or [bug.name]
         # The reference does not cover the oldest releases in every protocol, and then exits with 2.
-        for variant, codes in zip([*bug.releases, "latest", bug.fixed], [(1, 2), (0,), (0,), (0,)], strict=True):
+        first = (2,) if bug.is_withdrawn else (1, 2)
+        for variant, codes in zip([*bug.releases, "latest", bug.fixed], [first, (0,), (0,), (0,)], strict=True):
             if (code := self.run("conformance", "replay", *names, "--variant", variant).returncode) not in codes:
                 yield f"{bug.name}: its traces give the exit code {code} on {variant}"
 

@@ -21,7 +21,7 @@ compaction:
     effort: 1
     wrong: []
   history:
-    changes: 14
+    changes: 12
     effort: 1
     wrong: []
   mutants:
@@ -38,7 +38,7 @@ consumer:
     effort: 1
     wrong: []
   history:
-    changes: 3
+    changes: 1
     effort: 1
     wrong: []
   mutants:

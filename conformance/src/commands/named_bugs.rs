@@ -50,7 +50,9 @@ pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], request: &Req
     let blamed: BTreeSet<_> = present.flat_map(|bug| bug.traces.iter().map(|id| (id, bug.name))).collect();
     for (id, name) in blamed {
         if let Some(annotation) = annotations.get_mut(id) {
-            annotation.explanation.push(format!("the difference is that of {name}"));
+            let is_withdrawn = fixes().iter().any(|fix| fix.name == name && fix.is_withdrawn());
+            let planted = if is_withdrawn { "a planted bug that resembles " } else { "" };
+            annotation.explanation.push(format!("the difference is that of {planted}{name}"));
         }
     }
     subjects.diagnosis = diagnosis;

@@ -73,6 +73,16 @@ pub(crate) fn bugs_of(argument: &str) -> Vec<&'static Fix> {
     if names_bugs(argument) { Fix::named(fixes(), argument) } else { Vec::new() }
 }
 
+/// What a report calls the bug that a target has or lacks, at the start of a sentence.
+pub(crate) fn subject_of(name: &str) -> String {
+    match fixes().iter().find(|fix| fix.name == name).and_then(|fix| fix.bug).filter(|bug| bug.is_withdrawn()) {
+        Some(bug) => bug.run_name(),
+        // A bug without a ticket has the name of its KIP, and "KIP-1251 is present" would say the opposite.
+        None if name.starts_with("KIP-") => format!("The bug of {name}"),
+        None => name.to_owned(),
+    }
+}
+
 /// The protocol of the bug's traces. A private model exports those of another.
 pub(crate) fn protocol_of(fix: &Fix) -> Protocol {
     Protocol::ALL
@@ -185,7 +195,8 @@ pub(crate) fn require_traces(argument: &str) -> Result<(), String> {
     Err(format!("no trace shows {bug}. `fencepost-model show {bug}` describes it{demo}"))
 }
 
-/// A warning for a name whose bug has no counterexample. It selects those of another bug, or the traces that cite it.
+/// A warning for a name whose bug has no counterexample. It selects those of another bug or of a withdrawn mutant, or the
+/// traces that cite it.
 pub(crate) fn without_counterexample(name: &str) -> Option<String> {
     let has_own = |bug: &&str| {
         INDEX.get(*bug).is_some_and(|entry| entry.exported.is_some() || !entry.traces.is_empty())
@@ -193,7 +204,9 @@ pub(crate) fn without_counterexample(name: &str) -> Option<String> {
     };
     let bugs = names_bugs(name).then(|| bugs_named(name))?;
     match bugs.iter().position(has_own) {
-        Some(0) => None,
+        Some(0) => bugs_of(name)[0].is_withdrawn().then(|| {
+            format!("These traces show a planted bug that resembles {}. No release has that planted bug.", bugs[0])
+        }),
         Some(other) => Some(format!(
             "{} has no counterexample, and was not tested. These traces show {}, which that name also selects.",
             bugs[0], bugs[other]

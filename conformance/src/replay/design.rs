@@ -250,6 +250,11 @@ impl<'a> Choice<'a> {
         if let Some(ids) = ids(&|bug| !bug.is_modelled_in(release)) {
             notes.push(format!("The model of {typed} leaves out {ids}, and so do the traces that it exports."));
         }
+        let is_left_out = |bug: &&Bug| bug.is_withdrawn() && family(protocol).models.contains(&bug.protocol.as_str());
+        let withdrawn: Vec<_> = release.bugs().filter(is_left_out).map(|bug| bug.id.as_str()).collect();
+        if !withdrawn.is_empty() {
+            notes.push(format!("Kafka {release} also has {}, which the reference leaves out.", withdrawn.join(", ")));
+        }
         if let Some(ids) = ids(&|bug| bug.overstated) {
             notes.push(format!("{ids} needs a race, so it acts only in the traces that record it."));
         }

@@ -151,6 +151,15 @@ impl Fixes {
             return Err(format!("the bug came with Kafka {since}, so {release} has neither it nor its fix"));
         }
         let bugs = || fixes.iter().filter_map(|fix| fix.planted());
+        // The release would pass, although it has the ticket's own bug.
+        if let Some(release) = chosen.design.release.filter(|_| choice.rules.is_empty())
+            && let Some(bug) = bugs().find(|bug| bug.is_withdrawn() && bug.affects(release))
+        {
+            return Err(format!(
+                "{release} has {}, but the reference has only a planted bug that resembles it",
+                bug.id
+            ));
+        }
         let other_mutant = chosen.mutant.as_deref().filter(|name| bugs().all(|bug| bug.traced_mutant() != Some(name)));
         let with = |is_applied: Option<bool>| {
             let mut design = chosen.design.clone();

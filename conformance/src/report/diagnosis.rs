@@ -4,6 +4,7 @@ use fencepost_fixtures::TraceId;
 use serde::Serialize;
 
 use crate::replay::annotation::Annotations;
+use crate::replay::bugs::subject_of;
 use crate::replay::presence::{Presence, Sign, decide};
 
 #[derive(Debug, Default)]
@@ -63,9 +64,7 @@ pub(crate) enum KipStatus {
 
 impl BugResult {
     pub(super) fn sentence(&self) -> String {
-        // A bug without a ticket has the name of its KIP, and "KIP-1251 is present" would say the opposite.
-        let prefix = if self.name.starts_with("KIP-") { "The bug of " } else { "" };
-        format!("{prefix}{} is {}: {}.", self.name, self.result, self.reason)
+        format!("{} is {}: {}.", subject_of(self.name), self.result, self.reason)
     }
 }
 

@@ -95,6 +95,18 @@ fn a_bug_does_not_pass_by_the_traces_of_another_that_once_had_its_id() {
 }
 
 #[test]
+fn a_withdrawn_mutant_is_in_no_release_and_keeps_its_traces() {
+    for Bug { id, since, .. } in history().bugs.iter().filter(|bug| bug.is_withdrawn()) {
+        replay(&format!("{id} --variant {since}"), 2);
+    }
+    let planted = replay("KAFKA-8335 --variant 2.2.0 --rule KAFKA-8335=undone", 1);
+    assert!(planted.contains("A planted bug that resembles KAFKA-8335 is present"), "{planted}");
+    let trace = "consumer/where-the-logs-part/divergent-as-position/violates-p5-exception";
+    replay(trace, 0);
+    assert!(replay(&format!("{trace} --variant 2.5.1"), 1).contains("KAFKA-10113, which the reference leaves out"));
+}
+
+#[test]
 fn a_bug_is_judged_by_its_own_fix_alone() {
     replay("KIP-903 --variant 4.4 --rule KIP-903=undone", 1);
     replay("lost-ack --variant 4.4 --rule lost-ack=applied", 0);

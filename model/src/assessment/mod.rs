@@ -189,7 +189,7 @@ impl Assessment {
 
     /// The arguments of `show` for a bug that Kafka has fixed.
     pub(crate) fn counterexample(&self, bug: &'static Bug) -> String {
-        let of_release = counterexample(bug, Some(self.release));
+        let of_release = counterexample(bug, Some(self.release)).filter(|_| !bug.is_withdrawn());
         of_release.map_or_else(|| bug.id.replace(' ', "-"), |(name, property)| format!("{name} --violates {property}"))
     }
 
@@ -271,7 +271,7 @@ fn of_fixed(bug: &Bug, release: KafkaRelease, returns: bool) -> Presence {
             if release < bug.since { format!("it dates from {}", bug.since) } else { "it is fixed".to_owned() };
         return Presence::Absent(reason);
     }
-    let is_shown = bug.shown_by.is_some() && is_modelled(&bug.protocol, release);
+    let is_shown = bug.shown_by.is_some() && !bug.is_withdrawn() && is_modelled(&bug.protocol, release);
     let read = if is_shown { Evidence::Model } else { Evidence::Sources };
     let shown = runs(bug.demo.as_deref().unwrap_or_default())
         .filter(|(ran, run)| ran.shares_branch(release) && run.bug == Outcome::Present);

@@ -237,6 +237,7 @@ fn entry(entry: &Entry, of: &Assessment, given: &Given) -> String {
         let fixed = of.fixed_in(entry).unwrap_or_else(|| "no release".to_owned());
         facts.push(format!("Impact: {}. Fixed in {fixed}. {advice}", entry.impact));
         facts.extend(bug.unconfirmed.iter().map(|why| format!("The range of releases is not confirmed: {why}")));
+        facts.extend(bug.is_withdrawn().then(|| "The model has only a planted bug that resembles it.".to_owned()));
         command = format!("  {} show {}\n", program(), of.counterexample(bug));
     }
     if let Known::Limit(limit, protocol) = entry.bug {

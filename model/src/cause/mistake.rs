@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::{Case, Cause, Lab, Repair, bug_on_path, rejected_in, repaired};
 use crate::engine::path::Indices;
@@ -16,6 +16,7 @@ use crate::registry::{Registry, Subject};
 const KAFKAS_BUG: &str = "is the bug";
 /// A fix can also change a harmless step, for example by adding an epoch to each request.
 const FIRST_DIFFERENCE: &str = "The runs with and without the fix first differ";
+const PLANTED: &str = "The planted bug acts";
 const FIRST_VIOLATION: &str = "The first property fails";
 const NEVER_IN_KAFKA: &str = "Kafka never had this design.";
 
@@ -70,7 +71,7 @@ impl Mistake {
             let subject = registry.customize(&repaired(&case.as_ref()?.question, [&repair])).ok()?.subject;
             let (story, facts) = subject.internal().map(|one| (one.repeated(script), one.facts_after(script)))?;
             let design = match (cause.kafka_bug(), &repair) {
-                (Some(bug), Repair::Mutant(_)) => format!("with the fix for {}", bug.id),
+                (Some(bug), Repair::Mutant(_)) if !bug.is_withdrawn() => format!("with the fix for {}", bug.id),
                 _ => repair.to_string(),
             };
             Some(Fix { design, story, outcome: Some((subject, facts)) })
@@ -112,10 +113,7 @@ impl Mistake {
                 let lead = if marked.is_some() { KAFKAS_BUG } else { blame };
                 (lead, marked.unwrap_or(step), finding.notes.mistake.map_or_else(observed, str::to_owned))
             }
-            Cause::FixedInKafka(bug, _) => {
-                let why = bug.mistake.as_ref().unwrap_or(&bug.title);
-                (blame, step, format!("{} ({}).", why.trim_end_matches('.'), bug.label()))
-            }
+            Cause::FixedInKafka(bug, _) => (if bug.is_withdrawn() { PLANTED } else { blame }, step, mistake_of(bug)),
             Cause::Limit(limit) => {
                 let events = if fork.is_none() { case.as_ref().map(Case::events) } else { None };
                 let events = events.unwrap_or_default();
@@ -134,9 +132,10 @@ impl Mistake {
             }
             Cause::Design(Repair::Mutant(name)) => {
                 // The explanation of a rejected design says more than its mutant's summary.
-                let summary = case.as_ref().and_then(|case| summary(case, name)).unwrap_or_else(observed);
+                let summary =
+                    case.as_ref().and_then(|case| summary(case.custom.protocol, name)).unwrap_or_else(observed);
                 let is_rejected = rejected.starts_with(NEVER_IN_KAFKA);
-                ("The planted bug acts", step, if is_rejected { std::mem::take(&mut rejected) } else { summary })
+                (PLANTED, step, if is_rejected { std::mem::take(&mut rejected) } else { summary })
             }
             // The first difference can be a harmless step, so it is not called the mistake.
             _ if fork.is_some() => {
@@ -152,9 +151,9 @@ impl Mistake {
         Self { cause, step, lead, why, instead, fix }
     }
 
-    /// Calls the step the bug, because the caller knows that it is.
+    /// Calls the step the bug, because the caller knows that it is. A planted bug keeps its name.
     pub(crate) fn established(self) -> Self {
-        Self { lead: KAFKAS_BUG, ..self }
+        if self.lead == PLANTED { self } else { Self { lead: KAFKAS_BUG, ..self } }
     }
 
     /// The words before [`Self::why`].
@@ -164,6 +163,14 @@ impl Mistake {
         } else {
             format!("{} at step {}.", self.lead, self.step)
         }
+    }
+}
+
+/// What goes wrong in a run with the bug. A withdrawn mutant does not make Kafka's mistake, so it has its own words.
+fn mistake_of(bug: &Bug) -> String {
+    match bug.mutant.as_ref().filter(|_| bug.is_withdrawn()).and_then(|mutant| summary(&bug.protocol, mutant)) {
+        Some(summary) => format!("{summary} No release has this planted bug."),
+        None => format!("{} ({}).", bug.mistake.as_ref().unwrap_or(&bug.title).trim_end_matches('.'), bug.label()),
     }
 }
 
@@ -218,8 +225,7 @@ fn condition_left(registry: &Registry, case: &Case, when: &str) -> Option<usize>
     (0..=case.path.steps()).find(|step| other.facts_after(&prefix(*step)).applied >> bit & 1 == 1)
 }
 
-fn summary(case: &Case, mutant: &str) -> Option<String> {
-    let (_, summary) =
-        (Shipped::named(case.custom.protocol)?.mutants)().into_iter().find(|(name, _)| name == mutant)?;
+fn summary(protocol: &str, mutant: &str) -> Option<String> {
+    let (_, summary) = (Shipped::named(protocol)?.mutants)().into_iter().find(|(name, _)| name == mutant)?;
     Some(summary.split_whitespace().collect::<Vec<_>>().join(" "))
 }

@@ -160,6 +160,7 @@ impl NamedBugs {
         let of_kips = self.kips.iter().flat_map(Comparison::configurations);
         let covered = of_kips.filter(|name| !own.iter().any(|other| matches(other, name))).cloned().collect();
         let mut view = View { order: self.compared.clone(), kips: self.kips.clone(), covered, ..View::default() };
+        view.named = self.evidence.iter().map(|one| one.example.bug).collect();
         // A question of the user's own comes later, and keeps its expectations.
         let place = |outcome: &Outcome, name: &String| outcome.runs.iter().position(|run| run.subject.name() == name);
         for name in &self.compared {

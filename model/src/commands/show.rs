@@ -23,8 +23,8 @@ use crate::findings::{FINDINGS, Finding};
 use crate::matrix::{Matrix, Row};
 use crate::registry::custom::Question;
 use crate::registry::{Registry, RenderError, Subject};
-use crate::render::bug::description;
-use crate::render::check::scope;
+use crate::render::bug::{description, run_or_read};
+use crate::render::check::{self, scope};
 use crate::render::scenario;
 use crate::render::show::{self, Format};
 use crate::render::steps::{self, Detail, paragraph};
@@ -127,6 +127,25 @@ impl Arguments {
 
     fn show_all(&mut self, registry: &Registry) -> Result<u8, CliError> {
         self.overrides.take_file(&mut self.what);
+        let name = self.what.split(':').next().unwrap_or_default();
+        let named = selection::known(name, registry).into_iter().filter_map(|bug| selection::example(&bug.name()));
+        let mut named: Vec<_> = named.map(|example| example.bug).collect();
+        named.truncate(if lead_named(name).is_some() { 1 } else { named.len() });
+        // A bug's own steps have this sentence below their title, and a page has it too.
+        let has_title =
+            self.what == name && self.violates.is_none() && self.overrides.is_empty() && self.steps.is_empty();
+        let code = self.show_named(registry)?;
+        for bug in named {
+            match self.format {
+                Output::Text if !has_title => print(paragraph(&format!("{}: {}", bug.id, run_or_read(bug))))?,
+                Output::Mermaid | Output::Svg if bug.is_withdrawn() => warn(&run_or_read(bug)),
+                _ => {}
+            }
+        }
+        Ok(code)
+    }
+
+    fn show_named(&mut self, registry: &Registry) -> Result<u8, CliError> {
         let cell = (self.violates.as_deref(), self.column);
         if let Some(configuration) = selection::cell(&self.what, cell, &self.overrides, &self.limits, registry)? {
             self.what = configuration;
@@ -200,8 +219,10 @@ impl Arguments {
                 let stories = stories.iter().map(|(name, title)| {
                     format!("{}  {} show {name}\n", paragraph(&format!("The KIP's own story: {title}.")), program())
                 });
-                let title =
-                    example.map(|Example { bug, .. }| format!("{}: {}\nIn {}:\n", bug.id, bug.title, subject.name()));
+                let title = example.map(|Example { bug, .. }| {
+                    let evidence = check::paragraph(&run_or_read(bug));
+                    format!("{}: {}\n{evidence}In {}:\n", bug.run_name(), bug.title, subject.name())
+                });
                 title.unwrap_or_default()
                     + &steps::text(subject, path, property, detail, mistake.as_ref(), &[]).map_err(RenderError::Path)?
                     + &stories.collect::<String>()

@@ -8,6 +8,7 @@ use crate::engine::keys::text;
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
+use crate::render::bug::run_or_read;
 use crate::route::{Example, bugs_named};
 
 /// As in "KIP-279 undone" or "brokers=3".
@@ -53,10 +54,16 @@ pub(super) fn own_rules(given: &Question, registry: &Registry) -> Vec<(String, S
     last_values(&given.rules).filter(|pair| !repeats(pair)).cloned().collect()
 }
 
-/// Says which design the name of a bug in Kafka's history stands for, where it is only one.
+/// Says which design the name of a bug in Kafka's history stands for, where it is only one, and whether Kafka ran it.
 pub(super) fn meaning_of(name: &str, registry: &Registry) -> Option<String> {
     let name = name.split(':').next().filter(|name| !name.contains('/'))?;
     let mut bugs = bugs_named(name, registry).into_iter();
     let example = bugs.find_map(|bug| if let Known::Fixed(bug) = bug { Example::of(bug) } else { None })?;
-    Some(format!("Only one design ran. {name} starts from the design before its fix, {}.", example.configuration))
+    let design =
+        if example.bug.is_withdrawn() { "a planted bug that resembles it" } else { "the design before its fix" };
+    Some(format!(
+        "Only one design ran. {name} starts from {design}, {}. {}",
+        example.configuration,
+        run_or_read(example.bug)
+    ))
 }

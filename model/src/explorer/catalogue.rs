@@ -185,8 +185,8 @@ impl Counterexample {
         Some(Self {
             slug: normalized(&bug.id),
             bug: bug.id.clone(),
-            group: Group::History,
-            title: format!("{}: {}", bug.id, bug.title),
+            group: if bug.is_withdrawn() { Group::Mutant } else { Group::History },
+            title: format!("{}: {}", bug.run_name(), bug.title),
             cites: bug.names.iter().filter(|name| !bug.title.contains(*name)).cloned().collect(),
             cause: Some(example.cause()),
             path: example.path.clone(),
@@ -227,7 +227,7 @@ impl Counterexample {
     ) -> Self {
         let one =
             Self::with_cause(subject, subject.find_property(id).expect("the path violates it"), path.clone(), cause);
-        let bug = one.cause.as_ref().and_then(Cause::kafka_bug).map(|bug| format!("{}: {}", bug.id, bug.title));
+        let bug = one.cause.as_ref().and_then(Cause::kafka_bug).map(|bug| format!("{}: {}", bug.run_name(), bug.title));
         Self {
             name: format!("{} --path {path} --violates {}", scenario::quoted(subject.name()), one.property),
             slug: trace_id_prefix(&format!("{}:{path}", one.slug)),

@@ -83,14 +83,14 @@ fn releases_of(finding: &Finding, all: &[KafkaRelease]) -> Vec<String> {
 /// The releases that a design stands for. A mutant has those of the Kafka bug that it models.
 fn releases_of_design(entry: &Counterexample, all: &[KafkaRelease]) -> Vec<String> {
     if let Some(bug) = entry.cause.as_ref().and_then(Cause::kafka_bug) {
-        return all.iter().filter(|release| bug.affects(**release)).map(ToString::to_string).collect();
+        return all.iter().filter(|release| bug.is_played_in(**release)).map(ToString::to_string).collect();
     }
     let name = Name::of(entry.configuration.split(':').next().unwrap_or_default());
     let variants = Shipped::named(name.protocol).map(|shipped| (shipped.variants)()).unwrap_or_default();
     let is_in = |release: KafkaRelease| match name.mutant {
-        Some(mutant) => {
-            release.bugs().any(|bug| bug.protocol == name.protocol && bug.mutant.as_deref() == Some(mutant))
-        }
+        Some(mutant) => release
+            .bugs()
+            .any(|bug| bug.protocol == name.protocol && bug.mutant.as_deref() == Some(mutant) && !bug.is_withdrawn()),
         None => variants.iter().any(|variant| variant.name == name.variant && release.is_in(variant.kafka)),
     };
     all.iter().filter(|release| is_in(**release)).map(ToString::to_string).collect()

@@ -107,7 +107,10 @@ fn title(Entry { cause, case, regression, came_later, is_expected, undone, .. }:
         Cause::Limit(limit) => limit.title(),
         Cause::Permitted(when) => format!("Permitted by the settings: {property} is violated {when}"),
         Cause::Design(_) | Cause::Several | Cause::Unknown => {
-            let reason = undone.map(|bug| format!(", because the design lacks the fix of {}", bug.id));
+            let reason = undone.map(|bug| {
+                let change = if bug.is_withdrawn() { "has a planted bug that resembles" } else { "lacks the fix of" };
+                format!(", because the design {change} {}", bug.id)
+            });
             format!("{property} is violated{}", reason.unwrap_or_default())
         }
     };

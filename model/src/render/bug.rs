@@ -115,6 +115,9 @@ fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
 
 /// Names a bug and its fixed releases. An id that is not a Jira issue names the fix.
 pub(crate) fn kafka_bug(bug: &Bug) -> String {
+    if bug.is_withdrawn() {
+        return bug.label();
+    }
     let noun = if bug.id.starts_with("KAFKA-") { "Kafka bug" } else { "Kafka's bug before" };
     format!("{noun} {}", bug.label())
 }
@@ -127,6 +130,11 @@ pub(crate) fn run_or_read(bug: &Bug) -> String {
         (!releases.is_empty()).then(|| format!("{verb} on {}", releases.join(", ")))
     });
     match results.into_iter().flatten().collect::<Vec<_>>().join(", and ").as_str() {
+        "" if bug.is_withdrawn() => format!(
+            "The model has only a planted bug that resembles {}, and no release has that. \
+             The ticket's own releases were only read from Kafka's sources and issues.",
+            bug.id
+        ),
         "" => "Its releases were only read from Kafka's sources and issues. No run of them is recorded.".to_owned(),
         results => format!("In runs of Kafka's own code, it {results}. Its other releases were only read."),
     }

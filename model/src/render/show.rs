@@ -7,6 +7,8 @@ use fencepost_fixtures::error::ReadError;
 use fencepost_fixtures::open::{self, OPEN_SCHEMA_VERSION};
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::{Header, Origin};
+use fencepost_fixtures::variants::design::PRESENT;
+use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::steps::{self, Detail};
 use crate::engine::path::{Indices, PathError};
@@ -134,7 +136,19 @@ pub(crate) fn source_of(file: &Path, header: &Header) -> Result<Source, StoredEr
         configuration: configuration.clone(),
         source,
     })?;
-    Ok(Source { configuration: configuration.clone(), path, property })
+    Ok(Source { configuration: with_withdrawn_mutant(configuration, header), path, property })
+}
+
+/// A trace that was saved while its mutant still belonged to a release names only that release.
+fn with_withdrawn_mutant(configuration: &str, header: &Header) -> String {
+    let is_lost = |bug: &&Bug| {
+        bug.is_withdrawn()
+            && bug.traced_mutant() == header.mutant.as_deref()
+            && !configuration.contains('+')
+            && !configuration.contains(&bug.key())
+    };
+    let rule = history().bugs.iter().find(is_lost).map(|bug| format!(":rule.{}={PRESENT}", bug.key()));
+    configuration.to_owned() + &rule.unwrap_or_default()
 }
 
 /// Checks that a stored path is valid in `subject`, and that a counterexample still has its violation.
@@ -180,10 +194,17 @@ pub(crate) fn example_yaml(
     registry: &Registry,
 ) -> Result<String, RenderError> {
     let Example { bug, property, .. } = example;
+    if bug.is_withdrawn() {
+        let mut trace = counterexample(subject.name(), subject, path, property)?;
+        trace.header_mut().rests_on = vec![bug.run_name()];
+        return trace.to_yaml().map_err(|error| RenderError::Trace(error.message));
+    }
     let Some(release) = example.release() else { return yaml(subject, path, property) };
     let lost = || RenderError::Trace(format!("the steps of {} do not show it in Kafka {release}", bug.id));
     let case = example.moved_to(release, path, registry).ok_or_else(lost)?;
-    let mut trace = counterexample(subject.name(), case.custom.subject.as_ref(), &case.path, property)?;
+    let released = bug.released_example.as_ref().map(|configuration| format!("{}/{configuration}", bug.protocol));
+    let named = released.as_deref().unwrap_or(subject.name());
+    let mut trace = counterexample(named, case.custom.subject.as_ref(), &case.path, property)?;
     let header = trace.header_mut();
     header.rests_on = vec![format!("{} in Kafka {release}", bug.id)];
     header.mutant = bug.traced_mutant().map(str::to_owned).or(header.mutant.take());

@@ -28,8 +28,9 @@ pub(crate) fn instead(bug: Known) -> String {
         }
         Known::Fixed(bug) => {
             let planted = bug.mutant.iter().map(|mutant| {
+                let what = if bug.is_withdrawn() { "a planted bug that resembles it" } else { "it" };
                 paragraph(&format!(
-                    "The {} model has it as the mutant {mutant}, without a known violation.",
+                    "The {} model has {what} as the mutant {mutant}, without a known violation.",
                     bug.protocol
                 ))
             });

@@ -49,11 +49,11 @@ impl Example {
         registry.resolve(&self.configuration).is_ok_and(|own| own.name() == subject.name())
     }
 
-    /// The last release at which the design changes while it has the bug. `None` if it was fixed before its first release.
+    /// The last release at which the design changes while it has the bug. `None` if no release's design has it.
     pub(crate) fn release(&self) -> Option<KafkaRelease> {
         let changes = history().bugs.iter().filter(|other| other.protocol == self.bug.protocol);
         let changes = changes.flat_map(|other| other.fixed.iter().copied().chain([other.since]));
-        changes.chain(lines()).filter(|release| self.bug.affects(*release)).max()
+        changes.chain(lines()).filter(|release| self.bug.is_played_in(*release)).max()
     }
 
     /// The steps of `path` under the rules and all the bugs of the release, if they show the violation there.
@@ -71,7 +71,7 @@ impl Example {
         let mut question = in_release(&configuration, start, registry).ok()?;
         question.bounds.extend(Release::of(protocol, &start.to_string())?.missing_bounds());
         let newer = release.bugs().filter(|bug| bug.protocol == *protocol && !bug.affects(start));
-        let newer = newer.filter(|bug| Repair::of_bug(bug).is_some());
+        let newer = newer.filter(|bug| Repair::of_bug(bug).is_some() && !bug.is_withdrawn());
         question.rules.extend(newer.map(|bug| (bug.id.clone(), "undone".to_owned())));
         Lab::quick(registry).case(
             question,

@@ -41,6 +41,8 @@ fn fixes_and_changes_have_their_backports() {
         ("KAFKA-20601", "4.2.2 4.3.1", "4.3.2"),
         ("KAFKA-19975", "3.8.0 4.2.2", "3.7.2 4.3.0"),
         ("KAFKA-15479", "3.6.0", "3.6.1"),
+        ("KAFKA-15608", "2.1.1 4.4.0", "2.0.1 2.1.0"),
+        ("KAFKA-7385", "2.0.0", "0.11.0.2 1.1.1 2.0.1"),
     ] {
         let has = |name| release(name).bugs().any(|bug| bug.id == id);
         assert!(with.split(' ').all(has) && !without.split(' ').any(has), "{id}");

@@ -226,8 +226,8 @@ fn a_hunt_says_that_it_missed_the_cause_of_until() {
 #[test]
 fn a_truncation_needs_no_unclean_election() {
     let (folder, clean) = (Folder::new(), "--set unclean.leader.election.enable=false");
-    let hunt = format!("hunt consumer/2.5.0 {clean} --effort 4 --until KAFKA-10113");
-    expect(&folder, &hunt, 1, &["Kafka bug KAFKA-10113"]);
+    let hunt = format!("hunt consumer/2.5.0 {clean} --rule KAFKA-10113=undone --effort 4 --until KAFKA-10113");
+    expect(&folder, &hunt, 1, &["a planted bug that resembles KAFKA-10113"]);
     crate::findings::statuses(&folder, &format!("--release 2.5.0 {clean}"), &[("KAFKA-10113", "applies")]);
 }
 

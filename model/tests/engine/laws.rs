@@ -78,14 +78,14 @@ fn the_order_of_fixes_in_one_direction_does_not_matter() {
     });
 }
 
-/// `findings --release` prints the bugs that a release `affects`.
+/// `findings --release` prints the bugs that a release `affects`. A withdrawn mutant is in no release.
 #[test]
 fn a_release_lacks_a_fix_exactly_if_the_history_lists_its_bug() {
     for_each_model(|family, names, fixes| {
         for design in names.iter().filter_map(|name| family.design(name)) {
             for (fix, bug) in fixes.iter().filter_map(|fix| Some((fix, fix.bug?))) {
                 let Some(release) = design.release.filter(|release| bug.since <= *release) else { continue };
-                assert_eq!(design.has(fix), !bug.affects(release), "{} in {release}", bug.id);
+                assert_eq!(design.has(fix), !bug.affects(release) || bug.is_withdrawn(), "{} in {release}", bug.id);
             }
         }
     });

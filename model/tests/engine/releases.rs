@@ -1,7 +1,7 @@
 //! The name of a Kafka release selects what that release does.
 
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::{Bug, history};
 
 use crate::program::Folder;
 use crate::questions::{expect, read};
@@ -85,7 +85,7 @@ fn assert_explains(configuration: &str, property: &str, cause: &str) {
 fn each_listed_bug_has_a_counterexample_with_the_other_bugs_of_its_release() {
     let folder = Folder::new();
     for bug in &history().bugs {
-        let Some([bounds, property]) = &bug.shown_by else { continue };
+        let Some([bounds, property]) = bug.shown_by.as_ref().filter(|_| !bug.is_withdrawn()) else { continue };
         let candidates = [
             "0.10.2.2", "0.11.0.0", "0.11.0.3", "2.0.0", "2.1.0", "2.3.1", "2.4.0", "2.6.0", "2.8.0", "3.0.0", "3.4.0",
             "3.6.2", "3.9.0", "4.1.2", "4.3.0",
@@ -177,4 +177,117 @@ fn a_comparison_heads_each_column_with_its_release() {
     let check = "check replication/4.1/fast-fail-over replication/4.2.1/fast-fail-over --format summary";
     let output = expect(&Folder::new(), check, 0, &[]);
     assert!(output.lines().any(|line| line.split_whitespace().eq(["4.1.0", "4.2.1"])), "{output}");
+}
+
+/// A real 3.2.3 cluster acknowledged the second write at once. The stall also hid the loss that KIP-966 prevents.
+#[test]
+fn the_high_watermark_does_not_wait_for_a_fenced_follower_in_any_release() {
+    let folder = Folder::new();
+    let loss = "{hold: [A, B]}, {produce: A}, {crash: B}, {crash: A}, {start: {broker: A, keep: 1}}";
+    for release in ["2.7", "2.8", "3.2", "3.3"] {
+        for (set, steps, code, part) in
+            [("", "{crash: B}, {produce: A}", 0, "PASS"), ("min_isr: 2", loss, 1, "leader-has-committed (P1b) fails")]
+        {
+            let story =
+                format!("configuration: replication/{release}\nset: {{{set}}}\nsteps: [{{produce: A}}, {steps}]");
+            std::fs::write(folder.0.path().join("q.yaml"), story).expect("a file");
+            expect(&folder, "check q.yaml --threads 1 --state-limit 2000", code, &[part]);
+        }
+    }
+}
+
+fn words(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+fn withdrawn() -> Vec<&'static Bug> {
+    let all: Vec<_> = history().bugs.iter().filter(|bug| bug.is_withdrawn()).collect();
+    assert!(all.iter().any(|bug| bug.id == "KAFKA-8335") && all.iter().all(|bug| bug.mutant.is_some()));
+    all
+}
+
+#[test]
+fn a_withdrawn_mutant_is_never_called_kafkas_bug() {
+    let folder = Folder::new();
+    for bug @ Bug { id, since, .. } in withdrawn() {
+        let mut texts = vec![
+            expect(&folder, &format!("findings {id}"), 0, &[]),
+            expect(&folder, &format!("findings {id} --release {since} --format full"), 0, &[]),
+            expect(&folder, &format!("show {id}"), 0, &[]),
+        ];
+        if bug.shown_by.is_some() || !bug.example.is_empty() {
+            texts.push(expect(&folder, &format!("show {id} --format html"), 0, &["The planted bug acts"]));
+            texts.push(expect(&folder, &format!("show {id} --format yaml | tee t.yaml"), 0, &[]));
+            texts.push(expect(&folder, "show t.yaml", 0, &["The planted bug acts"]));
+        }
+        for text in texts.iter().map(|text| words(text)) {
+            assert!(text.contains("planted bug") && text.contains("resembles"), "{id}: {text}");
+            assert!(!text.contains(" is the bug.") && !text.contains("Kafka bug KAFKA"), "{id}: {text}");
+        }
+    }
+}
+
+#[test]
+fn a_release_has_a_withdrawn_mutant_only_if_the_user_plants_it() {
+    let (folder, check) = (Folder::new(), "check consumer/2.5.0/old-brokers --format summary --verbose");
+    let own = words(&folder.run(check).1);
+    assert!(own.contains("This run leaves out: KAFKA-9724") && !own.contains("validation-ends (P7d) fails"), "{own}");
+    let planted = words(&expect(&folder, &format!("{check} --rule KAFKA-9724=undone"), 1, &[]));
+    assert!(planted.contains("A planted bug that resembles KAFKA-9724"), "{planted}");
+}
+
+#[test]
+fn a_trace_from_before_a_withdrawal_still_opens() {
+    let folder = Folder::new();
+    let trace = expect(&folder, "show KAFKA-9724 --format yaml", 0, &["consumer/kip-320+old-brokers-await/"]);
+    let saved = trace.replace("consumer/kip-320+old-brokers-await/", "consumer/2.5.0/");
+    std::fs::write(folder.0.path().join("t.yaml"), saved).expect("a file");
+    expect(&folder, "show t.yaml", 0, &["The planted bug acts"]);
+}
+
+#[test]
+fn a_named_bug_says_once_whether_kafka_ran_it() {
+    let folder = Folder::new();
+    let (read, ran) = ("No run of them is recorded.", "In runs of Kafka's own code, it appeared on");
+    for (command, sentence) in [
+        ("show KAFKA-7128", read),
+        ("show KAFKA-7128 --violates isr-has-committed", read),
+        ("check KAFKA-7128", read),
+        ("check KAFKA-7128 --rule KAFKA-7128=applied", read),
+        ("show KIP-101", ran),
+        ("check KIP-101", ran),
+    ] {
+        let text = words(&expect(&folder, command, 0, &[]));
+        assert_eq!(text.matches(sentence).count(), 1, "{command}: {text}");
+    }
+    assert!(!expect(&folder, "findings KIP-1228", 0, &[]).contains("was run"));
+}
+
+/// Those releases copied and expired segments in one task, so retention never saw a running upload.
+#[test]
+fn kafka_17062_needs_a_failed_upload() {
+    let name = "tiering/kafka-4.4+failed-copy-counted/size-of-failures:store_failures=0:uploaded=1:retention_size=2";
+    let (_, text) = Folder::new().run(&format!("show {name} --violates T2"));
+    assert!(text.contains("(T2) holds"), "{text}");
+}
+
+/// The classes of 3.2.0 leave an empty batch there.
+#[test]
+fn a_marker_that_a_key_supersedes_keeps_its_header_for_its_producer() {
+    let folder = Folder::new();
+    let story = "configuration: compaction/3.2.0\nset: {empty_transactions: true}\n\
+                 steps: [{end_transaction: [p, commit]}, {append: k}, roll, clean]";
+    std::fs::write(folder.0.path().join("q.yaml"), story).expect("a file");
+    let text = words(&folder.run("show q.yaml").1);
+    assert!(text.contains("empty batch"), "{text}");
+}
+
+#[test]
+fn the_manual_counts_the_bugs_that_kafka_ran_and_names_the_withdrawn_ones() {
+    let page = words(include_str!("../../../docs/releases.md"));
+    let runs: serde_json::Value = serde_json::from_str(include_str!("../../results/releases.json")).expect("JSON");
+    let all = history().bugs.len();
+    let ran = history().bugs.iter().filter(|bug| bug.demo.is_some() || runs.get(&bug.id).is_some()).count();
+    assert!(page.contains(&format!("{all} bugs, {ran} have")) && page.contains(&format!("The other {} ", all - ran)));
+    assert!(withdrawn().iter().all(|bug| page.contains(&bug.id)));
 }

@@ -32,7 +32,7 @@ pub enum Slip {
     /// The client sends `OffsetsForLeaderEpoch` to brokers that lack the required version (KAFKA-8422).
     #[strum(serialize = "version-ignored")]
     OldBrokersAsked,
-    /// The position awaits validation forever if the brokers are too old for it (KAFKA-9724).
+    /// The position awaits validation forever if the brokers are too old for it (resembles KAFKA-9724).
     OldBrokersAwait,
     /// A validation response is applied although the position has changed (KAFKA-8429).
     #[strum(serialize = "reply-after-seek")]
@@ -40,7 +40,7 @@ pub enum Slip {
     /// An undefined end offset counts as a successful validation (KAFKA-9840).
     #[strum(serialize = "undefined-ignored")]
     UndefinedConfirms,
-    /// `LogTruncationException` reports the divergent offset as the position (KAFKA-10113).
+    /// `LogTruncationException` reports the divergent offset as the position (resembles KAFKA-10113).
     #[strum(serialize = "divergent-as-position")]
     DivergentOffsetAsPosition,
     /// The client resumes fetching after it throws `LogTruncationException`.

@@ -47,7 +47,7 @@ pub enum Slip {
     LateFetchReplyUsed,
     /// A follower takes the high watermark from a diverging response (KAFKA-14704).
     DivergingHighWatermarkUsed,
-    /// An empty fetch response clears the follower's last fetched epoch (KAFKA-15510).
+    /// An empty fetch response clears the follower's last fetched epoch (resembles KAFKA-15510).
     EmptyReplyForgetsEpoch,
     /// A follower appends batches with an epoch above its current leader epoch (KAFKA-18723).
     LaterEpochAppended,
@@ -89,7 +89,7 @@ pub enum Slip {
     CaughtUpNotAwaited,
     /// A follower joins the ISR at the high watermark, before it has reached the epoch start (KAFKA-7128).
     JoinsBelowEpochStart,
-    /// A follower with all of the leader's records counts as lagging if it has not fetched recently (KAFKA-7152).
+    /// A follower with all of the leader's records counts as lagging if it has not fetched recently (resembles KAFKA-7152).
     EqualEndLags,
     /// Neither the leader nor the controller checks broker epochs (KIP-903).
     BrokerEpochIgnored,

@@ -72,7 +72,7 @@ pub enum Mutation {
     EmptyControlBatchRead,
     /// Control records that are not markers are discarded like markers (A8).
     OtherControlDiscarded,
-    /// A producer's last data batch is removed when it loses all its records (KAFKA-5490).
+    /// A producer's last data batch is removed when it loses all its records.
     LastDataOfProducerDropped,
     /// A marker's batch is removed although no other batch has its producer's current epoch (KAFKA-8335).
     LastMarkerOfProducerDropped,
@@ -130,9 +130,9 @@ pub enum Mutation {
     // Mutants that affect several rules, or the files on disk
     /// The last batch of the log is removed when it loses all its records (KAFKA-17076).
     LastBatchNotKept,
-    /// A producer's last batch is removed when it loses all its records, whether it is data or a marker (KAFKA-5490).
+    /// A producer's last batch is removed when it loses all its records, whether it is data or a marker (resembles KAFKA-5490).
     ProducerNotKept,
-    /// Every data batch of an active producer is treated as its last, so empty batches accumulate (KAFKA-8335).
+    /// Every data batch of an active producer is treated as its last, so empty batches accumulate (resembles KAFKA-8335).
     ProducerByFirstSequence,
     /// A marker is removed by the first round that reads it (Redpanda #8698).
     MarkersDroppedAtOnce,

@@ -14,6 +14,7 @@ use crate::bugs::Known;
 use crate::cause::{Cause, rejected_in};
 use crate::check::outcome::{Outcome, Run};
 use crate::registry::custom::Question;
+use crate::render::bug::run_or_read;
 use crate::render::scenario::quoted;
 use crate::route::{Column, Comparison, Promise, Rejected, inflected, kafka_bugs_named, total};
 
@@ -88,6 +89,7 @@ fn answer(kip: &str, bug: &Bug, view: &View) -> String {
     let doubt = if is_confirmed { "" } else { "This run did not confirm that " };
     let name = if bug.id == kip { "this bug" } else { &bug.id };
     hanging("", &format!("{doubt}{kip} fixes {name}: {}.", bug.title.trim_end_matches(&format!(" ({kip})"))))
+        + &paragraph(&run_or_read(bug))
 }
 
 /// The user's changes as the flags of `show`, each after a space.

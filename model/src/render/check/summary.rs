@@ -13,6 +13,7 @@ use crate::check::progress::short;
 use crate::drawing::canvas::wrap;
 use crate::findings::FINDINGS;
 use crate::registry::Registry;
+use crate::render::bug::run_or_read;
 use crate::route::{Comparison, designs};
 
 /// The most lines about the configurations that have no answer of their own.
@@ -30,6 +31,8 @@ pub(crate) struct View {
     pub(crate) order: Vec<String>,
     /// The named bugs that the run has shown, each with a sentence about its fix.
     pub(crate) confirmed: Vec<(&'static Bug, String)>,
+    /// The bugs of Kafka's history that the arguments name, whether or not the run has shown them.
+    pub(crate) named: Vec<&'static Bug>,
 }
 
 /// The answers of a check, and where each one appears.
@@ -111,10 +114,15 @@ impl<'a> Summary<'a> {
             Some(rows) => rows + &overview::rest(self.outcome),
             None => fit(&protocols(), LINES - self.problems().lines().count()),
         };
-        let answered: Vec<_> = self.view.kips.iter().flat_map(|one| kip::bugs(one)).collect();
-        for (bug, result) in self.view.confirmed.iter().filter(|(bug, _)| !answered.contains(bug)) {
+        let mut answered: Vec<_> = self.view.kips.iter().flat_map(|one| kip::bugs(one)).collect();
+        for &bug in &self.view.named {
+            if answered.contains(&bug) {
+                continue;
+            }
+            answered.push(bug);
             let title = wrap(&format!("{}: {}", bug.label(), bug.title), COLUMNS).join("\n");
-            let _ = writeln!(out, "{title}\n{}", paragraph(result));
+            let result = self.view.confirmed.iter().find(|(own, _)| *own == bug).map(|(_, result)| paragraph(result));
+            let _ = writeln!(out, "{title}\n{}{}", paragraph(&run_or_read(bug)), result.unwrap_or_default());
         }
         out
     }

@@ -33,9 +33,9 @@ pub enum Mutant {
     /// The cleaner removes the last batch of the log, so followers cannot reach its end (KAFKA-17076).
     #[strum(serialize = "last-batch-not-kept")]
     LastNotKept,
-    /// The cleaner removes a producer's last batch, which holds its sequence number (KAFKA-5490).
+    /// The cleaner removes a producer's last batch, which holds its sequence number (resembles KAFKA-5490).
     ProducerNotKept,
-    /// The cleaner treats every data batch as its producer's last, and keeps its header (KAFKA-8335).
+    /// The cleaner treats every data batch as its producer's last, and keeps its header (resembles KAFKA-8335).
     #[strum(serialize = "producer-by-first-sequence")]
     ProducerBySequence,
     /// The cleaner fails when it reads an empty control batch (KAFKA-7467).

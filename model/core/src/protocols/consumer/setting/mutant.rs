@@ -20,11 +20,11 @@ pub enum Mutant {
     VersionIgnored,
     /// KAFKA-8429: a validation response is applied although the application has called `seek` since the request.
     ReplyAfterSeek,
-    /// KAFKA-9724: with old brokers, the position waits for a validation request that is never sent.
+    /// With old brokers, the position waits for a validation request that is never sent (resembles KAFKA-9724).
     OldBrokersAwait,
     /// KAFKA-9840: the position passes validation when the leader returns an undefined epoch and offset.
     UndefinedIgnored,
-    /// KAFKA-10113: `LogTruncationException` reports the divergent offset as the fetch position.
+    /// `LogTruncationException` reports the divergent offset as the fetch position (resembles KAFKA-10113).
     DivergentAsPosition,
     /// KAFKA-10123: a partition that awaits an offset reset is treated as if it had a position.
     ResetHasPosition,

@@ -47,12 +47,12 @@ pub enum Mutant {
     FollowerAnswers,
     /// A restarted leader registers without being fenced first, and continues in its old leader epoch.
     RegistersUnfenced,
-    /// The leader removes a follower from the ISR although it has every record (KAFKA-7152).
+    /// The leader removes a follower from the ISR although it has every record (resembles KAFKA-7152).
     #[strum(serialize = "equal-end-lags")]
     LagUnseenAtEqualEnd,
     /// A new leader reports the latest offset before its high watermark reaches its epoch start (KIP-207).
     LatestAtOnce,
-    /// An empty fetch response clears the follower's last fetched epoch (KAFKA-15510).
+    /// An empty fetch response clears the follower's last fetched epoch (resembles KAFKA-15510).
     LastEpochLost,
     /// A follower truncates to its high watermark if the response has no epoch (review of KIP-279).
     NoEpochToHighWatermark,
