@@ -2,7 +2,8 @@
 
 For a modelled bug, the name must show the violation, the fix must remove it and visibly change the blamed step, and the
 exported trace must pass on the reference with the bug and fail with the fix. `model/untraced.txt` lists the exceptions.
-The script also checks the files in `conformance/bugs`, from which `replay NAME` takes a bug's traces.
+`export NAME` must keep the law in `exported.py`. The script also checks the files in `conformance/bugs`, from which
+`replay NAME` takes a bug's traces.
 """
 
 import argparse
@@ -15,12 +16,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
+import exported
 import yaml
 
 INDEX = Path("conformance/bugs/index.json")
 EXPORTED = Path("conformance/bugs/exported.yaml")
 UNTRACED = Path("model/untraced.txt")
-# A name can select hundreds of traces, so without --search only these bugs are replayed by name.
+# A name can select hundreds of traces, so without --search only these bugs are exported and replayed by name.
 SAMPLE = slice(1, None, 6)
 # That rule checks each deletion by size again, so with it a bug that only miscounts the size changes no response.
 FIXED = {"tiering": "fixed:rule.counts_offsets_once=false"}
@@ -131,7 +133,8 @@ class Route:
         if not bug.is_finding:
             # The trace comes from a whole release, and the generated ones from the example's own configuration.
             shown = self.run("model", "show", bug.name).stdout
-            own["configuration"] = re.findall(r"^In (\S+):$", shown, re.MULTILINE)[0]
+            shortest = re.findall(r"first violation:\n  \S+ show (\S+)", shown)
+            own["configuration"] = (shortest or re.findall(r"^In (\S+):$", shown, re.MULTILINE))[0]
         mutant = re.search(r"\+[^/]+/", own["configuration"])
         from_empty_logs = re.sub(r":start\.records=\d+", "", own["configuration"])
 
@@ -171,6 +174,12 @@ class Route:
             if (code := self.run("conformance", "replay", *names, "--variant", variant).returncode) not in codes:
                 yield f"{bug.name}: its traces give the exit code {code} on {variant}"
 
+    def problems_of_export(self, bug: Bug) -> Iterator[str]:
+        """A bug needs a regression test if it has a page, and a fix that a trace can show."""
+        has_fix = (bool(bug.rule) or not bug.is_finding) and bug.name not in self.untraced
+        needs_test = has_fix and (self.pages / f"{bug.name.lower()}.html").exists()
+        return (f"{bug.name}: {one}" for one in exported.problems(self.bin_dir, bug.name, needs_test=needs_test))
+
     def problems_of_commands(self, names: list[str], *, searches: bool) -> Iterator[str]:
         traced = [name for name in names if self.index[name]["traces"] or "exported" in self.index[name]]
         traced = [name for name in (traced if searches else traced[SAMPLE]) if name not in self.untraced]
@@ -188,7 +197,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--bin-dir", type=Path, default="target/release")
     parser.add_argument("--bless", action="store_true", help="rewrite conformance/bugs; then build again")
-    parser.add_argument("--search", action="store_true", help="also check and replay each bug by name")
+    parser.add_argument("--search", action="store_true", help="also check, export and replay each bug by name")
     args = parser.parse_args()
     bugs = list(known_bugs())
     with tempfile.TemporaryDirectory() as pages:
@@ -200,6 +209,9 @@ def main() -> int:
             problems += route.problems_of_commands([bug.name for bug in bugs], searches=args.search)
             replayed = bugs if args.search else bugs[SAMPLE]
             problems += [problem for bug in replayed for problem in route.problems_of_releases(bug)]
+            limits = [Bug(name) for name in exported.limit_names()]
+            replayed = replayed + (limits if args.search else limits[SAMPLE])
+            problems += [problem for bug in replayed for problem in route.problems_of_export(bug)]
     for path, text in route.files().items():
         if path.read_text() == text:
             continue

@@ -4,6 +4,7 @@ mod arguments;
 mod judge;
 
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::sync::OnceLock;
 use std::sync::atomic::Ordering;
 
@@ -40,7 +41,7 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     arguments.check().map_err(|error| [error])?;
     let driver = launcher(&arguments.target, &interruption_flag()).map_err(|error| [error])?;
     let (mut input, mut traces) = Input::open(&arguments.traces, arguments.at.as_ref(), &arguments.protocol)
-        .map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?;
+        .map_err(|errors| errors.iter().map(ToString::to_string).chain(advice(arguments)).collect::<Vec<_>>())?;
     let mut notes = Vec::new();
     if arguments.broker.is_set() && arguments.traces.is_empty() {
         let left_out = traces.extract_if(.., |trace| !Cluster::can_run(trace)).count();
@@ -115,6 +116,16 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
         named_bugs::conclude_on_reference(&mut outcome, &traces, &demands, &arguments.choice());
     }
     Ok(outcome)
+}
+
+/// The folder `fixtures` of a checkout also has files that are no traces.
+fn advice(arguments: &ReplayArgs) -> Option<String> {
+    let is_crate =
+        |name: &&String| ["history.yaml", "generated"].iter().all(|part| Path::new(name).join(part).exists());
+    let folder = arguments.traces.iter().find(is_crate)?;
+    Some(format!(
+        "{folder} has more than traces. To replay all of them, run `fencepost-conformance replay` without a folder"
+    ))
 }
 
 /// Returns true if every argument asks only for twins. Otherwise, removes the counterexamples of those that do.

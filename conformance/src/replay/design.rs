@@ -117,9 +117,9 @@ impl<'a> Recorded<'a> {
         let configuration = match &header.origin {
             Origin::Counterexample { configuration, .. }
             | Origin::Coverage { configuration, .. }
-            | Origin::Simulation { configuration, .. } => configuration,
-            // A twin has exactly the rules of the fixed variant.
-            Origin::Twin { .. } | Origin::Regression { .. } | Origin::Written { .. } => return None,
+            | Origin::Simulation { configuration, .. }
+            | Origin::Twin { configuration, .. } => configuration,
+            Origin::Regression { .. } | Origin::Written { .. } => return None,
         };
         let mut parts = configuration.split('/');
         let (model, design) = (parts.next()?, parts.next()?);

@@ -19,9 +19,10 @@ const EXAMPLES: &str = "\
 Examples:
   fencepost-model check KIP-279
   fencepost-model show lost-ack
+  fencepost-model export KIP-1251 --directory traces
   fencepost-model findings --release 3.9.1";
 
-const FOR_CONTRIBUTORS: [&str; 3] = ["export", "simulate", "audit"];
+const FOR_CONTRIBUTORS: [&str; 2] = ["simulate", "audit"];
 
 const EXIT_CODES: &str = "\
 Exit codes: 0 all as expected, 1 a property or a trace is not as expected,
@@ -57,6 +58,15 @@ enum Command {
     /// Without arguments, serves an index of the known counterexamples. Otherwise prints the URL of the last state of a
     /// finding, a trace or the shortest counterexample. Serves until Ctrl-C.
     Explore(explore::Arguments),
+    /// Write a bug's regression test or the generated traces, or check them
+    ///
+    /// For a bug's name, writes its counterexample and the same steps with only its fix, and prints the commands that
+    /// replay them. If no trace can tell the bug from its fix, it says why and exits with 2.
+    ///
+    /// Otherwise writes the shortest trace to each goal, unless it is a prefix of another trace, which a pattern then also gets.
+    /// Removes a file only if an earlier export wrote it, it is unchanged, and no goal produces it any more. An edited
+    /// trace is saved as NAME.yaml.orig before it is replaced. A run that is cut short writes nothing.
+    Export(export::ExportArgs),
     /// List the bugs found in Kafka that apply to a release and to your settings
     Findings(findings::Arguments),
     /// Look for violations in a design, without naming any bounds
@@ -71,12 +81,6 @@ enum Command {
     Properties(listings::Arguments),
     /// List the variants, or the mutants
     Variants(listings::VariantArguments),
-    /// Write the generated traces, or check that they match the models
-    ///
-    /// Writes the shortest trace to each goal, unless it is a prefix of another trace, which a pattern then also gets.
-    /// Removes a file only if an earlier export wrote it, it is unchanged, and no goal produces it any more. An edited
-    /// trace is saved as NAME.yaml.orig before it is replaced. A run that is cut short writes nothing.
-    Export(export::ExportArgs),
     /// Print random behaviours as traces
     ///
     /// The traces are separated by `---`. The same seed gives the same traces.

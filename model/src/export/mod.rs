@@ -9,9 +9,11 @@
 //!
 //! | module | subject |
 //! |---|---|
+//! | `bugs` | the counterexample and the regression test of a named bug |
 //! | [`verify`] | `export --check` |
 //! | [`gaps`] | the labels and errors that appear in no trace |
 
+pub(crate) mod bugs;
 pub(crate) mod convergence;
 mod directory;
 pub mod gaps;
@@ -178,6 +180,17 @@ impl Report {
     /// Formats the report. `checked` selects the wording of `export --check`.
     #[must_use]
     pub fn text(&self, checked: bool) -> String {
+        let counts = format!("{} traces, {} goals covered by another trace.", self.traces, self.contained);
+        self.text_with(&counts, checked.then_some(&format!("; {} proved to be the shortest", self.proved)))
+    }
+
+    /// Like [`Self::text`], for an export without goals.
+    pub(crate) fn text_of_bugs(&self, checked: bool) -> String {
+        self.text_with(&format!("{} traces.", self.traces), checked.then_some(""))
+    }
+
+    /// Only a check has `proofs`.
+    fn text_with(&self, counts: &str, proofs: Option<&str>) -> String {
         let mut text = String::new();
         for line in self.changes.iter().chain(&self.broken).chain(&self.faults) {
             let _ = writeln!(text, "{line}");
@@ -188,12 +201,12 @@ impl Report {
         for line in &self.gaps {
             let _ = writeln!(text, "  {line}");
         }
-        let _ = write!(text, "{} traces, {} goals covered by another trace. ", self.traces, self.contained);
+        let _ = write!(text, "{counts} ");
         let faults = self.faults.len() + self.broken.len();
-        let _ = match (checked, faults) {
+        let _ = match (proofs, faults) {
             (_, _) if self.cut => writeln!(text, "CUT SHORT: nothing was written."),
-            (true, 0) => writeln!(text, "All match the model; {} proved to be the shortest.", self.proved),
-            (false, 0) => {
+            (Some(proofs), 0) => writeln!(text, "All match the model{proofs}."),
+            (None, 0) => {
                 writeln!(text, "{} changes.", self.changes.iter().filter(|line| !line.starts_with(KEPT)).count())
             }
             (_, 1) => writeln!(text, "1 problem."),
@@ -333,6 +346,14 @@ fn folder(directory: &Path, entry: &Entry) -> PathBuf {
     folder
 }
 
+/// The files in a protocol's directory, without the traces that were exported by a bug's name.
+fn files_of(directory: &Path, entry: &Entry) -> Result<BTreeSet<PathBuf>, ExportError> {
+    let folder = folder(directory, entry);
+    let mut all = files(&folder)?;
+    all.retain(|path| !path.starts_with(folder.join(bugs::FOLDER)));
+    Ok(all)
+}
+
 fn to_yaml(document: &open::Document) -> Result<String, ExportError> {
     document.to_yaml().map_err(|error| ExportError::Syntax {
         path: PathBuf::from(document.header().id.as_str()),
@@ -369,9 +390,7 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
     // look obsolete.
     if options.globs.is_empty() && report.faults.is_empty() {
         for entry in exporting(registry) {
-            for path in
-                files(&folder(&options.directory, entry))?.iter().filter(|path| !output.traces.contains_key(*path))
-            {
+            for path in files_of(&options.directory, entry)?.iter().filter(|path| !output.traces.contains_key(*path)) {
                 let action = if directory.remove(path)? { "removed" } else { KEPT };
                 report.changes.push(format!("{action}: {}", path.display()));
             }

@@ -13,8 +13,8 @@ use crate::registry::{Entry, Registry, Subject};
 use crate::render::show::{self, Source};
 
 use super::{
-    Chosen, Contained, ExportError, Generated, Options, Report, chosen, contained, exporting, file, files, folder,
-    gaps, known, seek_all, to_yaml,
+    Chosen, Contained, ExportError, Generated, Options, Report, chosen, contained, exporting, file, files_of, gaps,
+    known, seek_all, to_yaml,
 };
 
 /// Selects the configurations that are searched again, to prove that their stored paths are the shortest.
@@ -101,7 +101,7 @@ fn verify_protocol(
         for id in recorded.keys().filter(|id| !entry.goals.iter().any(|goal| goal.id.as_str() == id.as_str())) {
             report.faults.push(format!("{id}: recorded as covered by another trace, but there is no such goal"));
         }
-        for path in files(&folder(&options.directory, entry))?.difference(&wanted) {
+        for path in files_of(&options.directory, entry)?.difference(&wanted) {
             if path.extension().is_some_and(|extension| {
                 extension.eq_ignore_ascii_case("yaml") || extension.eq_ignore_ascii_case("yml")
             }) {

@@ -140,7 +140,7 @@ impl Chosen<'_> {
 }
 
 /// The number of first steps that both traces have, and the number of steps in `one`.
-fn common_steps(one: &Document, other: &Document) -> (usize, usize) {
+pub(crate) fn common_steps(one: &Document, other: &Document) -> (usize, usize) {
     fn of<V: Terms>(one: &Trace<V>, other: &Trace<V>) -> (usize, usize) {
         let (Body::Behaviour(one), Body::Behaviour(other)) = (&one.body, &other.body) else {
             unreachable!("a path's trace has steps")

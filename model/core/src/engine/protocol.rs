@@ -415,6 +415,19 @@ pub trait Exported: Catalogue {
         let _ = (header, world, walk);
         None
     }
+    /// The trace of a counterexample's steps in `fixed`, which is any other design with the same bounds. `header` has the
+    /// origin of a path in that design. `None` if no trace has those steps, or if the results are the same.
+    #[doc(hidden)]
+    fn twin_in(
+        fixed: &World<Self>,
+        header: Header,
+        goal: &Goal,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Result<Option<open::Document>, String> {
+        let _ = (goal, world);
+        Ok(Self::open_trace(header, fixed, walk))
+    }
     /// Returns the name of the fixed variant, and this configuration with that variant's rules.
     fn fixed(&self) -> Option<(&'static str, Self)> {
         None

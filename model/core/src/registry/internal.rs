@@ -1,5 +1,6 @@
 //! What the commands need from a configuration beyond the released methods of [`Subject`].
 
+use std::any::Any;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
@@ -7,10 +8,10 @@ use fencepost_fixtures::open::Document;
 use fencepost_fixtures::trace::Header;
 use stateright::Model;
 
-use super::Subject;
 use super::custom::{self, Custom, Question, QuestionError};
 use super::own_question::{self, Wanted};
 use super::typed::Typed;
+use super::{RenderError, Subject};
 use crate::engine::assertion::{self, FailedAssertion, within};
 use crate::engine::comparison::{Graph, graph_of};
 use crate::engine::events::Observed;
@@ -19,7 +20,7 @@ use crate::engine::limits::Limits;
 use crate::engine::parity;
 use crate::engine::path::{Indices, PathError, walk};
 use crate::engine::plot::{Move, Obstacle, Played, Plot};
-use crate::engine::protocol::{Configuration, Exported, Tier};
+use crate::engine::protocol::{Configuration, Exported, Goal, Tier};
 use crate::engine::repeat::Repetition;
 use crate::engine::runs::Shortest;
 use crate::engine::script::Script;
@@ -93,6 +94,16 @@ pub trait Internal {
     fn compare_with_actor_model(&self, path: &Indices) -> Result<(), String>;
     /// See [`Exported::open_trace`].
     fn open_trace(&self, header: Header, path: &Indices) -> Result<Option<Document>, PathError>;
+    /// See [`Exported::twin_in`].
+    fn twin_in(
+        &self,
+        fixed: &dyn Internal,
+        header: Header,
+        goal: &Goal,
+        path: &Indices,
+    ) -> Result<Option<Document>, RenderError>;
+    /// The model with its rules and bounds.
+    fn protocol(&self) -> &dyn Any;
     /// All states, for a comparison with other rules. `None` if there are more than `most`.
     fn graph(&self, most: usize) -> Option<Graph>;
     /// Changes the bounds of a protocol from another crate.
@@ -256,6 +267,23 @@ impl<P: Exported> Internal for Typed<P> {
     fn open_trace(&self, header: Header, path: &Indices) -> Result<Option<Document>, PathError> {
         let world = self.world();
         Ok(P::open_trace(header, &world, &walk(&world, path)?))
+    }
+
+    fn twin_in(
+        &self,
+        fixed: &dyn Internal,
+        header: Header,
+        goal: &Goal,
+        path: &Indices,
+    ) -> Result<Option<Document>, RenderError> {
+        let other_model = || RenderError::Trace("the fix belongs to another model".to_owned());
+        let fixed = World::new(fixed.protocol().downcast_ref::<P>().ok_or_else(other_model)?.clone());
+        let world = self.world();
+        P::twin_in(&fixed, header, goal, &world, &walk(&world, path)?).map_err(RenderError::Trace)
+    }
+
+    fn protocol(&self) -> &dyn Any {
+        &self.0.protocol
     }
 
     fn compare_with_actor_model(&self, path: &Indices) -> Result<(), String> {

@@ -54,6 +54,23 @@ impl dyn Subject + '_ {
         })
     }
 
+    /// Like [`Self::any_twin`], with the responses of `fixed` instead of the fixed variant's. `None` if no trace has
+    /// those steps, or if the results are the same.
+    #[doc(hidden)]
+    pub fn twin_in(&self, fixed: &dyn Subject, goal: &Goal, path: &Indices) -> Result<Option<Document>, RenderError> {
+        let (Some(own), Some(other), Some(id)) = (self.internal(), fixed.internal(), &goal.twin) else {
+            return Ok(None);
+        };
+        // A twin's origin would ask the private models for the responses of the fixed variant.
+        let origin = origin(&Goal { aim: Aim::Label(Vec::new()), ..goal.clone() }, fixed.name(), path);
+        let header = header(id, format!("With the fix: {}", goal.title), origin, goal.rests_on.clone())?;
+        let mut twin = own.twin_in(other, Header { id: id.clone(), ..header }, goal, path)?;
+        if let Some(twin) = &mut twin {
+            twin.header_mut().origin = Origin::Twin { of: goal.id.clone(), configuration: fixed.name().to_owned() };
+        }
+        Ok(twin)
+    }
+
     /// See [`Subject::simulated`].
     #[doc(hidden)]
     pub fn any_simulated(&self, seed: u64, number: u64, depth: usize) -> Result<Document, RenderError> {

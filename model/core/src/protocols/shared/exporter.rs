@@ -1,5 +1,6 @@
 //! The one implementation of [`Exported`] for Kafka's protocols. It writes headers and twins; a protocol supplies the steps.
 
+use fencepost_fixtures::open::{self, Released as _};
 use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Trace, TraceId, Vocabulary};
 use fencepost_fixtures::variants::{self, Variant};
 use fencepost_fixtures::{Document, KafkaError};
@@ -158,6 +159,22 @@ impl<P: Exporter> Exported for P {
         (header.variant, header.mutant) = (variant.to_owned(), None);
         header.origin = Origin::Twin { of: goal.id.clone(), configuration };
         Ok(document)
+    }
+
+    fn twin_in(
+        fixed: &World<Self>,
+        header: Header,
+        goal: &Goal,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Result<Option<open::Document>, String> {
+        let Header { id, title, rests_on, origin: Origin::Coverage { configuration, .. }, .. } = header else {
+            unreachable!("the origin names the design")
+        };
+        let Some(twin) = P::render_twin(goal, world, walk, fixed)? else { return Ok(None) };
+        let mut document = twin.document(&fixed.protocol, &configuration, id, title, rests_on);
+        document.header_mut().holds_for = P::holds_for(&document);
+        Ok(Some(document.widen()))
     }
 
     fn holds_for(document: &Document) -> Vec<String> {

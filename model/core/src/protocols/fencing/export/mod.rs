@@ -201,7 +201,9 @@ impl Exporter for Fencing {
             let whole = rendering.seen();
             rendering.behaviour.steps.last_mut().expect("there is a step").state = Some(whole);
         }
-        let same = meets(&Self::render(Some(goal), world, walk)?.behaviour, fixed_rules(), Mutant::None)?;
+        let (broken, Setting { rules, mutant, .. }) = (Self::render(Some(goal), world, walk)?, fixed.protocol.setting);
+        let mutant = if mutant.is_clients() { Mutant::None } else { mutant };
+        let same = meets_with(&broken.behaviour, (rules, fixed.protocol.added), mutant)?;
         Ok((!same).then(|| Rendered::new(rendering.behaviour)))
     }
 

@@ -15,7 +15,7 @@ use super::configurations::{FIXED, KAFKA};
 use super::labels::Label;
 use super::setting::{Mutant, Rules, Setting};
 use super::violations::stuck_follower;
-use crate::engine::protocol::{Exported, Walk};
+use crate::engine::protocol::{Exported, Goal, Walk};
 use crate::engine::world::World;
 use crate::protocols::shared::one_actor::step_of;
 
@@ -31,13 +31,29 @@ impl Exported for Gaps {
         Some((FIXED, Self::new(FIXED, Setting { rules: Rules::FIXED, mutant: Mutant::None, ..*self.setting() })))
     }
 
-    fn open_trace(mut header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
+    fn open_trace(header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
+        let fixed = if matches!(header.origin, Origin::Twin { .. }) { world.protocol.fixed() } else { None };
+        fixed.as_ref().map_or(&world.protocol, |(_, model)| model).responses_to(header, world, walk)
+    }
+
+    fn twin_in(
+        fixed: &World<Self>,
+        header: Header,
+        _: &Goal,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Result<Option<Document>, String> {
+        Ok(fixed.protocol.responses_to(header, world, walk))
+    }
+}
+
+impl Gaps {
+    /// The trace of this design for a path in `world`.
+    fn responses_to(&self, mut header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
         let mut path: Vec<_> = walk.iter().filter_map(|(_, action)| action.as_ref().map(step_of)).collect();
         // A fetch that changes nothing is no step of the model, but it is what shows that a follower is stuck.
         path.extend(stuck_follower(&walk.last()?.0.actors, world.protocol.setting()).map(Step::Fetch));
-        let fixed = if matches!(header.origin, Origin::Twin { .. }) { world.protocol.fixed() } else { None };
-        let model = fixed.as_ref().map_or(&world.protocol, |(_, model)| model);
-        let setting = model.setting();
+        let setting = self.setting();
         let path = steps::enabled(setting, &path);
         let written = steps::write(setting, &path);
         let passes = |variant: &&variants::Variant| {
@@ -49,7 +65,7 @@ impl Exported for Gaps {
                 && steps::write(theirs, &steps::enabled(theirs, &path)).behaviour == written.behaviour
         };
         header.holds_for = variants::of(Protocol::Replication).filter(passes).map(|one| one.name.to_owned()).collect();
-        if model.variant == FIXED { FIXED_IN_TRACES } else { KAFKA }.clone_into(&mut header.variant);
+        if self.variant == FIXED { FIXED_IN_TRACES } else { KAFKA }.clone_into(&mut header.variant);
         header.mutant = (setting.mutant != Mutant::None).then(|| setting.mutant.to_string());
         header.decisive = Some(written.behaviour.steps.len());
         Some(Document::Replication(Trace { header, body: Body::Behaviour(written.behaviour) }))

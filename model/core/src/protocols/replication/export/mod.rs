@@ -102,6 +102,12 @@ fn meets(
     Ok(path.rendering.steps.len() == trace.steps.len())
 }
 
+/// The model has no step for a client's `ListOffsets`, and only its response shows the mutant `latest-at-once`.
+fn early_latest_offset(goal: &Goal, world: &World<Replication>, walk: &Walk<Replication>) -> Option<Step<Vocabulary>> {
+    let is_shown = world.protocol.bugs().has(Mutant::LatestAtOnce) && goal.aim == Aim::Violation("P4d");
+    steps::early_latest_offset(&walk.last().filter(|_| is_shown)?.0)
+}
+
 /// Returns the parts of a step that show if the fixed variant's trace (the twin) differs from the counterexample.
 fn outcome(step: &Step<Vocabulary>) -> impl PartialEq + use<> {
     let state: Option<State> = step.state.clone();
@@ -156,11 +162,7 @@ impl Exporter for Replication {
 
     fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
         let mut trace: Rendered<Self> = rendered(world, walk.iter().filter_map(|(_, action)| Some(((*action)?, 0))))?;
-        // The model has no step for a client's `ListOffsets`, and only its response shows this mutant.
-        if world.protocol.bugs().has(Mutant::LatestAtOnce)
-            && goal.is_some_and(|goal| goal.aim == Aim::Violation("P4d"))
-            && let Some(step) = walk.last().and_then(|(state, _)| steps::early_latest_offset(state))
-        {
+        if let Some(step) = goal.and_then(|goal| early_latest_offset(goal, world, walk)) {
             trace.behaviour.steps.push(step);
             trace.holds_for.clear();
         }
@@ -168,12 +170,17 @@ impl Exporter for Replication {
     }
 
     fn render_twin(
-        _: &Goal,
+        goal: &Goal,
         world: &World<Self>,
         walk: &Walk<Self>,
         fixed: &World<Self>,
     ) -> Result<Option<Rendered<Self>>, String> {
-        let twin = Self::render(None, fixed, &Repetition::of(fixed, walk).walk)?;
+        let mut twin = Self::render(None, fixed, &Repetition::of(fixed, walk).walk)?;
+        if let Some(step) = early_latest_offset(goal, world, walk) {
+            // KIP-207: the leader refuses until its high watermark has reached the start of its epoch.
+            twin.behaviour.steps.push(Step { answer: None, error: Some(KafkaError::OffsetNotAvailable), ..step });
+            twin.holds_for.clear();
+        }
         let broken = Self::render(None, world, walk)?;
         Ok(differ(&broken.behaviour, &twin.behaviour).then_some(twin))
     }

@@ -59,7 +59,24 @@ impl Exported for Tiering {
             .to_owned())
     }
 
-    fn open_trace(mut header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
+    fn open_trace(header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
+        world.protocol.responses_to(header, world, walk)
+    }
+
+    fn twin_in(
+        fixed: &World<Self>,
+        header: Header,
+        _: &Goal,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Result<Option<Document>, String> {
+        Ok(fixed.protocol.responses_to(header, world, walk))
+    }
+}
+
+impl Tiering {
+    /// The trace of this design for a path in `world`.
+    fn responses_to(&self, mut header: Header, world: &World<Self>, walk: &Walk<Self>) -> Option<Document> {
         let (searched, last) = (world.protocol.setting(), &walk.last()?.0.actors);
         let mut path: Vec<_> = walk.iter().filter_map(|(_, action)| action.as_ref().map(step_of)).collect();
         // A property about the end of faults shows only in the routine steps that follow, and then in one that does nothing.
@@ -72,15 +89,15 @@ impl Exported for Tiering {
             settle(last, searched, |step| path.push(step));
             path.extend(idle.into_iter().flatten());
         }
-        let moves = steps::moves(searched, &path);
-        let write = |rules| steps::write(&Setting { rules, mutants: Bugs::default(), ..*searched }, &moves);
+        let (moves, own) = (steps::moves(searched, &path), self.setting());
+        let write = |rules| steps::write(&Setting { rules, mutants: Bugs::default(), ..*own }, &moves);
         let is_twin = matches!(header.origin, Origin::Twin { .. });
-        header.mutant = first_historic(searched).filter(|_| !is_twin && !goals::is_built_in(&header.id));
+        header.mutant = first_historic(own).filter(|_| !is_twin && !goals::is_built_in(&header.id));
         let steps::Written { mut behaviour, is_cut } = match header.mutant {
-            Some(_) => steps::write(searched, &moves),
-            None => write(if is_twin { Rules::FIXED } else { searched.rules }),
+            Some(_) => steps::write(own, &moves),
+            None => write(if is_twin { Rules::FIXED } else { own.rules }),
         };
-        let (buggy, mut decisive) = (steps::write(searched, &moves).behaviour, behaviour.steps.len());
+        let (buggy, mut decisive) = (steps::write(own, &moves).behaviour, behaviour.steps.len());
         let shared = behaviour.steps.iter().zip(&buggy.steps).take_while(|(one, other)| one == other).count();
         match header.origin.clone() {
             Origin::Simulation { .. } => {
@@ -100,8 +117,7 @@ impl Exported for Tiering {
                 && write(Rules::of(tiering, gaps)).behaviour.steps.starts_with(&behaviour.steps)
         };
         header.holds_for = variants::of(Protocol::Replication).filter(passes).map(|one| one.name.to_owned()).collect();
-        if is_twin || world.protocol.variant == FIXED { FIXED_IN_TRACES } else { KAFKA }
-            .clone_into(&mut header.variant);
+        if is_twin || self.variant == FIXED { FIXED_IN_TRACES } else { KAFKA }.clone_into(&mut header.variant);
         header.decisive = Some(decisive);
         Some(Document::Replication(Trace { header, body: Body::Behaviour(behaviour) }))
     }

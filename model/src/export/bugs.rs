@@ -1,0 +1,234 @@
+//! The traces that a bug's name exports: its counterexample, and the same steps with only that bug's fix.
+//!
+//! That twin is the regression test. The model confirms that the design with the bug fails it, and `.ci/checks/route.py`
+//! confirms that on the reference.
+
+use std::fmt::Write as _;
+use std::path::Path;
+use std::sync::Arc;
+
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::open::{Document, Released as _};
+use fencepost_fixtures::program::OutputFolder;
+use fencepost_fixtures::variants::bug_names::normalized;
+use fencepost_fixtures::variants::reference::models;
+
+use super::{ExportError, Options, Report, file, to_yaml};
+use crate::bugs::Known;
+use crate::cause::{Repair, repaired};
+use crate::engine::keys::text;
+use crate::engine::limits::{Limits, Silent};
+use crate::engine::path::Indices;
+use crate::engine::program;
+use crate::engine::protocol::{Aim, Goal};
+use crate::registry::custom::Question;
+use crate::registry::names::Name;
+use crate::registry::{Registry, Subject};
+use crate::render::check::{hanging, paragraph};
+use crate::render::saved::common_steps;
+use crate::render::scenario::quoted;
+use crate::render::show;
+use crate::render::unmodelled::without_steps;
+use crate::route::{Example, why_untraced};
+
+/// The folder of these traces within a protocol's. No goal has a trace there.
+pub(super) const FOLDER: &str = "bugs";
+
+/// A bug's violation, in the design that its traces record.
+struct Violation {
+    subject: Arc<dyn Subject>,
+    path: Indices,
+    /// The id of the violated property.
+    property: String,
+}
+
+/// A counterexample and its twin.
+struct Pair {
+    name: String,
+    traces: [Document; 2],
+    /// The arguments of `--rule` that give the twin's design the bug.
+    undo: Vec<String>,
+}
+
+/// Writes the traces of the bugs that each name selects, or only compares them with the files. Also returns the text that
+/// says how to use them. A name without any regression test is an error.
+pub(crate) fn run(
+    named: &[(&str, Vec<Known>)],
+    registry: &Registry,
+    options: &Options,
+    only_checks: bool,
+) -> Result<(Report, String), ExportError> {
+    let (mut report, mut pairs, mut usage) = (Report::default(), Vec::<Pair>::new(), String::new());
+    for (name, bugs) in named {
+        let (mut reasons, mut has_test) = (String::new(), false);
+        for bug in bugs {
+            match Pair::of(*bug, registry, &options.limits) {
+                Ok(pair) if pairs.iter().any(|known| known.name == pair.name) => has_test = true,
+                Ok(pair) => {
+                    has_test = true;
+                    pairs.push(pair);
+                }
+                Err(why) => reasons += &format!("{} has no regression test:\n{}\n", bug.name(), why.trim_end()),
+            }
+        }
+        if has_test {
+            usage += &reasons;
+        } else {
+            report.broken.push(format!("{reasons}Nothing was exported for {name}."));
+        }
+    }
+    if options.limits.reached(0).is_some() {
+        return Ok((Report { cut: true, ..Report::default() }, String::new()));
+    }
+    let traces: Vec<_> = pairs.iter().flat_map(|pair| &pair.traces).collect();
+    report.traces = traces.len();
+    if only_checks {
+        traces.iter().for_each(|trace| compare(&options.directory, trace, &mut report));
+        return Ok((report, String::new()));
+    }
+    if !traces.is_empty() {
+        report.changes = write(&options.directory, &traces)?;
+    }
+    Ok((report, pairs.iter().map(|pair| pair.usage(&options.directory)).chain([usage]).collect()))
+}
+
+/// Only the data count, and not the comments or the layout.
+fn compare(root: &Path, trace: &Document, report: &mut Report) {
+    let path = file(root, &trace.header().id);
+    let problem = match show::read_any(&path) {
+        Ok(stored) if stored == *trace => return,
+        Ok(_) => "it differs from the model's trace",
+        Err(_) if !path.exists() => "the file is missing",
+        Err(error) => return report.broken.push(error.to_string()),
+    };
+    report.faults.push(format!("{}: {problem}; export it again without --check", path.display()));
+}
+
+fn write(root: &Path, traces: &[&Document]) -> Result<Vec<String>, ExportError> {
+    let mut files = Vec::new();
+    for trace in traces {
+        files.push((file(root, &trace.header().id), to_yaml(trace)?));
+    }
+    let (mut folder, mut changes) = (OutputFolder::open(root)?, Vec::new());
+    files.iter().try_for_each(|(path, _)| folder.check(path))?;
+    let written = files.iter().try_for_each(|(path, text)| folder.write(path, text).map(|one| changes.extend(one)));
+    // After a failed write, the manifest must still list the files that were written.
+    folder.save_manifest()?;
+    written?;
+    Ok(changes)
+}
+
+impl Violation {
+    /// The error says why the bug has none.
+    fn of(bug: Known, registry: &Registry, limits: &Limits) -> Result<Self, String> {
+        let resolve = |name: &str| registry.resolve(name).map_err(|error| paragraph(&error.to_string()));
+        let stored = |configuration: &str, property: &str, path: &str| {
+            let path = path.parse().expect("a stored path is valid");
+            Ok(Self { subject: resolve(configuration)?, path, property: property.to_owned() })
+        };
+        let missing = || format!("  {}", without_steps(bug));
+        let example = match bug {
+            Known::Finding(finding) if finding.path.is_empty() => return Err(missing()),
+            Known::Finding(finding) => return stored(finding.configuration, finding.properties[0], finding.path),
+            Known::Limit(limit, protocol) => {
+                let steps = limit.steps(protocol).ok_or_else(missing)?;
+                return stored(&steps.configuration, &steps.property, &steps.path);
+            }
+            Known::Fixed(bug) => Example::of(bug).ok_or_else(missing)?,
+        };
+        let (subject, property) = (resolve(&example.configuration)?, example.property.to_owned());
+        let shortest = || subject.shortest(subject.find_property(&property).ok()?, limits, &Silent).path;
+        let lost = || paragraph("The model no longer has its counterexample.");
+        let path = example.path.clone().or_else(shortest).ok_or_else(lost)?;
+        let Some(release) = example.release() else { return Ok(Self { subject, path, property }) };
+        let case = example.moved_to(release, &path, registry).ok_or_else(lost)?;
+        Ok(Self { subject: case.custom.subject, path: case.path, property })
+    }
+}
+
+impl Pair {
+    /// The error has indented lines that say why the bug has no regression test.
+    fn of(bug: Known, registry: &Registry, limits: &Limits) -> Result<Self, String> {
+        let name = bug.name().replace(' ', "-");
+        let Violation { subject, path, property } = Violation::of(bug, registry, limits)?;
+        let refuse = |why: &str| format!("{}  To see its steps: {} show {name}\n", paragraph(why), program());
+        if let Some(why) = why_untraced(&bug.name()) {
+            return Err(refuse(&why));
+        }
+        let (fixed, undo) = with_fix(bug, subject.as_ref(), registry).map_err(|why| refuse(&why))?;
+        let property = subject.properties().into_iter().find(|one| one.id == property);
+        let property = property.ok_or_else(|| refuse("It is about endless work, and a trace has an end."))?;
+        let goal = goal(bug, subject.name(), property.id);
+        let no_trace = |error| refuse(&format!("No trace has its steps: {error}."));
+        let mut counterexample = subject.any_trace(&goal, &path).map_err(no_trace)?;
+        if let Known::Fixed(bug) = bug {
+            // The header has room for only one of the design's mutants.
+            let header = counterexample.header_mut();
+            header.mutant = bug.traced_mutant().map(str::to_owned).or(header.mutant.take());
+        }
+        let twin = subject.twin_in(fixed.as_ref(), &goal, &path).map_err(no_trace)?;
+        let twin = twin.filter(|twin| fails(subject.as_ref(), twin, &counterexample));
+        let twin = twin.ok_or_else(|| refuse("Its fix changes no response or state that a trace of its steps has."))?;
+        Ok(Self { name, traces: [counterexample, twin], undo })
+    }
+
+    fn usage(&self, directory: &Path) -> String {
+        let [bug, test] = self.traces.each_ref().map(|trace| file(directory, &trace.header().id).display().to_string());
+        let mut out = format!("\n{}", hanging("", &self.traces[0].header().title));
+        let _ = writeln!(out, "  {bug} records the bug.");
+        let _ = writeln!(out, "  {test} is the regression test: the same steps with only its fix.");
+        let test = quoted(&test);
+        let undo: String = self.undo.iter().flat_map(|rule| [" --rule ", rule]).collect();
+        let _ = writeln!(out, "  It passes with the fix:\n    fencepost-conformance replay {test}");
+        let _ = writeln!(out, "  It fails with the bug:\n    fencepost-conformance replay {test}{undo}");
+        out
+    }
+}
+
+fn goal(bug: Known, configuration: &str, property: &'static str) -> Goal {
+    let (name, model) = (bug.name(), Name::of(configuration).protocol);
+    let protocol = Protocol::ALL.into_iter().find(|protocol| models(*protocol).contains(&model));
+    let id = format!("{}/{FOLDER}/{}", protocol.expect("the traces of every bug have a protocol"), normalized(&name));
+    // Such a mutant belongs to no release.
+    let is_planted =
+        matches!(bug, Known::Fixed(bug) if bug.fixed.last().is_some_and(|fix| Some(*fix) <= bug.modelled_since));
+    let lead = if is_planted { format!("A planted bug that resembles {name}") } else { name };
+    Goal {
+        id: id.parse().expect("a bug's name is valid in an id"),
+        title: format!("{lead}: {}", bug.title().trim_end_matches('.')),
+        configuration: configuration.to_owned(),
+        aim: Aim::Violation(property),
+        rests_on: vec![lead],
+        twin: Some(format!("{id}-twin").parse().expect("a suffix keeps an id valid")),
+    }
+}
+
+/// The design with only this bug's fix, and the rules that undo that fix.
+fn with_fix(bug: Known, buggy: &dyn Subject, registry: &Registry) -> Result<(Arc<dyn Subject>, Vec<String>), String> {
+    let customized = |question: &Question| registry.customize(question).map_err(|error| error.to_string());
+    let mut question = Question::parse(buggy.name()).map_err(|error| error.to_string())?;
+    let no_fix = || "No rule of its model fixes it.".to_owned();
+    let undo = match bug {
+        Known::Finding(finding) if Repair::of(finding).is_none() => return Err(no_fix()),
+        // The replayer does not know a limit's name.
+        Known::Limit(limit, _) => {
+            let fix = limit.fix.as_ref().ok_or_else(no_fix)?;
+            let changed = customized(&question)?.rules.into_iter().filter(|rule| fix.changes(&rule.name));
+            question = repaired(&question, [fix]);
+            changed.map(|rule| format!("{}={}", rule.name, text(&rule.value))).collect()
+        }
+        Known::Finding(_) | Known::Fixed(_) => {
+            let name = bug.name().replace(' ', "-");
+            question.rules.push((name.clone(), "applied".to_owned()));
+            vec![format!("{name}=undone")]
+        }
+    };
+    Ok((customized(&question)?.subject, undo))
+}
+
+/// True if the design with the bug, which has made `counterexample`, fails `twin`.
+fn fails(buggy: &dyn Subject, twin: &Document, counterexample: &Document) -> bool {
+    let passes = fencepost_fixtures::Document::narrow(twin).and_then(|twin| buggy.internal()?.passes_trace(&twin));
+    let (common, length) = common_steps(twin, counterexample);
+    passes.map_or(common < length, |passes| !passes)
+}

@@ -1,0 +1,86 @@
+//! `export BUG`. The script `.ci/checks/route.py` replays what it writes on the reference.
+
+use std::fs;
+
+use fencepost_fixtures::variants::bug_names::normalized;
+use fencepost_fixtures::variants::history::history;
+use fencepost_model::findings::Finding;
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+const COUNTEREXAMPLE: &str = "t/fencing/bugs/kafka-20066.yaml";
+const TWIN: &str = "t/fencing/bugs/kafka-20066-twin.yaml";
+
+#[test]
+fn the_twin_has_the_same_commit_and_the_response_with_the_fix() {
+    let folder = Folder::new();
+    let undone = format!("fencepost-conformance replay {TWIN} --rule KAFKA-20066=undone");
+    expect(&folder, "export KIP-1251 --directory t", 0, &[&format!("{TWIN} is the regression test"), &undone]);
+    let [bug, twin] = [COUNTEREXAMPLE, TWIN].map(|file| read(&folder, file));
+    let inputs = |trace: &str| trace.lines().filter(|line| line.starts_with("- do:")).collect::<Vec<_>>().join("\n");
+    assert_eq!(inputs(&bug), inputs(&twin));
+    assert!(bug.contains("error: STALE_MEMBER_EPOCH") && !twin.contains("error:"), "{bug}{twin}");
+    assert!(bug.contains("twin: fencing/bugs/kafka-20066-twin"), "{bug}");
+}
+
+#[test]
+fn every_name_of_a_bug_exports_the_same_files() {
+    let folder = Folder::new();
+    expect(&folder, "export KIP-1251 kafka_20066 zombie-commit --directory t", 0, &["4 traces. 4 changes."]);
+    for name in ["kip1251", "KAFKA-20066", "late-commit-after-second-revocation"] {
+        expect(&folder, &format!("export {name} --directory t"), 0, &["2 traces. 0 changes."]);
+    }
+}
+
+#[test]
+fn a_check_fails_for_a_missing_or_changed_trace_and_writes_nothing() {
+    let (folder, check) = (Folder::new(), "export KIP-1251 --directory t --check");
+    expect(&folder, check, 1, &["is missing"]);
+    assert!(!folder.0.path().join("t").exists());
+    expect(&folder, "export KIP-1251 --directory t", 0, &[]);
+    let twin = read(&folder, TWIN);
+    let edit = |text: &str| fs::write(folder.0.path().join(TWIN), text).expect("written");
+    edit(&format!("{twin}# A comment is no difference.\n"));
+    expect(&folder, check, 0, &["All match"]);
+    edit(&twin.replace("epoch: 3", "epoch: 4"));
+    expect(&folder, check, 1, &["differs"]);
+    edit("[");
+    expect(&folder, check, 2, &[TWIN]);
+}
+
+#[test]
+fn a_name_and_a_glob_share_a_directory() {
+    let folder = Folder::new();
+    expect(&folder, "export KIP-1251 'consumer/lost-suffix/*' --directory t", 0, &[TWIN, "t/consumer/lost-suffix/"]);
+    let text = expect(&folder, "export --directory t --check --time-limit 0", 4, &["t/fencing/"]);
+    assert!(!text.contains("/bugs/"), "{text}");
+}
+
+#[test]
+fn a_name_without_a_regression_test_gets_the_reason_and_no_file() {
+    let folder = Folder::new();
+    for (name, reason) in
+        [("KIP-447", "a trace's inputs"), ("stale-join", "no model"), ("KIP-405", "not among the bugs")]
+    {
+        expect(&folder, &format!("export {name} --directory t"), 2, &[reason]);
+    }
+    expect(&folder, "export KIP-1251 --directory t --time-limit 0", 4, &["nothing was written"]);
+    assert!(!folder.0.path().join("t").exists());
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn every_bug_exports_its_two_traces_or_says_why_not() {
+    let names = history().bugs.iter().map(|bug| bug.id.as_str()).chain(Finding::all().map(|finding| finding.name));
+    for name in names.map(normalized) {
+        let (folder, export) = (Folder::new(), format!("export {name} --directory t"));
+        let (code, text) = folder.run(&export);
+        assert!(
+            text.contains(&format!("/bugs/{name}-twin.yaml")) || text.contains("has no regression test:\n  "),
+            "{text}"
+        );
+        assert_eq!(code, if text.contains("is the regression test") { 0 } else { 2 }, "{text}");
+        expect(&folder, &format!("{export} --check"), code, &[]);
+    }
+}
