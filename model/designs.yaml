@@ -157,3 +157,9 @@ exported:
   KAFKA-15583: ["last-replica-standing:start.records=0", 0/0/2/0/0/0/0]
   # In the example, KAFKA-7385 would stop the cleaner first, because the emptied marker is alone in its segment.
   KAFKA-7467: ["general:offsets=4:producers=1:empty_transactions=true:rolls=3:clock=2:retention=0", 0/0/6/7/4/0/6/7/4/0/1]
+
+told:
+  # The steps of stories/kip-1251. The shortest violation ends while the commit is still in flight.
+  KIP-1251: ["fencing/kafka-4.2/general:commits=1:answers=true:outside=1:grip=true:settles=true", S4, 0/0/1/2/2/0/0/0/0]
+  # The shortest violation has no consumer.
+  KAFKA-4545: [compaction/segment-mtime/late-first-round-reader, S3, 0/1/2/4/4/0/0/3/4/3/2/1/1/0]

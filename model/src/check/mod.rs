@@ -3,21 +3,29 @@
 //! | module | subject |
 //! |---|---|
 //! | [`plan`] | schedules the searches on this process's threads |
+//! | `look` | the short search that precedes the long ones |
+//! | `rows` | what a KIP's table needs from a search |
+//! | `memory` | returns a finished search's memory |
 //! | [`spread`] | runs each search across several workers |
 //! | [`verdict`] | compares the results with the matrix |
 //! | `causes` | the causes that a question file expects |
 //! | `story` | the check of a question file with `steps` |
 //! | `idle_bounds` | the bounds that have no effect |
 //! | `scope` | what a run did and did not establish |
+//! | `elsewhere` | the findings that break a property outside a run's bounds |
 //! | [`report`] | formats the table, the counterexamples and the totals |
 //! | [`progress`] | displays progress during the searches |
 
 pub(crate) mod causes;
+pub(crate) mod elsewhere;
 pub(crate) mod idle_bounds;
+mod look;
+mod memory;
 pub(crate) mod outcome;
 pub(crate) mod own;
 pub mod plan;
 pub mod progress;
+pub(crate) mod rows;
 pub(crate) mod scope;
 pub mod spread;
 pub(crate) mod story;
@@ -38,7 +46,7 @@ use crate::registry::{Entry, Registry, Subject, UnknownName, matches};
 pub use crate::render::check::table as report;
 use outcome::{Outcome, Run};
 use own::OwnCheck;
-use plan::{Decider, Engine, Item, Results, execute, execute_with};
+use plan::{Decider, Item, Method, Results, execute, execute_with};
 use progress::Watcher;
 use scope::Unviolated;
 use spread::Spread;
@@ -96,7 +104,7 @@ pub enum CheckError {
 
 /// Checks the configurations that `options` selects against the matrix.
 pub fn check(registry: &Registry, options: &Options, watcher: &dyn Watcher) -> Result<Report, CheckError> {
-    let outcome = against(registry, options, Engine::default(), &[], watcher, &|protocol| {
+    let outcome = against(registry, options, Method::default(), &[], watcher, &|protocol| {
         Ok(Matrix::read(&options.matrix, protocol)?.with_later_properties(protocol))
     })?;
     Ok(outcome.report)
@@ -107,7 +115,7 @@ pub fn check(registry: &Registry, options: &Options, watcher: &dyn Watcher) -> R
 pub(crate) fn against(
     registry: &Registry,
     options: &Options,
-    engine: Engine,
+    method: Method<'_>,
     own: &[OwnCheck],
     watcher: &dyn Watcher,
     matrix_of: &dyn Fn(&str) -> Result<Matrix, MatrixError>,
@@ -138,6 +146,8 @@ pub(crate) fn against(
     items.extend(own.iter().filter(|check| check.story.is_none()).map(OwnCheck::item));
     // Only the local search collects labels, so a distributed check cannot report unreached ones.
     let whole = unfiltered && options.spread.is_none();
+    let short = look::options(options).filter(|_| !items.is_empty() || own.len() > 1);
+    let looks: Vec<_> = own.iter().map(|check| story::execute(check, short.as_ref()?)).collect();
     let ((mut results, mut deciders), places) = match &options.spread {
         Some(spread) => {
             // Random walks cannot be split across workers, so each process takes them itself afterwards.
@@ -148,7 +158,7 @@ pub(crate) fn against(
             let deciders = exhaustive.iter().map(|_| Decider::Workers).chain(sampled.iter().map(|_| Decider::Walks));
             ((results, deciders.collect()), places)
         }
-        None => (execute_with(engine, &items, options, whole, watcher), Vec::new()),
+        None => (execute_with(method, &items, options, whole, watcher), Vec::new()),
     };
     for ((item, results), decider) in items.iter_mut().zip(&results).zip(&deciders) {
         if let (Some(row), Some(counted)) = (&mut item.row, &results.counted) {
@@ -156,7 +166,7 @@ pub(crate) fn against(
         }
     }
     let mut tellings = BTreeMap::new();
-    for (item, result, telling) in own.iter().filter_map(|check| story::execute(check, options)) {
+    for (item, result, telling) in own.iter().zip(looks).filter_map(|(check, look)| told(check, look, options)) {
         tellings.insert(items.len(), telling);
         items.push(item);
         results.push(result);
@@ -198,12 +208,31 @@ pub(crate) fn against(
         let failed_assertion = panicked.and_then(|model| model.failed_assertion(&options.limits));
         let search = (item, results, decider, tellings.remove(&runs.len()));
         let mut run = Run { failed_assertion, ..run_of(search, own, named, first, known, &mut report) };
+        if method.rows_of(item).is_some_and(|rows| results.cut().is_none() && rows.have_failed(results.failed())) {
+            run.end_at_rows();
+        }
         let passes =
             run.missing_evidence.is_none() && report.verdicts[run.verdicts.clone()].iter().all(|one| one.as_expected);
         run.telling.iter_mut().filter(|_| passes).for_each(|telling| telling.vary(known, &options.limits));
         runs.push(run);
     }
     Ok(Outcome { report, runs, not_run, assumptions: Vec::new() })
+}
+
+/// The results of a story, which `look` already has unless it was too short. `None` for any other question.
+fn told(
+    check: &OwnCheck,
+    look: Option<(Item, Results, Telling)>,
+    options: &Options,
+) -> Option<(Item, Results, Telling)> {
+    let Some((item, short, telling)) = look else { return story::execute(check, options) };
+    // A second search decides whether a step is impossible, and the short limit may have ended that one.
+    if !short.is_open() && telling.impossible.is_none() {
+        return Some((item, short, telling));
+    }
+    let (item, mut results, telling) = story::execute(check, options)?;
+    results.add_look(short);
+    Some((item, results, telling))
 }
 
 fn matrices(
@@ -261,6 +290,7 @@ fn run_of(
         verdicts,
         unviolated,
         complete_depth: if by_levels { counted.progress.depth.checked_sub(1 + open_levels) } else { None },
+        ended_at_rows: false,
         own: own.is_some(),
         bounds: own.map(|own| own.custom.bounds.clone()).unwrap_or_default(),
         file: own.and_then(|own| own.file.clone()),

@@ -37,6 +37,8 @@ pub(crate) struct Run {
     pub(crate) failed_assertion: Option<FailedAssertion>,
     /// The ids of the properties that only a random walk had violated when a limit ended the search.
     pub(crate) sampled: Vec<&'static str>,
+    /// True if the search ended because every row of its table had failed. It then says nothing about other properties.
+    pub(crate) ended_at_rows: bool,
     /// True for a user's own configuration, which also has `bounds`.
     pub(crate) own: bool,
     pub(crate) bounds: Vec<About>,
@@ -72,6 +74,13 @@ impl Run {
     /// Sentences on the limit of the model that a story has met.
     pub(crate) fn story_limit(&self) -> Option<&str> {
         Some(&self.telling.as_ref()?.limit.as_ref()?.text)
+    }
+
+    /// Forgets which faults did not occur, because the search has not visited all states.
+    pub(super) fn end_at_rows(&mut self) {
+        self.ended_at_rows = true;
+        self.warnings.clear();
+        self.unviolated.iter_mut().for_each(|rest| rest.observed = None);
     }
 
     /// What must follow the length of this property's counterexample.
@@ -127,10 +136,10 @@ impl Outcome {
         notes
     }
 
-    /// Each of the user's questions needs evidence of its own.
+    /// Each of the user's questions needs evidence of its own. Changed bounds can equal those of a row of the matrix.
     pub(crate) fn conclusion(&self) -> Conclusion {
         let mut ledger = self.report.ledger();
-        for run in self.runs.iter().filter(|run| run.own) {
+        for run in self.runs.iter().filter(|run| run.own || run.missing_evidence.is_some()) {
             let advice = run.missing_evidence.as_deref();
             ledger.require(&run.heading(), advice.is_none(), || advice.unwrap_or_default().to_owned());
         }
@@ -184,6 +193,9 @@ impl Outcome {
                     summary["absent_faults"] = json!(properties.absent(&|_| true));
                 }
             }
+            for (id, findings) in run.broken_elsewhere() {
+                summary["broken_by_findings"][id] = json!(findings);
+            }
             if let Some(asked) = &run.asked {
                 summary["asked"] = json!(asked);
             }
@@ -214,7 +226,7 @@ impl Outcome {
             for index in run.verdicts.clone().skip(1) {
                 let (line, id) = (&mut json["verdicts"][index], self.report.verdicts[index].property.as_str());
                 line["name"] = json!(run.property_name(id));
-                if run.sampled.contains(&id) {
+                if run.sampled.contains(&id) || run.decider == Decider::Walks {
                     line["shortest"] = json!(false);
                 }
                 match run.causes.get(id) {

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::causes::{Causes, is_among, name, shortest};
 use super::outcome::Outcome;
-use super::plan::{Item, Results};
+use super::plan::{Item, Results, UNKNOWN_SIZE};
 use super::scope::{Standing, Unviolated, has_only_faults_to_test, idleness};
 use super::verdict::{Answer, Verdict};
 use crate::cause::{Case, Cause, Lab};
@@ -88,7 +88,12 @@ impl fmt::Display for ExpectedVerdict {
 
 impl OwnCheck {
     pub(super) fn item(&self) -> Item {
-        Item { subject: Arc::clone(&self.custom.subject), protocol: self.custom.protocol, row: None, weight: u64::MAX }
+        Item {
+            subject: Arc::clone(&self.custom.subject),
+            protocol: self.custom.protocol,
+            row: None,
+            weight: UNKNOWN_SIZE,
+        }
     }
 
     /// True if the user has given this bound another value than the configuration has.

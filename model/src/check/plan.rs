@@ -1,10 +1,10 @@
 //! Runs configurations on this process's threads.
 //!
 //! Configurations run side by side, the largest first. A thread that finds none left helps with those still running.
-//! The results do not depend on the number of threads.
+//! If some have an unknown size, each gets a [short search](super::look) first. The results do not depend on the number of threads.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use crate::engine::limits::{Cut, Observer, Progress};
@@ -18,7 +18,8 @@ use crate::matrix::Row;
 use crate::registry::Subject;
 
 use super::progress::Watcher;
-use super::{FULL_LABEL_STATES, Options, SMOKE_LABEL_STATES};
+use super::rows::{Columns, Rows};
+use super::{FULL_LABEL_STATES, Options, SMOKE_LABEL_STATES, look, memory};
 
 /// A configuration to run, with its expected result.
 #[expect(clippy::exhaustive_structs, reason = "released")]
@@ -88,6 +89,24 @@ impl Engine {
     }
 }
 
+/// The weight of a user's own configuration.
+pub(super) const UNKNOWN_SIZE: u64 = u64::MAX;
+
+/// How the configurations of one check are searched.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Method<'a> {
+    pub(crate) engine: Engine,
+    /// The configurations of which only a table's rows are wanted.
+    pub(crate) columns: Option<&'a Columns>,
+}
+
+impl Method<'_> {
+    /// A row of the matrix pins its count, so it always gets the full search.
+    pub(super) fn rows_of(self, item: &Item) -> Option<Rows> {
+        self.columns?.get(item.subject.name()).copied().filter(|_| item.weight == UNKNOWN_SIZE)
+    }
+}
+
 /// The search that decided a configuration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
@@ -137,6 +156,8 @@ struct Told<'a> {
     job: usize,
     /// The first counterexample of each property. Random walks need it if a limit ends the search for a shorter one.
     paths: Mutex<BTreeMap<usize, Indices>>,
+    /// The properties that a random walk has violated, one bit each.
+    sampled: AtomicU64,
 }
 
 impl Observer for Told<'_> {
@@ -145,12 +166,18 @@ impl Observer for Told<'_> {
     }
 
     fn violation(&self, property: usize, path: &Indices) {
-        self.paths.lock().unwrap_or_else(PoisonError::into_inner).insert(property, path.clone());
-        self.watcher.violation(self.item, property, path);
+        // A long search finds the violations of the short one again.
+        let earlier = self.paths.lock().unwrap_or_else(PoisonError::into_inner).insert(property, path.clone());
+        if earlier.as_ref() != Some(path) {
+            self.watcher.violation(self.item, property, path);
+        }
     }
 
     fn sampled_violation(&self, property: usize, path: &Indices) {
-        self.watcher.sampled_violation(self.item, property, path);
+        let is_new = self.sampled.fetch_or(1 << property, Ordering::Relaxed) >> property & 1 == 0;
+        if is_new && !self.paths.lock().unwrap_or_else(PoisonError::into_inner).contains_key(&property) {
+            self.watcher.sampled_violation(self.item, property, path);
+        }
     }
 }
 
@@ -158,11 +185,11 @@ impl Observer for Told<'_> {
 ///
 /// `whole` is true if no filter was applied. Labels are then collected too, so that unreached ones can be reported.
 pub fn execute(items: &[Item], options: &Options, whole: bool, watcher: &dyn Watcher) -> Vec<Results> {
-    execute_with(Engine::default(), items, options, whole, watcher).0
+    execute_with(Method::default(), items, options, whole, watcher).0
 }
 
 pub(super) fn execute_with(
-    engine: Engine,
+    method: Method<'_>,
     items: &[Item],
     options: &Options,
     whole: bool,
@@ -171,30 +198,99 @@ pub(super) fn execute_with(
     if items.is_empty() {
         return (Vec::new(), Vec::new());
     }
-    let mut results = vec![<(Results, Decider)>::default(); items.len()];
-    let mut jobs: Vec<_> = items.iter().zip(&mut results).enumerate().collect();
-    jobs.sort_by_key(|(_, (item, _))| std::cmp::Reverse(item.weight));
-    let busy = options.threads.clamp(1, items.len().max(1));
-    let (jobs, spare) = (Mutex::new(jobs.into_iter()), AtomicUsize::new(options.threads.saturating_sub(busy)));
-    let next = || jobs.lock().unwrap_or_else(PoisonError::into_inner).next();
+    let job = |(index, item)| Job {
+        told: Told { watcher, item, job: index, paths: Mutex::default(), sampled: AtomicU64::new(0) },
+        result: None,
+        is_over: false,
+    };
+    let mut jobs: Vec<_> = items.iter().enumerate().map(job).collect();
     watcher.begin(items);
+    let has_rivals = items.len() > 1 && items.iter().any(|item| item.weight == UNKNOWN_SIZE);
+    let is_explicit_first = matches!(method.engine, Engine::Auto | Engine::Fencepost);
+    if let Some(short) = look::options(options).filter(|_| has_rivals && is_explicit_first) {
+        let may_be_small = |item: &Item| {
+            item.subject.walks().is_none() && (item.weight == UNKNOWN_SIZE || item.weight <= look::LOOK_STATES)
+        };
+        let chosen = jobs.iter_mut().filter(|job| may_be_small(job.told.item)).collect();
+        side_by_side(chosen, options.threads, &|job, spare| {
+            job.search(method, &short, whole, spare, &Results::is_open)
+        });
+    }
+    // A search that is known to end comes before one that may take all the time.
+    let mut open: Vec<_> = jobs.iter_mut().filter(|job| !job.is_over).collect();
+    open.sort_by_key(|Job { told: Told { item, .. }, .. }| {
+        (item.weight == UNKNOWN_SIZE && item.subject.walks().is_none(), std::cmp::Reverse(item.weight))
+    });
+    // The limit applies to the whole process, so one search can end the others beside it. They then run alone.
+    let shares_memory = has_rivals && open.len() > 1 && options.threads > 1;
+    let needs_room = |results: &Results| shares_memory && results.cut() == Some(Cut::Memory);
+    side_by_side(open, options.threads, &|job, spare| job.search(method, options, whole, spare, &needs_room));
+    for job in jobs.iter_mut().filter(|job| !job.is_over) {
+        side_by_side(vec![job], options.threads, &|job, spare| job.search(method, options, whole, spare, &|_| false));
+    }
+    watcher.end();
+    jobs.into_iter().map(|job| job.result.expect("every configuration was searched")).unzip()
+}
+
+/// One configuration, which can take several searches.
+struct Job<'a> {
+    told: Told<'a>,
+    result: Option<(Results, Decider)>,
+    is_over: bool,
+}
+
+impl Job<'_> {
+    /// `goes_on` is true for the results after which another search must follow.
+    fn search(
+        &mut self,
+        method: Method<'_>,
+        options: &Options,
+        whole: bool,
+        spare: &AtomicUsize,
+        goes_on: &dyn Fn(&Results) -> bool,
+    ) {
+        let earlier = self.result.take().map(|(results, _)| results);
+        let rows = method.rows_of(self.told.item);
+        let has_failed = |rows: Rows| earlier.as_ref().is_some_and(|results| results.failed() & rows.shown != 0);
+        let request = Request {
+            properties: rows.filter(|rows| !rows.has_others).map_or(u64::MAX, |rows| rows.shown),
+            stops_at: rows.map_or(0, |rows| rows.shown),
+            // A design in which one row fails is likely to fail the others.
+            expects_violations: rows.is_some_and(|rows| !rows.is_latest && has_failed(rows)),
+            spare_threads: Some(spare),
+            ..Request::new(&options.limits, &self.told)
+        };
+        let (mut results, decider) = run(method.engine, options, whole, &request, &self.told);
+        if results.states() > look::LOOK_STATES || results.states() > 1 && results.cut() == Some(Cut::Memory) {
+            memory::release(&options.limits);
+        }
+        self.is_over = !goes_on(&results);
+        earlier.into_iter().for_each(|look| results.add_look(look));
+        self.result = Some((results, decider));
+        if self.is_over {
+            self.told.watcher.finished(self.told.item);
+        }
+    }
+}
+
+/// Hands the jobs out in order. The second argument of `work` counts the threads that have found none.
+fn side_by_side<'a>(jobs: Vec<&mut Job<'a>>, threads: usize, work: &(dyn Fn(&mut Job<'a>, &AtomicUsize) + Sync)) {
+    let busy = threads.max(1).min(jobs.len());
+    let (jobs, spare) = (Mutex::new(jobs.into_iter()), AtomicUsize::new(threads.saturating_sub(busy)));
+    let next = || jobs.lock().unwrap_or_else(PoisonError::into_inner).next();
     std::thread::scope(|scope| {
         for _ in 0..busy {
             scope.spawn(|| {
-                while let Some((job, (item, results))) = next() {
-                    *results =
-                        run(engine, options, whole, &spare, &Told { watcher, item, job, paths: Mutex::default() });
-                    watcher.finished(item);
+                while let Some(job) = next() {
+                    work(job, &spare);
                 }
                 spare.fetch_add(1, Ordering::Relaxed);
             });
         }
     });
-    watcher.end();
-    results.into_iter().unzip()
 }
 
-fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told: &Told<'_>) -> (Results, Decider) {
+fn run(engine: Engine, options: &Options, whole: bool, request: &Request<'_>, told: &Told<'_>) -> (Results, Decider) {
     let (subject, limits) = (&told.item.subject, &options.limits);
     let smoke = (whole && subject.tier() == Tier::Smoke).then_some(SMOKE_LABEL_STATES);
     let full = (whole && options.all).then_some(FULL_LABEL_STATES);
@@ -204,15 +300,15 @@ fn run(engine: Engine, options: &Options, whole: bool, spare: &AtomicUsize, told
         // The default configurations take a moment each.
         walks: engine == Engine::Auto && subject.tier() == Tier::Full,
         label_states: full.or(smoke).unwrap_or(0),
-        spare_threads: Some(spare),
-        ..Request::new(limits, told)
+        ..*request
     };
     let states = subject.state_space().filter(|states| engine != Engine::Stateright || states.is_unlimited());
     let survey = states.map(|states| states.survey(&request));
     let mut results = if let Some(survey) = &survey {
         collect(told.item, options, survey.counted(), &|property| survey.shortest(property))
     } else {
-        let counted = subject.count(Order::DepthFirst, 1 + spare.swap(0, Ordering::Relaxed), limits, told);
+        let spare = request.spare_threads.map_or(0, |spare| spare.swap(0, Ordering::Relaxed));
+        let counted = subject.count(Order::DepthFirst, 1 + spare, limits, told);
         collect(told.item, options, counted, &|property| {
             let mut shortest = subject.shortest_by_stateright(property, limits, told);
             let first = told.paths.lock().unwrap_or_else(PoisonError::into_inner).remove(&property);

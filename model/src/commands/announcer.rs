@@ -11,6 +11,7 @@ use super::reports::Reports;
 use crate::check::outcome::PERHAPS_FEWER;
 use crate::check::plan::Item;
 use crate::check::progress::{Bars, Periodic, Watcher};
+use crate::check::rows::Columns;
 use crate::check::verdict::Answer;
 use crate::engine::limits::Progress;
 use crate::engine::path::Indices;
@@ -30,15 +31,24 @@ pub(super) struct Announcer {
     blessing: bool,
     /// The configurations that a bug's name has selected. Without a row, they have no unexpected violation.
     compared: Vec<String>,
-    /// The start of a check that ends with a short summary.
-    brief_since: Option<Instant>,
+    /// Those with the user's own bounds. Their failing rows are news, although they fail no check.
+    columns: Columns,
+    /// True if the check ends with a short summary.
+    is_brief: bool,
+    start: Instant,
     waiting: Mutex<Vec<String>>,
     /// True if only one configuration runs. Otherwise the violations that the matrix expects would hide the others.
     single: AtomicBool,
 }
 
 impl Announcer {
-    pub(super) fn new(reports: Reports, blessing: bool, is_brief: bool, compared: Vec<String>) -> Self {
+    pub(super) fn new(
+        reports: Reports,
+        blessing: bool,
+        is_brief: bool,
+        compared: Vec<String>,
+        columns: Columns,
+    ) -> Self {
         let terminal = std::io::stderr().is_terminal();
         let display =
             if terminal { Display::Terminal(Bars::default()) } else { Display::Log(Periodic::since(Instant::now())) };
@@ -47,7 +57,9 @@ impl Announcer {
             reports,
             blessing,
             compared,
-            brief_since: is_brief.then(Instant::now),
+            columns,
+            is_brief,
+            start: Instant::now(),
             waiting: Mutex::default(),
             single: AtomicBool::new(false),
         }
@@ -92,17 +104,21 @@ impl Watcher for Announcer {
 impl Announcer {
     fn announce(&self, item: &Item, property: usize, path: &Indices, is_sampled: bool) {
         let (subject, steps) = (&item.subject, path.steps() as u64);
+        let is_row = self.columns.get(subject.name()).is_some_and(|rows| rows.shown >> property & 1 == 1);
         let property = subject.properties()[property];
         let is_expected = item.row.as_ref().map_or_else(
             || self.compared.iter().any(|name| name == subject.name()),
             |row| row.fails.contains_key(property.id),
         );
-        if self.blessing || is_expected && !self.single.load(Ordering::Relaxed) {
-            return;
-        }
         let (title, configuration) = (subject.property_title(property.id), subject.name());
         let caveat = if is_sampled { PERHAPS_FEWER } else { "" };
         let brief = format!("found: {title} fails in {steps} steps{caveat} in {configuration}");
+        if self.blessing || is_expected && !self.single.load(Ordering::Relaxed) {
+            if is_row {
+                self.say_later(brief);
+            }
+            return;
+        }
         let sentence = format!("{brief}, path {path}");
         let mut verdict = json!({
             "configuration": configuration,
@@ -117,15 +133,16 @@ impl Announcer {
             verdict["shortest"] = json!(false);
         }
         self.reports.add_violation(sentence.clone(), verdict);
-        if self.brief_since.is_none() {
-            return self.say(&sentence);
-        }
-        self.waiting.lock().expect("no thread panics with the lock").push(brief);
+        if self.is_brief { self.say_later(brief) } else { self.say(&sentence) }
+    }
+
+    fn say_later(&self, line: String) {
+        self.waiting.lock().expect("no thread panics with the lock").push(line);
         self.say_waiting();
     }
 
     fn say_waiting(&self) {
-        if self.brief_since.is_some_and(|start| start.elapsed() > PATIENCE) {
+        if self.start.elapsed() > PATIENCE {
             self.waiting.lock().expect("no thread panics with the lock").drain(..).for_each(|line| self.say(&line));
         }
     }

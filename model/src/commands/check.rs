@@ -17,9 +17,9 @@ use super::named_bugs::{NamedBugs, Wanted};
 use super::overrides::Overrides;
 use super::reports::Reports;
 use super::{CliError, checkout, print, question_files, warn};
-use crate::check::outcome::Outcome;
+use crate::check::outcome::{Outcome, Run};
 use crate::check::own::OwnCheck;
-use crate::check::plan::Engine;
+use crate::check::plan::{Engine, Method};
 use crate::check::spread::Spread;
 use crate::check::{self, CheckError, Options};
 use crate::engine::distributed::fingerprint::Width;
@@ -271,18 +271,19 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     let paths = [&args.report, &flags.junit, &flags.markdown].map(|path| if runs { path.as_deref() } else { None });
     let reports = Reports::claim(paths, &mut outputs)?;
     let outcome = check(args, flags, registry, directory.as_deref(), &reports);
-    let Some(mut outcome) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))? else {
+    let Some((outcome, view)) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?
+    else {
         return Ok(None);
     };
-    let view =
-        View { verbose: flags.verbose, alternatives: flags.alternatives, ..flags.bugs.judge(&mut outcome, registry) };
+    let view = View { verbose: flags.verbose, alternatives: flags.alternatives, ..view };
     let are_stories = flags.format.is_none() && outcome.runs.iter().all(|run| run.telling.is_some());
     // Only a summary explains its counterexamples, which takes further experiments.
     let summary = LazyCell::new(|| Summary::new(&outcome, &view, registry, program()));
     let printed = print(if flags.prints_summary() || are_stories {
         summary.text()
     } else {
-        table::of_outcome(&outcome, program())
+        let names_files = outcome.conclusion().exit_code() != 0 && outcome.runs.iter().any(|run| run.file.is_some());
+        table::of_outcome(&outcome, program()) + &if names_files { summary.failed_files() } else { String::new() }
     });
     let saved = reports.write([&|| outcome.json(), &|| ci::junit(&summary), &|| ci::markdown(&summary)]);
     if !args.globs.is_empty() && !outcome.not_run.is_empty() {
@@ -300,7 +301,7 @@ fn check(
     registry: &Registry,
     directory: Option<&Path>,
     reports: &Reports,
-) -> Result<Option<Outcome>, CliError> {
+) -> Result<Option<(Outcome, View)>, CliError> {
     let Selected { globs, own, assumptions } = flags.select(args, registry)?;
     if args.list {
         return list(&globs, &own, registry).map(|()| None);
@@ -349,27 +350,50 @@ fn check(
         limits: args.limits.limits(),
         spread: spread(args)?,
     };
-    let watcher = Announcer::new(
-        reports.clone(),
-        args.bless,
-        flags.prints_summary() && !flags.verbose,
-        flags.bugs.compared.clone(),
-    );
-    let reports = reports.clone();
-    let watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
+    let (mut outcome, view) = search(flags, &options, &own, registry, directory, reports)?;
+    outcome.assumptions = assumptions;
+    Ok(Some((outcome, view)))
+}
+
+/// Runs the searches, and judges their causes.
+fn search(
+    flags: &Flags,
+    options: &Options,
+    own: &[OwnCheck],
+    registry: &Registry,
+    directory: Option<&Path>,
+    reports: &Reports,
+) -> Result<(Outcome, View), CliError> {
+    let Flags { bugs, engine, verbose, .. } = flags;
+    let columns = bugs.columns(registry)?;
     let matrix = |protocol: &str| match directory {
         Some(directory) => Ok(Matrix::read(directory, protocol)?.with_later_properties(protocol)),
         None => Ok(Matrix::embedded(protocol)),
     };
-    let mut outcome = check::against(registry, &options, flags.engine, &own, &watcher, &matrix)?;
-    // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
-    drop(watchdog);
-    outcome.attribute(registry, &|configuration, property| flags.bugs.shows_cause(configuration, property));
-    for check in &own {
-        check.judge_causes(&mut outcome, registry, &options.limits);
-    }
-    outcome.assumptions = assumptions;
-    Ok(Some(outcome))
+    let search = |only_rows: bool| {
+        let is_brief = flags.prints_summary() && !verbose;
+        let watcher = Announcer::new(reports.clone(), options.bless, is_brief, bugs.compared.clone(), columns.clone());
+        let reports = reports.clone();
+        let watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
+        let method = Method { engine: *engine, columns: only_rows.then_some(&columns) };
+        let mut outcome = check::against(registry, options, method, own, &watcher, &matrix)?;
+        // The searches for the causes have their own limit, and must not cost the result of a run that reached the user's.
+        drop(watchdog);
+        outcome.attribute(registry, &|configuration, property| bugs.shows_cause(configuration, property));
+        for check in own {
+            check.judge_causes(&mut outcome, registry, &options.limits);
+        }
+        let view = bugs.judge(&mut outcome, registry);
+        Ok::<_, CliError>((outcome, view))
+    };
+    let (outcome, view) = search(bugs.prints_only_rows())?;
+    // If the rows fail for other causes, a longer violation of another property can still show the bug.
+    let may_hide_bug = |run: &Run| {
+        run.ended_at_rows
+            && columns[run.subject.name()].has_others
+            && outcome.runs.iter().any(|other| other.protocol == run.protocol && other.missing_evidence.is_some())
+    };
+    if !outcome.report.cut && outcome.runs.iter().any(may_hide_bug) { search(false) } else { Ok((outcome, view)) }
 }
 
 /// Warns if another search than the chosen one will run.

@@ -56,6 +56,7 @@ pub struct ExploreArgs {
 Examples:
   fencepost-model explore
   fencepost-model explore lost-ack
+  fencepost-model explore KIP-1251 --column with
   fencepost-model explore fencing/kafka-4.3/two-members-two-targets --violates S3
   fencepost-model show lost-ack --format yaml > lost-ack.yaml
   fencepost-model explore --trace lost-ack.yaml")]
@@ -68,7 +69,7 @@ pub(super) struct Arguments {
     /// Serve this configuration for a parent process
     #[arg(long, hide = true)]
     backend: Option<String>,
-    /// With a KIP's name and --violates: the column of its table [default: the first one that fails]
+    /// With a KIP's name: the column of its table [default: the first one in which --violates fails]
     #[arg(long, value_enum, help_heading = "Question")]
     column: Option<Column>,
     #[command(flatten, next_help_heading = "Question")]

@@ -124,8 +124,9 @@ impl Arguments {
     ) -> Result<usize, CliError> {
         let page = |entry: &Counterexample| self.out.join(format!("{}.html", entry.slug));
         let pages = Pages::new(Mode::Static, registry);
-        let listed = listed_findings(entries, self.globs.is_empty());
-        let (index, findings) = (pages.index(entries, &listed), linked_findings(entries, &listed));
+        let complete = self.globs.is_empty() && self.overrides.is_empty();
+        let listed = listed_findings(entries, complete);
+        let (index, findings) = (pages.index(entries, &listed, complete), linked_findings(entries, &listed));
         // The index comes first, because it marks the directory as a gallery if the run is interrupted.
         let shared = [("index.html", index.as_str())].into_iter().chain(ASSETS);
         let mut shared: Vec<_> = shared.map(|(name, text)| (self.out.join(name), text.to_owned())).collect();

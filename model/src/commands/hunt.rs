@@ -115,6 +115,7 @@ impl Arguments {
         folder.zip(self.save.as_deref()).map_or(Ok(()), |(folder, root)| save(&outcomes, folder, root, registry))?;
         written?;
         printed?;
+        print(report::result(&outcomes))?;
         Ok(conclusion(&outcomes))
     }
 

@@ -1,17 +1,20 @@
 //! The bugs among the arguments of `check`: which configurations they select, and what those must show.
 
+use strum::VariantArray;
+
 use super::CliError;
 use super::selection::{mention_others, modelled};
 use crate::bugs::Known;
-use crate::cause::{Case, Cause, Lab};
+use crate::cause::{Case, Lab, known_cause};
 use crate::check::causes::shortest;
 use crate::check::outcome::{Outcome, Run};
+use crate::check::rows::Columns;
 use crate::check::verdict::{Answer, Verdict};
 use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::{Registry, matches};
 use crate::render::check::summary::View;
-use crate::route::{Comparison, Example, Rejected, bugs_named, case_of, changed};
+use crate::route::{Column, Comparison, Example, Rejected, bugs_named, case_of, changed};
 
 /// What the flags ask of a bug's name.
 pub(super) struct Wanted {
@@ -137,6 +140,29 @@ impl NamedBugs {
         !self.is_brief || is_named_itself || self.kips.iter().any(|kip| kip.shows(configuration, Some(property)))
     }
 
+    /// The columns of the KIPs' tables within the user's own bounds.
+    pub(super) fn columns(&self, registry: &Registry) -> Result<Columns, CliError> {
+        let mut all = Columns::new();
+        for promise in self.kips.iter().flat_map(|kip| &kip.promises).filter(|promise| promise.changes.is_some()) {
+            for (name, column) in promise.columns.iter().zip(Column::VARIANTS) {
+                let (subject, rows) = (registry.resolve(name)?, all.entry(name.clone()).or_default());
+                for property in promise.wording.properties.keys() {
+                    rows.shown |= 1 << subject.find_property(property)?;
+                }
+                rows.has_others |= self.evidence.iter().any(|evidence| evidence.buggy.contains(name));
+                rows.is_latest |= *column == Column::Latest;
+            }
+        }
+        // A rejected design has a row of its own.
+        all.retain(|name, _| self.kips.iter().flat_map(|kip| &kip.rejected).all(|one| one.configuration != *name));
+        Ok(all)
+    }
+
+    /// True if nothing but the rows of those columns is printed.
+    pub(super) fn prints_only_rows(&self) -> bool {
+        self.is_brief && self.others.is_empty() && self.single.is_empty()
+    }
+
     /// Returns false if the configuration is already compared.
     fn compare(&mut self, name: &str) -> bool {
         let is_new = self.compared.iter().all(|known| known != name);
@@ -184,8 +210,8 @@ impl NamedBugs {
                     let bounds = |name: &str| Name::of(name.split(':').next().unwrap_or(name)).bounds.to_owned();
                     let is_other =
                         |at: &&usize| bounds(outcome.runs[**at].subject.name()) != bounds(&example.configuration);
-                    let changed = places.iter().filter(|at| outcome.runs[**at].own);
-                    let at = changed.min_by_key(is_other).expect("changed bounds have no row");
+                    let at = places.iter().min_by_key(|at| (!outcome.runs[**at].own, is_other(at)));
+                    let at = at.expect("each result has a run");
                     let advice = &mut outcome.runs[*at].missing_evidence;
                     let sentence = format!("{problem} {}, so they do not test its fix.", example.bug.id);
                     *advice = Some(advice.take().map_or(sentence.clone(), |first| format!("{first} {sentence}")));
@@ -231,9 +257,14 @@ fn within_own_bounds(
         verdicts.iter().filter_map(|one| case_of(registry, subject, &one.path.as_ref()?.parse().ok()?, &one.property));
     let mut found: Vec<_> = found.collect();
     found.sort_by_key(|case| case.property_id() != example.property);
-    let has_the_bug = |case: &&Case| match run.causes.get(case.property_id()).and_then(Cause::kafka_bug) {
-        Some(bug) => bug == example.bug,
-        None => case.property_id() == example.property && !run.causes.contains_key(example.property),
+    // A brief table names only the causes of its rows. A violation of the bug's own property needs no known cause, because
+    // the caller also requires that the bug's fix stops it.
+    let has_the_bug = |case: &&Case| {
+        let named = run.causes.get(case.property_id()).cloned();
+        match named.or_else(|| known_cause(registry, subject, case.property, &case.path)) {
+            Some(cause) => cause.kafka_bug() == Some(example.bug),
+            None => case.property_id() == example.property,
+        }
     };
     // A shorter violation with another cause can hide the bug's own steps.
     let hidden = || {
@@ -250,7 +281,7 @@ fn within_own_bounds(
     };
     let is_fixed = |case: &Case| !lab.survives(case, [&example.fix]);
     let shown =
-        found.iter().filter(has_the_bug).find(|case| is_fixed(case)).cloned().or_else(|| hidden().filter(is_fixed));
+        found.iter().filter(|case| is_fixed(case)).find(has_the_bug).cloned().or_else(|| hidden().filter(is_fixed));
     shown.ok_or(match found.iter().any(|case| case.property_id() == example.property) {
         _ if subject.walks().is_some() => "These random walks do not show the bug",
         true => "These bounds show another cause, and not the bug",

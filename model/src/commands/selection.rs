@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use fencepost_fixtures::open::{Document, corpus};
+use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 use strum::VariantArray;
 
@@ -12,8 +13,8 @@ use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
 use super::{CliError, warn};
 use crate::bugs::Known;
-use crate::cause::{Lab, harm_rank};
-use crate::check::causes::shortest;
+use crate::cause::harm_rank;
+use crate::check::elsewhere::release_of;
 use crate::check::plan::Engine;
 use crate::check::progress::Periodic;
 use crate::check::scope::{Standing, Unviolated};
@@ -129,7 +130,7 @@ pub(super) fn configuration(
 }
 
 /// The configuration of the cell that a KIP's name and a property select in the table of `check`. Without a column, that is
-/// the first one in which the property fails.
+/// the first one in which the property fails. Without a property, it is that column of the first table.
 pub(super) fn cell(
     name: &str,
     (violates, column): (Option<&str>, Option<Column>),
@@ -142,6 +143,11 @@ pub(super) fn cell(
     let Some(kip) = kip else {
         return column.map_or(Ok(None), |_| Err(CliError::Usage("--column needs the name of a KIP that has a table")));
     };
+    if let (None, Some(column)) = (violates, column) {
+        let design = &kip.promises[0].columns[column as usize];
+        warn(&format!("--column {column} of {} is {design}", kip.kip));
+        return Ok(Some(design.clone()));
+    }
     let mut rows = Vec::new();
     for (table, promise) in kip.promises.iter().enumerate() {
         let subject = registry.resolve(&promise.columns[0])?;
@@ -159,15 +165,16 @@ pub(super) fn cell(
         }
         let rows = kip.promises.iter().flat_map(|promise| &promise.wording.properties);
         let rows: String = rows.flat_map(|(name, label)| ["\n  ", name, ": ", label]).collect();
-        let problem = violates
-            .map_or_else(|| "--column needs --violates".to_owned(), |it| format!("there is no property `{it}`"));
+        let problem = format!("there is no property `{}`", violates.unwrap_or_default());
         return Err(CliError::invalid(format!("{problem}; the table of {} has these rows:{rows}", kip.kip)));
     };
     let (columns, changes) = (&kip.promises[table].columns, overrides.applied_to(Question::default(), None));
     let fails = |column: &Column| {
         let question = Question::parse(&columns[*column as usize]).map(|own| overrides.applied_to(own, None));
-        let search = |question| shortest(&Lab::quick(registry), &question, property, &limits.without_signals());
-        question.is_ok_and(|question| !matches!(search(question), Ok(None)))
+        question.and_then(|question| registry.customize(&question)).is_ok_and(|custom| {
+            let (counted, _) = Search::start(limits).count(custom.subject.as_ref(), Some(property));
+            counted.cut.is_some() || counted.failed >> property & 1 == 1
+        })
     };
     // With the KIP's own bounds, every row fails before it. A rule always changes that design.
     let may_differ = column.is_none() && overrides.change_keys() && changes.rules.is_empty();
@@ -292,11 +299,14 @@ impl Search {
         Self { _watchdog: Watchdog::start(&limits, |_| {}), limits, progress: Periodic::since(Instant::now()) }
     }
 
-    /// Searches the configuration until `enough` returns true, or takes its random walks. Only a search also returns a
-    /// `Survey`, which holds the counterexample paths.
-    pub(super) fn count(&self, subject: &dyn Subject, enough: &dyn Fn(&Survey) -> bool) -> (Counted, Option<Survey>) {
+    /// Searches the configuration, or takes its random walks. With the index of a property, the search checks only that
+    /// one, and ends at its violation. Only a search also returns a `Survey`, which holds the counterexample paths.
+    pub(super) fn count(&self, subject: &dyn Subject, property: Option<usize>) -> (Counted, Option<Survey>) {
+        let only = property.map(|index| 1 << index);
         let request = Request {
-            enough,
+            properties: only.unwrap_or(u64::MAX),
+            stops_at: only.unwrap_or(0),
+            expects_violations: only.is_some() && release_of(subject) != Some(KafkaRelease::latest()),
             strategy: Engine::Auto.strategy(None),
             walks: true,
             ..Request::new(&self.limits, &self.progress)
@@ -327,7 +337,7 @@ impl Search {
     ) -> Result<Vec<Counterexample>, CliError> {
         let mut all = Vec::new();
         for subject in subjects {
-            let (counted, survey) = self.count(subject.as_ref(), &|_| false);
+            let (counted, survey) = self.count(subject.as_ref(), None);
             if let Some(cut) = counted.cut {
                 let configuration = subject.name().to_owned();
                 return Err(CliError::Undecided { property: "the list of violations".to_owned(), configuration, cut });
@@ -357,7 +367,7 @@ impl Search {
     fn counterexample(&self, subject: &dyn Subject, index: usize) -> Result<Option<Indices>, CliError> {
         let (id, configuration) = (subject.properties()[index].id, subject.name().to_owned());
         let property = subject.property_title(id);
-        let (counted, survey) = self.count(subject, &|survey| survey.violation(index).is_some());
+        let (counted, survey) = self.count(subject, Some(index));
         let found = (counted.failed >> index & 1 == 1).then(|| self.shortest(subject, survey.as_ref(), index));
         if let Some(Shortest { path: Some(path), cut, .. }) = found {
             if let Some(cut) = cut {

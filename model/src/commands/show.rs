@@ -29,7 +29,7 @@ use crate::render::scenario;
 use crate::render::show::{self, Format};
 use crate::render::steps::{self, Detail, paragraph};
 use crate::render::unmodelled::{mentions, without_steps};
-use crate::route::{Column, Example, cause_of, lead_named, mistake_in, why_untraced};
+use crate::route::{Column, Example, cause_of, lead_named, mistake_in, told_steps, why_untraced};
 use crate::story::stories_of;
 
 const NO_PICTURES: CliError = CliError::Usage("this configuration has no pictures");
@@ -76,7 +76,7 @@ pub(super) struct Arguments {
     /// Show the shortest violation of this property; without it, a configuration's violations are listed
     #[arg(long, value_name = "PROPERTY", help_heading = "Question")]
     violates: Option<String>,
-    /// With a KIP's name and --violates: the column of its table [default: the first one that fails]
+    /// With a KIP's name: the column of its table [default: the first one in which --violates fails]
     #[arg(long, value_enum, help_heading = "Question")]
     column: Option<Column>,
     /// Output format
@@ -174,7 +174,7 @@ impl Arguments {
             return Ok(0);
         }
         let search = Search::start(&self.limits);
-        let Selection { mut subject, mut path, property } =
+        let Selection { mut subject, mut path, mut property } =
             Selection::named(name, violates, &self.overrides, &search, registry)?;
         let is_unchanged =
             |finding: &&Finding| path.as_ref().is_some_and(|path| is_stored(finding, subject.as_ref(), path));
@@ -189,6 +189,15 @@ impl Arguments {
             && let Some((configuration, story)) = finding.map(Finding::story)
         {
             (subject, path) = (registry.resolve(configuration)?, Some(story.parse().map_err(RenderError::Path)?));
+        }
+        let told = example.as_ref().and_then(|one| told_steps(&one.bug.id)).filter(|_| self.format != Output::Yaml);
+        let shortest = told.filter(|_| self.format == Output::Text).zip(example.as_ref()).map(|(_, one)| {
+            let arguments = format!("{} --violates {}", one.configuration, subject.property_name(one.property));
+            format!("{}  {} show {arguments}\n", paragraph("Its trace ends sooner, at the first violation:"), program())
+        });
+        if let Some([configuration, id, steps]) = told {
+            (subject, path) = (registry.resolve(configuration)?, Some(steps.parse().map_err(RenderError::Path)?));
+            property = Some(id.to_owned());
         }
         let (shared, subject, detail) = (&subject, subject.as_ref(), self.detail());
         let text = match (self.format, &path, property.as_deref()) {
@@ -207,6 +216,9 @@ impl Arguments {
                     + &stories.collect::<String>()
             }
             (Output::Mermaid, Some(path), _) => subject.mermaid(path).map_err(RenderError::Path)?,
+            (Output::Svg, Some(path), property) if told.is_some() => {
+                subject.story(path).ok_or(NO_PICTURES)?.with_lasting_violations().svg(property)
+            }
             (Output::Svg, Some(path), property) => subject.story(path).ok_or(NO_PICTURES)?.svg(property),
             (Output::Html, Some(path), property) => {
                 let property = scenario::main_violation(subject, path, property);
@@ -224,7 +236,7 @@ impl Arguments {
         // The search is over. Stop enforcing its limits, so that a slow reader of the output cannot trigger the time
         // limit.
         drop(search);
-        print(text)?;
+        print(text + &shortest.unwrap_or_default())?;
         Ok(0)
     }
 
@@ -359,7 +371,7 @@ fn find_all(subject: &dyn Subject, search: &Search) -> Result<(BTreeMap<String, 
             cut,
         })
     };
-    let (counted, survey) = search.count(subject, &|_| false);
+    let (counted, survey) = search.count(subject, None);
     counted.cut.map_or(Ok(()), undecided)?;
     let mut fails = BTreeMap::new();
     for (index, property) in

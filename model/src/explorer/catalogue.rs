@@ -20,7 +20,7 @@ use crate::registry::{Registry, RenderError, Subject, variant_of_release};
 use crate::render::bug::kafka_bug;
 use crate::render::saved::Saved;
 use crate::render::{scenario, show};
-use crate::route::{Example, cause_of};
+use crate::route::{Example, cause_of, told_steps};
 
 /// A section of the index.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -247,9 +247,17 @@ impl Counterexample {
         Self { trace: Some(trace), headings, notes, trace_notes, ..self }
     }
 
-    /// The configuration and the path of a finding whose page does not show the shortest path.
+    /// The configuration and the path of a bug whose page does not show the shortest path.
     pub(super) fn story(&self) -> Option<(&'static str, &'static str)> {
-        Finding::named(&self.name).filter(|finding| !finding.notes.story.is_empty()).map(Finding::story)
+        let finding = Finding::named(&self.name).filter(|finding| !finding.notes.story.is_empty());
+        finding
+            .map(Finding::story)
+            .or_else(|| told_steps(&self.name).map(|[configuration, _, path]| (configuration, path)))
+    }
+
+    /// The id of the property that the page explains.
+    pub(super) fn told_property(&self) -> &'static str {
+        told_steps(&self.name).map_or(self.property_id, |[_, property, _]| property)
     }
 
     /// The configuration and the path that the page shows.

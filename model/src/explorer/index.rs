@@ -61,6 +61,17 @@ pub(super) fn overview<'a>(entries: &'a [Counterexample], registry: &Registry) -
     all.filter(|(_, rows)| !rows.is_empty()).collect()
 }
 
+/// Keeps a bug with one page in the overview, and any other in the table.
+pub(super) fn list_once(overview: &mut Vec<(&str, Vec<Summary<'_>>)>, bugs: &mut Vec<Bug<'_>>) {
+    for (_, rows) in overview.iter_mut() {
+        rows.retain(|row| {
+            let own = bugs.iter().position(|bug| matches!(bug.counterexamples[..], [only] if only.slug == row.slug));
+            own.map(|index| bugs.remove(index)).is_some()
+        });
+    }
+    overview.retain(|(_, rows)| !rows.is_empty());
+}
+
 /// The choices of the filter, the latest first.
 pub(super) fn releases() -> Vec<KafkaRelease> {
     let seen = Finding::all().flat_map(|finding| finding.notes.classes.iter().chain(finding.notes.cluster));

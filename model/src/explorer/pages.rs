@@ -13,6 +13,7 @@ use crate::check::scope::{Standing, Unviolated};
 use crate::engine::path::Indices;
 use crate::engine::program;
 use crate::findings::Finding;
+use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, RenderError, Subject};
 use crate::render::bug::run_or_read;
 use crate::render::scenario;
@@ -75,11 +76,15 @@ impl<'a> Pages<'a> {
         self.0.get_template(name).and_then(|template| template.render(context)).expect("the template fits its context")
     }
 
-    /// `findings` are those that get a row.
-    pub(crate) fn index(&self, entries: &[Counterexample], findings: &[&'static Finding]) -> String {
+    /// `findings` are those that get a row. An index that is not `complete` lists each bug once, and has no filters.
+    pub(crate) fn index(&self, entries: &[Counterexample], findings: &[&'static Finding], complete: bool) -> String {
         let releases: Vec<_> = index::releases().iter().map(ToString::to_string).collect();
-        let overview = index::overview(entries, self.1);
-        self.render("index.html", context! { entries, releases, overview, bugs => index::bugs(entries, findings) })
+        let (mut overview, mut bugs) = (index::overview(entries, self.1), index::bugs(entries, findings));
+        if !complete {
+            index::list_once(&mut overview, &mut bugs);
+        }
+        let is_about_kafka = entries.iter().any(|entry| Shipped::named(&entry.protocol).is_some());
+        self.render("index.html", context! { entries, releases, overview, bugs, complete, is_about_kafka })
     }
 
     /// A finding's page of the manual. `written` are the findings that have one, and `entries` all counterexamples.
@@ -115,7 +120,7 @@ impl<'a> Pages<'a> {
     }
 
     pub(crate) fn counterexample(&self, entry: &Counterexample) -> Result<String, RenderError> {
-        let ((subject, path), property) = (entry.told(self.1)?, entry.property_id);
+        let ((subject, path), property) = (entry.told(self.1)?, entry.told_property());
         let unfit = || RenderError::Trace(format!("the path of {} no longer fits the model", entry.name));
         let story = subject.story(&path).ok_or_else(unfit)?;
         let verdict = story.verdict(property).ok_or_else(unfit)?;
@@ -150,6 +155,8 @@ impl<'a> Pages<'a> {
         let context = context! {
             entry, finding, runs, fixed, yaml, no_trace,
             configuration => subject.name(),
+            property => subject.property_name(property),
+            property_id => property,
             has_story => entry.story().is_some(),
             mistake => context! { step => mistake.step, heading => mistake.heading(), why => mistake.why, instead => mistake.instead },
             run_or_read => entry.cause.as_ref().and_then(Cause::kafka_bug).map(run_or_read),

@@ -94,7 +94,7 @@ impl Site<'_> {
             None => Ok(Response::NotFound),
         };
         if route == "index.html" || route.is_empty() && self.root.is_none() {
-            return Ok(Response::Content(self.pages.index(&self.entries, &listed_findings(&self.entries, true))));
+            return Ok(Response::Content(self.pages.index(&self.entries, &listed_findings(&self.entries, true), true)));
         }
         if let Some((_, text)) = ASSETS.into_iter().find(|(name, _)| *name == route) {
             return Ok(Response::Content(text.to_owned()));
@@ -119,7 +119,8 @@ impl Site<'_> {
             let (subject, path) =
                 if slug == entry.slug { shortest() } else { entry.told(self.registry) }.map_err(io::Error::other)?;
             let Some(inner) = parts.next() else { return Ok(Response::Redirect(format!("/{route}/#/steps/{path}"))) };
-            let (property, title) = (Some(entry.property_id.to_owned()), Some(entry.title.clone()));
+            let property = if slug == entry.slug { entry.property_id } else { entry.told_property() };
+            let (property, title) = (Some(property.to_owned()), Some(entry.title.clone()));
             return forward(&View { subject, path, property, title }, inner);
         }
         self.root.as_ref().map_or(Ok(Response::NotFound), |root| forward(root, route))

@@ -19,6 +19,7 @@ use crate::render::check::markdown::{code_block, escaped, page, row};
 use crate::render::check::table::numbered;
 use crate::render::check::{assumptions, paragraph, scope};
 use crate::render::steps::counted;
+use crate::route::inflected;
 
 pub(crate) fn text(outcome: &Outcome, registry: &Registry, verbose: bool) -> String {
     let mut out = format!("{}\n", headline(outcome));
@@ -38,6 +39,42 @@ pub(crate) fn text(outcome: &Outcome, registry: &Registry, verbose: bool) -> Str
         "{out}\n{covered}\n{notes}{}--verbose says what else was not covered.\n",
         scope::warnings(&outcome.coverage.warnings)
     )
+}
+
+/// The last lines of the command: one for a pass, or one for each hunt that fails.
+pub(crate) fn result(outcomes: &[Outcome]) -> String {
+    let failures: String = outcomes.iter().filter_map(failure).flat_map(|line| ["FAIL  ".to_owned(), line]).collect();
+    if !failures.is_empty() {
+        return format!("\n{failures}");
+    }
+    let entries = || outcomes.iter().flat_map(|outcome| &outcome.entries);
+    let hunts = inflected(&format!("{} hunt(s)", outcomes.len()), outcomes.len() != 1);
+    if entries().next().is_none() {
+        format!("\nPASS  No violation in {hunts}.\n")
+    } else if entries().all(|entry| entry.cause.permitted().is_some()) {
+        format!("\nPASS  Only losses that the settings permit in {hunts}.\n")
+    } else {
+        format!("\nPASS  No new cause in {hunts}. With --fail-on new, known causes do not fail the run.\n")
+    }
+}
+
+fn failure(outcome: &Outcome) -> Option<String> {
+    let (name, conclusion) = (&outcome.label.name, outcome.conclusion());
+    let failing: Vec<_> = outcome.entries.iter().filter(|entry| outcome.fails(entry)).collect();
+    let mut parts = Vec::new();
+    if let Some(worst) = failing.first() {
+        let new = failing.iter().filter(|entry| entry.is_new()).count();
+        let causes = inflected(&format!("{} cause(s) ({new} new)", failing.len()), failing.len() > 1);
+        parts.push(format!(
+            "{causes}{} {}.",
+            if failing.len() > 1 { ", the worst of them" } else { ":" },
+            worst.name()
+        ));
+        parts.extend((new == 0).then(|| "To accept known causes, add --fail-on new.".to_owned()));
+    }
+    parts.extend(outcome.cut.iter().map(|cut| format!("Cut short: {cut}.")));
+    parts.extend(conclusion.untested(name).map(|_| "Nothing was tested.".to_owned()));
+    (conclusion.exit_code() != 0).then(|| format!("{name}: {}\n", parts.join(" ")))
 }
 
 /// A new cause for the log of a hunt that goes on.

@@ -16,6 +16,8 @@ pub(crate) struct Designs {
     pub(crate) kips: IndexMap<String, Kip>,
     /// The bounds and the path of a bug's trace, if the steps of its example do not show it in its release.
     pub(super) exported: IndexMap<String, [String; 2]>,
+    /// The configuration, the property and the path of a bug's text and page, if its example stops before the harm.
+    pub(super) told: IndexMap<String, [String; 3]>,
 }
 
 /// What `check KIP-N` runs. Several rules are separated by spaces.

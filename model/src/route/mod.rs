@@ -24,6 +24,7 @@ use crate::bugs::Known;
 use crate::cause::{Case, Cause, Lab, Mistake, Told, known_cause, stored_cause};
 use crate::engine::keys::text;
 use crate::engine::path::Indices;
+use crate::engine::story::Story;
 use crate::findings::{FINDINGS, Finding};
 use crate::registry::custom::{Question, QuestionError};
 use crate::registry::names::Name;
@@ -117,9 +118,33 @@ pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, cause: Option<Caus
             && one.is_in(subject, registry)
             && one.path.as_ref().map_or_else(has_no_spare_step, |own| own == path)
     };
+    let is_told = |[configuration, id, steps]: [&str; 3]| {
+        id == property
+            && steps == path.to_string()
+            && registry.resolve(configuration).is_ok_and(|own| own.name() == subject.name())
+    };
+    if mistake.cause.kafka_bug().and_then(|bug| told_steps(&bug.id)).is_some_and(is_told) {
+        return at_first_decision(mistake.established(), told.story);
+    }
     let has_own_steps = mistake.cause.finding().is_some_and(|finding| is_own(finding, subject, path))
         || mistake.cause.kafka_bug().and_then(Example::of).is_some_and(is_example);
     if has_own_steps { mistake.established() } else { mistake }
+}
+
+/// The configuration, the id of the property and the path that the text and the page of the bug with this id show, if
+/// those are not its example's.
+pub(crate) fn told_steps(id: &str) -> Option<[&'static str; 3]> {
+    Some(designs().told.get(id)?.each_ref().map(String::as_str))
+}
+
+/// The runs can first differ in what would happen to a message. The bug is then the step that decides on that message.
+fn at_first_decision(mistake: Mistake, story: &Story) -> Mistake {
+    let Some(fixed) = mistake.fix.as_ref().map(|fix| &fix.story) else { return mistake };
+    let decides = |step: &usize| story.frames[*step].scene.events != fixed.frames[*step].scene.events;
+    let step = (mistake.step..story.frames.len()).find(decides).unwrap_or(mistake.step);
+    let (instead, mut mistake) = (story.instead(fixed, step), mistake);
+    (mistake.step, mistake.instead) = (step, instead);
+    mistake
 }
 
 /// The release within the bounds of `configuration`, even if their name means other bounds for that release.

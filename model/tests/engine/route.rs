@@ -223,3 +223,90 @@ fn a_bug_says_whether_its_releases_were_run() {
     expect(&folder, "gallery --out g KIP-279", 0, &[]);
     assert!(read(&folder, "g/kafka-6361.html").contains("appeared on 1.1.1"));
 }
+
+#[test]
+fn a_property_that_a_finding_breaks_has_a_footnote_in_every_format() {
+    let folder = Folder::new();
+    for bounds in ["", "--set start.records=2"] {
+        let text = words(&expect(&folder, &format!("check KIP-279 {bounds}"), 0, &["Not tried: broker crashes"]));
+        assert!(
+            text.contains("[1] holds [2]") && text.contains("[2] Only within these bounds. Kafka 4.4.0 breaks"),
+            "{text}"
+        );
+        assert!(text.contains("logs with the same epoch match fails in 12 holds holds a follower's"), "{text}");
+    }
+    let table = expect(&folder, "check KIP-279 --format table --json r.json --junit j --markdown m", 0, &[]);
+    for text in [table, read(&folder, "j"), read(&folder, "m")] {
+        assert!(text.contains("our findings break") && text.contains("isr-has-committed (lost-ack)"), "{text}");
+    }
+    let report = folder.report();
+    let verdicts = report["verdicts"].as_array().expect("verdicts").iter();
+    let marked: Vec<_> = verdicts.filter(|one| one["broken_by_findings"]["P1c"][0] == "lost-ack").collect();
+    assert!(matches!(marked[..], [only] if only["configuration"].as_str().is_some_and(|name| name.contains("4.4"))));
+}
+
+#[test]
+fn a_design_that_is_no_release_has_no_such_footnote() {
+    for design in ["fixed/fast-fail-over", "4.4/fast-fail-over --rule lost-ack=applied"] {
+        let text = expect(&Folder::new(), &format!("check replication/{design} --format summary -v"), 0, &["Holds:"]);
+        assert!(!text.contains("our findings"), "{text}");
+    }
+}
+
+#[test]
+fn a_partial_gallery_lists_each_bug_once_and_says_nothing_about_releases() {
+    let folder = Folder::new();
+    expect(&folder, "gallery --out g KIP-1251 KAFKA-13141 zombie-commit", 0, &[]);
+    let index = read(&folder, "g/index.html");
+    let body = index.split("<div id=\"index\">").nth(1).and_then(|rest| rest.split("<script").next()).expect("a body");
+    let rows: Vec<_> = body.split("<tr ").flat_map(|part| part.split("<div><a ")).collect();
+    for page in ["kafka-20066", "kafka-13141", "late-commit-after-second-revocation"] {
+        assert_eq!(rows.iter().filter(|row| row.contains(&format!("href=\"{page}.html"))).count(), 1, "{page}\n{body}");
+    }
+    assert!(!body.contains("<select") && !body.contains("whole list") && body.contains("findings --release"), "{body}");
+}
+
+#[test]
+fn a_column_without_a_property_is_that_design() {
+    expect(&Folder::new(), "show KIP-1251 --column with", 0, &["--column with of KIP-1251 is fencing/"]);
+}
+
+#[test]
+fn a_failed_table_ends_with_the_cause_of_each_file() {
+    let folder = Folder::new();
+    let design = "configuration: replication/kafka-4.4/fast-fail-over\nunconditional: true\n";
+    for (name, rules) in [("a.yaml", "rules: {KIP-279: undone}\n"), ("b.yaml", "")] {
+        std::fs::write(folder.0.path().join(name), format!("{design}{rules}")).expect("written");
+    }
+    let text = expect(&folder, "check a.yaml b.yaml 2>/dev/null", 1, &["PROTOCOL"]);
+    let last: Vec<_> = text.lines().rev().take(3).collect();
+    assert!(
+        last[0].contains("KAFKA-6361") && last[1].starts_with("FAIL  a.yaml") && !last[2].contains("FAIL"),
+        "{text}"
+    );
+    assert!(!expect(&folder, "check b.yaml", 0, &[]).contains("--format summary"));
+}
+
+#[test]
+fn a_hunt_ends_with_its_result() {
+    let hunt = "hunt classic/kafka-4.4 --effort 1 --threads 1 2>/dev/null";
+    for (flags, code, start) in [("--fail-on new", 0, "PASS  No new cause"), ("", 1, "FAIL  classic/kafka-4.4: ")] {
+        let text = expect(&Folder::new(), &format!("{hunt} {flags}"), code, &[]);
+        assert!(text.lines().last().is_some_and(|line| line.starts_with(start)), "{text}");
+    }
+}
+
+#[test]
+fn the_text_and_the_page_go_on_to_the_harm_and_the_trace_does_not() {
+    let folder = Folder::new();
+    for (name, harm, configuration) in [
+        ("KIP-1251", "commit #1 is rejected with STALE_MEMBER_EPOCH", "two-members-two-targets"),
+        ("KAFKA-4545", "so the consumer skips it", "late-first-round"),
+    ] {
+        expect(&folder, &format!("show {name}"), 0, &[harm, " is the bug.", &format!("/{configuration} --violates")]);
+        expect(&folder, &format!("show {name} --format html"), 0, &[harm, "does not violate the property"]);
+        expect(&folder, &format!("show {name} --format yaml"), 0, &[configuration]);
+        assert!(!expect(&folder, &format!("show {name} --path 0/0"), 0, &[]).contains("general"));
+    }
+    expect(&folder, "show KIP-1251", 0, &["Step 8 is the bug."]);
+}

@@ -75,7 +75,9 @@ pub(super) fn title(run: &Run) -> String {
 
 pub(super) fn cell(outcome: &Outcome, run: &Run, id: &str) -> String {
     if let Some(verdict) = outcome.verdicts(run).iter().find(|one| one.property == id && one.is_violation()) {
-        return if verdict.path.is_some() { verdict.found.to_string() } else { "fails".to_owned() };
+        // The length of a random walk may not be the shortest.
+        let is_shortest = verdict.path.is_some() && run.length_caveat(id).is_empty() && verdict.simulated.is_none();
+        return if is_shortest { verdict.found.to_string() } else { "fails".to_owned() };
     }
     let word = match run.unviolated.as_ref().map(|rest| rest.standing(id)) {
         None => "cut short",
@@ -172,8 +174,19 @@ fn notes(outcome: &Outcome, runs: &[&Run]) -> String {
             causes.iter().map(|(cause, names)| paragraph(&format!("{design}: {cause} ({})", names.join(", ")))),
         );
     }
+    notes.extend(runs.iter().filter_map(|run| footnote(run)));
     notes.extend(left_open(runs));
     notes.into_iter().collect()
+}
+
+/// Says that some properties hold in a release only within the table's bounds.
+fn footnote(run: &Run) -> Option<String> {
+    let all = run.broken_elsewhere();
+    let names: Vec<_> =
+        all.iter().map(|(id, findings)| format!("{} ({})", run.property_name(id), findings[0])).collect();
+    let design = design(run).join(" ");
+    (!names.is_empty())
+        .then(|| paragraph(&format!("{design}: outside these bounds, our findings break {}", names.join(", "))))
 }
 
 pub(super) fn left_open(runs: &[&Run]) -> Vec<String> {

@@ -234,11 +234,19 @@ pub(super) fn scope(outcome: &Outcome, run: &Run) -> String {
     out += &scope::faults(unviolated);
     let held = if unviolated.sampled { "Not violated" } else { "Holds" };
     out += &scope::names(run.subject.as_ref(), held, unviolated.throughout());
+    out += &broken_elsewhere(run);
     out += &scope::names(run.subject.as_ref(), "Not exercised", unviolated.not_exercised.iter().copied());
     out += &scope::unchecked(run.subject.as_ref(), unviolated);
     out += &scope::warnings(&run.warnings);
     out.extend(remarks(outcome, run).iter().map(|remark| paragraph(remark)));
     out
+}
+
+/// The footnote to the properties that hold in a release. Each has the first finding that breaks it.
+pub(super) fn broken_elsewhere(run: &Run) -> String {
+    let all = run.broken_elsewhere().into_iter();
+    let items = all.map(|(id, findings)| format!("{} ({})", run.property_name(id), findings[0]));
+    list("Outside these bounds, our findings break", items)
 }
 
 /// A run's notes, and what its count of states shows.
@@ -255,13 +263,10 @@ pub(super) fn remarks(outcome: &Outcome, run: &Run) -> Vec<String> {
     all
 }
 
-/// The warnings of a configuration whose whole result is not shown.
+/// The footnote and the warnings of a configuration whose whole result is not shown.
 pub(super) fn warnings(run: &Run) -> String {
-    if run.warnings.is_empty() {
-        String::new()
-    } else {
-        format!("{}\n{}", run.heading(), scope::warnings(&run.warnings))
-    }
+    let text = broken_elsewhere(run) + &scope::warnings(&run.warnings);
+    if text.is_empty() { text } else { format!("{}\n{text}", run.heading()) }
 }
 
 /// States each event after which some properties were not checked, such as an unclean election, once for all `runs`.

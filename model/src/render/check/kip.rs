@@ -9,13 +9,13 @@ use strum::VariantArray;
 
 use super::comparison;
 use super::summary::View;
-use super::{hanging, paragraph};
+use super::{first_of, hanging, paragraph};
 use crate::bugs::Known;
 use crate::cause::{Cause, rejected_in};
 use crate::check::outcome::{Outcome, Run};
 use crate::registry::custom::Question;
 use crate::render::scenario::quoted;
-use crate::route::{Column, Comparison, Promise, Rejected, inflected, kafka_bugs_named, total};
+use crate::route::{Column, Comparison, Promise, Rejected, inflected, kafka_bugs_named, not_tried, total};
 
 /// The width of the column of properties.
 const FIRST: usize = 45;
@@ -36,9 +36,10 @@ pub(super) fn text(outcome: &Outcome, kip: &Comparison, view: &View, program: &s
     for promise in &kip.promises {
         let Some(runs) = runs_of(&promise.columns) else { continue };
         out += &bounds(promise, &runs);
+        out.extend(untried_faults(&runs));
         out.extend(view.verbose.then(|| comparison::title(runs[0])));
         out += &row("", ["before".to_owned(), format!("with {}", kip.kip), today.clone()]);
-        out += &rows(outcome, promise, &runs, &bugs, &mut causes, view.verbose);
+        out += &rows(outcome, (kip.kip, promise), &runs, &bugs, &mut causes, view.verbose);
         let fails = |name: &&String| cell_of(outcome, runs[0], name).starts_with("fails");
         let violations = outcome.verdicts(runs[0]).iter().filter(|verdict| verdict.is_violation());
         let others: Vec<_> = violations.map(|one| runs[0].property_name(&one.property)).collect();
@@ -61,8 +62,8 @@ pub(super) fn text(outcome: &Outcome, kip: &Comparison, view: &View, program: &s
         }
     }
     out.extend((!causes.is_empty() || !view.alternatives).then_some('\n'));
-    for ((cause, cell), number) in causes.iter().zip(1..) {
-        let _ = writeln!(out, "{}      {program} show {}{cell}", hanging(&format!("  [{number}] "), cause), kip.kip);
+    for ((cause, arguments), number) in causes.iter().zip(1..) {
+        let _ = writeln!(out, "{}      {program} show {arguments}", hanging(&format!("  [{number}] "), cause));
     }
     if view.verbose {
         out += &paragraph(
@@ -117,6 +118,14 @@ fn bounds(promise: &Promise, runs: &[&Run]) -> String {
     format!("\n{}", hanging("", &format!("Checked {extent} of events for {words}{with}{changes}.")))
 }
 
+/// The faults that did not occur, according to the last column that has visited all its states.
+fn untried_faults(runs: &[&Run]) -> Option<String> {
+    let finished = || runs.iter().rev().filter_map(|run| run.unviolated.as_ref());
+    let observed = finished().find_map(|rest| rest.observed.as_ref()).map(not_tried);
+    let absent = observed.or_else(|| Some(finished().next()?.impossible.clone())).filter(|all| !all.is_empty())?;
+    Some(hanging("", &format!("Not tried: {}.", first_of(&absent, 3, "other faults").join(", "))))
+}
+
 /// Each rejected design with its result and its flaw.
 fn rejected(outcome: &Outcome, kip: &Comparison, program: &str) -> String {
     if kip.rejected.is_empty() {
@@ -145,16 +154,29 @@ fn other_cause(cause: Option<&Cause>) -> String {
     }
 }
 
+/// The footnote to a property that holds in the latest release, and the finding to show.
+fn broken_elsewhere(run: &Run, id: &str) -> Option<(String, String)> {
+    let release = KafkaRelease::latest();
+    let findings = run.findings_against(id, release);
+    let (first, others) = findings.split_first()?;
+    let others = match others.len() {
+        0 => String::new(),
+        count => inflected(&format!(", and in {count} other(s)"), count > 1),
+    };
+    let text = format!("Only within these bounds. Kafka {release} breaks this in our finding {first}{others}.");
+    Some((text, (*first).to_owned()))
+}
+
 fn row(label: &str, cells: impl IntoIterator<Item = String>) -> String {
     let line = cells.into_iter().fold(format!("  {label:0$}", FIRST - 2), |line, cell| format!("{line}{cell:18}"));
     format!("{}\n", line.trim_end())
 }
 
-/// A violation that none of the KIP's `bugs` explains gets the number of its entry in `causes`. Each entry has the flags
-/// that open its first cell.
+/// A violation that none of the KIP's `bugs` explains gets the number of its entry in `causes`, and so does a property of
+/// the latest release that a finding breaks. Each entry has the arguments of `show` for its first cell.
 fn rows(
     outcome: &Outcome,
-    promise: &Promise,
+    (kip, promise): (&str, &Promise),
     runs: &[&Run],
     bugs: &[&Bug],
     causes: &mut IndexMap<String, String>,
@@ -167,12 +189,16 @@ fn rows(
         let cell = |(run, column): (&&Run, &Column)| {
             let result = comparison::cell(outcome, run, property.id);
             let is_own = run.causes.get(property.id).and_then(Cause::kafka_bug).is_some_and(|bug| bugs.contains(&bug));
-            if is_own || violations(run).all(|one| one.property != property.id) {
-                return result;
-            }
-            let entry = causes.entry(other_cause(run.causes.get(property.id)));
+            let footnote = if violations(run).any(|one| one.property == property.id) {
+                let arguments = format!("{kip} --violates {name} --column {column}{}", flags(promise.changes.as_ref()));
+                (!is_own).then(|| (other_cause(run.causes.get(property.id)), arguments))
+            } else {
+                broken_elsewhere(run, property.id).filter(|_| *column == Column::Latest)
+            };
+            let Some((text, arguments)) = footnote else { return result };
+            let entry = causes.entry(text);
             let number = entry.index() + 1;
-            entry.or_insert_with(|| format!(" --violates {name} --column {column}{}", flags(promise.changes.as_ref())));
+            entry.or_insert(arguments);
             format!("{result} [{number}]")
         };
         out += &row(label, runs.iter().zip(Column::VARIANTS).map(cell));

@@ -74,6 +74,14 @@ impl<'a> Summary<'a> {
             .concat()
     }
 
+    /// The last lines of a failed table: each question file that fails, with its cause.
+    pub(crate) fn failed_files(&self) -> String {
+        let files = self.answers.iter().filter(|answer| answer.run.file.is_some());
+        let lines = files.filter_map(|answer| Some(format!("FAIL  {}\n  {}\n", answer.heading, answer.failure()?)));
+        let lines: String = lines.collect();
+        if lines.is_empty() { lines } else { format!("\nFor a short report, add --format summary.\n{lines}") }
+    }
+
     /// What is wrong with the runs that have no answer of their own, and with the matrix.
     pub(super) fn problems(&self) -> String {
         let (mut out, mut waiting) = (String::new(), 0);

@@ -261,14 +261,16 @@ impl StateSpace {
         let walker = if request.walks { self.walker.as_deref() } else { None };
         let scout = walker.map(|walker| Scout::new(walker, request.properties, request.limits, request.observer));
         let observer = scout.as_ref().map_or(request.observer, |scout| scout as _);
-        let run = || self.run(&Request { observer, ..*request }, scout.as_ref(), &mut survey);
+        let has_all = |survey: &Survey| request.stops_at != 0 && request.stops_at & !survey.with_paths() == 0;
+        let enough = |survey: &Survey| has_all(survey) || (request.enough)(survey);
+        let run = || self.run(&Request { observer, enough: &enough, ..*request }, scout.as_ref(), &mut survey);
         if catch_unwind(AssertUnwindSafe(run)).is_err() {
             survey.cut = Some(Cut::Panicked);
             survey.drop_unverified(self.explicit.as_ref());
         }
         // A search that has enough must not report more on a machine whose walks got further.
         if let Some(scout) = scout
-            && !(request.enough)(&survey)
+            && !enough(&survey)
         {
             survey.sampled = scout.finish();
         }
@@ -288,6 +290,11 @@ pub struct Request<'a> {
     pub label_states: usize,
     /// Returns true if the results so far are sufficient, which ends the search early.
     pub enough: &'a dyn Fn(&Survey) -> bool,
+    /// The properties whose verdicts the caller wants, if it needs no exact count of the states. The search ends when all
+    /// of them have a counterexample.
+    pub stops_at: u64,
+    /// True if those properties are likely to fail. The search for counterexamples then gets half of the work.
+    pub expects_violations: bool,
     /// The number of idle threads. The pass borrows them for one batch at a time.
     pub spare_threads: Option<&'a AtomicUsize>,
     pub strategy: Strategy,
@@ -306,6 +313,8 @@ impl<'a> Request<'a> {
             properties: u64::MAX,
             label_states: 0,
             enough: &|_| false,
+            stops_at: 0,
+            expects_violations: false,
             spare_threads: None,
             strategy: Strategy::Explicit,
             lean: false,

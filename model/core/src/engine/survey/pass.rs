@@ -73,6 +73,11 @@ pub(super) fn run<'a, N: Clone + Send>(
     let (mut level, mut deeper) = (Level::from([vec![initial]]), Level::new());
     let (mut workers, mut tasks) = (Vec::<Worker<N>>::new(), Vec::<Task<N>>::new());
     let (mut expanded, mut watch_at) = (0, 0);
+    // A verdict also needs the conditions that the run has left.
+    let open = Facts {
+        failed: request.properties,
+        applied: if request.stops_at == 0 { request.properties } else { u64::MAX },
+    };
     while !level.is_empty() && !(request.enough)(survey) {
         if expanded >= watch_at {
             watch_at = expanded + WATCH_STATES;
@@ -87,7 +92,7 @@ pub(super) fn run<'a, N: Clone + Send>(
         let spare = if level.len() >= THREAD_TASKS / 4 { request.spare_threads } else { None };
         let borrowed = spare.map_or(0, |spare| spare.swap(0, Ordering::Relaxed));
         let threads = (1 + borrowed).min(SHARDS);
-        workers.resize_with(workers.len().max(threads), || Worker::new(new_expander(), request.properties));
+        workers.resize_with(workers.len().max(threads), || Worker::new(new_expander(), open));
         for worker in &mut workers {
             worker.labels.wanted = survey.tree.states() < request.label_states;
             worker.expander.note_queue(survey.tree.states() - expanded as usize);
@@ -219,11 +224,11 @@ fn run_together(mut jobs: Vec<Job<'_>>) {
 }
 
 impl<'a, N> Worker<'a, N> {
-    fn new(expander: Box<dyn Expand<N> + 'a>, properties: u64) -> Self {
+    fn new(expander: Box<dyn Expand<N> + 'a>, open: Facts) -> Self {
         Self {
             recent: (!expander.omits_duplicates()).then(Recent::new),
             expander,
-            open: Facts { failed: properties, applied: properties },
+            open,
             labels: LabelSets::default(),
             labels_placed: 0,
             new_facts: Vec::new(),

@@ -106,6 +106,11 @@ impl<'a> Scout<'a> {
         }
     }
 
+    /// True if a walk or the search has violated each of these properties.
+    pub(super) fn has_seen_fail(&self, properties: u64) -> bool {
+        self.tally().open & properties == 0
+    }
+
     /// Runs a search that uses one thread, and takes walks on the `spare` ones until it ends.
     pub(super) fn beside<T>(&self, spare: &AtomicUsize, search: impl FnOnce() -> T) -> T {
         /// Ends the walks also if the search panics.

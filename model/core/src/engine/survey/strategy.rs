@@ -7,7 +7,7 @@
 use super::scout::Scout;
 use super::{Request, StateSpace, Survey};
 use crate::engine::limits::{Cut, Limits};
-use crate::engine::symbolic::{Findings, Symbolic};
+use crate::engine::symbolic::{Findings, Share, Symbolic};
 
 /// Up to this many states, the explicit search is repeated if its count would differ from the symbolic one.
 const RECOUNT_STATES: u64 = 20_000_000;
@@ -65,13 +65,19 @@ impl StateSpace {
             survey.announce(self.explicit.as_ref(), request.observer);
             (request.enough)(survey)
         };
+        let share = || match scout {
+            Some(scout) if request.stops_at != 0 && scout.has_seen_fail(request.stops_at) => Share::All,
+            _ if request.expects_violations => Share::Half,
+            _ => Share::Tenth,
+        };
         let mut search =
-            || symbolic.run((request.properties, known), &limits, request.observer, &mut findings, &mut found);
+            || symbolic.run((request.properties, known), &share, &limits, request.observer, &mut findings, &mut found);
         let cut = match scout.zip(request.spare_threads) {
             Some((scout, spare)) => scout.beside(spare, search),
             None => search(),
         };
-        let recount = findings.complete && findings.unmarked && findings.progress.unique <= RECOUNT_STATES;
+        let is_miscounted = findings.complete && findings.unmarked && request.stops_at == 0;
+        let recount = is_miscounted && findings.progress.unique <= RECOUNT_STATES;
         let satisfied = cut.is_none() && (request.enough)(survey);
         let falls_back = !last && !satisfied && cut.map_or(recount, |cut| cut == Cut::Memory);
 

@@ -5,7 +5,7 @@
 //! out, so the counts equal those of the explicit search. There is one exception: a violation by a step that reads a
 //! second actor is found afterwards, so the states that follow it do not record it in `WorldState::violated`.
 //!
-//! Saturation says nothing about the properties until it ends. So the breadth-first search starts first, and keeps a small
+//! Saturation says nothing about the properties until it ends. So the breadth-first search starts first, and keeps a
 //! share of the time afterwards. It reports a shallow violation long before the state space is complete.
 //!
 //! | module | subject |
@@ -33,6 +33,7 @@ mod watch;
 
 pub use hints::Hints;
 pub(crate) use hints::Lean;
+pub(crate) use watch::Share;
 
 use super::limits::{Cut, Limits, Observer, Progress};
 use super::path::Indices;
@@ -101,6 +102,7 @@ impl Symbolic {
     pub(crate) fn run(
         &self,
         (properties, known): (u64, u64),
+        share: &dyn Fn() -> Share,
         limits: &Limits,
         observer: &dyn Observer,
         findings: &mut Findings,
@@ -109,7 +111,7 @@ impl Symbolic {
         let (lean, properties) = (findings.lean.is_some(), properties & !findings.lean.unwrap_or(0));
         let breadth = || Box::new(Breadth::new(lean.then(|| Values::new((self.start)(false)))));
         let mut search = Search::new(Values::new((self.start)(lean)), limits, observer, found);
-        (search.early, search.open) = (Some(breadth()), properties & !known);
+        (search.early, search.open, search.share) = (Some(breadth()), properties & !known, share);
         (search.least_states, search.progress.depth) = (findings.progress.unique, findings.progress.depth);
         let result = search.decide(properties, findings).and_then(|wide| {
             search.diagram = Diagram::new();
@@ -133,6 +135,8 @@ struct Search<'a> {
     values: Values,
     /// The breadth-first search, while it waits for its next turn.
     early: Option<Box<Breadth>>,
+    /// Its current share of the work.
+    share: &'a dyn Fn() -> Share,
     /// The properties whose counterexample is still wanted.
     open: u64,
     /// The properties that the breadth-first search has seen fail.
@@ -158,6 +162,7 @@ impl<'a> Search<'a> {
             diagram,
             values,
             early,
+            share: &|| Share::Tenth,
             open: 0,
             proven: 0,
             found,

@@ -9,12 +9,19 @@ const WATCH_WORK: u64 = 1 << 15;
 /// The work that the breadth-first search may do before saturation starts. It takes about half a second, and
 /// reaches 12 to 15 steps with three brokers or members.
 const HEAD_START: u64 = 4_500_000;
-/// Afterwards, it gets one unit of work for this many of saturation.
-const SHARE: u64 = 10;
 /// Covers what the process takes between two checks. The allocator maps memory in pieces of several megabytes.
 const RESERVE_BYTES: usize = 8 << 20;
 /// The judge allocates this much for each value at once.
 const JUDGE_BYTES: usize = 8;
+
+/// The part of the work that the breadth-first search gets after its head start.
+#[derive(Clone, Copy)]
+pub(crate) enum Share {
+    Tenth,
+    Half,
+    /// Every wanted property is known to fail, so only the counterexamples are missing.
+    All,
+}
 
 impl Search<'_> {
     #[inline]
@@ -35,14 +42,21 @@ impl Search<'_> {
         self.make_room()?;
         // During its turn, `early` is `None`.
         if let Some(mut breadth) = self.early.take() {
-            let budget = HEAD_START + self.diagram.work / SHARE;
-            while self.open != 0 && !breadth.has_visited_all() && breadth.next_work() <= budget {
+            while self.open != 0 && !breadth.has_visited_all() && breadth.next_work() <= self.breadth_budget() {
                 self.deepen(&mut breadth, u64::MAX)?;
             }
             self.early = Some(breadth);
         }
         self.watch_at = self.diagram.work + WATCH_WORK;
         Ok(())
+    }
+
+    fn breadth_budget(&self) -> u64 {
+        match (self.share)() {
+            Share::Tenth => HEAD_START + self.diagram.work / 10,
+            Share::Half => HEAD_START + self.diagram.work,
+            Share::All => u64::MAX,
+        }
     }
 
     /// Stops the search if its tables cannot grow within the memory limit. The caches and the waiting breadth-first search

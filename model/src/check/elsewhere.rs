@@ -1,0 +1,40 @@
+//! The findings that break a property in a release, although it holds within the bounds of one run.
+
+use fencepost_fixtures::variants::KafkaRelease;
+
+use super::outcome::Run;
+use crate::bugs::Presence;
+use crate::findings::Finding;
+use crate::registry::names::Name;
+use crate::registry::{Subject, variant_of_release};
+
+/// The release that a configuration stands for, unless it has a mutant or changed rules.
+pub(crate) fn release_of(subject: &dyn Subject) -> Option<KafkaRelease> {
+    let name =
+        Some(Name::of(subject.name())).filter(|name| name.mutant.is_none() && !name.bounds.contains(":rule."))?;
+    let version = KafkaRelease::named(name.variant).filter(|release| release.to_string() == name.variant);
+    let latest = KafkaRelease::latest();
+    version.or_else(|| (variant_of_release(name.protocol, &latest.to_string()) == Some(name.variant)).then_some(latest))
+}
+
+impl Run {
+    /// The findings that violate the property with this id in the release, by rank. Empty unless it holds in this run.
+    pub(crate) fn findings_against(&self, id: &str, release: KafkaRelease) -> Vec<&'static str> {
+        if !self.unviolated.as_ref().is_some_and(|rest| rest.throughout().any(|holds| holds == id)) {
+            return Vec::new();
+        }
+        let breaks = |finding: &&Finding| {
+            finding.notes.protocol == self.protocol
+                && finding.properties.contains(&id)
+                && matches!(Presence::of(finding, release), Presence::Present(_))
+        };
+        Finding::all().filter(breaks).map(|finding| finding.name).collect()
+    }
+
+    /// If the user has named a release: the id of each property that holds only within these bounds, with its findings.
+    pub(crate) fn broken_elsewhere(&self) -> Vec<(&'static str, Vec<&'static str>)> {
+        let Some(release) = release_of(self.subject.as_ref()).filter(|_| self.named) else { return Vec::new() };
+        let all = self.subject.properties().into_iter().map(|one| (one.id, self.findings_against(one.id, release)));
+        all.filter(|(_, findings)| !findings.is_empty()).collect()
+    }
+}

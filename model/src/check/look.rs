@@ -1,0 +1,53 @@
+//! The short search that each question of unknown size gets before any gets a long one.
+//!
+//! A time limit or Ctrl-C then leaves every question with its shallow violations, and a small question with its verdict.
+
+use super::Options;
+use super::plan::Results;
+use crate::engine::limits::{Cut, Limits};
+use crate::engine::runs::Shortest;
+
+/// The states of a short search. They take about 0.1 seconds in the replication model.
+pub(super) const LOOK_STATES: u64 = 100_000;
+
+/// The options of a short search. `None` if the user's own limit keeps every search as short.
+pub(super) fn options(options: &Options) -> Option<Options> {
+    let limits = Limits { states: Some(LOOK_STATES), ..options.limits.clone() };
+    options.limits.states.is_none_or(|own| own > LOOK_STATES).then(|| Options { limits, ..options.clone() })
+}
+
+impl Results {
+    pub(super) fn states(&self) -> u64 {
+        self.counted.as_ref().map_or(0, |counted| counted.progress.unique)
+    }
+
+    /// The properties that have failed, one bit each.
+    pub(super) fn failed(&self) -> u64 {
+        self.counted.as_ref().map_or(0, |counted| counted.failed)
+    }
+
+    /// True if a longer search could say more.
+    pub(super) fn is_open(&self) -> bool {
+        matches!(self.cut(), Some(Cut::States | Cut::Memory))
+    }
+
+    /// If a limit has ended this search, adds what the short one before it has found.
+    pub(super) fn add_look(&mut self, mut look: Self) {
+        let got_further = look.states() > self.states();
+        let Some((own, other)) = self.counted.as_mut().zip(look.counted).filter(|(own, _)| own.cut.is_some()) else {
+            return;
+        };
+        own.failed |= other.failed;
+        if got_further {
+            own.progress = other.progress;
+        }
+        // A path that comes with a cut is from a random walk.
+        let worth = |found: &Shortest| (found.path.is_some(), found.cut.is_none());
+        for (property, found) in look.shortest {
+            if self.shortest.get(&property).is_none_or(|own| worth(own) < worth(&found)) {
+                self.shortest.insert(property, Shortest { cut: found.cut.and(own.cut), ..found });
+                self.narrated.extend(look.narrated.remove_entry(&property));
+            }
+        }
+    }
+}

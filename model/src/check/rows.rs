@@ -1,0 +1,23 @@
+//! What a KIP's table needs from the search of one column.
+
+use std::collections::BTreeMap;
+
+/// The columns by the full names of their configurations.
+pub(crate) type Columns = BTreeMap<String, Rows>;
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Rows {
+    /// The properties that the table prints, one bit each. The search ends when all of them have failed.
+    pub(crate) shown: u64,
+    /// True if the search must check the other properties too, because they can show the bug where no row does.
+    pub(crate) has_others: bool,
+    /// True for the latest release, in which most rows hold.
+    pub(crate) is_latest: bool,
+}
+
+impl Rows {
+    /// True if the properties in `failed` include every row.
+    pub(crate) fn have_failed(self, failed: u64) -> bool {
+        self.shown & !failed == 0
+    }
+}
