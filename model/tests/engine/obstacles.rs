@@ -101,7 +101,7 @@ fn a_later_step_makes_no_earlier_one_impossible() {
 fn a_step_that_changes_nothing_happens_with_a_warning() {
     for (configuration, story) in [
         ("fencing/4.4", "commit a, join b, target a, commit a"),
-        ("fencing/4.4", "commit a, subscribe a t, commit a"),
+        ("fencing/4.4", "subscribe a t, subscribe a t, commit a"),
         ("consumer/4.4", "append A, commit, elect B, commit, append B, commit"),
         ("consumer/4.4", "poll, append A, poll"),
         ("consumer/4.4", "append A, metadata A 0"),
