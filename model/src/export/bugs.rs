@@ -189,10 +189,7 @@ fn goal(bug: Known, configuration: &str, property: &'static str) -> Goal {
     let (name, model) = (bug.name(), Name::of(configuration).protocol);
     let protocol = Protocol::ALL.into_iter().find(|protocol| models(*protocol).contains(&model));
     let id = format!("{}/{FOLDER}/{}", protocol.expect("the traces of every bug have a protocol"), normalized(&name));
-    // Such a mutant belongs to no release.
-    let is_planted =
-        matches!(bug, Known::Fixed(bug) if bug.fixed.last().is_some_and(|fix| Some(*fix) <= bug.modelled_since));
-    let lead = if is_planted { format!("A planted bug that resembles {name}") } else { name };
+    let lead = if let Known::Fixed(bug) = bug { bug.run_name() } else { name };
     Goal {
         id: id.parse().expect("a bug's name is valid in an id"),
         title: format!("{lead}: {}", bug.title().trim_end_matches('.')),

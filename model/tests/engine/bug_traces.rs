@@ -9,19 +9,19 @@ use fencepost_model::findings::Finding;
 use crate::program::Folder;
 use crate::questions::{expect, read};
 
-const COUNTEREXAMPLE: &str = "t/fencing/bugs/kafka-20066.yaml";
-const TWIN: &str = "t/fencing/bugs/kafka-20066-twin.yaml";
+const COUNTEREXAMPLE: &str = "t/fencing/bugs/kip-1251.yaml";
+const TWIN: &str = "t/fencing/bugs/kip-1251-twin.yaml";
 
 #[test]
 fn the_twin_has_the_same_commit_and_the_response_with_the_fix() {
     let folder = Folder::new();
-    let undone = format!("fencepost-conformance replay {TWIN} --rule KAFKA-20066=undone");
+    let undone = format!("fencepost-conformance replay {TWIN} --rule KIP-1251=undone");
     expect(&folder, "export KIP-1251 --directory t", 0, &[&format!("{TWIN} is the regression test"), &undone]);
     let [bug, twin] = [COUNTEREXAMPLE, TWIN].map(|file| read(&folder, file));
     let inputs = |trace: &str| trace.lines().filter(|line| line.starts_with("- do:")).collect::<Vec<_>>().join("\n");
     assert_eq!(inputs(&bug), inputs(&twin));
     assert!(bug.contains("error: STALE_MEMBER_EPOCH") && !twin.contains("error:"), "{bug}{twin}");
-    assert!(bug.contains("twin: fencing/bugs/kafka-20066-twin"), "{bug}");
+    assert!(bug.contains("twin: fencing/bugs/kip-1251-twin"), "{bug}");
 }
 
 #[test]

@@ -260,7 +260,7 @@ fn a_partial_gallery_lists_each_bug_once_and_says_nothing_about_releases() {
     let index = read(&folder, "g/index.html");
     let body = index.split("<div id=\"index\">").nth(1).and_then(|rest| rest.split("<script").next()).expect("a body");
     let rows: Vec<_> = body.split("<tr ").flat_map(|part| part.split("<div><a ")).collect();
-    for page in ["kafka-20066", "kafka-13141", "late-commit-after-second-revocation"] {
+    for page in ["kip-1251", "kafka-13141", "late-commit-after-second-revocation"] {
         assert_eq!(rows.iter().filter(|row| row.contains(&format!("href=\"{page}.html"))).count(), 1, "{page}\n{body}");
     }
     assert!(!body.contains("<select") && !body.contains("whole list") && body.contains("findings --release"), "{body}");

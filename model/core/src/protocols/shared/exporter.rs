@@ -49,6 +49,10 @@ pub(crate) trait Exporter: Catalogue {
     fn meets_trace(&self, _document: &Document) -> Option<bool> {
         None
     }
+    /// The inputs of a trace with the results in this configuration. `None` if the model cannot run a trace's inputs.
+    fn answered(&self, _trace: Behaviour<Self::Vocabulary>) -> Option<Result<Behaviour<Self::Vocabulary>, String>> {
+        None
+    }
     /// Given the name of a counterexample's bounds, returns the name to use for its trace under the fixed variant (its
     /// twin).
     fn twin_bounds(bounds: &str) -> &str {
@@ -171,10 +175,19 @@ impl<P: Exporter> Exported for P {
         let Header { id, title, rests_on, origin: Origin::Coverage { configuration, .. }, .. } = header else {
             unreachable!("the origin names the design")
         };
-        let Some(twin) = P::render_twin(goal, world, walk, fixed)? else { return Ok(None) };
-        let mut document = twin.document(&fixed.protocol, &configuration, id, title, rests_on);
-        document.header_mut().holds_for = P::holds_for(&document);
-        Ok(Some(document.widen()))
+        let document = |twin: Rendered<P>| -> Document {
+            let mut document =
+                twin.document(&fixed.protocol, &configuration, id.clone(), title.clone(), rests_on.clone());
+            document.header_mut().holds_for = P::holds_for(&document);
+            document
+        };
+        let mut twin = P::render_twin(goal, world, walk, fixed).map(|twin| twin.map(document));
+        // The repeated actions lack any step that the fix disables, such as a round with nothing to clean.
+        let is_test = matches!(&twin, Ok(Some(twin)) if world.protocol.meets_trace(twin) != Some(true));
+        if !is_test && let Some(answered) = fixed.protocol.answered(P::render(Some(goal), world, walk)?.behaviour) {
+            twin = answered.map(|behaviour| Some(document(Rendered::new(behaviour))));
+        }
+        Ok(twin?.map(|twin| twin.widen()))
     }
 
     fn holds_for(document: &Document) -> Vec<String> {

@@ -284,6 +284,14 @@ impl Exporter for Compaction {
         Some(meets_with(behaviour, self.setting.rules, self.setting.mutant, self.added) == Ok(true))
     }
 
+    fn answered(&self, trace: Behaved) -> Option<Result<Behaved, String>> {
+        let Behaviour { configure, steps, .. } = trace;
+        Some(Rendering::new(self, configure, false).and_then(|mut rendering| {
+            steps.into_iter().try_for_each(|step| rendering.repeat(step))?;
+            Ok(rendering.behaviour)
+        }))
+    }
+
     fn excuse(label: &str) -> Option<&'static str> {
         goals::unreached(label)
     }

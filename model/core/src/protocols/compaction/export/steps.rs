@@ -145,6 +145,20 @@ impl<'a> Rendering<'a> {
         harm.iter().try_for_each(|one| self.steps(last, one, None, false))
     }
 
+    /// Appends the input of another trace's step, with the results under these rules.
+    pub(super) fn repeat(&mut self, step: Step<Vocabulary>) -> Result<(), String> {
+        let Step { at, operation, .. } = step;
+        let place = self.names.iter().position(|name| Some(name) == at.as_ref()).unwrap_or(0);
+        let is_phase =
+            matches!(operation, Operation::BuildMap(_) | Operation::CleanGroup(_) | Operation::FinishRound(_));
+        // These rules have aborted the round, or never started it.
+        if is_phase && self.interpreter.replica(place)?.broker.round.is_none() {
+            self.behaviour.steps.push(bare_step(at, operation));
+            return Ok(());
+        }
+        self.step(place, operation, None, false)
+    }
+
     fn steps(
         &mut self,
         before: &WorldState<Compaction>,

@@ -232,6 +232,13 @@ impl Exporter for Fencing {
         Some(meets_with(behaviour, (self.setting.rules, self.added), self.setting.mutant) == Ok(true))
     }
 
+    fn answered(&self, trace: Behaved) -> Option<Result<Behaved, String>> {
+        Some(Rendering::new(self, false).and_then(|mut rendering| {
+            trace.steps.into_iter().try_for_each(|step| rendering.step(step.operation))?;
+            Ok(rendering.behaviour)
+        }))
+    }
+
     fn excuse(label: &str) -> Option<&'static str> {
         goals::unreached(label)
     }
