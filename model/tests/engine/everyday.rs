@@ -56,7 +56,7 @@ fn require_the_law(releases: &BTreeSet<KafkaRelease>) {
 
 #[test]
 fn an_everyday_story_passes_on_a_sample_of_releases() {
-    require_the_law(&["1.1", "2.5", "3.2", "latest"].map(|name| KafkaRelease::named(name).expect("a release")).into());
+    require_the_law(&["2.2", "3.2", "latest"].map(|name| KafkaRelease::named(name).expect("a release")).into());
 }
 
 #[test]

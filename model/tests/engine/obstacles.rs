@@ -173,7 +173,7 @@ fn a_feature_that_the_release_lacks_gets_a_warning() {
         ("replication", ["1.0", "1.1"], "steps: [produce A, alter_log_dirs B]", "KIP-113"),
         ("replication", ["3.9", "4.0"], "set: {elr: true}\nsteps: [produce A]", "KIP-966"),
         ("consumer", ["0.10.2", "0.11.0"], "steps: [append A transactional, end_transaction A]", "KIP-98"),
-        ("consumer", ["2.3", "2.4"], "set: {preferred: B}\nsteps: [append A]", "KIP-392"),
+        ("consumer", ["2.3", "2.4"], "set: {preferred: B}\nsteps: [append A, follow B]", "KIP-392"),
         ("fencing", ["4.2", "4.3"], "steps: [hold interval, commit a]", "KIP-1263"),
     ] {
         let warning = format!("({feature}), which Kafka");

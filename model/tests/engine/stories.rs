@@ -165,7 +165,8 @@ fn the_comments_of_a_trace_map_the_names_that_show_uses() {
     let folder = Folder::new();
     expect(&folder, "show KIP-279", 0, &["offset 1 = record B0 (epoch 1)"]);
     expect(&folder, "show KIP-279 --format yaml", 0, &["r2 is B0", "[1, 1, r2]", "\n# 9. A receives from B: "]);
-    expect(&folder, "show KAFKA-4545", 0, &["advances to 2", "offset 1 = l=v1"]);
+    let shortest = "show compaction/segment-mtime/late-first-round --violates delete-retention-honoured";
+    expect(&folder, shortest, 0, &["advances to 2", "offset 1 = l=v1"]);
     expect(
         &folder,
         "show KAFKA-4545 --format yaml",
