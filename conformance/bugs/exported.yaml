@@ -930,7 +930,7 @@ origin:
   counterexample:
     property: S8
     configuration: compaction/2.2.1/many-passes-two-keys:retention=0
-    path: 0/2/6/5/6/4/5
+    path: 0/2/6/4/6/4/5
 rests_on: [KAFKA-8351 in Kafka 2.2.1]
 decisive: 8
 configure:
@@ -949,33 +949,30 @@ steps:
   answer: {first: 0, last: 0}
 # 2. the segment is rolled
 - do: {roll: {}}
-# 3. COMMIT marker for p -> offsets 1 to 1
-- do: {end_transaction: {producer: p, result: commit}}
+# 3. ABORT marker for p -> offsets 1 to 1
+- do: {end_transaction: {producer: p, result: abort}}
   answer: {first: 1, last: 1}
   state: {producers: {p: {epoch: 0, last_data: 0, last_sequence: 0}}}
 # 4. the high watermark moves to 2
 - do: {high_watermark: 2}
-# 5. the cleaner runs -> from 0, bound 1, cleaned to 1, keys mapped: 1
+# 5. the cleaner runs -> from 0, bound 1, cleaned to 1, keys mapped: 0
 - do: {clean: {}}
-  answer: {from: 0, bound: 1, cleaned_to: 1, map_entries: 1}
+  answer: {from: 0, bound: 1, cleaned_to: 1, map_entries: 0}
   state:
     log:
-    - {first: 0, last: 0, producer: p, transactional: true, records: [[0, k, v]]}
-    - {first: 1, last: 1, producer: p, transactional: true, marker: commit, records: []}
-    aborted: []
+    - {first: 0, last: 0, producer: p, transactional: true, records: []}
+    - {first: 1, last: 1, producer: p, transactional: true, marker: abort, records: []}
+    aborted: [{producer: p, first: 0, last: 1, last_stable: 2}]
     first_dirty: 1
 # 6. the segment is rolled
 - do: {roll: {}}
 # 7. the cleaner runs -> from 1, bound 2, cleaned to 2, keys mapped: 0
 - do: {clean: {}}
   answer: {from: 1, bound: 2, cleaned_to: 2, map_entries: 0}
-  state:
-    log: [{first: 0, last: 0, producer: p, transactional: true, records: [[0, k, v]]}]
-    aborted: []
-    first_dirty: 2
-# 8. read_committed read from 0 -> 0 k=v
+  state: {log: [{first: 0, last: 0, producer: p, transactional: true, records: []}], aborted: [], first_dirty: 2}
+# 8. read_committed read from 0 -> nothing
 - do: {read: {isolation: read_committed, from: 0}}
-  answer: {records: [[0, k, v]]}
+  answer: {records: []}
 ---
 schema: 0
 id: replication/kip-320-with-latest-at-once/visible-end/p4d
@@ -1209,8 +1206,8 @@ variant: kip-320
 mutant: old-brokers-await
 holds_for: []
 origin:
-  counterexample: {property: P7d, configuration: consumer/2.5.0/old-brokers, path: 0/0/2}
-rests_on: [KAFKA-9724 in Kafka 2.5.0]
+  counterexample: {property: P7d, configuration: consumer/kip-320+old-brokers-await/old-brokers, path: 0/0/2}
+rests_on: [A planted bug that resembles KAFKA-9724]
 decisive: 2
 configure: {brokers: [A, B], reset: earliest, old_brokers: true}
 setup:
@@ -1863,7 +1860,7 @@ origin:
   counterexample:
     property: T2
     configuration: tiering/3.9.0/size-of-failures:rule.kafka_17062=present
-    path: 0/0/0/0/0/0/0/1/1
+    path: 0/0/0/0/0/0/0/2/1
 rests_on: [KAFKA-17062 in Kafka 3.8.0]
 decisive: 9
 configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
@@ -2409,10 +2406,10 @@ holds_for: []
 origin:
   counterexample:
     property: T10
-    configuration: tiering/3.9.0/overlap:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16511=present:rule.kafka_16146=present
-    path: 0/0/1/2/0/0/0/1/0/0/2/1/1/1/2/0/0/0/2/2
+    configuration: tiering/3.9.0/overlap:deletions=1:elections=0:rule.kafka_17062=present:rule.kafka_16890=present:rule.kafka_16511=present:rule.kafka_16146=present
+    path: 0/0/0/0/0/0/0/1/1/1/1/3/3/0
 rests_on: [KAFKA-16511 in Kafka 3.7.0]
-decisive: 20
+decisive: 14
 configure: {brokers: [A, B], min_isr: 1, tiered_storage: {enabled: true}}
 setup: []
 start: {}
@@ -2457,7 +2454,22 @@ steps:
         epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
-# 3. B: fetches once
+# 3. A: appends record-1e0
+- at: A
+  do: {tiering: {append: {id: record-1e0}}}
+  state:
+    tiered storage:
+      A:
+        log_start: 0
+        local_start: 0
+        log_end: 2
+        high_watermark: 0
+        highest_remote_offset: -1
+        segments: [0]
+        epochs: [[0, 0]]
+        open_transactions: []
+        remote_segments: []
+# 4. B: fetches once
 - at: B
   do: {tiering: {fetch: {}}}
   state:
@@ -2472,33 +2484,28 @@ steps:
         epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
-# 4. A: rolls its log
-- at: A
-  do: {tiering: {roll: {}}}
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 0
-        log_end: 1
-        high_watermark: 0
-        highest_remote_offset: -1
-        segments: [0, 1]
-        epochs: [[0, 0]]
-        open_transactions: []
-        remote_segments: []
-# 5. A: appends record-1e0
-- at: A
-  do: {tiering: {append: {id: record-1e0}}}
+# 5. B: fetches once
+- at: B
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
       A:
         log_start: 0
         local_start: 0
         log_end: 2
+        high_watermark: 1
+        highest_remote_offset: -1
+        segments: [0]
+        epochs: [[0, 0]]
+        open_transactions: []
+        remote_segments: []
+      B:
+        log_start: 0
+        local_start: 0
+        log_end: 2
         high_watermark: 0
         highest_remote_offset: -1
-        segments: [0, 1]
+        segments: [0]
         epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
@@ -2511,34 +2518,9 @@ steps:
         log_start: 0
         local_start: 0
         log_end: 2
-        high_watermark: 1
-        highest_remote_offset: -1
-        segments: [0, 1]
-        epochs: [[0, 0]]
-        open_transactions: []
-        remote_segments: []
-      B:
-        log_start: 0
-        local_start: 0
-        log_end: 2
-        high_watermark: 0
-        highest_remote_offset: -1
-        segments: [0]
-        epochs: [[0, 0]]
-        open_transactions: []
-        remote_segments: []
-# 7. B: fetches once
-- at: B
-  do: {tiering: {fetch: {}}}
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 0
-        log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments: [0, 1]
+        segments: [0]
         epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
@@ -2552,12 +2534,12 @@ steps:
         epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
-# 8. B: rolls its log
-- at: B
+# 7. A: rolls its log
+- at: A
   do: {tiering: {roll: {}}}
   state:
     tiered storage:
-      B:
+      A:
         log_start: 0
         local_start: 0
         log_end: 2
@@ -2567,7 +2549,7 @@ steps:
         epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
-# 9. A: looks up what is uploaded
+# 8. A: looks up what is uploaded
 - at: A
   do: {tiering: {start_task: {}}}
   state:
@@ -2578,11 +2560,11 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments: [0, 1]
+        segments: [0, 2]
         epochs: [[0, 0]]
         open_transactions: []
         remote_segments: []
-# 10. A: starts to upload its next segment
+# 9. A: starts to upload its next segment
 - at: A
   do: {tiering: {start_copy: {}}}
   state:
@@ -2593,148 +2575,63 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments: [0, 1]
-        epochs: [[0, 0]]
-        open_transactions: []
-        remote_segments: [[0, 0, copying]]
-      B:
-        log_start: 0
-        local_start: 0
-        log_end: 2
-        high_watermark: 2
-        highest_remote_offset: -1
         segments: [0, 2]
         epochs: [[0, 0]]
         open_transactions: []
-        remote_segments: [[0, 0, copying]]
-# 11. B: leads epoch 1, ISR {A, B}
-- at: B
-  do: {tiering: {lead: {leader_epoch: 1, isr: [A, B]}}}
-  state:
-    tiered storage:
+        remote_segments: [[0, 1, copying]]
       B:
         log_start: 0
         local_start: 0
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments: [0, 2]
-        epochs: [[0, 0], [1, 2]]
-        open_transactions: []
-        remote_segments: [[0, 0, copying]]
-# 12. B: looks up what is uploaded
-- at: B
-  do: {tiering: {start_task: {}}}
-  state:
-    tiered storage:
-      B:
-        log_start: 0
-        local_start: 0
-        log_end: 2
-        high_watermark: 2
-        highest_remote_offset: -1
-        segments: [0, 2]
-        epochs: [[0, 0], [1, 2]]
-        open_transactions: []
-        remote_segments: [[0, 0, copying]]
-# 13. B: starts to upload its next segment
-- at: B
-  do: {tiering: {start_copy: {}}}
-  state:
-    tiered storage:
-      A:
-        log_start: 0
-        local_start: 0
-        log_end: 2
-        high_watermark: 2
-        highest_remote_offset: -1
-        segments: [0, 1]
+        segments: [0]
         epochs: [[0, 0]]
         open_transactions: []
-        remote_segments: [[0, 0, copying], [0, 1, copying]]
-      B:
-        log_start: 0
-        local_start: 0
-        log_end: 2
-        high_watermark: 2
-        highest_remote_offset: -1
-        segments: [0, 2]
-        epochs: [[0, 0], [1, 2]]
-        open_transactions: []
-        remote_segments: [[0, 0, copying], [0, 1, copying]]
-# 14. B: picks the remote segments to delete, with too old records below 2
-- at: B
-  do: {tiering: {start_expiration: {below: 2}}}
-  state:
-    tiered storage:
-      B:
-        log_start: 1
-        local_start: 1
-        log_end: 2
-        high_watermark: 2
-        highest_remote_offset: -1
-        segments: [0, 2]
-        epochs: [[0, 1], [1, 2]]
-        open_transactions: []
-        remote_segments: [[0, 0, copying], [0, 1, copying]]
-# 15. A: fetches once
+        remote_segments: [[0, 1, copying]]
+# 10. A: finishes the upload
 - at: A
-  do: {tiering: {fetch: {}}}
-  state:
-    tiered storage:
-      A:
-        log_start: 1
-        local_start: 1
-        log_end: 2
-        high_watermark: 2
-        highest_remote_offset: -1
-        segments: [0, 1]
-        epochs: [[0, 1]]
-        open_transactions: []
-        remote_segments: [[0, 0, copying], [0, 1, copying]]
-# 16. B: finishes the upload
-- at: B
   do: {tiering: {finish_copy: {}}}
   state:
     tiered storage:
       A:
-        log_start: 1
-        local_start: 1
+        log_start: 0
+        local_start: 0
+        log_end: 2
+        high_watermark: 2
+        highest_remote_offset: 1
+        segments: [0, 2]
+        epochs: [[0, 0]]
+        open_transactions: []
+        remote_segments: [[0, 1, copied]]
+      B:
+        log_start: 0
+        local_start: 0
         log_end: 2
         high_watermark: 2
         highest_remote_offset: -1
-        segments: [0, 1]
-        epochs: [[0, 1]]
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments: [[0, 0, copying], [0, 1, copied]]
-      B:
-        log_start: 1
-        local_start: 1
-        log_end: 2
-        high_watermark: 2
-        highest_remote_offset: 1
-        segments: [0, 2]
-        epochs: [[0, 1], [1, 2]]
-        open_transactions: []
-        remote_segments: [[0, 0, copying], [0, 1, copied]]
-# 17. A: looks up what is uploaded
-- at: A
+        remote_segments: [[0, 1, copied]]
+# 11. B: looks up what is uploaded
+- at: B
   do: {tiering: {start_task: {}}}
   state:
     tiered storage:
-      A:
-        log_start: 1
-        local_start: 1
+      B:
+        log_start: 0
+        local_start: 0
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments: [0, 1]
-        epochs: [[0, 1]]
+        segments: [0]
+        epochs: [[0, 0]]
         open_transactions: []
-        remote_segments: [[0, 0, copying], [0, 1, copied]]
-# 18. B: continues to delete remote segments (calls: 1)
-- at: B
-  do: {tiering: {continue_expiration: {calls: 1}}}
+        remote_segments: [[0, 1, copied]]
+# 12. A: deletes the records below 1
+- at: A
+  do: {delete_records: 1}
   state:
     tiered storage:
       A:
@@ -2743,58 +2640,38 @@ steps:
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments: [0, 1]
+        segments: [0, 2]
         epochs: [[0, 1]]
         open_transactions: []
-        remote_segments: [[0, 0, deleting], [0, 1, copied]]
-      B:
-        log_start: 1
-        local_start: 1
-        log_end: 2
-        high_watermark: 2
-        highest_remote_offset: 1
-        segments: [0, 2]
-        epochs: [[0, 1], [1, 2]]
-        open_transactions: []
-        remote_segments: [[0, 0, deleting], [0, 1, copied]]
-# 19. B: continues to delete remote segments (calls: 1)
+        remote_segments: [[0, 1, copied]]
+# 13. B: fetches once
 - at: B
-  do: {tiering: {continue_expiration: {calls: 1}}}
+  do: {tiering: {fetch: {}}}
   state:
     tiered storage:
-      A:
-        log_start: 1
-        local_start: 1
-        log_end: 2
-        high_watermark: 2
-        highest_remote_offset: 1
-        segments: [0, 1]
-        epochs: [[0, 1]]
-        open_transactions: []
-        remote_segments: [[0, 1, copied]]
       B:
         log_start: 1
         local_start: 1
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
-        segments: [0, 2]
-        epochs: [[0, 1], [1, 2]]
+        segments: [0]
+        epochs: [[0, 1]]
         open_transactions: []
         remote_segments: [[0, 1, copied]]
-# 20. B: picks the remote segments to delete, with too old records below 2
-- at: B
+# 14. A: picks the remote segments to delete, with too old records below 2
+- at: A
   do: {tiering: {start_expiration: {below: 2}}}
   state:
     tiered storage:
-      B:
+      A:
         log_start: 1
         local_start: 1
         log_end: 2
         high_watermark: 2
         highest_remote_offset: 1
         segments: [0, 2]
-        epochs: [[0, 1], [1, 2]]
+        epochs: [[0, 1]]
         open_transactions: []
         remote_segments: [[0, 1, copied]]
 ---
@@ -4849,15 +4726,15 @@ schema: 0
 id: replication/kip-279-with-equal-end-lags/general-f3a2b0b3/p7a
 title: 'Counterexample to: in a quiescent state, every live and unfenced replica is in the ISR and has reached the leader''s log end'
 protocol: replication
-variant: kip-320
+variant: kip-279
 mutant: equal-end-lags
 holds_for: []
 origin:
   counterexample:
     property: P7a
-    configuration: replication/2.1.0/general:shrinks=1:rule.request_epoch=none:rule.kafka_7152=present
+    configuration: replication/kip-279+equal-end-lags/general:shrinks=1
     path: 0/0/0/1/1/1/0/0
-rests_on: [KAFKA-7152 in Kafka 2.0.1]
+rests_on: [A planted bug that resembles KAFKA-7152]
 decisive: 7
 configure: {brokers: [A, B], min_isr: 1}
 setup: [{at: [A, B], do: {metadata: [{leader: A, leader_epoch: 0, isr: [A, B]}]}}, {replicate: {from: A, to: [B]}}]

@@ -3780,10 +3780,9 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired+markers-by-key/transaction
-  unique: 125303
-  generated: 211870
+  unique: 125523
+  generated: 211986
   fails:
-    S16': 5
     S7: 5
   vacuous:
   - S2

@@ -455,8 +455,8 @@ rows:
   - T7
   - T10
 - configuration: tiering/kafka-4.4+failed-copy-counted/size-of-failures
-  unique: 205
-  generated: 446
+  unique: 231
+  generated: 508
   fails:
     T2: 8
   vacuous:

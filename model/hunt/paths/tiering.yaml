@@ -13,7 +13,7 @@
 - about: KAFKA-17062
   configuration: tiering/kafka-4.4+failed-copy-counted/size-of-failures
   property: T2
-  path: 0/0/0/0/0/0/0/1/1
+  path: 0/0/0/0/0/0/0/2/1
 - about: PR-13561
   configuration: tiering/kafka-4.4+segment-counted-per-epoch/size-of-epochs
   property: T2
