@@ -187,7 +187,7 @@ impl Cause {
 }
 
 impl Lab<'_> {
-    /// Attributes a violation, for `check`, `hunt` and the pages alike.
+    /// Attributes a violation. If the caller of `Mistake::of` knows no cause, that uses `first_cause` instead.
     ///
     /// It first shrinks the path and all bounds, even pinned ones, because a property can have several causes within
     /// large bounds. A known cause must also fit the path as it was given, which is the one that the user sees.

@@ -68,7 +68,7 @@ pub(super) struct Arguments {
     /// The causes for which the hunt exits with 1
     #[arg(long, value_enum, value_name = "CAUSES", default_value_t, help_heading = "Reports")]
     fail_on: FailOn,
-    /// Write a question file for each cause into this directory; `check --config DIR` fails until the cause is fixed
+    /// Write a question file for each cause into this directory; another bug can keep one failing after its fix
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     save: Option<PathBuf>,
     /// Write the report as JSON to this file
