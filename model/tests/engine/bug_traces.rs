@@ -27,8 +27,8 @@ fn the_twin_has_the_same_commit_and_the_response_with_the_fix() {
 #[test]
 fn every_name_of_a_bug_exports_the_same_files() {
     let folder = Folder::new();
-    expect(&folder, "export KIP-1251 kafka_20066 zombie-commit --directory t", 0, &["4 traces. 4 changes."]);
-    for name in ["kip1251", "KAFKA-20066", "late-commit-after-second-revocation"] {
+    expect(&folder, "export KIP-279 kafka_6361 zombie-commit --directory t", 0, &["4 traces. 4 changes."]);
+    for name in ["kip279", "PR-4882", "late-commit-after-second-revocation"] {
         expect(&folder, &format!("export {name} --directory t"), 0, &["2 traces. 0 changes."]);
     }
 }
@@ -61,7 +61,7 @@ fn a_name_and_a_glob_share_a_directory() {
 fn a_name_without_a_regression_test_gets_the_reason_and_no_file() {
     let folder = Folder::new();
     for (name, reason) in
-        [("KIP-447", "a trace's inputs"), ("stale-join", "no model"), ("KIP-405", "not among the bugs")]
+        [("KIP-447", "the client's requests"), ("stale-join", "no model"), ("KIP-405", "not among the bugs")]
     {
         expect(&folder, &format!("export {name} --directory t"), 2, &[reason]);
     }

@@ -114,15 +114,17 @@ fn a_brief_table_equals_the_full_search_on_random_bounds() {
 
 #[test]
 fn a_column_ends_when_all_its_rows_have_failed() {
-    // Before KIP-279, three brokers have 145 million states, and the limit would end that column too.
-    let text = expect(&Folder::new(), "check KIP-279 --set brokers=3 --state-limit 5000 --set writes=1,1,0", 4, &[]);
-    assert!(text.starts_with("KIP-279 fixes"), "{text}");
+    // Each column has over 100 million states, but the first one fails in a few steps.
+    let (check, cut) =
+        ("check KIP-101 --set brokers=3 --state-limit 30000", "UNEXPECTED replication/high-watermark/lost");
+    assert!(!expect(&Folder::new(), check, 4, &["KIP-101 fixes"]).contains(cut));
+    expect(&Folder::new(), &format!("{check} --json r.json"), 4, &[cut]);
 }
 
 #[test]
 fn a_cell_has_a_length_only_if_it_is_the_shortest() {
     let shortest = [["12", "17", ""], ["11", "13", ""], ["11", "14", "19"]].concat();
-    let text = expect(&Folder::new(), "check KIP-279 --set brokers=3 --state-limit 50000 --threads 1", 4, &[]);
+    let text = expect(&Folder::new(), "check KIP-279 --set brokers=3 --state-limit 120000 --threads 1", 4, &[]);
     let found = cells(&text).concat();
     assert!(found.len() == shortest.len() && found.contains(&"fails"), "{text}");
     for (cell, length) in found.iter().zip(shortest) {

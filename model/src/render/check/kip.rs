@@ -50,7 +50,7 @@ pub(super) fn text(outcome: &Outcome, kip: &Comparison, view: &View, program: &s
                 out += &paragraph(&format!("Before {}, only other properties fail: {}.", kip.kip, others.join(", ")));
             }
             let _ = writeln!(out, "  To see one: {program} show {} --violates {name}{}", kip.kip, flags(Some(changes)));
-        } else if promise.changes.is_some() {
+        } else if promise.changes.is_some() && runs[0].unviolated.is_some() {
             let _ = writeln!(out, "  Nothing failed before {}, so this table does not test it.", kip.kip);
         }
         notes.extend(view.verbose.then(|| changes(&runs, [kip.kip, &today])));
