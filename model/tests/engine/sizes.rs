@@ -114,11 +114,13 @@ fn a_brief_table_equals_the_full_search_on_random_bounds() {
 
 #[test]
 fn a_column_ends_when_all_its_rows_have_failed() {
-    // Each column has over 100 million states, but the first one fails in a few steps.
-    let (check, cut) =
-        ("check KIP-101 --set brokers=3 --state-limit 30000", "UNEXPECTED replication/high-watermark/lost");
-    assert!(!expect(&Folder::new(), check, 4, &["KIP-101 fixes"]).contains(cut));
-    expect(&Folder::new(), &format!("{check} --json r.json"), 4, &[cut]);
+    let thousands = |flags: &str| {
+        let text = expect(&Folder::new(), &format!("check KIP-279 --set start.records=2 {flags}"), 0, &[]);
+        let count = text.split_once("All as expected: ").and_then(|(_, rest)| rest.split_once("k states"));
+        count.and_then(|(count, _)| count.parse::<u64>().ok()).expect("a count")
+    };
+    // The reports add no configuration to a table with changed bounds.
+    assert!(thousands("") < thousands("--json r.json"));
 }
 
 #[test]

@@ -9,7 +9,7 @@ use strum::VariantArray;
 
 use super::comparison;
 use super::summary::View;
-use super::{first_of, hanging, paragraph};
+use super::{COLUMNS, first_of, hanging, paragraph};
 use crate::bugs::Known;
 use crate::cause::{Cause, rejected_in};
 use crate::check::outcome::{Outcome, Run};
@@ -125,7 +125,8 @@ fn untried_faults(runs: &[&Run]) -> Option<String> {
     let finished = || runs.iter().rev().filter_map(|run| run.unviolated.as_ref());
     let observed = finished().find_map(|rest| rest.observed.as_ref()).map(not_tried);
     let absent = observed.or_else(|| Some(finished().next()?.impossible.clone())).filter(|all| !all.is_empty())?;
-    Some(hanging("", &format!("Not tried: {}.", first_of(&absent, 3, "other faults").join(", "))))
+    let line = |most| format!("Not tried: {}.\n", first_of(&absent, most, "other faults").join(", "));
+    Some(if line(3).len() <= COLUMNS { line(3) } else { line(2) })
 }
 
 /// Each rejected design with its result and its flaw.
