@@ -124,7 +124,7 @@ impl Storyline {
         let event = self.steps[index].event().expect("only an event can be impossible");
         let obstacle = model.why_not(path, event.verb, &event.arguments).expect("the model has stories");
         let check = match obstacle.by {
-            By::Check(method) => format!(" Kafka checks that in `{method}`."),
+            By::Check(method) => format!(" Current Kafka checks that in `{method}`."),
             By::Story => String::new(),
             By::Limit | By::NoEffect => unreachable!("the search has dealt with every other obstacle"),
         };
