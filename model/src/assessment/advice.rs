@@ -55,7 +55,7 @@ impl Remedy {
 
 /// The advice of the worst findings for each occasion, and then every loss that it does not name.
 pub(super) fn report(assessment: &Assessment, occasions: &[Occasion]) -> String {
-    let (findings, mut named, mut out) = (likely(assessment), Vec::new(), String::new());
+    let (findings, mut advised, mut out) = (likely(assessment), Vec::new(), String::new());
     for (heading, sentence_of) in occasions {
         let mut sentences = IndexMap::<_, Vec<_>>::new();
         for Finding { name, notes, .. } in &findings {
@@ -68,10 +68,10 @@ pub(super) fn report(assessment: &Assessment, occasions: &[Occasion]) -> String 
         out.extend((!sentences.is_empty()).then(|| format!("{heading}:\n")));
         for (text, names) in sentences.into_iter().take(MOST) {
             let _ = writeln!(out, "  {text} [{}]", names.join(", "));
-            named.extend(names);
+            advised.extend(names);
         }
     }
-    out + &other_losses(findings.into_iter().filter(|one| one.notes.harm == "loss" && !named.contains(&one.name)))
+    out + &other_losses(findings.into_iter().filter(|one| one.notes.harm == "loss" && !advised.contains(&one.name)))
 }
 
 /// These losses, by what avoids them.

@@ -36,9 +36,11 @@ fn assess(releases: &[KafkaRelease], given: &Given) -> Vec<Assessment> {
     releases.iter().map(|release| Assessment::new([*release, releases[0]], given, &|_| true)).collect()
 }
 
+type Settings = &'static [(&'static str, &'static str)];
+
 /// Each known release without settings and with ELR off. Each surveyed one also with each value alone, with more and
 /// more of them, and compared with each other one.
-fn cases() -> Vec<(Vec<KafkaRelease>, &'static [(&'static str, &'static str)])> {
+fn cases() -> Vec<(Vec<KafkaRelease>, Settings)> {
     let surveyed: Vec<_> = crate::bugs::runs("lost-ack").map(|(ran, _)| ran).collect();
     assert!(surveyed.len() >= 6);
     let values: &'static [_] = &VALUES;

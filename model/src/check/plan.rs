@@ -213,7 +213,7 @@ pub(super) fn execute_with(
         };
         let chosen = jobs.iter_mut().filter(|job| may_be_small(job.told.item)).collect();
         side_by_side(chosen, options.threads, &|job, spare| {
-            job.search(method, &short, whole, spare, &Results::is_open)
+            job.search(method, &short, whole, spare, &Results::is_open);
         });
     }
     // A search that is known to end comes before one that may take all the time.
@@ -265,7 +265,9 @@ impl Job<'_> {
             memory::release(&options.limits);
         }
         self.is_over = !goes_on(&results);
-        earlier.into_iter().for_each(|look| results.add_look(look));
+        if let Some(look) = earlier {
+            results.add_look(look);
+        }
         self.result = Some((results, decider));
         if self.is_over {
             self.told.watcher.finished(self.told.item);

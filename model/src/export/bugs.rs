@@ -68,7 +68,9 @@ pub(crate) fn run(
                     has_test = true;
                     pairs.push(pair);
                 }
-                Err(why) => reasons += &format!("{} has no regression test:\n{}\n", bug.name(), why.trim_end()),
+                Err(why) => {
+                    let _ = writeln!(reasons, "{} has no regression test:\n{}", bug.name(), why.trim_end());
+                }
             }
         }
         if has_test {
@@ -83,7 +85,9 @@ pub(crate) fn run(
     let traces: Vec<_> = pairs.iter().flat_map(|pair| &pair.traces).collect();
     report.traces = traces.len();
     if only_checks {
-        traces.iter().for_each(|trace| compare(&options.directory, trace, &mut report));
+        for trace in traces {
+            compare(&options.directory, trace, &mut report);
+        }
         return Ok((report, String::new()));
     }
     if !traces.is_empty() {

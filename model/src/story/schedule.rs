@@ -115,7 +115,9 @@ impl Schedule<'_> {
             return Turn::Tells(1 + usize::from(brings_about(index + 1)));
         }
         let holds = next.held.iter().filter(|(_, hold)| *timing == Timing::Rest && step.is_routine && hold.stops(step));
-        if holds.map(|(hold, _)| self.used_holds.borrow_mut().insert(*hold)).count() > 0 || !is_due {
+        let holds: Vec<_> = holds.map(|(hold, _)| *hold).collect();
+        self.used_holds.borrow_mut().extend(&holds);
+        if !holds.is_empty() || !is_due {
             return Turn::Waits;
         }
         let horizon = self.horizons.iter().copied().find(|line| *line >= index).unwrap_or(steps.len() - 1);

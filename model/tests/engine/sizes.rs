@@ -48,7 +48,7 @@ fn random_bounds(name: &str, random: &mut Random, registry: &Registry) -> Option
             (Value::Bool(value), _) => json!(!value),
             (value, _) => json!(random.choose(usize::try_from(value.as_u64().unwrap_or(0)).expect("small") + 2)),
         };
-        flags += &format!(" --set '{}={}'", key.name, text(&value));
+        flags.extend([" --set '", &key.name, "=", &text(&value), "'"]);
     }
     Some(flags)
 }

@@ -240,11 +240,8 @@ pub fn configure<P: Tunable>(question: &Question) -> Result<Custom<Configuration
     let first_template = &configurations[template(&registered, name)?];
     let (mut bounds, release) = (first_template.protocol.bounds(), Release::new(P::NAME, &start));
     if let Some(release) = &release {
-        apply(
-            &Question { bounds: release.missing_bounds(), ..Question::default() },
-            &mut P::keys(&mut bounds),
-            &mut [],
-        )?;
+        let missing = Question { bounds: release.missing_bounds(), ..Question::default() };
+        apply(&missing, &mut P::keys(&mut bounds), &mut [])?;
     }
     let mut bounds_of_release = about(P::keys(&mut bounds));
     let returned = if variant.kafka.is_empty() { None } else { returned::<P>(question, first_template) };

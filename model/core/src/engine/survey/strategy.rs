@@ -65,13 +65,14 @@ impl StateSpace {
             survey.announce(self.explicit.as_ref(), request.observer);
             (request.enough)(survey)
         };
-        let share = || match scout {
+        let portion = || match scout {
             Some(scout) if request.stops_at != 0 && scout.has_seen_fail(request.stops_at) => Share::All,
             _ if request.expects_violations => Share::Half,
             _ => Share::Tenth,
         };
-        let mut search =
-            || symbolic.run((request.properties, known), &share, &limits, request.observer, &mut findings, &mut found);
+        let mut search = || {
+            symbolic.run((request.properties, known), &portion, &limits, request.observer, &mut findings, &mut found)
+        };
         let cut = match scout.zip(request.spare_threads) {
             Some((scout, spare)) => scout.beside(spare, search),
             None => search(),
