@@ -131,6 +131,15 @@ fn no_upgrade_target_lacks_a_fix_that_the_users_release_has() {
     assert!(compared > 100, "{compared}");
 }
 
+/// The tags of Kafka's repository give the expected release.
+#[test]
+fn an_upgrade_target_is_the_last_patch_of_an_old_line() {
+    let given = given(&[]);
+    let assessments = assess(&[KafkaRelease::named("3.2.3").expect("a release")], &given);
+    let bug = Known::named("KAFKA-13916").expect("a bug");
+    assert_eq!(assessments[0].upgrade_for(&[bug]), KafkaRelease::named("3.3.2"));
+}
+
 #[test]
 fn every_format_states_the_assumption_of_a_setting_that_rules_a_bug_out() {
     let mut ruled_out = 0;

@@ -72,12 +72,13 @@ impl Loss {
 }
 
 /// The advice for a cluster without ELR, if it needs another release for that.
-fn upgrade_for_elr(release: KafkaRelease, installed: KafkaRelease) -> Option<String> {
+fn upgrade_for_elr(release: KafkaRelease, installed: KafkaRelease, uses_zookeeper: bool) -> Option<String> {
     let has_elr = |one: KafkaRelease| one.has("KIP-966");
     if has_elr(release) && upgrade::is_advisable(release) {
         return None;
     }
-    upgrade::target([release, installed], has_elr).map(|target| format!("Upgrade to {target}, and switch ELR on"))
+    let start = if uses_zookeeper { "Migrate to KRaft, upgrade" } else { "Upgrade" };
+    upgrade::target([release, installed], has_elr).map(|target| format!("{start} to {target}, and switch ELR on"))
 }
 
 impl Settings {
@@ -86,7 +87,8 @@ impl Settings {
     pub(crate) fn losses(&self, release: KafkaRelease, installed: KafkaRelease) -> (Vec<Loss>, Vec<&'static str>) {
         let (mut losses, mut unknown) = (Vec::new(), Vec::new());
         for Kind { condition, action, harm, example } in KINDS {
-            let upgrade = condition.starts_with(ELR).then(|| upgrade_for_elr(release, installed));
+            let uses_zookeeper = self.mode.zookeeper().is_some() || !installed.has("KIP-500");
+            let upgrade = condition.starts_with(ELR).then(|| upgrade_for_elr(release, installed, uses_zookeeper));
             let action = upgrade.flatten().unwrap_or(action.to_owned());
             let loss = |setting, values, assumed| Loss { setting, action, harm, values, assumed, check: example };
             let Some(check) = self.check(condition, Effect::Permits, release) else {
@@ -132,6 +134,18 @@ mod tests {
         let text = format!("{head}\nnum.io.threads=8\n{}", lines.collect::<Vec<_>>().join("\n"));
         settings.read("file", text.as_bytes()).expect("a valid file");
         settings.losses(release, release).0.iter().map(|loss| loss.setting).collect()
+    }
+
+    #[test]
+    fn a_cluster_with_zookeeper_must_migrate_before_it_can_have_elr() {
+        for (line, release, migrates) in
+            [("zookeeper.connect=z:2181", "3.9.1", true), ("", "2.6.3", true), ("process.roles=broker", "3.9.1", false)]
+        {
+            let (mut settings, release) = (Settings::default(), KafkaRelease::named(release).expect("a release"));
+            settings.read("file", format!("broker.id=1\n{line}").as_bytes()).expect("a valid file");
+            let advice = settings.losses(release, release).0.pop().expect("a loss").action;
+            assert_eq!(advice.starts_with("Migrate to KRaft"), migrates, "{advice}");
+        }
     }
 
     proptest! {

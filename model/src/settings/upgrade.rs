@@ -17,10 +17,10 @@ static FIXES: LazyLock<Vec<Vec<KafkaRelease>>> = LazyLock::new(|| {
     Known::all().map(Known::fixed_in).chain(changes).collect()
 });
 
-/// The releases that start a line, have a fix, or have run a demo.
+/// The releases that start or end a line, have a fix, or have run a demo.
 pub(crate) static KNOWN: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
     let surveyed = Finding::all().flat_map(|finding| runs(finding.name)).map(|(ran, _)| ran);
-    lines().into_iter().chain(FIXES.iter().flatten().copied()).chain(surveyed).collect()
+    lines().into_iter().chain(FIXES.iter().flatten().chain(&history().last_patches).copied()).chain(surveyed).collect()
 });
 
 /// False if the report on this release starts by telling its users to leave it.
