@@ -4,7 +4,7 @@ verbs     Every verb happens in one of the stories of `stories.yaml`.
 room      The largest bounds remove no violation, and allow no step that cannot happen.
 growth    A step at the end removes no violation, unless the manual says that it changes the start or a routine step.
 detour    A beginning that restores the leader and the ISR turns no violation into a pass or an impossible step.
-prefix    A step that cannot happen cannot happen without the later steps either, unless one of those is its missing cause.
+prefix    An impossible step is also impossible without the later steps, unless one of those is its missing cause.
 delays    With `timing: any`, a further hold changes no verdict, unless the result named that hold.
 export    The trace of a violation passes on its release. It fails with the fix, or the export says why it cannot.
 clients   `serve` plays the built-in consumer stories of a release, and the classic consumer's seek survives a restart.

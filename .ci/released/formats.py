@@ -137,7 +137,8 @@ def histories_with_a_promise(old: Path, model: Path, conformance: Path) -> None:
     saved: list[str | Path] = [conformance, "test", PROMISES / "history-promise.yaml", "--saved-only"]
     run(old, *saved, f"--target=python3 {right}")
     run(old, *saved, "--target=python3 wrong.py", codes=(1,))
-    run(old, conformance, "test", "--target=python3 wrong.py", "--count=5", "--out=saved", "--json=test.json", codes=(1,))
+    options = ["--count=5", "--out=saved", "--json=test.json"]
+    run(old, conformance, "test", "--target=python3 wrong.py", *options, codes=(1,))
     require_keys(PROMISES / "test.json", old / "test.json")
 
 

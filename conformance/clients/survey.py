@@ -131,12 +131,18 @@ def cell(outcome: str, real: str | None) -> str:
 
 def render(scripted: Outcomes, real: Outcomes) -> str:
     rows = [["Scenario and reset policy", *CLIENTS], ["---"] * (len(CLIENTS) + 1)]
+    correct = []
     for trace, title in SCENARIOS.items():
         cells = [cell(scripted[client][trace], real.get(client, {}).get(trace)) for client in CLIENTS]
         file = next(HERE.parents[1].glob(f"fixtures/written*/consumer/{trace}.yaml")).relative_to(HERE.parents[1])
-        rows.append([f"[{title}](../{file})", *cells])
+        link = f"[{title}](../{file})"
+        if set(cells) == {"correct"}:
+            correct.append(link)
+        else:
+            rows.append([link, *cells])
     return Template((HERE / "page.template").read_text(encoding="utf-8")).substitute(
         table="\n".join(f"| {' | '.join(row)} |" for row in rows),
+        correct="; ".join(correct),
         versions=", ".join(pinned(*pin) for pin in CLIENTS.values()),
     )
 

@@ -157,6 +157,16 @@ def commands(finding: Finding) -> list[str]:
     return found
 
 
+def with_short_method(review: str) -> str:
+    """A patch's commit spells out how it was compared with Kafka. The manual says that once, under "Our fixes"."""
+
+    def short(method: re.Match[str]) -> str:
+        means = "traces and a model" if "model" in method[0] else "traces only"
+        return f"It was [compared](../testing-your-own-kafka.md#our-fixes) by {means}."
+
+    return re.sub(r"It was compared with Kafka [^.]*\.", short, review)
+
+
 def head(finding: Finding, catalogue: Catalogue) -> str:
     """Return the first list of a page. A section has no impact and no commands, which its page gives."""
     keys = finding.keys
@@ -171,7 +181,7 @@ def head(finding: Finding, catalogue: Catalogue) -> str:
     if "arranges" in keys:
         lines.append(f"**Demo:** {keys['arranges'].removeprefix('The demo ')}")
     if "patch_review" in keys:
-        lines.append(f"**Our patch is a proposal for review:** {keys['patch_review']}")
+        lines.append(f"**Our patch is a proposal for review:** {with_short_method(keys['patch_review'])}")
     if "patch_withdrawn" in keys:
         lines.append(f"**Our patch is withdrawn:** {keys['patch_withdrawn']}")
     if "page" not in keys:
