@@ -5261,7 +5261,6 @@ labels_beyond_smoke:
 - C the batch is rebuilt
 - C the batch is rebuilt with the horizon that it has
 - C the batch is stamped, some records retained
-- 2.6 the marker stands for its producer
 - 3.2 COMMIT at its horizon
 - 3.2 ABORT at its horizon
 - 3.4 an emptied marker is replayed
