@@ -101,6 +101,21 @@ SIZES = {
     "three members": "fencing/kafka-4.4/starter-2:members=3",
     "three brokers": f"replication/fixed/{THREE_BROKERS}:writes=1,1,0:chosen=2",
 }
+# The KIPs' tables with larger bounds.
+TABLES = [
+    "KIP-279 --set=brokers=3",
+    "KIP-279 --set=epochs=3 --set=chosen=3",
+    "KIP-320 --set=brokers=3",
+    "KIP-534 --set=offsets=5",
+    "KIP-534 --set=keys=3",
+    "KIP-1251 --set=members=3",
+    "KIP-1251 --set=targets=3",
+    "KIP-1251 --set=partitions=3",
+]
+CELLS = [
+    "KIP-101 --set=brokers=3 --violates=no-acked-record-lost --column=with",
+    "KIP-279 --set=brokers=3 --violates=isr-has-committed --column=with",
+]
 # A large question of each model in which the default engine moves to the symbolic search.
 ENGINES = [
     SIZES["a reader and a follower"],
@@ -252,6 +267,15 @@ class Bench:
         replayers = {build: str(program.with_name("fencepost-conformance")) for build, program in self.builds().items()}
         self.compare("small batches", {build: [one, "verify-log", "log/t-0"] for build, one in replayers.items()})
 
+    def tables(self) -> None:
+        """A report would ask for the full search. A state limit keeps the search of `show` explicit."""
+        for line in TABLES:
+            arguments = ["check", "--threads=1", "--format=summary", *line.split()]
+            self.compare(line, {build: [str(program), *arguments] for build, program in self.builds().items()})
+        for line in CELLS:
+            show = [str(self.options.program.resolve()), "show", *line.split()]
+            self.compare(line, {"explicit": [*show, "--state-limit=1000000000"], "fencepost": show})
+
     def engines(self) -> None:
         for name in ENGINES:
             engines = ["auto", "symbolic", "fencepost"]
@@ -335,7 +359,7 @@ class Bench:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     benchmarks = ["default", "all", "mid", "large", "lean", "causes", "first", "threads", "spin", "plot"]
-    benchmarks += ["models", "story", "compaction", "sizes", "engines", "kip320", "printing"]
+    benchmarks += ["models", "story", "compaction", "sizes", "tables", "engines", "kip320", "printing"]
     parser.add_argument("benchmarks", nargs="+", choices=benchmarks)
     parser.add_argument("--program", type=Path, default=ROOT / "target/release/fencepost-model")
     parser.add_argument("--baseline", type=Path, help="compare with this build instead of --engine stateright")
