@@ -4,9 +4,9 @@ use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 use serde_json::Value;
 
+use super::upgrade::KNOWN;
 use super::{Assessment, Given, actions, json, lookup, text};
 use crate::bugs::{Known, Match};
-use crate::settings::upgrade::KNOWN;
 use crate::settings::{ASSUMPTION, Setting};
 
 /// Values that each rule a bug out, permit a loss, or bring a fixed bug back.
@@ -138,6 +138,18 @@ fn an_upgrade_target_is_the_last_patch_of_an_old_line() {
     let assessments = assess(&[KafkaRelease::named("3.2.3").expect("a release")], &given);
     let bug = Known::named("KAFKA-13916").expect("a bug");
     assert_eq!(assessments[0].upgrade_for(&[bug]), KafkaRelease::named("3.3.2"));
+}
+
+#[test]
+fn a_cluster_with_zookeeper_must_migrate_before_it_can_have_elr() {
+    for (line, release, migrates) in
+        [("zookeeper.connect=z:2181", "3.9.1", true), ("", "2.6.3", true), ("process.roles=broker", "3.9.1", false)]
+    {
+        let mut given = Given::default();
+        given.settings.read("file", format!("broker.id=1\n{line}").as_bytes()).expect("a valid file");
+        let report = actions::report(&assess(&[KafkaRelease::named(release).expect("a release")], &given), &given);
+        assert_eq!(report.contains("Migrate to KRaft, upgrade to"), migrates, "{report}");
+    }
 }
 
 #[test]

@@ -8,6 +8,7 @@ pub(crate) mod json;
 mod laws;
 pub(crate) mod lookup;
 pub(crate) mod text;
+mod upgrade;
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
@@ -15,7 +16,7 @@ use fencepost_fixtures::variants::history::{Bug, history};
 use crate::bugs::{Evidence, Known, Outcome, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;
 use crate::findings::{Finding, terms};
-use crate::settings::{ASSUMPTION, Check, Effect, Loss, Mode, Returns, Settings, upgrade};
+use crate::settings::{ASSUMPTION, Check, Effect, Loss, Mode, Returns, Settings};
 
 /// What the user has said, apart from the release.
 #[derive(Default)]
@@ -167,7 +168,12 @@ impl Assessment {
             let ruled_out = reason(&checks).or_else(|| by_bounds.then(|| "the bounds of --set".to_owned()));
             entries.push(Entry { bug, name, impact, presence, checks, ruled_out, returns });
         }
-        let (losses, unknown_settings) = given.settings.losses(release, installed);
+        let (mut losses, unknown_settings) = given.settings.losses(release, installed);
+        if let Some(loss) = losses.iter_mut().find(|loss| loss.needs_elr())
+            && let Some(action) = upgrade::for_elr([release, installed], &given.settings.mode)
+        {
+            loss.action = action;
+        }
         Self { release, installed, entries, losses, unknown_settings }
     }
 

@@ -5,7 +5,7 @@
 use fencepost_fixtures::variants::KafkaRelease;
 use serde::Serialize;
 
-use super::{Effect, Settings, upgrade};
+use super::{Effect, Settings};
 
 const ELR: &str = "eligible.leader.replicas.version";
 
@@ -65,20 +65,14 @@ pub(crate) struct Loss {
 }
 
 impl Loss {
+    pub(crate) fn needs_elr(&self) -> bool {
+        self.setting == ELR
+    }
+
     /// True if this condition permits a loss, so that no advice may recommend it.
     pub(crate) fn is_permitted_by(condition: &str) -> bool {
         KINDS.iter().any(|kind| kind.condition == condition)
     }
-}
-
-/// The advice for a cluster without ELR, if it needs another release for that.
-fn upgrade_for_elr(release: KafkaRelease, installed: KafkaRelease, uses_zookeeper: bool) -> Option<String> {
-    let has_elr = |one: KafkaRelease| one.has("KIP-966");
-    if has_elr(release) && upgrade::is_advisable(release) {
-        return None;
-    }
-    let start = if uses_zookeeper { "Migrate to KRaft, upgrade" } else { "Upgrade" };
-    upgrade::target([release, installed], has_elr).map(|target| format!("{start} to {target}, and switch ELR on"))
 }
 
 impl Settings {
@@ -87,10 +81,14 @@ impl Settings {
     pub(crate) fn losses(&self, release: KafkaRelease, installed: KafkaRelease) -> (Vec<Loss>, Vec<&'static str>) {
         let (mut losses, mut unknown) = (Vec::new(), Vec::new());
         for Kind { condition, action, harm, example } in KINDS {
-            let uses_zookeeper = self.mode.zookeeper().is_some() || !installed.has("KIP-500");
-            let upgrade = condition.starts_with(ELR).then(|| upgrade_for_elr(release, installed, uses_zookeeper));
-            let action = upgrade.flatten().unwrap_or(action.to_owned());
-            let loss = |setting, values, assumed| Loss { setting, action, harm, values, assumed, check: example };
+            let loss = |setting, values, assumed| Loss {
+                setting,
+                action: action.to_owned(),
+                harm,
+                values,
+                assumed,
+                check: example,
+            };
             let Some(check) = self.check(condition, Effect::Permits, release) else {
                 assert!(condition.starts_with(ELR), "every release has the other settings");
                 let values = vec![format!("Kafka {release}, which has no ELR")];
@@ -134,18 +132,6 @@ mod tests {
         let text = format!("{head}\nnum.io.threads=8\n{}", lines.collect::<Vec<_>>().join("\n"));
         settings.read("file", text.as_bytes()).expect("a valid file");
         settings.losses(release, release).0.iter().map(|loss| loss.setting).collect()
-    }
-
-    #[test]
-    fn a_cluster_with_zookeeper_must_migrate_before_it_can_have_elr() {
-        for (line, release, migrates) in
-            [("zookeeper.connect=z:2181", "3.9.1", true), ("", "2.6.3", true), ("process.roles=broker", "3.9.1", false)]
-        {
-            let (mut settings, release) = (Settings::default(), KafkaRelease::named(release).expect("a release"));
-            settings.read("file", format!("broker.id=1\n{line}").as_bytes()).expect("a valid file");
-            let advice = settings.losses(release, release).0.pop().expect("a loss").action;
-            assert_eq!(advice.starts_with("Migrate to KRaft"), migrates, "{advice}");
-        }
     }
 
     proptest! {

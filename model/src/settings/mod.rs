@@ -9,7 +9,6 @@
 //! | `condition` | whether the settings rule a bug out |
 //! | `losses` | the losses that they permit |
 //! | `returns` | the fixes that they switch off |
-//! | `upgrade` | the release to which a report sends the user |
 //! | `mode` | whether the cluster uses `ZooKeeper` |
 
 mod compose;
@@ -22,7 +21,6 @@ mod returns;
 mod syntax;
 mod table;
 mod tree;
-pub(crate) mod upgrade;
 
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::IndexMap;

@@ -20,7 +20,8 @@ fn the_twin_has_the_same_commit_and_the_response_with_the_fix() {
     let [bug, twin] = [COUNTEREXAMPLE, TWIN].map(|file| read(&folder, file));
     let inputs = |trace: &str| trace.lines().filter(|line| line.starts_with("- do:")).collect::<Vec<_>>().join("\n");
     assert_eq!(inputs(&bug), inputs(&twin));
-    assert!(bug.contains("error: STALE_MEMBER_EPOCH") && !twin.contains("error:"), "{bug}{twin}");
+    let is_rejected = |trace: &str| trace.lines().any(|line| line == "  error: STALE_MEMBER_EPOCH");
+    assert!(is_rejected(&bug) && !is_rejected(&twin) && twin.contains("answer: {committed: [t-0]}"), "{bug}{twin}");
     assert!(bug.contains("twin: fencing/bugs/kip-1251-twin"), "{bug}");
 }
 

@@ -10,6 +10,7 @@ use fencepost_fixtures::variants::history::{Change, history};
 
 use crate::bugs::{Known, lines, runs};
 use crate::findings::Finding;
+use crate::settings::Mode;
 
 /// For each bug and each change in Kafka, the first release of each branch that has the new code.
 static FIXES: LazyLock<Vec<Vec<KafkaRelease>>> = LazyLock::new(|| {
@@ -18,19 +19,19 @@ static FIXES: LazyLock<Vec<Vec<KafkaRelease>>> = LazyLock::new(|| {
 });
 
 /// The releases that start or end a line, have a fix, or have run a demo.
-pub(crate) static KNOWN: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
+pub(super) static KNOWN: LazyLock<BTreeSet<KafkaRelease>> = LazyLock::new(|| {
     let surveyed = Finding::all().flat_map(|finding| runs(finding.name)).map(|(ran, _)| ran);
     lines().into_iter().chain(FIXES.iter().flatten().chain(&history().last_patches).copied()).chain(surveyed).collect()
 });
 
 /// False if the report on this release starts by telling its users to leave it.
-pub(super) fn is_advisable(release: KafkaRelease) -> bool {
+fn is_advisable(release: KafkaRelease) -> bool {
     release.bugs().all(|bug| bug.backport_request.is_empty())
 }
 
 /// The newest known patch of the first line that is wanted, advisable, and has every fix of both given releases.
 /// `release` is the subject of the report, and `installed` is the release that the cluster runs today.
-pub(crate) fn target(
+pub(super) fn target(
     [release, installed]: [KafkaRelease; 2],
     is_wanted: impl Fn(KafkaRelease) -> bool,
 ) -> Option<KafkaRelease> {
@@ -38,4 +39,15 @@ pub(crate) fn target(
     let present: Vec<_> = FIXES.iter().filter(|fixed| release.has_fix(fixed) || installed.has_fix(fixed)).collect();
     let mut later = KNOWN.iter().copied().filter(|one| *one > release && is_newest(*one));
     later.find(|one| is_wanted(*one) && is_advisable(*one) && present.iter().all(|fixed| one.has_fix(fixed)))
+}
+
+/// The advice for a cluster without ELR, if it needs another release for that.
+pub(super) fn for_elr(releases @ [release, installed]: [KafkaRelease; 2], mode: &Mode) -> Option<String> {
+    let has_elr = |one: KafkaRelease| one.has("KIP-966");
+    if has_elr(release) && is_advisable(release) {
+        return None;
+    }
+    let uses_zookeeper = mode.zookeeper().is_some() || !installed.has("KIP-500");
+    let start = if uses_zookeeper { "Migrate to KRaft, upgrade" } else { "Upgrade" };
+    target(releases, has_elr).map(|target| format!("{start} to {target}, and switch ELR on"))
 }
