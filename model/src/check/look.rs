@@ -9,11 +9,22 @@ use crate::engine::runs::Shortest;
 
 /// The states of a short search. They take about 0.1 seconds in the replication model.
 pub(super) const LOOK_STATES: u64 = 100_000;
+/// The states of a second one, which is enough for a starter question.
+const SECOND_LOOK_STATES: u64 = 1_000_000;
 
 /// The options of a short search. `None` if the user's own limit keeps every search as short.
 pub(super) fn options(options: &Options) -> Option<Options> {
-    let limits = Limits { states: Some(LOOK_STATES), ..options.limits.clone() };
-    options.limits.states.is_none_or(|own| own > LOOK_STATES).then(|| Options { limits, ..options.clone() })
+    within(options, LOOK_STATES)
+}
+
+/// The options of a second short search. It is worth its time only if one large question could use up a time limit.
+pub(super) fn second(options: &Options) -> Option<Options> {
+    options.limits.deadline.and(within(options, SECOND_LOOK_STATES))
+}
+
+fn within(options: &Options, states: u64) -> Option<Options> {
+    let limits = Limits { states: Some(states), ..options.limits.clone() };
+    options.limits.states.is_none_or(|own| own > states).then(|| Options { limits, ..options.clone() })
 }
 
 impl Results {

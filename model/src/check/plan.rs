@@ -207,11 +207,12 @@ pub(super) fn execute_with(
     watcher.begin(items);
     let has_rivals = items.len() > 1 && items.iter().any(|item| item.weight == UNKNOWN_SIZE);
     let is_explicit_first = matches!(method.engine, Engine::Auto | Engine::Fencepost);
-    if let Some(short) = look::options(options).filter(|_| has_rivals && is_explicit_first) {
+    let looks = [look::options(options), look::second(options)];
+    for short in looks.into_iter().flatten().filter(|_| has_rivals && is_explicit_first) {
         let may_be_small = |item: &Item| {
             item.subject.walks().is_none() && (item.weight == UNKNOWN_SIZE || item.weight <= look::LOOK_STATES)
         };
-        let chosen = jobs.iter_mut().filter(|job| may_be_small(job.told.item)).collect();
+        let chosen = jobs.iter_mut().filter(|job| !job.is_over && may_be_small(job.told.item)).collect();
         side_by_side(chosen, options.threads, &|job, spare| {
             job.search(method, &short, whole, spare, &Results::is_open);
         });

@@ -10,7 +10,7 @@ use super::{CliError, checkout, print, warn};
 use crate::bugs::Known;
 use crate::export::verify::{Prove, verify};
 use crate::export::{self, bugs, convergence};
-use crate::registry::{Registry, matches};
+use crate::registry::{Registry, UnknownName, matches};
 use crate::render::unmodelled::mentions;
 use crate::route::bugs_named;
 
@@ -102,12 +102,17 @@ impl<'a> Arguments<'a> {
     /// A glob without a `/` can select only a protocol's traces, and no bug has a protocol's name.
     fn sorted(arguments: &'a [String], registry: &Registry) -> Result<Self, CliError> {
         let mut sorted = Self { named: Vec::new(), globs: Vec::new() };
+        let is_protocol = |name: &str| {
+            registry.protocols.iter().flat_map(|entry| &entry.goals).any(|goal| matches(name, goal.id.as_str()))
+        };
         for argument in arguments {
             let bugs = if argument.contains(['/', '*', '?']) { Vec::new() } else { bugs_named(argument, registry) };
             if !bugs.is_empty() {
                 sorted.named.push((argument, bugs));
             } else if let Some(text) = mentions(argument, registry) {
                 return Err(CliError::invalid(text));
+            } else if !argument.contains(['/', '*', '?']) && !is_protocol(argument) {
+                return Err(UnknownName::new("bug or trace id", argument, Known::all().map(Known::name)).into());
             } else {
                 sorted.globs.push(argument.clone());
             }

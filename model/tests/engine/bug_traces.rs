@@ -26,6 +26,11 @@ fn the_twin_has_the_same_commit_and_the_response_with_the_fix() {
 }
 
 #[test]
+fn a_mistyped_name_leads_to_the_bug() {
+    expect(&Folder::new(), "export lost-akc --directory t", 2, &["lost-ack"]);
+}
+
+#[test]
 fn every_name_of_a_bug_exports_the_same_files() {
     let folder = Folder::new();
     expect(&folder, "export KIP-279 kafka_6361 zombie-commit --directory t", 0, &["4 traces. 4 changes."]);

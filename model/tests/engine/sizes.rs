@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::{Duration, Instant};
 
 use fencepost_fixtures::variants::history::history;
 use fencepost_model::check::Options;
@@ -136,13 +137,13 @@ fn a_cell_has_a_length_only_if_it_is_the_shortest() {
     assert!(cells(&walked).concat().contains(&"fails") && !walked.contains("fails in"), "{walked}");
 }
 
-/// Presses Ctrl-C as soon as a search grows beyond a short one.
-struct Impatient(Arc<AtomicBool>);
+/// Presses Ctrl-C as soon as a search has more than this number of states.
+struct Impatient(Arc<AtomicBool>, u64);
 
 impl Watcher for Impatient {
     fn begin(&self, _: &[Item]) {}
     fn progress(&self, _: usize, _: &Item, progress: Progress) {
-        self.0.fetch_or(progress.unique > 150_000, Ordering::Relaxed);
+        self.0.fetch_or(progress.unique > self.1, Ordering::Relaxed);
     }
     fn finished(&self, _: &Item) {}
     fn end(&self) {}
@@ -163,7 +164,7 @@ fn every_question_gets_a_short_search_before_any_gets_a_long_one() {
         "fencing/kafka-4.4/rebalance-timer",
     ]
     .map(item);
-    let watcher = Impatient(Arc::clone(&limits.interrupted));
+    let watcher = Impatient(Arc::clone(&limits.interrupted), 150_000);
     let options =
         Options { globs: Vec::new(), all: false, threads: 1, bless: false, matrix: "".into(), limits, spread: None };
     let results = execute(&items, &options, false, &watcher);
@@ -171,6 +172,26 @@ fn every_question_gets_a_short_search_before_any_gets_a_long_one() {
     assert_eq!(cuts, [Some(Cut::Interrupted), Some(Cut::Interrupted), None]);
     let rejected = &results[1].shortest[&items[1].subject.find_property("S4").expect("a property")];
     assert_eq!((rejected.path.as_ref().map(|path| path.0.len() - 1), rejected.cut), (Some(6), None));
+}
+
+#[test]
+fn with_a_time_limit_a_starter_question_ends_before_a_large_one_gets_the_rest() {
+    let deadline = Some(Instant::now() + Duration::from_secs(3600));
+    let (registry, limits) = (Registry::shipped(), Limits { deadline, ..Limits::default() });
+    let item = |(protocol, name)| Item {
+        subject: registry.resolve(name).expect("a name"),
+        protocol,
+        row: None,
+        weight: u64::MAX,
+    };
+    let large = ("fencing", "fencing/fixed/two-members-two-targets:members=3:commits=3");
+    let items = [large, ("replication", "replication/4.4/starter-2")].map(item);
+    let watcher = Impatient(Arc::clone(&limits.interrupted), 1_500_000);
+    let options =
+        Options { globs: Vec::new(), all: false, threads: 1, bless: false, matrix: "".into(), limits, spread: None };
+    let results = execute(&items, &options, false, &watcher);
+    let cuts: Vec<_> = results.iter().map(|one| one.counted.as_ref().expect("a count").cut).collect();
+    assert_eq!(cuts, [Some(Cut::Interrupted), None]);
 }
 
 #[test]
