@@ -11,17 +11,22 @@ const LARGE_BYTES: usize = 64 << 20;
 /// The most rounds, because another thread's search may hold the memory.
 const ROUNDS: usize = 5;
 
-/// Waits until at most half of the limit is resident, or until that stops falling.
+/// Waits until at most half of the limit is resident, or until the rounds are over.
 pub(super) fn release(limits: &Limits) {
     let Some(limit) = limits.memory_bytes else { return };
-    let mut before = u64::MAX;
     for _ in 0..ROUNDS {
-        let Some(resident) = resident_bytes().filter(|resident| (limit / 2..before).contains(resident)) else { return };
-        if limits.stopped().is_some() {
+        if resident_bytes().is_none_or(|resident| resident < limit / 2) || limits.stopped().is_some() {
             return;
         }
-        before = resident;
         std::thread::sleep(PURGE_DELAY);
         drop(std::hint::black_box(Vec::<u8>::with_capacity(LARGE_BYTES)));
     }
+}
+
+/// The limits of a search that starts now. The allocator returns some free pages only when the next search uses them, so a
+/// search that starts at the limit may exceed it a little.
+pub(super) fn with_room(limits: &Limits) -> Limits {
+    let raised =
+        |limit: u64| (resident_bytes().unwrap_or(0) + limit / 20).clamp(limit, limit.saturating_add(limit / 12));
+    Limits { memory_bytes: limits.memory_bytes.map(raised), ..limits.clone() }
 }

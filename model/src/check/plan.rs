@@ -1,7 +1,7 @@
 //! Runs configurations on this process's threads.
 //!
 //! Configurations run side by side, the largest first. A thread that finds none left helps with those still running.
-//! If some have an unknown size, each gets a [short search](super::look) first. The results do not depend on the number of threads.
+//! If some have an unknown size, each gets a short search first. The results do not depend on the number of threads.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
@@ -250,6 +250,7 @@ impl Job<'_> {
         spare: &AtomicUsize,
         goes_on: &dyn Fn(&Results) -> bool,
     ) {
+        let options = &Options { limits: memory::with_room(&options.limits), ..options.clone() };
         let earlier = self.result.take().map(|(results, _)| results);
         let rows = method.rows_of(self.told.item);
         let has_failed = |rows: Rows| earlier.as_ref().is_some_and(|results| results.failed() & rows.shown != 0);

@@ -54,7 +54,7 @@ impl dyn Subject + '_ {
         })
     }
 
-    /// Like [`Self::any_twin`], with the responses of `fixed` instead of the fixed variant's. `None` if no trace has
+    /// Like `any_twin`, with the responses of `fixed` instead of the fixed variant's. `None` if no trace has
     /// those steps, or if the results are the same.
     #[doc(hidden)]
     pub fn twin_in(&self, fixed: &dyn Subject, goal: &Goal, path: &Indices) -> Result<Option<Document>, RenderError> {
