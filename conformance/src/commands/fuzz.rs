@@ -13,8 +13,9 @@ use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_reference::{coordinator, replica, storage};
 
 use super::bootstrap::CoordinatorArgs;
-use super::histories::{unknown, with_seeds};
+use super::histories::unknown;
 use super::output::{cannot_write, conclude, enter_error, print, print_or_enter};
+use super::spinner::Spinner;
 use super::target::{TargetArgs, launcher};
 use crate::fuzz::campaign::{Campaign, Difference};
 use crate::fuzz::{Fuzzer, Subject};
@@ -211,7 +212,8 @@ fn fuzz(arguments: &FuzzArgs, ledger: &mut Ledger) -> Result<(), String> {
         fuzzer.subject = protocol;
         fuzzer.design = design_of(protocol, name)?.name;
         let count = arguments.count.unwrap_or(if fuzzer.has_own_cleaner() { OWN_CLEANER_SEEDS } else { SEQUENCES });
-        let campaign = with_seeds(arguments.seed, count, |seeds| fuzzer.run(seeds));
+        let phase = format!("Sequences of {protocol}");
+        let campaign = fuzzer.run(&mut Spinner::start(&phase).seeds(&phase, arguments.seed, count));
         let campaign = campaign.map_err(|fault| fault.with_standard_error())?;
         judged.push(fuzzer.judged(&campaign, &[], None));
         report(arguments, protocol, name, campaign, ledger);

@@ -5,10 +5,9 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use fencepost_fixtures::Protocol;
-use indicatif::ProgressBar;
 
 use crate::bootstrap::Cluster;
-use crate::fuzz::promises::{Address, Mode, Progress, Stage};
+use crate::fuzz::promises::{Address, Excuses, Mode, Progress, Stage};
 use crate::replay::design::TargetDesign;
 use crate::targets::implementation::Implementation;
 use crate::targets::{Hello, Settings};
@@ -45,17 +44,9 @@ impl<'a> Venue<'a> {
             patience: step_timeout + cluster.assignment_interval(),
             sends_pattern: cluster.sends_empty_pattern(),
         });
-        let excused = (mode.bugs)(&design.design);
-        Stage { target, hello, settings, excused, allowed, address, cancelled, progress: Progress::default() }
+        let (excuses, progress) = (Excuses { bugs: (mode.bugs)(&design.design), except: None }, Progress::default());
+        Stage { target, hello, settings, excuses, commits_by_majority: false, allowed, address, cancelled, progress }
     }
-}
-
-/// Calls `run` with `count` seeds from `first` on, and shows a progress bar meanwhile.
-pub(super) fn with_seeds<T>(first: u64, count: u64, run: impl FnOnce(&mut dyn Iterator<Item = u64>) -> T) -> T {
-    let bar = ProgressBar::new(count);
-    let result = run(&mut bar.wrap_iter((0..count).map(|index| first.wrapping_add(index))));
-    bar.finish_and_clear();
-    result
 }
 
 pub(super) fn unknown(kind: &str, name: &str, known: BTreeSet<&str>) -> String {

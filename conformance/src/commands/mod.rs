@@ -16,6 +16,7 @@ mod reporting;
 mod serve;
 pub(crate) mod show;
 pub(crate) mod smoke;
+mod spinner;
 mod target;
 mod test;
 pub(crate) mod verify_log;

@@ -110,7 +110,7 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     if let Some(hello) = target.get().filter(|_| !arguments.is_reference()) {
         named_bugs::conclude(&mut outcome, &traces, &arguments.request(hello, &demands));
         for kip in &mut outcome.subjects.diagnosis.kips {
-            kip.is_partial = true;
+            kip.lack_judges();
         }
     } else if arguments.is_reference() && arguments.standard().is_none() {
         named_bugs::conclude_on_reference(&mut outcome, &traces, &demands, &arguments.choice());

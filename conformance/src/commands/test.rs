@@ -28,6 +28,7 @@ use super::named_bugs;
 use super::output::cannot_write;
 use super::replay::protocol;
 use super::reporting::{Outcome, ReportArgs, run_and_report};
+use super::spinner::Spinner;
 use super::target::{TargetArgs, launcher};
 use crate::bootstrap::Cluster;
 use crate::fuzz::campaign::{COMPARISONS, LOG_PROMISES};
@@ -42,10 +43,11 @@ use crate::targets::{Fault, FaultKind};
 
 /// Test an implementation with every judge that fits it
 ///
-/// Give a driver with --target, or a broker's address with --bootstrap. The run judges only what the
-/// protocols promise to a client, so your assignor, epochs, error codes and cleaner may differ from
-/// Kafka's. It saves each broken promise as a short history. Name those files in later runs, and they
-/// are regression tests. See docs/testing.md.
+/// Give a driver with --target, or a broker's address with --bootstrap. The run judges what the
+/// protocols promise to a client. A group coordinator may have its own assignor, member epochs and
+/// error codes, and a log may have its own cleaner. Offsets, leader epochs, all other error codes and
+/// the results of functions must be Kafka's. The run saves each broken promise as a short history.
+/// Name those files in later runs, and they are regression tests. See docs/testing.md.
 ///
 /// Examples:
 ///   fencepost-conformance test --target 'python3 driver.py' --junit report.xml
@@ -128,6 +130,7 @@ pub(super) fn test(arguments: &TestArgs) -> Conclusion {
 }
 
 fn run(arguments: &TestArgs) -> Result<Outcome, Vec<String>> {
+    let (start, spinner) = (Instant::now(), Spinner::start("Starting the target"));
     let promises = Mode::all().into_iter().flat_map(|mode| mode.promises).chain(&LOG_PROMISES).chain(&COMPARISONS);
     check_allowed(&arguments.allow, promises.map(|promise| promise.name).collect()).map_err(|error| [error])?;
     let files = Files::read(&arguments.saved)?;
@@ -137,13 +140,16 @@ fn run(arguments: &TestArgs) -> Result<Outcome, Vec<String>> {
     let driver = launcher(&arguments.target, &interruption_flag()).map_err(|error| [error])?;
     let connect = || arguments.broker.connect(&arguments.target, arguments.report.has_list());
     let cluster = arguments.broker.is_set().then(connect).transpose().map_err(|error| [error])?;
-    let outcome = judge(arguments, files, cluster.as_ref().map_or(&*driver, |cluster| cluster), cluster.as_ref());
+    let launcher = cluster.as_ref().map_or(&*driver, |cluster| cluster);
+    let outcome = judge(arguments, files, launcher, cluster.as_ref(), &spinner);
+    spinner.phase("Cleaning up");
     let errors: Vec<_> = cluster.iter().flat_map(Cluster::errors).collect();
     let leftovers = cluster.and_then(Cluster::close);
     match outcome {
         Ok(mut outcome) => {
             outcome.errors.extend(errors);
             outcome.notes.extend(leftovers);
+            outcome.assessment.run.elapsed = start.elapsed();
             Ok(outcome)
         }
         Err(fault) => Err([fault.with_standard_error()].into_iter().chain(leftovers).collect()),
@@ -155,11 +161,12 @@ fn judge(
     files: Files,
     launcher: &dyn Launcher,
     cluster: Option<&Cluster>,
+    spinner: &Spinner,
 ) -> Result<Outcome, Fault> {
-    let (start, cancelled) = (Instant::now(), interruption_flag());
-    let plan = Plan::new(arguments, launcher, cluster)?;
+    let cancelled = interruption_flag();
+    let plan = Plan::new(arguments, launcher, cluster, &files)?;
     let output = Output { folder: &arguments.out, errors: Vec::new() };
-    let mut runner = Judges { arguments, plan: &plan, launcher, cluster, cancelled: &cancelled, output };
+    let mut runner = Judges { arguments, plan: &plan, launcher, cluster, cancelled: &cancelled, spinner, output };
     let mut subjects = Subjects { named: arguments.protocol.iter().copied().collect(), ..Subjects::default() };
     let mut traces = plan.traces();
     let built_in = traces.len();
@@ -179,7 +186,7 @@ fn judge(
         annotations.insert(result.id.clone(), annotation);
         run.results.push(result);
     }
-    (run.elapsed, run.interrupted) = (start.elapsed(), cancelled.load(Ordering::Relaxed));
+    run.interrupted = cancelled.load(Ordering::Relaxed);
 
     let (notes, left_out) = (plan.notes(&judged), plan.left_out(&run.results[..built_in], &judged));
     let excuse = arguments.compatible_with.map(|release| format!("It is excused, because {release} has it too."));
@@ -192,6 +199,7 @@ fn judge(
     subjects.tested = Some(tested);
     let mut outcome = Outcome { errors: runner.output.errors, notes, ..arguments.outcome(run, annotations, subjects) };
     if !arguments.saved_only {
+        spinner.phase("Weighing the evidence for each KIP");
         named_bugs::conclude(&mut outcome, &traces, &plan.request());
     }
     Ok(outcome)

@@ -9,7 +9,7 @@ use fencepost_fixtures::trace::{Behaviour, Body, Trace};
 
 use super::promises::Output;
 use super::promises::coordinator::KIP_1251;
-use super::{Fuzzer, Subject};
+use super::{Fuzzer, Subject, saved_by_test};
 use crate::replay::attribution::Controls;
 use crate::replay::bugs::fixes;
 use crate::replay::cause::Promise as LogPromise;
@@ -118,10 +118,8 @@ impl Fuzzer<'_> {
         }
         for Difference { seed, trace, verdict, promise, count, .. } in &campaign.differences {
             let name = promise.map_or(general, LogPromise::name);
-            let mut save = |name: &str| {
-                let text = trace.to_yaml().expect("a trace can be written as YAML");
-                output.as_mut()?.save(&format!("{}-{name}-{seed}", self.subject), &text)
-            };
+            let mut save =
+                |name: &str| output.as_mut()?.save(&format!("{}-{name}-{seed}", self.subject), &saved_by_test(trace));
             let result =
                 judged.promises.iter_mut().find(|it| it.promise.name == name).expect("a promise of the subject");
             match verdict {

@@ -50,6 +50,8 @@ const SHRINK_ATTEMPTS: usize = 1000;
 /// Reading the state costs more than an operation, so the search compares it only this often and at the end.
 /// Tiered storage is the exception, because a later bootstrap can erase a wrong epoch cache or producer state.
 const STATE_INTERVAL: usize = 5;
+/// The end of the origin of a trace that `test` has saved.
+const SAVED_BY_TEST: &str = " (saved by fencepost-conformance test)";
 
 /// What a workload tests. Replication has two, whose seeds are independent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -239,14 +241,8 @@ impl Fuzzer<'_> {
         let settings = Settings { variant: Some(&self.design), slip: self.mutant, only: None };
         let mut played = replay_annotated(&trace, hello, self.target.as_mut(), settings);
         // `replay` asks such a log for the fixed variant's responses, so they must not fail here.
-        if (self.has_own_cleaner() || self.is_thorough)
-            && let Some(at) = played.failure().map(|it| it.at).filter(|_| played.annotation.promise().is_none())
-            && let Some(fixed) = with_fixed_responses(&trace)
-        {
-            let again = replay_annotated(&fixed, hello, self.target.as_mut(), settings);
-            if again.failure().is_none_or(|it| it.at > at) {
-                (trace, played) = (fixed, again);
-            }
+        if self.has_own_cleaner() || self.is_thorough {
+            (trace, played) = or_as_fixed(trace, played, hello, self.target.as_mut(), settings);
         }
         // A random sequence is about all of its steps, and not about the state after the last one.
         if played.agrees() {
@@ -315,6 +311,52 @@ impl Fuzzer<'_> {
                 .then_some((trace, played.replay.verdict))
         })
     }
+}
+
+/// After a wrong response, plays the trace again with those of the fixed variant. Returns the play that got further.
+fn or_as_fixed(
+    trace: Document,
+    played: Annotated,
+    hello: &Hello,
+    target: &mut dyn Implementation,
+    settings: Settings<'_>,
+) -> (Document, Annotated) {
+    if let Some(at) = played.failure().map(|it| it.at).filter(|_| played.annotation.promise().is_none())
+        && let Some(fixed) = with_fixed_responses(&trace)
+    {
+        let again = replay_annotated(&fixed, hello, target, settings);
+        if again.failure().is_none_or(|it| it.at > at) {
+            return (fixed, again);
+        }
+    }
+    (trace, played)
+}
+
+/// The text of a sequence that `test` saves.
+fn saved_by_test(trace: &Document) -> String {
+    let mut header = trace.header().clone();
+    if let Origin::Written { source } = &mut header.origin {
+        source.push_str(SAVED_BY_TEST);
+    }
+    let marked = with_trace!(trace.clone(), |trace, _, wrap| wrap(Trace { header, ..trace }));
+    marked.to_yaml().expect("a trace can be written as YAML")
+}
+
+pub(crate) fn is_saved_by_test(header: &Header) -> bool {
+    matches!(&header.origin, Origin::Written { source } if source.ends_with(SAVED_BY_TEST))
+}
+
+/// Judges a sequence that `test` has saved as it judges a new one under `design`, so no release excuses its failure.
+pub(crate) fn replay_saved(
+    trace: &Document,
+    design: &str,
+    hello: &Hello,
+    target: &mut dyn Implementation,
+) -> Annotated {
+    let trace = recording::record(trace, design).unwrap_or_else(|| trace.clone());
+    let settings = Settings { variant: Some(design), ..Settings::default() };
+    let played = replay_annotated(&trace, hello, target, settings);
+    or_as_fixed(trace, played, hello, target, settings).1
 }
 
 /// The same operations with the responses of the fixed variant.

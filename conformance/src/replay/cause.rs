@@ -81,7 +81,9 @@ impl Promise {
 
     pub(crate) const fn breach(self) -> &'static str {
         match self {
-            Self::ReadsAreExact => "a read fails, or returns a record that the consumer must not see",
+            Self::ReadsAreExact => {
+                "a read fails, omits a record of the log, or returns one that the consumer must not see"
+            }
             Self::RecordKept => "a record is lost",
             Self::TimestampsKept => "a lookup by time has a wrong result",
             Self::RetentionHonoured => "a tombstone or a marker is removed before delete.retention.ms has passed",

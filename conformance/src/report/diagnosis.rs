@@ -3,6 +3,7 @@
 use fencepost_fixtures::TraceId;
 use serde::Serialize;
 
+use super::parts::FENCED_FOLLOWER;
 use crate::replay::annotation::Annotations;
 use crate::replay::bugs::subject_of;
 use crate::replay::presence::{Presence, Sign, decide};
@@ -32,9 +33,15 @@ pub(crate) struct KipResult {
     pub(crate) result: KipStatus,
     pub(crate) reason: String,
     pub(crate) bugs: Vec<BugResult>,
-    /// True if the command runs only some of the judges that `test` runs.
+    /// True if one of the next two fields qualifies the result.
     #[serde(rename = "partial", skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) is_partial: bool,
+    is_partial: bool,
+    /// The parts of a kept KIP that the run has not tested.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    untested: Vec<&'static str>,
+    /// True if the command runs only some of the judges that `test` runs.
+    #[serde(skip)]
+    lacks_judges: bool,
     #[serde(skip)]
     weight: Weight,
 }
@@ -83,7 +90,21 @@ impl KipResult {
             Weight::Kept => KipStatus::Kept,
             Weight::Doubt | Weight::Nothing => KipStatus::NotTested,
         };
-        Self { name, result, reason, bugs, is_partial: false, weight }
+        Self { name, result, reason, bugs, is_partial: false, untested: Vec::new(), lacks_judges: false, weight }
+    }
+
+    /// If the KIP is kept, `untested` qualifies that.
+    pub(super) fn without(mut self, untested: impl FnOnce() -> Vec<&'static str>) -> Self {
+        if self.weight == Weight::Kept {
+            self.untested = untested();
+            self.is_partial |= !self.untested.is_empty();
+        }
+        self
+    }
+
+    /// Notes that the command runs only some of the judges that `test` runs.
+    pub(crate) fn lack_judges(&mut self) {
+        (self.is_partial, self.lacks_judges) = (true, true);
     }
 
     /// KIP-320 for a consumer under `serve`. One missed truncation breaks it, whatever the consumer's mistake is.
@@ -97,18 +118,23 @@ impl KipResult {
             (.., Some(id)) => (Weight::Nothing, format!("the consumer fails {id} in another way")),
             (.., None) => (Weight::Nothing, "no decided play has a truncation that needs it".to_owned()),
         };
-        Self::decide("KIP-320", [evidence], Vec::new())
+        Self::decide("KIP-320", [evidence], Vec::new()).without(|| vec![FENCED_FOLLOWER])
     }
 
     pub(crate) fn sentence(&self) -> String {
-        let (result, caveat) = match self.weight {
-            Weight::Kept if self.is_partial => {
-                ("kept", " This rests on part of the evidence; `test` runs every judge.")
+        let result = match self.weight {
+            Weight::Kept => "kept",
+            Weight::Broken => "broken",
+            Weight::Doubt => "not tested conclusively",
+            Weight::Nothing => "not tested",
+        };
+        let caveat = match self.untested.split_last() {
+            _ if self.weight == Weight::Kept && self.lacks_judges => {
+                " This rests on part of the evidence; `test` runs every judge.".to_owned()
             }
-            Weight::Kept => ("kept", ""),
-            Weight::Broken => ("broken", ""),
-            Weight::Doubt => ("not tested conclusively", ""),
-            Weight::Nothing => ("not tested", ""),
+            Some((last, [])) => format!(" But the run did not test {last}."),
+            Some((last, others)) => format!(" But the run did not test {} or {last}.", others.join(", ")),
+            None => String::new(),
         };
         format!("{} is {result}: {}.{caveat}", self.name, self.reason)
     }

@@ -6,6 +6,7 @@ use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::design::Fix;
 
 use super::diagnosis::{BugResult, Evidence, KipResult, Weight};
+use super::parts::untested;
 use super::promises::Judged;
 use super::some_ids;
 use crate::replay::annotation::Annotation;
@@ -79,6 +80,13 @@ fn of_histories(name: &str, judged: &[Judged]) -> impl Iterator<Item = Evidence>
     judged.iter().flat_map(move |it| it.kips.iter().filter(move |own| own.kip == name).filter_map(|own| own.weigh(it)))
 }
 
+/// True if the log loses live records. A tombstone that goes early then says nothing about its delete horizon.
+fn loses_records(observed: &[Observed<'_>], judged: &[Judged]) -> bool {
+    let mut promises = judged.iter().flat_map(|it| &it.promises);
+    promises.any(|it| it.broken > 0 && it.promise.name == Promise::RecordKept.name())
+        || observed.iter().any(|trace| trace.annotation.promise() == Some(Promise::RecordKept))
+}
+
 /// One present bug breaks the KIP, and it is kept only if all are absent.
 fn of_bugs(name: &str, bugs: &[BugResult]) -> Option<Evidence> {
     let weigh = |bug: &BugResult| match bug.result {
@@ -104,9 +112,7 @@ pub(crate) fn judge_histories(protocols: &[Protocol], judged: &[Judged]) -> Vec<
     let mut kips: Vec<_> = (KIPS.into_iter().map(|(name, _)| name).filter(applies))
         .map(|name| KipResult::decide(name, of_histories(name, judged), Vec::new()))
         .collect();
-    for kip in &mut kips {
-        kip.is_partial = true;
-    }
+    kips.iter_mut().for_each(KipResult::lack_judges);
     kips
 }
 
@@ -127,7 +133,13 @@ impl Request<'_> {
             let breach = promise.filter(|_| observed.iter().any(|trace| trace.annotation.promise() == promise));
             evidence.extend(breach.map(|promise| (Weight::Broken, promise.breach().to_owned())));
             evidence.extend(of_histories(name, judged));
-            (!evidence.is_empty()).then(|| KipResult::decide(name, evidence, bugs))
+            if loses_records(observed, judged) {
+                for it in evidence.iter_mut().filter(|it| Some(it.1.as_str()) == promise.map(Promise::breach)) {
+                    *it = (Weight::Doubt, "repair record-kept first, because it can also cost a tombstone".to_owned());
+                }
+            }
+            let result = (!evidence.is_empty()).then(|| KipResult::decide(name, evidence, bugs))?;
+            Some(result.without(|| untested(name, self.view, observed, judged)))
         };
         KIPS.into_iter().filter_map(judge).collect()
     }

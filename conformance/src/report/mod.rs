@@ -14,6 +14,7 @@ pub mod json;
 pub mod junit;
 pub(crate) mod kips;
 pub mod markdown;
+mod parts;
 pub(crate) mod promises;
 pub mod show;
 mod subjects;

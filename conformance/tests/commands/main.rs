@@ -31,6 +31,7 @@ mod schema;
 mod serve;
 mod serve_group;
 mod test_command;
+mod test_judges;
 mod verdicts;
 mod verify_log;
 mod verify_log_command;

@@ -5,17 +5,17 @@ use serde_json::{Value, json};
 use crate::reference_driver::target;
 use crate::sandbox::{Sandbox, assert_contains};
 
-const COORDINATOR: &str = include_str!("../../drivers/python/coordinator.py");
-const REPLICAS: &str = include_str!("../../drivers/python/two_replicas.py");
-const LOG: &str = include_str!("../data/own_log.py");
-const TEST: &str = "fencepost-conformance test";
-const RIGHT: &str = "--target 'python3 right.py'";
-const WRONG: &str = "--target 'python3 wrong.py'";
+pub(crate) const COORDINATOR: &str = include_str!("../../drivers/python/coordinator.py");
+pub(crate) const REPLICAS: &str = include_str!("../../drivers/python/two_replicas.py");
+pub(crate) const LOG: &str = include_str!("../data/own_log.py");
+pub(crate) const TEST: &str = "fencepost-conformance test";
+pub(crate) const RIGHT: &str = "--target 'python3 right.py'";
+pub(crate) const WRONG: &str = "--target 'python3 wrong.py'";
 const STRICT: (&str, &str) = ("<= member.epoch:", "== member.epoch:");
 
 /// `right.py` is the example, and `wrong.py` has the change.
 #[track_caller]
-fn with_mistake(example: &str, (code, replacement): (&str, &str)) -> Sandbox {
+pub(crate) fn with_mistake(example: &str, (code, replacement): (&str, &str)) -> Sandbox {
     assert_contains(example, code);
     let sandbox = Sandbox::new();
     sandbox.write("right.py", example);
@@ -23,16 +23,21 @@ fn with_mistake(example: &str, (code, replacement): (&str, &str)) -> Sandbox {
     sandbox
 }
 
-/// The law of a saved failure: it fails on the subject that it came from, and passes on a correct one.
 #[track_caller]
-fn assert_is_caught(example: &str, mistake: (&str, &str), count: u64, promise: &str) {
+pub(crate) fn assert_is_caught(example: &str, mistake: (&str, &str), count: u64, promise: &str) {
     let sandbox = with_mistake(example, mistake);
     let report = sandbox.run(&format!("{TEST} {WRONG} --count {count} --out saved"), 1);
     assert_contains(&report, &format!("/promise/{promise}   FAIL"));
+    assert_fails_again(&sandbox, WRONG, RIGHT);
+}
+
+/// The law of the files in `saved`: each fails again with the same target and flags, and passes on a correct target.
+#[track_caller]
+pub(crate) fn assert_fails_again(sandbox: &Sandbox, wrong: &str, right: &str) {
     for file in sandbox.run("ls saved/*", 0).lines() {
-        sandbox.run(&format!("{TEST} {file} --saved-only {WRONG}"), 1);
+        sandbox.run(&format!("{TEST} {file} --saved-only {wrong}"), 1);
     }
-    sandbox.run(&format!("{TEST} saved --saved-only {RIGHT}"), 0);
+    sandbox.run(&format!("{TEST} saved --saved-only {right}"), 0);
 }
 
 #[test]

@@ -72,7 +72,7 @@ impl<'a> Direct<'a> {
 }
 
 fn hello(cluster: &Cluster) -> Hello {
-    let features = [Feature::Timers, Feature::Transactions].into();
+    let features = [Feature::Timers, Feature::Transactions, Feature::LeaderEpochs].into();
     Hello { protocols: [Protocol::Fencing].into(), features, ..cluster.hello.clone() }
 }
 

@@ -5,8 +5,9 @@ use fencepost_fixtures::program::{Outputs, interruption_flag};
 
 use super::{FuzzArgs, design_of, mutants};
 use crate::bootstrap::{Cluster, Direct};
-use crate::commands::histories::{Venue, check_allowed, unknown, with_seeds};
+use crate::commands::histories::{Venue, check_allowed, unknown};
 use crate::commands::output::{cannot_write, enter_error, print, print_or_enter};
+use crate::commands::spinner::Spinner;
 use crate::commands::target::launcher;
 use crate::fuzz::promises::coordinator::KIP_1251;
 use crate::fuzz::promises::file::Saved;
@@ -79,12 +80,15 @@ fn judge(
         let mut stage = venue.stage(&mut *target, mode, &design);
         stage.settings.slip = arguments.mutant.as_deref().or(stage.settings.slip);
         // Here, `--allow owner-accepted` stands for this bug.
-        stage.excused.remove(KIP_1251);
+        stage.excuses.bugs.remove(KIP_1251);
         let count = arguments.count.unwrap_or(if cluster.is_some() { BROKER_SEEDS } else { mode.counts[0] });
+        let phase = format!("Histories of {}", mode.subject);
+        let spinner = Spinner::start(&phase);
         let judged = match saved {
             Some(saved) => (mode.repeat)(&mut stage, saved),
-            None => with_seeds(arguments.seed, count, |seeds| (mode.random)(&mut stage, seeds, &mut output)),
+            None => (mode.random)(&mut stage, &mut spinner.seeds(&phase, arguments.seed, count), &mut output),
         };
+        drop(spinner);
         report(arguments, &judged, ledger);
         all.push(judged);
     }

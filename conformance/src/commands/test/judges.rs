@@ -9,16 +9,15 @@ use fencepost_fixtures::{Protocol, TraceId};
 use super::TestArgs;
 use super::plan::Plan;
 use crate::bootstrap::{Cluster, Direct};
-use crate::commands::fuzz::design_of;
-use crate::commands::histories::{Venue, with_seeds};
+use crate::commands::histories::Venue;
 use crate::commands::replay::judge_plainly;
+use crate::commands::spinner::Spinner;
 use crate::fuzz::promises::file::Saved;
 use crate::fuzz::promises::replicas::WATERMARK;
 use crate::fuzz::promises::{Mode, Output};
-use crate::fuzz::{Fuzzer, Subject};
+use crate::fuzz::{Fuzzer, Subject, is_saved_by_test, replay_saved};
 use crate::replay::annotation::{Annotation, Annotations, Source};
 use crate::replay::cause::Mismatch;
-use crate::replay::compatibility::Release;
 use crate::replay::fingerprint::oracle;
 use crate::replay::reason::Reason;
 use crate::replay::replayer::Verdict;
@@ -43,6 +42,7 @@ pub(super) struct Judges<'a> {
     pub(super) launcher: &'a dyn Launcher,
     pub(super) cluster: Option<&'a Cluster>,
     pub(super) cancelled: &'a AtomicBool,
+    pub(super) spinner: &'a Spinner,
     pub(super) output: Output<'a>,
 }
 
@@ -52,6 +52,7 @@ impl Judges<'_> {
         if self.cluster.is_some() || self.arguments.saved_only {
             return Vec::new();
         }
+        self.spinner.phase("Smoke checks");
         let is_exact = self.arguments.compatible_with.is_some() && self.plan.design(Subject::Fencing).is_ok();
         let result = |(protocol, Check { claim, to_do, result }): (Protocol, Check)| {
             let (verdict, explanation) = match result {
@@ -83,8 +84,12 @@ impl Judges<'_> {
             let mut played = match cluster {
                 // A saved failure must fail while its bug is there, even if Kafka has that bug too.
                 Some(cluster) => cluster.judge(trace, if is_saved { named } else { release }),
-                None => judge_plainly(release, trace, hello, target, Settings { variant, ..settings }),
+                None => match is_saved_by_test(header).then(|| plan.design_of_sequences(header.protocol)) {
+                    Some(Ok(design)) => replay_saved(trace, &design.name, hello, target),
+                    _ => judge_plainly(release, trace, hello, target, Settings { variant, ..settings }),
+                },
             };
+            self.spinner.advance();
             let promise = played.annotation.cause.as_ref().and_then(|cause| match cause.mismatch {
                 Mismatch::Promise(promise) => Some(promise.name()),
                 Mismatch::Rule(_) => Some(WATERMARK),
@@ -97,12 +102,14 @@ impl Judges<'_> {
         };
         let jobs = self.arguments.jobs.map_or(if cluster.is_some() { BROKER_JOBS } else { 1 }, usize::from);
         let options = Options { variant: None, only: None, jobs, cancelled: self.cancelled };
+        self.spinner.counted_phase("Traces", traces.len() as u64);
         runner::run_with_stream(&Vec::from_iter(traces), &mut || Poll::Ready(None), self.launcher, &judge, &options)
     }
 
     /// Plays the saved histories, the random ones, and the random sequences.
     pub(super) fn histories(&mut self, saved: &[(TraceId, Saved)]) -> Result<Vec<Judged>, Fault> {
-        let Self { arguments, plan, launcher, cluster, cancelled, .. } = *self;
+        let Self { arguments, plan, launcher, cluster, cancelled, spinner, .. } = *self;
+        spinner.phase("Histories");
         let (step_timeout, allowed) = (arguments.target.step_timeout, &plan.allowed);
         let mut direct = cluster.map(Direct::new);
         let hello = &direct.as_mut().map_or_else(|| Ok(plan.hello.clone()), Direct::open_hello)?;
@@ -127,10 +134,17 @@ impl Judges<'_> {
                 (None, driver) => driver.insert(start(launcher)?).as_mut(),
             };
             let mut stage = venue.stage(target, &mode, &design);
+            stage.commits_by_majority = plan.commits_by_majority;
             let count = arguments.count.unwrap_or(if cluster.is_some() { BROKER_SEEDS } else { mode.counts[1] });
             let judged = match file {
-                Some((id, saved)) => Judged { id: Some(id.clone()), ..(mode.repeat)(&mut stage, saved) },
-                None => with_seeds(arguments.seed, count, |seeds| (mode.random)(&mut stage, seeds, &mut self.output)),
+                Some((id, saved)) => {
+                    spinner.phase(&format!("The saved history {id}"));
+                    Judged { id: Some(id.clone()), ..(mode.repeat)(&mut stage, saved) }
+                }
+                None => {
+                    let phase = format!("Histories of {}", mode.subject);
+                    (mode.random)(&mut stage, &mut spinner.seeds(&phase, arguments.seed, count), &mut self.output)
+                }
             };
             driver = driver.filter(|_| judged.fault.is_none());
             all.push(judged);
@@ -150,14 +164,14 @@ impl Judges<'_> {
         target: Box<dyn Implementation>,
     ) -> Result<(Judged, Box<dyn Implementation>), Fault> {
         // Where a log's response may be Kafka's or the fixed variant's, a promise is never excused.
-        let name = &self.arguments.compatible_with.unwrap_or_else(Release::baseline).0.to_string();
+        let name = &self.plan.release_of_sequences();
         let mut fuzzer = Fuzzer {
             launcher: self.launcher,
             target,
             hello: self.plan.hello.clone(),
             subject,
             name,
-            design: design_of(subject, name).map_err(Fault::broken)?.name,
+            design: self.plan.design_of_sequences(subject.protocol()).map_err(Fault::broken)?.name,
             mutant: None,
             is_thorough: true,
             truncates: self.plan.truncates,
@@ -168,8 +182,8 @@ impl Judges<'_> {
             Subject::Tiering => TIERING_SEEDS,
             _ => COMPARISON_SEEDS,
         };
-        let campaign =
-            with_seeds(self.arguments.seed, self.arguments.count.unwrap_or(default), |seeds| fuzzer.run(seeds))?;
+        let (phase, count) = (format!("Sequences of {subject}"), self.arguments.count.unwrap_or(default));
+        let campaign = fuzzer.run(&mut self.spinner.seeds(&phase, self.arguments.seed, count))?;
         Ok((fuzzer.judged(&campaign, &self.plan.allowed, Some(&mut self.output)), fuzzer.target))
     }
 }

@@ -9,22 +9,23 @@ use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::Body;
 
 use super::TestArgs;
+use super::saved::Files;
 use crate::bootstrap::Cluster;
 use crate::commands::fuzz::{design_of, needs};
 use crate::commands::histories::Venue;
 use crate::fuzz::Subject;
 use crate::fuzz::promises::Mode;
-use crate::fuzz::promises::replicas::{COMMITTED, MAJORITY, commits_by_majority};
+use crate::fuzz::promises::replicas::{COMMITTED, MAJORITY, Replicas, commits_by_majority};
 use crate::protocols::with_trace;
 use crate::replay::compatibility::Release;
-use crate::replay::design::TargetDesign;
+use crate::replay::design::{Choice, TargetDesign};
 use crate::replay::document::replay_annotated;
 use crate::replay::observed::View;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
 use crate::replay::standard::records_a_bug;
 use crate::report::kips::Request;
-use crate::report::promises::Judged;
+use crate::report::promises::{Judged, PromiseResult};
 use crate::targets::implementation::Launcher;
 use crate::targets::{Fault, Feature, Hello, Kind, Settings};
 
@@ -32,9 +33,10 @@ const TRUNCATION: &str = include_str!("truncation.yaml");
 /// The folder of the traces that judge only a follower's log.
 const CONVERGENCE: &str = "replication/convergence/";
 /// The optional features that the histories use, and what stays untested without each.
-const OPTIONAL: [(Protocol, Feature, &str); 4] = [
+const OPTIONAL: [(Protocol, Feature, &str); 5] = [
     (Protocol::Fencing, Feature::Timers, "Expired sessions"),
     (Protocol::Fencing, Feature::Transactions, "Transactional commits"),
+    (Protocol::Fencing, Feature::LeaderEpochs, "The leader epochs of committed offsets"),
     (Protocol::Compaction, Feature::Transactions, "Transactions in the log"),
     (Protocol::Compaction, Feature::Restart, "Restarts of the log"),
 ];
@@ -50,7 +52,8 @@ pub(super) struct Plan<'a> {
     pub(super) allowed: Vec<String>,
     /// True if the log can be truncated, whether or not the driver declares that.
     pub(super) truncates: bool,
-    commits_by_majority: bool,
+    /// True if the leader commits by Raft's rule.
+    pub(super) commits_by_majority: bool,
     /// The reason why a broker has no groups of the consumer protocol.
     lacks_groups: Option<String>,
 }
@@ -60,6 +63,7 @@ impl<'a> Plan<'a> {
         arguments: &'a TestArgs,
         launcher: &dyn Launcher,
         cluster: Option<&'a Cluster>,
+        files: &Files,
     ) -> Result<Self, Fault> {
         let mut target = launcher.launch()?;
         let mut hello = target.open_hello()?;
@@ -77,9 +81,9 @@ impl<'a> Plan<'a> {
             Self { arguments, cluster, hello, protocols, allowed, truncates, commits_by_majority: false, lacks_groups };
 
         // A fault in a probe costs nothing. The judges report it if they meet it too.
-        let replicas =
-            Mode::all().into_iter().find(|mode| mode.protocol() == Protocol::Replication && plan.plays(mode));
-        if let Some(mode) = replicas.filter(|_| arguments.compatible_with.is_none())
+        let mode = Mode::of::<Replicas>();
+        if arguments.compatible_with.is_none()
+            && (plan.plays(&mode) || (files.has_history_of(mode.protocol()) && plan.fits(&mode)))
             && let Ok(design) = plan.design(mode.subject)
         {
             let cancelled = interruption_flag();
@@ -93,7 +97,7 @@ impl<'a> Plan<'a> {
             plan.commits_by_majority =
                 commits_by_majority(&mut venue.stage(target.as_mut(), &mode, &design)) == Ok(true);
         }
-        if plan.commits_by_majority {
+        if plan.commits_by_majority && plan.plays(&mode) {
             plan.allowed.extend([MAJORITY, COMMITTED].map(str::to_owned));
         }
         if !truncates && plan.hello.has_own_cleaner() && plan.hello.protocols.contains(&Protocol::Compaction) {
@@ -121,13 +125,27 @@ impl<'a> Plan<'a> {
         design_of(subject, &self.release().map_or("fixed".to_owned(), |release| release.0.to_string()))
     }
 
+    /// The release whose rules give the responses of the random sequences, and that a target with variants runs in them.
+    pub(super) fn release_of_sequences(&self) -> String {
+        self.release().unwrap_or_else(Release::baseline).0.to_string()
+    }
+
+    pub(super) fn design_of_sequences(&self, protocol: Protocol) -> Result<TargetDesign, String> {
+        Choice::new(Some(&self.release_of_sequences()), &[]).design(protocol)
+    }
+
     pub(super) fn allows(&self, promise: &str) -> bool {
         self.allowed.iter().any(|name| name == promise)
     }
 
     /// True if the run has this judge's random histories.
     pub(super) fn plays(&self, mode: &Mode) -> bool {
-        self.protocols.contains(&mode.protocol())
+        self.protocols.contains(&mode.protocol()) && self.fits(mode)
+    }
+
+    /// True if the target has what this judge needs.
+    fn fits(&self, mode: &Mode) -> bool {
+        self.hello.protocols.contains(&mode.protocol())
             && self.hello.kinds.contains(&Kind::Wire)
             && mode.features.iter().all(|feature| self.hello.features.contains(feature))
             && self.lacks_groups.is_none()
@@ -249,7 +267,7 @@ impl<'a> Plan<'a> {
                 "Truncations of a cleaned log. Implement `truncate`, and declare the feature `followers`.".to_owned(),
             );
         }
-        if self.commits_by_majority {
+        if self.commits_by_majority && self.protocols.contains(&Protocol::Replication) {
             let why = "Your leader commits by majority, as in Raft, so such an election would lose committed records";
             all.push(format!(
                 "A new leader that lacks a record of a majority. {why}. To see that, run `fuzz --promises`."
@@ -267,26 +285,23 @@ impl<'a> Plan<'a> {
         all
     }
 
+    /// Names the release that the run is compared with. Without one, it says which failures the newest would excuse.
     pub(super) fn notes(&self, judged: &[Judged]) -> Vec<String> {
-        let mut notes = Vec::from_iter(self.release().map(|release| format!("Compared with {release}.")));
-        notes.extend(self.release().and_then(Release::untried));
-        let kafka = Release::baseline();
-        let bugs: BTreeSet<_> = Mode::all()
-            .iter()
-            .filter_map(|mode| kafka.design(mode.protocol()).map(|it| (mode.bugs)(&it)))
-            .flatten()
-            .collect();
-        for result in
-            judged.iter().filter(|it| it.file.is_none() && self.release().is_none()).flat_map(|it| &it.promises)
-        {
-            if result.failure().and_then(|breach| breach.bug).is_some_and(|bug| bugs.contains(bug)) {
-                let name = result.promise.name;
-                notes.push(format!(
-                    "Kafka breaks {name} in such a history too. To accept that, add --compatible-with {kafka}."
-                ));
-            }
+        if let Some(release) = self.release() {
+            return [format!("Compared with {release}.")].into_iter().chain(release.untried()).collect();
         }
-        notes
+        let kafka = Release::baseline();
+        let bugs_of = |mode: &Mode| kafka.design(mode.protocol()).map(|design| (mode.bugs)(&design));
+        let kafkas_bugs: BTreeSet<_> = Mode::all().iter().filter_map(bugs_of).flatten().collect();
+        let is_kafkas_bug = |result: &&PromiseResult| {
+            result.failure().and_then(|breach| breach.bug).is_some_and(|bug| kafkas_bugs.contains(bug))
+        };
+        let advise = |result: &PromiseResult| {
+            let name = result.promise.name;
+            format!("Kafka breaks {name} in such a history too. To accept that, add --compatible-with {kafka}.")
+        };
+        let random = judged.iter().filter(|it| it.file.is_none());
+        random.flat_map(|it| &it.promises).filter(is_kafkas_bug).map(advise).collect()
     }
 
     pub(super) fn request(&self) -> Request<'_> {

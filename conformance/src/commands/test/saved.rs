@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use fencepost_fixtures::TraceId;
 use fencepost_fixtures::open::{Document, Fixture, OPEN_SCHEMA_VERSION};
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::{Header, Trace};
+use fencepost_fixtures::{Protocol, TraceId};
 
 use crate::fuzz::promises::Mode;
 use crate::fuzz::promises::file::{Saved, is_history};
@@ -51,6 +51,10 @@ impl Files {
             }
         }
         if errors.is_empty() { Ok(files) } else { Err(errors) }
+    }
+
+    pub(super) fn has_history_of(&self, protocol: Protocol) -> bool {
+        self.histories.iter().any(|saved| saved.mode.protocol() == protocol)
     }
 
     /// Appends the traces to those of the run, and returns the histories with their ids.

@@ -21,7 +21,7 @@ pub(crate) struct Saved {
     pub(crate) path: PathBuf,
     pub(crate) mode: Mode,
     pub(super) promise: Option<&'static str>,
-    /// The Kafka bug that the history shows. No release excuses it in this history.
+    /// The Kafka bug that the history shows. No release then excuses a breach of its promise.
     pub(super) bug: Option<String>,
     pub(super) text: String,
 }

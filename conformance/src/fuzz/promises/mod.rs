@@ -83,7 +83,7 @@ impl Mode {
         [Self::of::<Coordinator>(), Self::of::<Replicas>()]
     }
 
-    fn of<J: Judge>() -> Self {
+    pub(crate) fn of<J: Judge>() -> Self {
         Self {
             subject: J::SUBJECT,
             features: J::FEATURES,
@@ -123,8 +123,9 @@ pub(crate) struct Stage<'a> {
     pub(crate) hello: &'a Hello,
     /// The settings for `reset`.
     pub(crate) settings: Settings<'a>,
-    /// The Kafka bugs that the target may have.
-    pub(crate) excused: BTreeSet<&'static str>,
+    pub(crate) excuses: Excuses,
+    /// True if a probe has shown that the leader commits by Raft's rule.
+    pub(crate) commits_by_majority: bool,
     /// The values of `--allow`.
     pub(crate) allowed: &'a [String],
     pub(crate) address: Option<Address>,
@@ -132,11 +133,21 @@ pub(crate) struct Stage<'a> {
     pub(crate) progress: Progress,
 }
 
+/// The breaches that do not fail a run.
+pub(crate) struct Excuses {
+    /// The Kafka bugs that the target may have.
+    pub(crate) bugs: BTreeSet<&'static str>,
+    /// No breach of this promise is excused. Related bugs share a cause, and its name can depend on the release.
+    pub(crate) except: Option<&'static str>,
+}
+
 /// What a run has reached so far.
 #[derive(Default)]
 pub(crate) struct Progress {
     /// The promise for which the history is shrunk, or was saved.
     focus: Option<&'static str>,
+    /// True if the history comes from a file.
+    is_saved: bool,
     /// The number of this repetition. By address, each has its own topics.
     repetition: usize,
     /// True once a group has used all its time without converging.
@@ -195,15 +206,29 @@ impl Observed {
         self.tested.contains_key(situation)
     }
 
-    /// Notes a breach, unless it is one of the `excused` bugs. Returns true if it is now the promise's example.
+    /// Adds what an earlier play of the same history has shown.
+    fn add(&mut self, earlier: Self) {
+        self.operations += earlier.operations;
+        for (situation, count) in earlier.tested {
+            *self.tested.entry(situation).or_default() += count;
+        }
+        for (promise, breach) in earlier.breaches {
+            self.breaches.entry(promise).or_insert(breach);
+        }
+        self.excused.extend(earlier.excused);
+        self.skipped.extend(earlier.skipped);
+        self.slowest = self.slowest.max(earlier.slowest);
+    }
+
+    /// Notes a breach, unless it is excused. Returns true if it is now the promise's example.
     fn breach(
         &mut self,
         promise: &'static str,
         bug: Option<&'static str>,
-        excused: &BTreeSet<&str>,
+        excuses: &Excuses,
         describe: impl FnOnce() -> (String, Vec<String>),
     ) -> bool {
-        if let Some(bug) = bug.filter(|bug| excused.contains(bug)) {
+        if let Some(bug) = bug.filter(|bug| excuses.bugs.contains(bug) && excuses.except != Some(promise)) {
             self.excused.insert(bug, promise);
             return false;
         }

@@ -142,8 +142,8 @@ pub(super) fn random<J: Judge>(
 /// Plays a saved history. It passes only if its promise was tested and kept, and if no step was left out.
 pub(super) fn repeat<J: Judge>(stage: &mut Stage<'_>, saved: &Saved) -> Judged {
     let history: Vec<J::Step> = file::steps(&saved.text).expect("it was parsed before");
-    stage.progress.focus = saved.promise;
-    stage.excused.retain(|bug| Some(*bug) != saved.bug.as_deref());
+    (stage.progress.focus, stage.progress.is_saved) = (saved.promise, true);
+    stage.excuses.except = saved.promise.filter(|_| saved.bug.is_some());
     let (mut tally, mut is_whole, mut gap) = (Tally::new::<J>(stage), true, None);
     for repetition in 0..if stage.address.is_some() { REPETITIONS_BY_ADDRESS } else { 1 } {
         stage.progress.repetition = repetition;

@@ -1,4 +1,4 @@
-//! The promises about commits: `former-owner-refused`, `owner-accepted` and `stored`.
+//! The promises about commits: `former-owner-refused` and `owner-accepted`.
 //!
 //! A commit can be delayed for any time, and the window of a bug is often a single step. But a commit changes no
 //! membership. So every commit that a member could have sent is delivered again whenever its situation has changed.
@@ -10,11 +10,11 @@ use serde_json::json;
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partition, Partitions};
 use super::{
-    FORMER_OWNER_REFUSED, KIP_1251, OLDER_OWNER_ACCEPTED, OLDER_OWNER_REFUSED, OLDER_ZOMBIE_REFUSED, OWNER_ACCEPTED,
-    STORED,
+    AFTER_FAIL_OVER, FORMER_OWNER_REFUSED, IN_TRANSACTION, KIP_1251, OLDER_OWNER_ACCEPTED, OLDER_OWNER_REFUSED,
+    OLDER_ZOMBIE_REFUSED, OWNER_ACCEPTED,
 };
 
-const PRODUCER: &str = "p";
+const TXN_COMMIT: &str = "txn_commit";
 
 /// The commits that a play sends.
 pub(super) enum Sent {
@@ -49,8 +49,8 @@ pub(super) struct Situation {
 }
 
 pub(super) struct Commits {
-    sent: Sent,
-    /// The number of the last commit, which is also its offset unless the history chooses one.
+    pub(super) sent: Sent,
+    /// The number of the last commit, from which `offsets` derives its values.
     pub(super) number: i64,
     /// Each commit that could be in flight, with the situation in which it was last delivered.
     pub(super) in_flight: BTreeMap<Commit, Option<Situation>>,
@@ -58,13 +58,12 @@ pub(super) struct Commits {
     transactional: BTreeSet<Name>,
     /// The operations with which an owner has succeeded. Until then, a refusal proves nothing.
     working: BTreeSet<&'static str>,
-    stored: BTreeMap<Partition, i64>,
 }
 
 impl Commits {
     pub(super) fn new(sent: Sent) -> Self {
         let (transactional, working) = (BTreeSet::new(), BTreeSet::new());
-        Self { sent, number: 0, in_flight: BTreeMap::new(), transactional, working, stored: BTreeMap::new() }
+        Self { sent, number: 0, in_flight: BTreeMap::new(), transactional, working }
     }
 }
 
@@ -92,6 +91,7 @@ impl Group<'_> {
     }
 
     pub(super) fn deliver_commits(&mut self) -> Result<(), Stop> {
+        self.pass_step()?;
         for (&member, state) in self.members.iter().filter(|(_, it)| !it.client.owned.is_empty()) {
             let singles = state.client.owned.iter().map(|(&partition, &grant)| [(partition, grant)].into());
             for partitions in singles.chain([state.client.owned.clone()]) {
@@ -136,17 +136,18 @@ impl Group<'_> {
 
     fn deliver(&mut self, commit: &Commit, offset: Option<i64>, aborts: bool) -> Result<(), Stop> {
         self.commits.number += 1;
-        let (number, offset) = (self.commits.number, offset.unwrap_or(self.commits.number));
+        let number = self.commits.number;
         if matches!(&self.commits.sent, Sent::Only { numbers, .. } if !numbers.contains(&number)) {
             return Ok(());
         }
-        let offsets: BTreeMap<_, _> = commit.partitions.keys().map(|partition| (partition, offset)).collect();
+        let mut offsets: BTreeMap<_, _> = commit.partitions.keys().map(|&it| (it, self.value(it, offset))).collect();
         let mut request = json!({ "member": commit.member, "epoch": commit.epoch, "offsets": offsets });
         let is_transactional = self.commits.transactional.contains(&commit.member);
-        if is_transactional {
-            request["producer"] = json!(PRODUCER);
+        let producer = is_transactional.then(|| self.choose_producer(commit.member, aborts)).transpose()?;
+        if let Some(producer) = &producer {
+            request["producer"] = json!(producer.name);
         }
-        let operation = if is_transactional { "txn_commit" } else { "commit" };
+        let operation = if is_transactional { TXN_COMMIT } else { "commit" };
         let listed = match self.send(operation, &request)? {
             None => {
                 self.commits.transactional.remove(&commit.member);
@@ -156,21 +157,13 @@ impl Group<'_> {
             Some(Ok(answer)) if is_transactional => required(answer.staged, operation, "staged")?,
             Some(Ok(answer)) => required(answer.committed, operation, "committed")?,
         };
-        let accepted: Partitions = commit.partitions.keys().copied().filter(|it| listed.contains(&it.name())).collect();
+        offsets.retain(|partition, _| listed.contains(&partition.name()));
+        let is_whole = offsets.len() == commit.partitions.len();
         // A broker may refuse an offset beyond the end of its log.
-        if self.address.is_none() || offset <= number || accepted.len() == commit.partitions.len() {
-            self.judge(commit, operation, &accepted);
+        if self.address.is_none() || offset.is_none_or(|chosen| chosen <= number) || is_whole {
+            self.judge(commit, operation, &offsets.keys().copied().collect());
         }
-        // A producer aborts its transaction after any refusal.
-        let aborts = aborts || (is_transactional && accepted.len() < commit.partitions.len());
-        let end = json!({ "producer": PRODUCER, "result": if aborts { "abort" } else { "commit" } });
-        if is_transactional && !accepted.is_empty() && !self.cause("end_transaction", &end)? {
-            return Err(Stop::Over);
-        }
-        if !aborts {
-            self.commits.stored.extend(accepted.into_iter().map(|partition| (partition, offset)));
-        }
-        Ok(())
+        self.note_accepted(offsets, producer, is_whole)
     }
 
     fn judge(&mut self, commit: &Commit, operation: &'static str, accepted: &Partitions) {
@@ -201,31 +194,13 @@ impl Group<'_> {
         };
         if let Some(situation) = situation.filter(|_| is_older && works) {
             self.count(situation);
-        }
-    }
-
-    pub(super) fn check_offsets(&mut self) -> Result<(), Stop> {
-        if self.commits.number == 0 || matches!(self.commits.sent, Sent::Only { fetches: false, .. }) {
-            return Ok(());
-        }
-        let request = json!({ "member": null, "epoch": -1, "partitions": self.partitions, "require_stable": false });
-        let Some(response) = self.send("fetch", &request)? else { return Ok(()) };
-        if !self.commits.stored.is_empty() {
-            self.count(STORED);
-        }
-        let offsets = match response {
-            Ok(answer) => required(answer.offsets, "fetch", "offsets")?,
-            Err(_) => BTreeMap::new(),
-        };
-        let phrase = |offset: Option<i64>| offset.map_or("no offset".to_owned(), |offset| format!("offset {offset}"));
-        for partition in self.partitions.clone() {
-            let (name, expected) = (partition.name(), self.commits.stored.get(&partition).copied());
-            let got = offsets.get(&name).and_then(|it| Some(it.as_ref()?.offset)).filter(|offset| *offset != -1);
-            if got != expected {
-                let (got, expected) = (phrase(got), phrase(expected));
-                self.breach(STORED, format!("a fetch returns {got} for {name}, but the commits have left {expected}"));
+            let index = usize::from(!taken.is_empty());
+            if operation == TXN_COMMIT {
+                self.count(IN_TRANSACTION[index]);
+            }
+            if self.fail_overs > 0 {
+                self.count(AFTER_FAIL_OVER[index]);
             }
         }
-        Ok(())
     }
 }

@@ -60,7 +60,8 @@ impl Group<'_> {
             self.member(name).excuses.clear();
             return;
         }
-        let has_smaller = self.excused.contains(SMALLER_SUBSCRIPTION) || !self.excused.contains(SECOND_REVOCATION);
+        let bugs = &self.excuses.bugs;
+        let has_smaller = bugs.contains(SMALLER_SUBSCRIPTION) || !bugs.contains(SECOND_REVOCATION);
         let mut found = Vec::new();
         for commit in self.commits.in_flight.keys().filter(|it| (it.member, it.epoch) == (name, after.epoch)) {
             // A heartbeat after the handover cannot have caused it.

@@ -13,6 +13,7 @@ use crate::targets::Feature;
 const LENGTH: usize = 50;
 /// A roll of the second history makes up to ten steps.
 const VARIED_LENGTH: usize = 20;
+const TRANSACTIONAL_LENGTH: usize = 12;
 /// The partitions of `t`, `u` and `v`: several topics with the same numbers, a number with two digits, and fewer
 /// partitions than members.
 const LAYOUTS: [[u8; 3]; 8] = [[3, 3, 0], [3, 3, 0], [2, 2, 2], [2, 2, 2], [2, 2, 2], [1, 1, 0], [1, 1, 0], [11, 1, 0]];
@@ -118,6 +119,30 @@ pub(super) fn varied(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step> {
             30 => steps.extend(members.iter().map(|it| Step::Leave(*it)).chain([heartbeat]).chain(others)),
             28 if has(Feature::Transactions) && chooses_offsets => steps.push(Step::TxnCommit(member)),
             _ => steps.push(heartbeat),
+        }
+    }
+    steps
+}
+
+/// The third history of a seed. Its members commit in transactions, so most of its steps happen while one is open.
+pub(super) fn transactional(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step> {
+    let (rolls, mut limits) = (rolls(seed ^ (1 << 63), 1 + TRANSACTIONAL_LENGTH), Limits::default());
+    let members = &Name::VARIANTS[..limits.dice(&rolls[0]).pick(&[2, 2, 3])];
+    let mut steps: Vec<_> = members.iter().flat_map(|&it| [Step::Join(it), Step::TxnCommit(it)]).collect();
+    for roll in &rolls[1..] {
+        let mut dice = limits.dice(roll);
+        let (kind, member) = (dice.below(16), dice.pick(members));
+        match kind {
+            0..2 => steps.push(Step::FailOver(Nothing {})),
+            2 => steps.extend([Step::Commit(member), Step::TxnCommit(member)]),
+            3 => steps.push(Step::CommitOffset(ChosenOffset { member, offset: dice.pick(&OFFSETS) })),
+            4 => steps.push(Step::Leave(member)),
+            5 if features.contains(&Feature::Timers) => steps.push(Step::Expire(member)),
+            6 | 7 if features.contains(&Feature::Targets) => {
+                steps.push(Step::Target([(dice.pick(&partitions(&topics_of(&[]))), member)].into()));
+            }
+            8 => steps.push(Step::Settle(Nothing {})),
+            _ => steps.extend([Step::Heartbeat(member), Step::Reconcile(member), Step::Heartbeat(member)]),
         }
     }
     steps

@@ -11,7 +11,8 @@ use strum::VariantArray as _;
 use super::commits::{Commits, Sent};
 use super::history::{Assignment, Name, Partition, Step, Topic, partitions, topics_of};
 use super::members::Member;
-use crate::fuzz::promises::{Address, End, Observed, Stage};
+use super::offsets::{Inputs, Offsets};
+use crate::fuzz::promises::{Address, End, Excuses, Observed, Stage};
 use crate::protocols::fencing::phrases;
 use crate::protocols::playable::Playable as _;
 use crate::targets::{Action, Answered, Fault, FaultKind, Feature, Input, Kind, Place, Ready, Reset, Target};
@@ -47,8 +48,8 @@ pub(super) struct Group<'a> {
     coordinator: Box<dyn Target<Fencing> + 'a>,
     id: TraceId,
     configure: Configure,
-    features: &'a BTreeSet<Feature>,
-    pub(super) excused: &'a BTreeSet<&'static str>,
+    pub(super) features: &'a BTreeSet<Feature>,
+    pub(super) excuses: &'a Excuses,
     pub(super) address: Option<Address>,
     /// The promise for which the history is shrunk, or was saved.
     pub(super) focus: Option<&'static str>,
@@ -64,11 +65,12 @@ pub(super) struct Group<'a> {
     pub(super) grants: Vec<(Partition, Name)>,
     pub(super) fail_overs: usize,
     pub(super) commits: Commits,
+    pub(super) offsets: Offsets,
     pub(super) exchanges: Vec<Exchange>,
     pub(super) outcome: Outcome,
 }
 
-pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent) -> Result<Outcome, Fault> {
+pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent, inputs: Inputs) -> Result<Outcome, Fault> {
     let refused = |why: String| {
         Ok(Outcome { played: Observed { end: End::Refused(why), ..Observed::default() }, ..Outcome::default() })
     };
@@ -93,7 +95,7 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent) -> Resul
         id,
         configure,
         features: &hello.features,
-        excused: &stage.excused,
+        excuses: &stage.excuses,
         address: stage.address,
         focus: stage.progress.focus,
         patience,
@@ -105,12 +107,14 @@ pub(super) fn play(history: &[Step], stage: &mut Stage<'_>, sent: Sent) -> Resul
         grants: Vec::new(),
         fail_overs: 0,
         commits: Commits::new(sent),
+        offsets: Offsets::new(inputs),
         exchanges: Vec::new(),
         outcome: Outcome::default(),
     };
     let end = history.iter().enumerate().try_for_each(|(index, step)| group.step(index, step));
     let is_last = end.is_ok();
-    group.outcome.played.end = match end.and_then(|()| group.settle()) {
+    group.outcome.played.end = match end.and_then(|()| group.settle()).and_then(|()| group.end_transactions(usize::MAX))
+    {
         Ok(()) => End::Complete,
         Err(Stop::Over) => End::Early,
         Err(Stop::Stalled) => End::Stalled(is_last),
@@ -233,7 +237,7 @@ impl Group<'_> {
     /// `bug` is the Kafka bug that has this outcome and this cause.
     pub(super) fn known_breach(&mut self, promise: &'static str, bug: Option<&'static str>, message: String) {
         let describe = || (message, self.exchanges.iter().map(|exchange| exchange.phrase(self.address)).collect());
-        if self.outcome.played.breach(promise, bug, self.excused, describe) {
+        if self.outcome.played.breach(promise, bug, self.excuses, describe) {
             self.outcome.commits_before.insert(promise, self.commits.number);
         }
     }

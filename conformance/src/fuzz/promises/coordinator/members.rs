@@ -10,7 +10,7 @@ use strum::VariantArray as _;
 use super::findings::{Excuses, FENCED_IN_REVOCATION, FENCED_REJOIN};
 use super::group::{Group, Stop, required};
 use super::history::{Name, Partition, Partitions, Topic};
-use super::{CONVERGES, MEMBER_STAYS, ONE_OWNER};
+use super::{CONVERGES, EXPIRY, MEMBER_STAYS, ONE_OWNER};
 
 const REBALANCE_TIMEOUT_MS: i32 = 300_000;
 /// The rounds of heartbeats within which a group must converge.
@@ -172,7 +172,7 @@ impl Group<'_> {
     fn rejoin_fenced(&mut self, name: Name) -> Result<(), Stop> {
         let message = format!("{name} cannot join again while it is a member, and gets FENCED_MEMBER_EPOCH");
         self.known_breach(MEMBER_STAYS, Some(FENCED_REJOIN), message);
-        if !self.excused.contains(FENCED_REJOIN) {
+        if !self.excuses.bugs.contains(FENCED_REJOIN) {
             return Err(Stop::Over);
         }
         self.member(name).known.is_member = false;
@@ -241,6 +241,9 @@ impl Group<'_> {
         }
         self.assign()?;
         self.member(name).known.is_member = !self.cause("expire", &json!({ "timer": "session", "member": name }))?;
+        if !self.members[&name].known.is_member {
+            self.count(EXPIRY);
+        }
         self.check_offsets()
     }
 

@@ -10,7 +10,8 @@
 //! | one play, and its requests | `group` |
 //! | `one-owner`, `member-stays`, `converges` | `members` |
 //! | a heartbeat that arrives again | `late` |
-//! | `former-owner-refused`, `owner-accepted`, `stored` | `commits` |
+//! | `former-owner-refused`, `owner-accepted` | `commits` |
+//! | `stored`: the values of commits, transactions and fetches | `offsets` |
 //! | the causes of Kafka's own zombie commits | `findings` |
 
 mod commits;
@@ -20,6 +21,7 @@ mod group;
 mod history;
 mod late;
 mod members;
+mod offsets;
 
 use std::collections::BTreeSet;
 
@@ -27,8 +29,9 @@ use fencepost_fixtures::variants::design::Design;
 
 use self::commits::Sent;
 use self::history::Step;
+use self::offsets::Inputs;
 use super::shrink::minimize;
-use super::{Example, Judge, Observed, Stage};
+use super::{End, Example, Judge, Observed, Stage};
 use crate::fuzz::Subject;
 use crate::report::kips::Criterion;
 use crate::report::promises::Promise;
@@ -43,9 +46,19 @@ pub(super) const CONVERGES: &str = "converges";
 
 pub(crate) const KIP_1251: &str = "KIP-1251";
 // The commits that KIP-1251 is about: the sender is a member, and its epoch has risen since.
-const OLDER_OWNER_ACCEPTED: &str = "an owner's commit was accepted after its member epoch had risen";
+pub(crate) const OLDER_OWNER_ACCEPTED: &str = "an owner's commit was accepted after its member epoch had risen";
 const OLDER_OWNER_REFUSED: &str = "an owner's commit was refused after its member epoch had risen";
 const OLDER_ZOMBIE_REFUSED: &str = "a former owner's commit was refused after its member epoch had risen";
+// The same commits in the situations that have code of their own in a coordinator.
+pub(crate) const IN_TRANSACTION: [&str; 2] = [
+    "an owner's transactional commit with an older epoch",
+    "a former owner's transactional commit with an older epoch",
+];
+pub(crate) const AFTER_FAIL_OVER: [&str; 2] = [
+    "an owner's commit with an older epoch after a fail-over",
+    "a former owner's commit with an older epoch after a fail-over",
+];
+pub(crate) const EXPIRY: &str = "a member's session has expired";
 
 pub(crate) struct Coordinator;
 
@@ -72,11 +85,25 @@ impl Judge for Coordinator {
     }];
 
     fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Step>> {
-        vec![generate::plain(seed, &hello.features), generate::varied(seed, &hello.features)]
+        let features = &hello.features;
+        let transactional = features.contains(&Feature::Transactions).then(|| generate::transactional(seed, features));
+        [generate::plain(seed, features), generate::varied(seed, features)].into_iter().chain(transactional).collect()
     }
 
     fn play(history: &[Step], stage: &mut Stage<'_>) -> Result<Observed, Fault> {
-        Ok(group::play(history, stage, Sent::All)?.played)
+        let play = |stage: &mut Stage<'_>, inputs| group::play(history, stage, Sent::All, inputs).map(|it| it.played);
+        if !stage.progress.is_saved {
+            return play(stage, Inputs::Varied);
+        }
+        // A file does not say with which inputs it has failed, so it must pass with both.
+        let constant = play(stage, Inputs::Constant)?;
+        let is_judged = |promise: &&str| stage.progress.focus.is_none_or(|it| it == *promise) && !stage.allows(promise);
+        if constant.end != End::Complete || constant.breaches.keys().any(is_judged) {
+            return Ok(constant);
+        }
+        let mut varied = play(stage, Inputs::Varied)?;
+        varied.add(constant);
+        Ok(varied)
     }
 
     fn bugs(design: &Design) -> BTreeSet<&'static str> {
@@ -88,14 +115,14 @@ impl Judge for Coordinator {
     }
 
     fn abridge(promise: &str, example: &mut Example<Step>, stage: &mut Stage<'_>) -> Result<(), Fault> {
-        let whole = group::play(&example.history, stage, Sent::All)?;
+        let whole = group::play(&example.history, stage, Sent::All, Inputs::Varied)?;
         let Some(&last) = whole.commits_before.get(promise) else { return Ok(()) };
         for (index, member) in whole.joins {
             example.history[index] = Step::Join(member);
         }
         minimize(&mut (1..=last).collect(), &mut example.breach, |numbers: &[i64]| {
             let sent = Sent::Only { numbers: numbers.to_vec(), fetches: promise == STORED };
-            Ok(group::play(&example.history, stage, sent)?.played.breaches.remove(promise))
+            Ok(group::play(&example.history, stage, sent, Inputs::Varied)?.played.breaches.remove(promise))
         })
     }
 }

@@ -9,11 +9,12 @@ mod plan;
 
 use std::collections::BTreeSet;
 
-use fencepost_fixtures::open::replication::{Answer, Replication, Setup};
+use fencepost_fixtures::open::replication::{Answer, FollowSnapshot, LogRecord, Replication, Setup};
 use fencepost_fixtures::variants::design::Design;
 use serde_json::json;
 
 use self::history::{Replica, Step};
+use self::partition::Ceiling;
 use self::plan::{Expected, Plan, Request, plan};
 use super::shrink::attempt;
 use super::{End, Example, Judge, Observed, Stage};
@@ -35,9 +36,9 @@ pub(crate) const THIRD: &str = "third-replica";
 pub(crate) const WATERMARK: &str = "high-watermark-safe";
 
 /// The situation of KIP-101: a truncation to the high watermark would remove a common record.
-const UNCOMMITTED_KEPT: &str = "an uncommitted record that the follower must keep";
+pub(crate) const UNCOMMITTED_KEPT: &str = "an uncommitted record that the follower must keep";
 /// The situation of KIP-279: the leader's end offset for the follower's last epoch is above the common prefix.
-const UNKNOWN_EPOCH: &str = "a follower whose last epoch the leader lacks";
+pub(crate) const UNKNOWN_EPOCH: &str = "a follower whose last epoch the leader lacks";
 const LOST_ACK: &str = "lost-ack";
 
 /// The leader's high watermark is above 0 when a follower first appears, or after it has caught up.
@@ -123,7 +124,7 @@ impl Judge for Replicas {
             }
             // After a wrong log, no later result is known.
             if let Some((promise, harm, difference)) = wrong {
-                played.breach(promise, None, &stage.excused, || describe(&requests[..number], harm, &difference));
+                played.breach(promise, None, &stage.excuses, || describe(&requests[..number], harm, &difference));
                 return Ok(Observed { end: End::Early, ..played });
             }
             let (true, Some(expected), Answered::Answer(got)) = (shows_watermarks, expected, answered) else {
@@ -145,7 +146,11 @@ impl Judge for Replicas {
                 // `lost-ack` commits a record too early, so its harm is there before the follower's first request.
                 let began_so = snapshots.get(..1).and_then(|first| watermarks::judge(first, &log, expected.is_in_sync));
                 let bug = (expected.has_stale_position && began_so.is_some()).then_some(LOST_ACK);
-                played.breach(WATERMARK, bug, &stage.excused, || describe(&requests[..number], harm, &difference));
+                played.breach(WATERMARK, bug, &stage.excuses, || describe(&requests[..number], harm, &difference));
+            }
+            if let Some((bug, difference)) = above_ceiling(&snapshots, &log, expected.ceilings) {
+                let harm = "the leader committed a record that a member of its ISR lacks";
+                played.breach(WATERMARK, bug, &stage.excuses, || describe(&requests[..number], harm, &difference));
             }
         }
         Ok(played)
@@ -172,6 +177,25 @@ impl Judge for Replicas {
         }
         Ok(())
     }
+}
+
+/// Compares the leader's high watermark with the history's own record. The snapshots alone show neither the third
+/// replica, nor whether the leader was right to commit what it had committed before the step.
+fn above_ceiling(
+    snapshots: &[FollowSnapshot],
+    leader: &[LogRecord],
+    [before, after]: [Ceiling; 2],
+) -> Option<(Option<&'static str>, Difference)> {
+    let breach = |snapshot: &FollowSnapshot| {
+        // The ceiling rises with the records that the follower copies.
+        let (got, copied) = (snapshot.leader_high_watermark, watermarks::common_end(&snapshot.records, leader));
+        let limit = copied.clamp(before.right, after.right);
+        let is_lost_ack = got <= copied.clamp(before.with_stale_positions, after.with_stale_positions);
+        let part = "leader's high watermark".to_owned();
+        let difference = Difference { part, expected: format!("at most {limit}"), got: got.to_string() };
+        (got > limit).then_some((is_lost_ack.then_some(LOST_ACK), difference))
+    };
+    snapshots.iter().filter_map(breach).min_by_key(|(bug, _)| bug.is_some())
 }
 
 fn with_advice(fault: Fault, sent: &[Request]) -> Fault {

@@ -7,6 +7,15 @@ use fencepost_fixtures::open::replication::{Acks, Follow, LogRecord, Produce};
 
 use super::history::Replica;
 
+/// The highest high watermark that a leader can have.
+#[derive(Clone, Copy)]
+pub(super) struct Ceiling {
+    /// It covers the records that a whole ISR has had, under this leader or an earlier one.
+    pub(super) right: i64,
+    /// It also covers those that Kafka's `lost-ack` commits.
+    pub(super) with_stale_positions: i64,
+}
+
 #[derive(Default)]
 pub(super) struct Partition {
     logs: BTreeMap<Replica, Vec<LogRecord>>,
@@ -22,6 +31,8 @@ pub(super) struct Partition {
     copied_epoch: Option<i32>,
     /// The records that a whole ISR has had.
     committed: BTreeSet<RecordName>,
+    /// The records that a whole ISR has had, according to a leader that trusts its stale positions.
+    believed: BTreeSet<RecordName>,
     /// How many records each leader has given each follower, since that leader last was a follower itself.
     positions: BTreeMap<(Replica, Replica), usize>,
     /// The cause of Kafka's `lost-ack`: a leader was elected again without learning of the epochs in between, in which
@@ -54,6 +65,15 @@ impl Partition {
 
     pub(super) fn has_committed(&self, records: &[LogRecord]) -> bool {
         records.iter().any(|record| self.committed.contains(&record.2))
+    }
+
+    /// A leader that commits `by_majority` may also cover the records that any two replicas have had.
+    pub(super) fn ceiling(&self, leader: Replica, by_majority: bool) -> Ceiling {
+        let end = |names: &BTreeSet<RecordName>| {
+            let is_covered = |it: &&LogRecord| names.contains(&it.2) || (by_majority && self.copied.contains(&it.2));
+            self.log(leader).iter().take_while(is_covered).last().map_or(0, |record| record.0 + 1)
+        };
+        Ceiling { right: end(&self.committed), with_stale_positions: end(&self.believed) }
     }
 
     /// True if the replica has the leader's committed records, and no others.
@@ -117,9 +137,15 @@ impl Partition {
 
     /// No implementation that waits for the ISR can commit sooner.
     fn commit(&mut self, leader: Replica) {
-        let end = self.isr.iter().map(|member| self.common(leader, *member)).min().unwrap_or_default();
-        let names = self.log(leader)[..end].iter().rev().map(|record| record.2.clone());
-        let new: Vec<_> = names.take_while(|name| !self.committed.contains(name)).collect();
-        self.committed.extend(new);
+        let position = |member: Replica| self.positions.get(&(leader, member)).copied().unwrap_or_default();
+        let ends = self.isr.iter().map(|&member| (self.common(leader, member), position(member)));
+        let right = ends.clone().map(|(common, _)| common).min().unwrap_or_default();
+        let believed = ends.map(|(common, position)| common.max(position)).min().unwrap_or_default();
+        let log = self.logs.get(&leader).map_or(&[][..], Vec::as_slice);
+        for (all, end) in [(&mut self.committed, right), (&mut self.believed, believed)] {
+            let names = log[..end].iter().rev().map(|record| record.2.clone());
+            let new: Vec<_> = names.take_while(|name| !all.contains(name)).collect();
+            all.extend(new);
+        }
     }
 }

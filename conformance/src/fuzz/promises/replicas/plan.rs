@@ -6,7 +6,7 @@ use fencepost_fixtures::open::replication::{Answer, Configure, Follow, Operation
 use serde_json::json;
 
 use super::history::{Replica, Step};
-use super::partition::Partition;
+use super::partition::{Ceiling, Partition};
 use super::{CATCHES_UP, COMMITTED, COMMON, DIVERGENT, MAJORITY, THIRD, UNCOMMITTED_KEPT, UNKNOWN_EPOCH};
 use crate::fuzz::promises::Stage;
 use crate::protocols::replication::watermarks::common_end;
@@ -32,6 +32,8 @@ pub(super) struct Expected {
     pub(super) tests: Vec<&'static str>,
     /// See [`Partition::has_stale_position`].
     pub(super) has_stale_position: bool,
+    /// The limits of the leader's high watermark, before the step and after it.
+    pub(super) ceilings: [Ceiling; 2],
 }
 
 pub(super) struct Plan {
@@ -43,10 +45,11 @@ pub(super) struct Plan {
 
 pub(super) fn plan(history: &[Step], stage: &Stage<'_>) -> Plan {
     let (mut partition, mut requests, mut left_out) = (Partition::default(), Vec::new(), None);
+    let by_majority = stage.commits_by_majority || stage.allows(MAJORITY);
     for step in history {
         let allowed = allowed(step, &partition, stage);
         left_out = left_out.or(allowed);
-        requests.extend(allowed.is_none().then(|| request(step, &mut partition)).flatten());
+        requests.extend(allowed.is_none().then(|| request(step, &mut partition, by_majority)).flatten());
     }
     // Raft's follower goes back one entry per request, can copy one per request, and has an entry for each election.
     let entries = requests.iter().map(|request| match &request.operation {
@@ -70,7 +73,7 @@ fn allowed(step: &Step, partition: &Partition, stage: &Stage<'_>) -> Option<&'st
 }
 
 /// `None` if the step is impossible.
-fn request(step: &Step, partition: &mut Partition) -> Option<Request> {
+fn request(step: &Step, partition: &mut Partition, by_majority: bool) -> Option<Request> {
     match *step {
         Step::Elect { leader, ref without } => {
             partition.elect(leader, without);
@@ -83,14 +86,15 @@ fn request(step: &Step, partition: &mut Partition) -> Option<Request> {
         }
         Step::Follow(follower) => {
             let (leader, record) = (partition.leader().filter(|it| *it != follower)?, partition.record()?);
-            let expected = expected(partition, follower, leader, &record);
+            let mut expected = expected(partition, follower, leader, &record, by_majority);
             partition.follow(follower, leader);
+            expected.ceilings[1] = partition.ceiling(leader, by_majority);
             Some(Request { at: follower, operation: Operation::Follow(record), expected: Some(expected) })
         }
     }
 }
 
-fn expected(partition: &Partition, follower: Replica, leader: Replica, record: &Follow) -> Expected {
+fn expected(partition: &Partition, follower: Replica, leader: Replica, record: &Follow, by_majority: bool) -> Expected {
     let (own, wanted) = (partition.log(follower), partition.log(leader));
     let (divergent, missing) = (partition.only_at(follower, leader), partition.only_at(leader, follower));
     let common = &own[..own.len() - divergent.len()];
@@ -117,5 +121,6 @@ fn expected(partition: &Partition, follower: Replica, leader: Replica, record: &
     let tests = situations.into_iter().filter_map(|(occurs, name)| occurs.then_some(name)).chain(shown).collect();
     let answer =
         Answer { records: Some(wanted.to_vec()), kept_below: Some(common_end(own, wanted)), ..Answer::default() };
-    Expected { answer, is_in_sync, removal, copy, tests, has_stale_position: partition.has_stale_position }
+    let (has_stale_position, ceilings) = (partition.has_stale_position, [partition.ceiling(leader, by_majority); 2]);
+    Expected { answer, is_in_sync, removal, copy, tests, has_stale_position, ceilings }
 }

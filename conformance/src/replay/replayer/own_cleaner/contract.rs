@@ -19,6 +19,19 @@ use crate::replay::cause::Promise;
 /// A broken promise, and what the client should have seen.
 pub(super) type Breach = (Promise, String);
 
+/// A wrong response to a read.
+pub(super) struct WrongRead {
+    pub(super) breach: Breach,
+    /// The offset of the record that the response lacks, although it must stay in the log.
+    pub(super) missing: Option<i64>,
+}
+
+impl From<Breach> for WrongRead {
+    fn from(breach: Breach) -> Self {
+        Self { breach, missing: None }
+    }
+}
+
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 struct Entry {
     record: LogRecord,
@@ -255,7 +268,12 @@ impl Contract {
     }
 
     /// Judges the records of a read. A read of single batches has ended at `next`.
-    pub(super) fn check_read(&mut self, read: &Read, records: &[LogRecord], next: Option<i64>) -> Result<(), Breach> {
+    pub(super) fn check_read(
+        &mut self,
+        read: &Read,
+        records: &[LogRecord],
+        next: Option<i64>,
+    ) -> Result<(), WrongRead> {
         let (reach, limit) = self.limits(read.isolation);
         let is_hidden = |entry: &Entry| {
             entry.offset() < read.from || (read.isolation == Isolation::ReadCommitted && self.is_aborted(entry))
@@ -263,10 +281,8 @@ impl Contract {
         let mut readable = self.entries.iter().filter(|entry| !is_hidden(entry) && entry.batch.start < limit);
         if let Some(wrong) = records.iter().find(|record| !readable.any(|entry| entry.record == **record)) {
             let wrong = phrases::record(wrong);
-            return Err((
-                Promise::ReadsAreExact,
-                format!("only records that this consumer may read, in order, and not {wrong}"),
-            ));
+            let expected = format!("only records that this consumer may read, in order, and not {wrong}");
+            return Err((Promise::ReadsAreExact, expected).into());
         }
         // A read that does not advance claims that nothing follows.
         let until = next.filter(|next| *next > read.from || read.batches == Some(0)).unwrap_or(i64::MAX);
@@ -278,7 +294,9 @@ impl Contract {
             let entry = &self.entries[index];
             let is_gone = records.binary_search_by_key(&entry.offset(), |record| record.0).is_err();
             let kept: &[Promise] = match (self.protection(entry, stable, replaced[index]), is_gone) {
-                (Some((promise, why)), true) if !entry.may_be_gone => return Err(entry.breach(promise, why)),
+                (Some((promise, why)), true) if !entry.may_be_gone => {
+                    return Err(WrongRead { breach: entry.breach(promise, why), missing: Some(entry.offset()) });
+                }
                 (Some((promise, _)), false) => &[promise, Promise::ReadsAreExact],
                 (None, false) => &[],
                 (_, true) if entry.is_tombstone() => &[Promise::TombstoneRemoved, Promise::KeyStaysDeleted],

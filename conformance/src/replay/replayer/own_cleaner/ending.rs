@@ -136,14 +136,14 @@ impl Play<'_, '_> {
     }
 
     /// The key is short enough for the smallest `segment.bytes`.
-    fn unused_key(&self) -> Option<RecordName> {
+    pub(super) fn unused_key(&self) -> Option<RecordName> {
         let mut keys =
             (0..=self.contract.records().count()).map(|number| number.to_string().parse::<RecordName>().ok());
         keys.find(|key| self.contract.records().all(|record| record.1 != *key)).flatten()
     }
 }
 
-fn filler(key: Option<RecordName>, value: Option<RecordName>) -> Operation {
+pub(super) fn filler(key: Option<RecordName>, value: Option<RecordName>) -> Operation {
     Operation::Append(Append {
         records: vec![NewRecord { key, value, timestamp_ms: None }],
         producer: None,

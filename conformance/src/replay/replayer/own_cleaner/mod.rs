@@ -2,9 +2,11 @@
 //!
 //! The trace supplies the inputs, and the responses that no cleaning can change. The replayer reads the log between the
 //! steps, and `contract` judges those reads. `ending` then cleans until everything that may go must be gone.
+//! `missing` tells a record that was removed from one that a read only omits.
 
 mod contract;
 mod ending;
+mod missing;
 mod retention;
 
 use fencepost_fixtures::open::KafkaError;
@@ -217,7 +219,9 @@ impl Play<'_, '_> {
         };
         let judged = match operation {
             Operation::Read(read) => {
-                self.contract.check_read(read, answer.records.as_deref().unwrap_or(&[]), read.batches.and(answer.next))
+                let (records, next) = (answer.records.as_deref().unwrap_or(&[]), read.batches.and(answer.next));
+                let judged = self.contract.check_read(read, records, next);
+                return judged.map_err(|wrong| self.wrong_read(operation, wrong, got));
             }
             Operation::LookUpMs(time_ms) if self.has_cleaned => {
                 self.contract.check_look_up(*time_ms, Isolation::ReadUncommitted, answer)

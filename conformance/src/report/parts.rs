@@ -1,0 +1,146 @@
+//! The parts of each KIP. A KIP is kept without a qualification only if the run has tested all of them.
+
+use std::collections::BTreeSet;
+
+use fencepost_fixtures::open::consumer::CONSUMER;
+use fencepost_fixtures::open::{Document, compaction, fencing, replication};
+use fencepost_fixtures::trace::{Body, Trace};
+use fencepost_fixtures::variants::design::Fix;
+
+use super::promises::Judged;
+use crate::fuzz::promises::coordinator::{AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED};
+use crate::fuzz::promises::replicas::{COMMITTED, UNCOMMITTED_KEPT, UNKNOWN_EPOCH};
+use crate::replay::bugs::{fixes, ids_of};
+use crate::replay::observed::{Observed, View};
+use crate::replay::replayer::Verdict;
+use crate::targets::Kind;
+
+struct Part {
+    /// It completes "the run did not test ...".
+    name: &'static str,
+    /// Histories have tested it if they had all of these situations. It is empty if they cannot.
+    situations: &'static [&'static str],
+    /// True if a pass of this trace tests it. The flag is true for a trace that fails with one of the KIP's bugs.
+    is_in: fn(&Document, bool, View<'_>) -> bool,
+}
+
+const fn truncation(situations: &'static [&'static str]) -> Part {
+    Part { name: "a follower's truncation", situations, is_in: |trace, is_own, _| is_own && has_follower(trace) }
+}
+
+const UNCLEAN: Part = Part {
+    name: "an unclean election",
+    situations: &[COMMITTED],
+    is_in: |trace, _, _| {
+        let Document::Replication(Trace { body: Body::Behaviour(it), .. }) = trace else { return false };
+        it.configure.unclean_election && has_follower(trace)
+    },
+};
+const KIP_101: &[Part] = &[truncation(&[UNCOMMITTED_KEPT]), UNCLEAN];
+const KIP_279: &[Part] = &[truncation(&[UNKNOWN_EPOCH]), UNCLEAN];
+
+pub(super) const FENCED_FOLLOWER: &str = "the fencing of a follower";
+const KIP_320: &[Part] = &[
+    Part { name: FENCED_FOLLOWER, situations: &[], is_in: |trace, is_own, _| is_own && has_follower(trace) },
+    Part {
+        name: "a consumer's detection of a truncation",
+        situations: &[],
+        is_in: |trace, is_own, view| {
+            let Document::Consumer(Trace { body: Body::Behaviour(it), .. }) = trace else { return false };
+            let mut nodes = it.steps.iter().filter_map(|step| step.at.as_ref());
+            is_own && !view.is_broker && nodes.any(|node| node.as_str() == CONSUMER)
+        },
+    },
+];
+
+const KIP_534: &[Part] = &[
+    Part {
+        name: "a tombstone's retention in a running log",
+        situations: &[],
+        is_in: |trace, is_own, _| is_own && !of_log(trace).is_empty(),
+    },
+    Part {
+        name: "a marker's retention (it needs the kind `state` and the feature `transactions`)",
+        situations: &[],
+        is_in: |trace, is_own, view| {
+            let has_marker = of_log(trace).iter().any(|it| matches!(it, compaction::Operation::EndTransaction(_)));
+            is_own && has_marker && view.hello.kinds.contains(&Kind::State)
+        },
+    },
+    Part {
+        name: "a restart of a cleaned log",
+        situations: &[],
+        is_in: |trace, _, _| {
+            use compaction::Operation::{Clean, Crash, Restart};
+            let mut cleaned = of_log(trace).into_iter().skip_while(|it| !matches!(it, Clean(_)));
+            cleaned.any(|it| matches!(it, Restart(_) | Crash(_)))
+        },
+    },
+];
+
+const KIP_1251: &[Part] = &[
+    Part {
+        name: "the commits of a running group",
+        situations: &[OLDER_OWNER_ACCEPTED],
+        is_in: |trace, is_own, _| is_own && group_has(trace, |_| true),
+    },
+    Part {
+        name: "transactional commits",
+        situations: &IN_TRANSACTION,
+        is_in: |trace, is_own, _| is_own && group_has(trace, |it| matches!(it, fencing::Operation::TxnCommit(_))),
+    },
+    Part {
+        name: "a coordinator's fail-over",
+        situations: &AFTER_FAIL_OVER,
+        is_in: |trace, is_own, _| is_own && group_has(trace, |it| matches!(it, fencing::Operation::FailOver(_))),
+    },
+    Part {
+        name: "an expired session",
+        situations: &[EXPIRY],
+        is_in: |trace, _, _| group_has(trace, |it| matches!(it, fencing::Operation::Expire(_))),
+    },
+];
+
+/// The parts of the KIP that neither a passed trace nor a history has tested.
+pub(super) fn untested(kip: &str, view: View<'_>, observed: &[Observed<'_>], judged: &[Judged]) -> Vec<&'static str> {
+    let parts = match kip {
+        "KIP-101" => KIP_101,
+        "KIP-279" => KIP_279,
+        "KIP-320" => KIP_320,
+        "KIP-534" => KIP_534,
+        "KIP-1251" => KIP_1251,
+        _ => unreachable!("{kip} has no parts"),
+    };
+    let own: BTreeSet<_> = Fix::named(fixes(), kip).into_iter().flat_map(ids_of).collect();
+    let passed = || observed.iter().filter(|it| it.result.verdict == Some(Verdict::Passed));
+    let has = |judged: &Judged, part: &Part| {
+        !part.situations.is_empty() && part.situations.iter().all(|it| judged.situations.contains_key(it))
+    };
+    let is_tested = |part: &Part| {
+        judged.iter().any(|it| has(it, part))
+            || passed().any(|it| (part.is_in)(it.written, own.contains(it.result.id.as_str()), view))
+    };
+    let mut names: Vec<_> = parts.iter().filter(|part| !is_tested(part)).map(|part| part.name).collect();
+    if names.is_empty() && judged.iter().any(|it| has(it, &parts[0]) && !it.skipped.is_empty()) {
+        names.push("the requests that the target skipped");
+    }
+    names
+}
+
+/// True if both a leader and its follower take part.
+fn has_follower(trace: &Document) -> bool {
+    let Document::Replication(Trace { body: Body::Behaviour(it), .. }) = trace else { return false };
+    let deliveries = it.steps.iter().filter(|step| matches!(step.operation, replication::Operation::Deliver(_)));
+    let receivers: BTreeSet<_> = deliveries.map(|step| &step.at).collect();
+    receivers.len() > 1 || it.steps.iter().any(|step| matches!(step.operation, replication::Operation::Follow(_)))
+}
+
+fn of_log(trace: &Document) -> Vec<&compaction::Operation> {
+    let Document::Compaction(Trace { body: Body::Behaviour(it), .. }) = trace else { return Vec::new() };
+    it.setup.iter().chain(it.steps.iter().map(|step| &step.operation)).collect()
+}
+
+fn group_has(trace: &Document, is_wanted: fn(&fencing::Operation) -> bool) -> bool {
+    let Document::Fencing(Trace { body: Body::Behaviour(it), .. }) = trace else { return false };
+    it.setup.iter().chain(it.steps.iter().map(|step| &step.operation)).any(is_wanted)
+}
