@@ -8,6 +8,7 @@ pub(crate) mod consumer;
 mod epochs;
 pub(crate) mod fencing;
 mod hex;
+pub(crate) mod panics;
 pub(crate) mod playable;
 pub(crate) mod reference;
 pub mod replayable;

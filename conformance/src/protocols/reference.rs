@@ -8,12 +8,13 @@ use fencepost_fixtures::open::{self, Terms};
 use fencepost_fixtures::replication::Replication;
 
 use super::adapter::{self, Adapter};
+use super::panics::contain;
 use super::{compaction, consumer, fencing, replication};
 use crate::targets::implementation::{Implementation, Launcher, OpenTarget};
 use crate::targets::versions::{Borrowed, Narrowed};
 use crate::targets::{Action, Answered, Decision, Fault, Hello, Input, Question, Ready, Reply, Reset, Target, v0};
 
-/// Runs an [`Adapter`] as a target.
+/// Runs an [`Adapter`] as a target. A panic becomes a fault, after which the target needs a reset.
 #[derive(Debug)]
 pub(crate) struct Hosted<A>(Option<A>);
 
@@ -29,7 +30,8 @@ impl<V: Terms, A: Adapter<V>> Target<V> for Hosted<A> {
     }
 
     fn reset(&mut self, reset: &Reset<'_, V>) -> Result<Ready, Fault> {
-        match A::start(reset.configure, reset.settings) {
+        self.0 = None;
+        match contain(None, || A::start(reset.configure, reset.settings))? {
             Ok((started, prepared)) => {
                 self.0 = Some(started);
                 Ok(Ready::Ok(prepared))
@@ -40,20 +42,29 @@ impl<V: Terms, A: Adapter<V>> Target<V> for Hosted<A> {
 
     fn step(&mut self, input: &Input<'_, V>) -> Result<Reply<V>, Fault> {
         let system = self.0.as_mut().ok_or_else(|| Fault::broken("a step came before the first reset"))?;
-        let mut reply = match input.action {
-            Action::Observe => Reply::new(Answered::Nothing),
-            Action::Setup(operation) => system.setup(operation)?,
-            Action::Operation(operation) => system.step(operation, input)?,
-        };
-        if input.observe {
-            reply.state = Some(system.observe(input.broker)?);
-        }
-        Ok(reply)
+        contain(Some(input.at), || perform(system, input)).inspect_err(|_| self.0 = None)?
     }
 
     fn call(&mut self, question: &Question<'_, V>) -> Result<Decision<V>, Fault> {
-        A::decide(question).or_else(|reason| reason.skip(Decision::Skipped))
+        contain(None, || A::decide(question))?.or_else(|reason| reason.skip(Decision::Skipped))
     }
+}
+
+fn perform<V: Terms>(system: &mut impl Adapter<V>, input: &Input<'_, V>) -> Result<Reply<V>, Fault> {
+    #[cfg(test)]
+    assert!(
+        input.at.step != 2 || !input.trace.to_string().ends_with(&super::panics::PANICKING_SEED.to_string()),
+        "planted"
+    );
+    let mut reply = match input.action {
+        Action::Observe => Reply::new(Answered::Nothing),
+        Action::Setup(operation) => system.setup(operation)?,
+        Action::Operation(operation) => system.step(operation, input)?,
+    };
+    if input.observe {
+        reply.state = Some(system.observe(input.broker)?);
+    }
+    Ok(reply)
 }
 
 /// Defines the public target type for an [`Adapter`]. It has the released vocabulary.

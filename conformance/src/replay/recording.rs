@@ -71,7 +71,7 @@ fn record_trace<V: Playable>(
             let reset = Reset { trace: id, configure: &behaviour.configure, settings };
             let Ready::Ok(prepared) = target.reset(&reset).ok()? else { return None };
             let shift = prepared.first_epoch.map_or(0, |first| first - 1);
-            let mut recorder = Recorder { id, target, relay: Relay::new(), unseen: prepared.unseen };
+            let mut recorder = Recorder { id, target, at: Place::START, relay: Relay::new(), unseen: prepared.unseen };
             let behaviour = recorder.behaviour(V::shift(behaviour, shift), header.decisive.as_mut()?)?;
             Body::Behaviour(V::shift(&behaviour, -shift))
         }
@@ -82,6 +82,8 @@ fn record_trace<V: Playable>(
 struct Recorder<'a, V: Playable> {
     id: &'a TraceId,
     target: &'a mut dyn Target<V>,
+    /// The step that is being recorded.
+    at: Place,
     relay: Relay<V>,
     unseen: BTreeSet<Unseen>,
 }
@@ -97,6 +99,7 @@ impl<V: Playable> Recorder<'_, V> {
         let mut pending = VecDeque::from(std::mem::take(&mut behaviour.steps));
         let mut accepted = None;
         while let Some(mut step) = pending.pop_front() {
+            self.at = Place::step(behaviour.steps.len() + 1);
             let reply = accepted.take().or_else(|| self.send(step.at.as_ref(), Action::Operation(&step.operation)));
             if reply.and_then(|reply| self.expect(&mut step, &reply)).is_none() {
                 break;
@@ -127,7 +130,7 @@ impl<V: Playable> Recorder<'_, V> {
             _ => None,
         };
         let observe = matches!(action, Action::Observe);
-        let reply = self.target.step(&Input { trace: self.id, at: Place::START, broker, action, message, observe });
+        let reply = self.target.step(&Input { trace: self.id, at: self.at, broker, action, message, observe });
         reply.ok().filter(|reply| !matches!(reply.answered, Answered::Skipped(_)))
     }
 

@@ -14,6 +14,7 @@ use fencepost_fixtures::names::BrokerName;
 use fencepost_fixtures::open::{Document, Released as _};
 use fencepost_fixtures::{Protocol, TraceId};
 
+use crate::protocols::panics::watch;
 use crate::replay::annotation::{Annotated, Annotation, Annotations};
 use crate::replay::document::replay_annotated;
 use crate::replay::replayer::{Counts, Failure, Replay, Verdict};
@@ -307,7 +308,7 @@ impl Shared<'_> {
                     let (declined, has_died) =
                         self.third_replica.decline(&trace, &hello, implementation.as_mut(), settings);
                     let Annotated { replay, mut annotation } =
-                        declined.unwrap_or_else(|| (self.judge)(&trace, &hello, implementation.as_mut(), settings));
+                        declined.unwrap_or_else(|| self.judged(&trace, &hello, implementation.as_mut(), settings));
                     annotation.complete(&trace, &replay.verdict, &hello);
                     if annotation != Annotation::default() {
                         lock(&self.annotations).insert(trace.header().id.clone(), annotation);
@@ -328,6 +329,22 @@ impl Shared<'_> {
         if let Some((mut implementation, _)) = started {
             // Every trace already has its verdict. Only `smoke` checks that a driver exits cleanly.
             let _ = implementation.bye();
+        }
+    }
+
+    /// The reference also computes expected responses, so its panic fails the trace whatever the target is.
+    fn judged(
+        &self,
+        trace: &Document,
+        hello: &Hello,
+        target: &mut dyn Implementation,
+        settings: Settings<'_>,
+    ) -> Annotated {
+        match watch(|| (self.judge)(trace, hello, target, settings)) {
+            (judged, Some(panic)) if !matches!(judged.replay.verdict, Verdict::Broken(_)) => {
+                Replay::panicked(panic).into()
+            }
+            (judged, _) => judged,
         }
     }
 
@@ -376,5 +393,53 @@ impl Shared<'_> {
             }
         }
         started
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocols::panics::PANICKING_SEED;
+    use crate::protocols::reference::ReferenceLauncher;
+    use crate::replay::recording::record;
+    use crate::targets::Place;
+
+    fn trace(number: u64) -> Document {
+        let text = format!(
+            "{{schema: 0, id: fencing/trace-{number}, title: Two members join, protocol: fencing, variant: kafka-4.4,
+              holds_for: [kafka-4.4], origin: {{written: {{source: a test}}}}, rests_on: [KIP-848], decisive: 2,
+              configure: {{topics: {{t: 1}}}}, setup: [], start: {{}}, steps: [
+                {{do: {{heartbeat: {{member: a, epoch: 0, owned: []}}}}, answer: {{epoch: 1, assigned: []}}}},
+                {{do: {{heartbeat: {{member: b, epoch: 0, owned: []}}}}, answer: {{epoch: 2, assigned: []}}}}]}}"
+        );
+        fencepost_fixtures::open::document(&text).unwrap()
+    }
+
+    /// Replays a trace in which the reference panics, between two others.
+    fn assert_only_the_panicking_trace_fails(judge: Judge<'_>) {
+        let traces = [1, PANICKING_SEED, 2].map(trace);
+        let options = Options { variant: None, only: None, jobs: 1, cancelled: &AtomicBool::new(false) };
+        let (run, _) =
+            run_with_stream(&traces.each_ref(), &mut || Poll::Ready(None), &ReferenceLauncher, judge, &options)
+                .unwrap();
+        let verdicts: Vec<_> = run.results.into_iter().map(|result| result.verdict).collect();
+        let [Some(Verdict::Passed), Some(Verdict::Broken(breakdown)), Some(Verdict::Passed)] = &verdicts[..] else {
+            panic!("{verdicts:?}");
+        };
+        assert_eq!(breakdown.at, Some(Place::step(2)));
+        assert_eq!(breakdown.fault.message, "fencepost's reference panicked at step 2: planted");
+    }
+
+    #[test]
+    fn a_panic_of_the_reference_fails_only_its_own_trace() {
+        assert_only_the_panicking_trace_fails(&replay_annotated);
+    }
+
+    #[test]
+    fn a_panic_while_the_expected_responses_are_computed_fails_the_trace() {
+        assert_only_the_panicking_trace_fails(&|trace, hello, target, settings| {
+            // The recording ends before the step that panics, and the target would pass the rest.
+            replay_annotated(&record(trace, "kafka-4.4").unwrap(), hello, target, settings)
+        });
     }
 }

@@ -40,6 +40,7 @@ use self::program::{Program, Visitor};
 use self::script::Script;
 use self::server::{Backend, Scripted, Server};
 use self::verdict::Judgement;
+use crate::protocols::panics::contain;
 use crate::replay::annotation::Annotations;
 use crate::replay::replayer::{Breakdown, Verdict};
 use crate::replay::runner::{Run, TraceResult};
@@ -164,14 +165,19 @@ fn listen<B: Backend>(backend: B, options: &Options<'_>) -> Result<Server<B>, Fa
 
 fn serve(script: &Script, options: &Options<'_>) -> Judgement {
     let broken = |at, fault| Verdict::Broken(Box::new(Breakdown { at, fault })).into();
-    let server = match listen(Scripted::new(Cluster::new(script)), options) {
+    let server = match contain(None, || Cluster::new(script)).and_then(|it| listen(Scripted::new(it), options)) {
         Ok(server) => server,
         Err(fault) => return broken(None, fault),
     };
+    let judged = server.guard(|| play_and_judge(&server, script, options)).and_then(|judged| judged);
+    judged.unwrap_or_else(|fault| broken(Some(Place::step(player::lock(server.cluster()).phase.step)), fault))
+}
+
+fn play_and_judge(server: &Server, script: &Script, options: &Options<'_>) -> Result<Judgement, Fault> {
     let played = if options.command.is_empty() {
-        player::play(script, server.cluster(), &mut Visitor::new(&server, &script.configure, options))
+        player::play(script, server.cluster(), &mut Visitor::new(server, &script.configure, options))
     } else {
-        player::play(script, server.cluster(), &mut Program::new(&server, &script.configure, options))
+        player::play(script, server.cluster(), &mut Program::new(server, &script.configure, options))
     };
     let traffic = std::mem::take(&mut *server.traffic());
     let knows_its_group = player::lock(server.cluster()).knows_its_group;
@@ -180,7 +186,7 @@ fn serve(script: &Script, options: &Options<'_>) -> Judgement {
         (Ok(_), Some(message)) if script.needs_the_group() => Fault::new(FaultKind::NotStarted, message),
         (Ok(play), wrong_group) => {
             if let Some(reason) = verdict::obstacle(script, &play, &traffic, options) {
-                return Verdict::Inconclusive(reason.to_owned()).into();
+                return Ok(Verdict::Inconclusive(reason.to_owned()).into());
             }
             let mut judgement =
                 verdict::judge(script, &play, options.variant, traffic.rejected.clone().or(wrong_group));
@@ -188,7 +194,7 @@ fn serve(script: &Script, options: &Options<'_>) -> Judgement {
             judgement.annotation.events.clone_from(&play.history);
             let gave_up = matches!(play.outcome, Outcome::Stalled(_) | Outcome::FalseAlarm);
             if !matches!(judgement.verdict, Verdict::Failed(_)) || !gave_up || !traffic.may_need_more() {
-                return judgement;
+                return Ok(judgement);
             }
             let (kind, event) = if traffic.has_reached_a_partition {
                 (FaultKind::Broken, "the client stopped reading")
@@ -200,5 +206,5 @@ fn serve(script: &Script, options: &Options<'_>) -> Judgement {
         (Err(fault), _) => fault,
     };
     traffic.explain(&mut fault);
-    broken(Some(Place::step(player::lock(server.cluster()).phase.step)), fault)
+    Err(fault)
 }

@@ -1,6 +1,6 @@
 //! Plays a script, phase by phase, to any kind of consumer.
 
-use std::sync::{Mutex, MutexGuard};
+use std::sync::Mutex;
 
 use super::batch::stuck_at;
 use super::cluster::Cluster;
@@ -9,6 +9,8 @@ use super::outcome::Outcome;
 use super::phase::{Phase, Start};
 use super::script::Script;
 use crate::replay::replayer::PastStep;
+// A poisoned lock means that the play has panicked, and its result is then discarded.
+pub(super) use crate::replay::runner::lock;
 use crate::targets::Fault;
 
 /// A consuming application.
@@ -33,10 +35,6 @@ pub(super) struct Play {
     pub(super) history: Vec<PastStep>,
     /// What the program itself did or failed to do, if that explains the outcome.
     pub(super) cause: Option<String>,
-}
-
-pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().expect("no thread panics while it holds the lock")
 }
 
 pub(super) fn play(

@@ -5,7 +5,7 @@ use std::net::{TcpListener, TcpStream};
 
 use fencepost_conformance::implementation::{Implementation as _, Reference};
 use fencepost_conformance::target::{
-    Action, Answered, Decision, Delivery, Fault, Input, Place, Question, Ready, Reset, Settings, Target,
+    Action, Answered, Decision, Delivery, Fault, FaultKind, Input, Place, Question, Ready, Reset, Settings, Target,
 };
 use fencepost_fixtures::open::Terms;
 use serde::de::DeserializeOwned;
@@ -52,7 +52,11 @@ fn serve(mut stream: &TcpStream, hello: &Value, settings: Settings<'_>, skips: &
             None if command["cmd"] == "hello" => Ok(json!({ "hello": hello })),
             None => return,
         };
-        let mut response = response.unwrap_or_else(|fault| json!({ "skipped": fault.message }));
+        let mut response = response.unwrap_or_else(|fault| {
+            // A panic of the reference must not pass for an operation that the driver lacks.
+            assert_ne!(fault.kind, FaultKind::Died, "{fault}");
+            json!({ "skipped": fault.message })
+        });
         for key in ["trace", "at"].into_iter().filter(|key| command.get(key).is_some()) {
             response[key] = command[key].clone();
         }

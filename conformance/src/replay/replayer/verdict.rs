@@ -5,6 +5,7 @@ use std::ops::AddAssign;
 
 use serde::Serialize;
 
+use crate::protocols::panics::Panic;
 use crate::protocols::playable::Difference;
 use crate::targets::{Fault, Place};
 
@@ -154,6 +155,11 @@ impl Replay {
     /// A trace for which the target could not be started.
     pub(crate) fn not_started(fault: Fault) -> Self {
         Self::empty(Verdict::Broken(Box::new(Breakdown { at: None, fault })))
+    }
+
+    /// A trace that has no result because the reference panicked.
+    pub(crate) fn panicked(Panic { at, fault }: Panic) -> Self {
+        Self::empty(Verdict::Broken(Box::new(Breakdown { at, fault })))
     }
 
     fn empty(verdict: Verdict) -> Self {

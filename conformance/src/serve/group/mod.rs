@@ -37,6 +37,7 @@ use super::player::lock;
 use super::server::Server;
 use super::verdict::Judgement;
 use super::{Options, Served, listen};
+use crate::protocols::panics::contain;
 use crate::protocols::playable::Difference;
 use crate::replay::annotation::Annotation;
 use crate::replay::cause::{Cause, Mismatch};
@@ -147,13 +148,23 @@ fn play(scenario: &Scenario, options: &Options<'_>, plan: Plan, habits: &Habits)
     if let Some(end) = skip_for(scenario, habits.protocol.get().copied()) {
         return unplayed(end);
     }
-    let stage = Stage::new(scenario, options, plan, habits.seeks.load(Ordering::Relaxed));
-    let server = match listen(Brokers(Mutex::new(stage)), options) {
+    let stage = contain(None, || Stage::new(scenario, options, plan, habits.seeks.load(Ordering::Relaxed)));
+    let server = match stage.and_then(|stage| listen(Brokers(Mutex::new(stage)), options)) {
         Ok(server) => server,
         Err(fault) => return unplayed(End::Broken(fault)),
     };
+    let played = server.guard(|| play_on(&server, scenario, options, habits));
+    played.unwrap_or_else(|fault| {
+        let mut stage = lock(&server.backend().0);
+        // This releases the waiting requests, so that the server can close.
+        stage.end = Some(End::Broken(fault.clone()));
+        Play { step: stage.history.step, ..unplayed(End::Broken(fault)) }
+    })
+}
+
+fn play_on(server: &Server<Brokers>, scenario: &Scenario, options: &Options<'_>, habits: &Habits) -> Play {
     let end = loop {
-        if let Some(end) = supervise(&server, scenario, options) {
+        if let Some(end) = supervise(server, scenario, options) {
             break end;
         }
         std::thread::sleep(TICK);
@@ -162,12 +173,12 @@ fn play(scenario: &Scenario, options: &Options<'_>, plan: Plan, habits: &Habits)
     let (ended, may_have_second) = (Moment::now(), !lock(&server.backend().0).superseded.is_empty());
     while may_have_second
         && matches!(end, End::Failed(_))
-        && unsupported(&server).is_none()
+        && unsupported(server).is_none()
         && ended.elapsed() < SECOND_MEMBER_TIME
     {
         std::thread::sleep(TICK);
     }
-    let unsupported = unsupported(&server);
+    let unsupported = unsupported(server);
     let traffic = std::mem::take(&mut *server.traffic());
     let mut stage = lock(&server.backend().0);
     let mut application = stage.application.take();
@@ -210,7 +221,7 @@ fn unsupported(server: &Server<Brokers>) -> Option<End> {
 fn supervise(server: &Server<Brokers>, scenario: &Scenario, options: &Options<'_>) -> Option<End> {
     let unsupported = unsupported(server);
     let mut stage = server.backend().enter();
-    if let Some(end) = unsupported {
+    if let Some(end) = server.panic().map(End::Broken).or(unsupported) {
         stage.finish(end);
     } else if options.cancelled.load(Ordering::Relaxed) {
         stage.finish(End::Broken(Fault::new(FaultKind::Interrupted, "interrupted")));

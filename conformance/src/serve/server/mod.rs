@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write as _};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
@@ -29,6 +29,7 @@ use super::coordinator::{Call, Reply};
 use super::phase::Leader;
 use super::player::lock;
 use crate::codec::{self, CodecError};
+use crate::protocols::panics::contain;
 use crate::scenarios::Partition;
 use crate::targets::Fault;
 
@@ -70,6 +71,8 @@ struct Shared {
     sessions: Mutex<sessions::Sessions>,
     connections: Mutex<Vec<Connection>>,
     closed: AtomicBool,
+    /// The first panic of the backend, on any thread.
+    panic: OnceLock<Fault>,
 }
 
 /// What the server knows about the client, apart from its progress.
@@ -151,6 +154,7 @@ impl<B: Backend> Server<B> {
             sessions: Mutex::default(),
             connections: Mutex::default(),
             closed: AtomicBool::new(false),
+            panic: OnceLock::new(),
         });
         let spawn = |(broker, listener)| {
             let shared = Arc::clone(&shared);
@@ -176,6 +180,18 @@ impl<B> Server<B> {
 
     pub(super) fn traffic(&self) -> MutexGuard<'_, Traffic> {
         lock(&self.shared.traffic)
+    }
+
+    /// Runs a play. Fails if the backend panics, in `play` itself or while it handles a request.
+    pub(super) fn guard<T>(&self, play: impl FnOnce() -> T) -> Result<T, Fault> {
+        let played = contain(None, play);
+        // A panic in a request is the cause of any later one.
+        self.panic().map_or(played, Err)
+    }
+
+    /// The panic of the backend in a request, if there was one.
+    pub(super) fn panic(&self) -> Option<Fault> {
+        self.shared.panic.get().cloned()
     }
 
     pub(super) fn has_connections(&self) -> bool {
@@ -219,9 +235,12 @@ fn accept(listener: &TcpListener, broker: usize, shared: &Arc<Shared>) {
         let thread = thread::spawn({
             let (stream, shared) = (Arc::clone(&stream), Arc::clone(shared));
             move || {
-                let Err(error) = converse(&stream, broker, &shared);
-                if !matches!(error, CodecError::Closed | CodecError::Io(_)) {
-                    lock(&shared.traffic).rejected = Some(format!("a broker closed a connection: {error}"));
+                match contain(None, || converse(&stream, broker, &shared)) {
+                    Ok(Err(CodecError::Closed | CodecError::Io(_))) => {}
+                    Ok(Err(error)) => {
+                        lock(&shared.traffic).rejected = Some(format!("a broker closed a connection: {error}"));
+                    }
+                    Err(fault) => drop(shared.panic.set(fault)),
                 }
                 let _ = stream.shutdown(Shutdown::Both);
             }

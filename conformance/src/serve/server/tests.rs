@@ -78,6 +78,47 @@ fn a_bad_frame_closes_only_its_own_connection() {
     }
 }
 
+/// One broker that panics in every request.
+struct Fragile;
+
+impl Backend for Fragile {
+    fn brokers(&self) -> usize {
+        1
+    }
+    fn partitions(&self) -> i32 {
+        panic!("planted")
+    }
+    fn max_wait(&self) -> Duration {
+        panic!("planted")
+    }
+    fn deliver_metadata(&self) -> Leader {
+        panic!("planted")
+    }
+    fn peek(&self, _: usize, _: Partition, _: &Question) -> Answer {
+        panic!("planted")
+    }
+    fn respond(&self, _: usize, _: Partition, _: &Question) -> Response {
+        panic!("planted")
+    }
+    fn high_watermark(&self, _: usize, _: Partition) -> Offset {
+        panic!("planted")
+    }
+    fn call(&self, _: usize, _: &Call) -> Option<Reply> {
+        panic!("planted")
+    }
+}
+
+#[test]
+fn a_panic_in_a_request_closes_its_connection_and_fails_the_play() {
+    let server = Server::start(Fragile, 0).unwrap();
+    let played = server.guard(|| {
+        let mut stream = TcpStream::connect(server.bootstrap()).unwrap();
+        stream.write_all(&codec::encode_request(&MetadataRequest::default().with_topics(None), 9, 1).unwrap()).unwrap();
+        stream.read(&mut [0]).unwrap()
+    });
+    assert_eq!(played.unwrap_err().message, "fencepost's reference panicked: planted");
+}
+
 #[test]
 fn a_fuzzed_frame_is_rejected_or_gets_a_response_with_its_correlation_id() {
     let server = server();
