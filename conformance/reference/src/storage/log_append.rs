@@ -34,8 +34,8 @@ pub struct Appended {
 }
 
 impl Log {
-    /// Appends v2 batches as the leader in `epoch`. Transactional batches are not verified. A rejected append changes
-    /// nothing.
+    /// Appends v2 batches as the leader in `epoch`. Transactional batches are not verified. A rejected append writes
+    /// no record, but it can roll a full segment.
     pub fn append_as_leader(
         &mut self,
         batches: &[u8],
@@ -62,11 +62,6 @@ impl Log {
                 return Err(AppendError::InvalidRecord("a producer of this log sends format 2").into());
             };
             let records = self.check_batch(&batch, origin)?;
-            if origin == AppendOrigin::Client
-                && let Some(duplicate) = self.find_duplicate(&batch)
-            {
-                return Ok(duplicate);
-            }
             let mut bytes_of_batch = self.assign(&batch, records, origin, next, epoch, now)?;
             // Recompression can make a batch larger.
             self.check_size(bytes_of_batch.len())?;
@@ -187,8 +182,19 @@ impl Log {
         if size > limit && !(origin == AppendOrigin::Replication && self.added.fixes.follower_exceeds_segment) {
             return Err(AppendError::RecordListTooLarge { size, limit }.into());
         }
-        let undo = self.producers.undo_point(batches.iter().map(LogBatch::producer_id));
+        // Kafka rolls before it checks the producer (`UnifiedLog#append`), so a duplicate or a rejected batch also rolls.
         let must_roll = self.must_roll(size, &appended, max_timestamp, now)?;
+        let duplicate = batches.iter().find_map(|batch| match batch {
+            LogBatch::V2(batch) if origin == AppendOrigin::Client => self.find_duplicate(batch),
+            _ => None,
+        });
+        if let Some(duplicate) = duplicate {
+            if must_roll {
+                self.roll_at(appended.first_offset, now)?;
+            }
+            return Ok(duplicate);
+        }
+        let undo = self.producers.undo_point(batches.iter().map(LogBatch::producer_id));
         let mut folded = self.fold_producers(&batches, origin, guard);
         if must_roll || folded.is_err() {
             self.producers.undo(undo);
@@ -198,6 +204,8 @@ impl Log {
             // changes to the producer state were undone above for that reason.
             self.roll_at(appended.first_offset, now)?;
             folded = self.fold_producers(&batches, origin, guard);
+        } else if must_roll {
+            self.roll_at(appended.first_offset, now)?;
         }
         let ended = folded?;
         let fs = self.fs.clone();

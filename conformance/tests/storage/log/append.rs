@@ -192,6 +192,19 @@ fn a_segment_is_rolled_when_a_batch_would_make_it_too_large() {
 }
 
 #[test]
+fn a_duplicate_or_a_rejected_batch_rolls_a_full_segment() {
+    let first = Producer::new(7);
+    for (producer, is_duplicate) in [(first, true), (Producer { sequence: 5, ..first }, false)] {
+        let (_, mut log) = new_log();
+        let of = |producer| batch(Some((producer, false)), &[("k", Some("v"))]);
+        log.set_config(LogConfig { segment_bytes: of(first).len() as u64, ..config() });
+        try_append(&mut log, &of(first)).expect("appended");
+        assert_eq!(try_append(&mut log, &of(producer)).ok().map(|it| it.duplicate), is_duplicate.then_some(true));
+        assert_eq!((log.active_base(), log.end_offset()), (Offset(1), Offset(1)));
+    }
+}
+
+#[test]
 fn a_roll_snapshots_the_producers_without_the_batch_that_caused_it() {
     let (fs, mut log) = new_log();
     let one = batch(Some((Producer::new(7), false)), &[("k", Some("v"))]).len() as u64;

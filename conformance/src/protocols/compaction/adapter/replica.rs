@@ -379,15 +379,16 @@ impl Replica {
         }))
     }
 
-    /// Returns the bytes of each batch whose last offset is at least `from`.
+    /// Returns each segment's batches whose last offset is at least `from`. A fetch response never spans two segments.
     pub(super) fn batches_from(&mut self, from: Offset) -> Result<Vec<Vec<u8>>, Refused> {
-        let segments = self.partition()?.dump()?;
-        let batches = segments.into_iter().flat_map(|segment| segment.batches);
-        Ok(batches.filter(|batch| batch.last >= from).map(|batch| batch.bytes).collect())
+        let segments = self.partition()?.dump()?.into_iter().map(|segment| {
+            segment.batches.into_iter().filter(|batch| batch.last >= from).flat_map(|batch| batch.bytes).collect()
+        });
+        Ok(segments.collect())
     }
 
-    /// Appends the batches that this replica fetched from the leader.
-    pub(super) fn follow(&mut self, batches: &[Vec<u8>], leader_start: Offset) -> Done {
+    /// Appends the responses that this replica fetched from the leader, one by one.
+    pub(super) fn follow(&mut self, responses: &[Vec<u8>], leader_start: Offset) -> Done {
         let partition = self.partition()?;
         if partition.log().end_offset() < leader_start {
             return Err(Refused::Fault(
@@ -395,13 +396,15 @@ impl Replica {
                     .to_owned(),
             ));
         }
-        let bytes = batches.concat();
+        let bytes = responses.concat();
         let offsets: Vec<_> = BatchReader::new(&bytes)
             .filter_map(Result::ok)
             .map(|batch| (batch.base_offset().0, batch.last_offset().0))
             .collect();
         let (Some((first, _)), Some((_, last))) = (offsets.first(), offsets.last()) else { return Ok(None) };
-        partition.append_as_follower(&bytes)?;
+        for response in responses {
+            partition.append_as_follower(response)?;
+        }
         Ok(Some(Answer { first: Some(*first), last: Some(*last), ..Answer::default() }))
     }
 }
