@@ -1,8 +1,8 @@
 //! Limits a panic of the reference to the trace in which it happens.
 //!
-//! The reference panics if it breaks one of its invariants. Its hosts call it through [`contain`], which turns the panic
-//! into a fault. Some callers take any fault to mean that the reference cannot play their inputs, for example while
-//! they compute a release's responses. So whoever gives a trace its verdict also uses [`watch`].
+//! The reference panics if it breaks one of its invariants. Its hosts call it through [`contain`], which turns the
+//! panic into a fault. Some callers take any fault to mean that the reference cannot play their inputs, for example
+//! while they compute a release's responses. The code that gives a trace its verdict therefore also uses [`watch`].
 
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -182,7 +182,7 @@ impl Log {
         if size > limit && !(origin == AppendOrigin::Replication && self.added.fixes.follower_exceeds_segment) {
             return Err(AppendError::RecordListTooLarge { size, limit }.into());
         }
-        // Kafka rolls before it checks the producer (`UnifiedLog#append`), so a duplicate or a rejected batch also rolls.
+        // Kafka rolls before it checks the producer (`UnifiedLog#append`), even for a duplicate or a rejected batch.
         let must_roll = self.must_roll(size, &appended, max_timestamp, now)?;
         let duplicate = batches.iter().find_map(|batch| match batch {
             LogBatch::V2(batch) if origin == AppendOrigin::Client => self.find_duplicate(batch),
