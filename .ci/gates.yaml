@@ -89,6 +89,10 @@
       guards: A sample of releases and bugs means the same in the checker, in its traces and in the replayer.
       needs: [programs]
       run: python3 .ci/checks/release_laws.py --bin-dir "$bin" --sample 2 --count 2
+    cause-laws-sample:
+      guards: In two designs, all outputs name the same cause, and printed and saved files keep their meaning.
+      needs: [programs]
+      run: python3 .ci/checks/cause_laws.py --model "$FENCEPOST_MODEL" --count 1 consumer/2.2 classic
     story-laws-sample:
       guards: Every verb of a story happens, and a few random stories keep the laws of the manual.
       needs: [programs]

@@ -182,6 +182,11 @@ models:
     each: models
     needs: [programs]
     run: python3 .ci/checks/release_laws.py --bin-dir "$bin" {}
+  cause-laws:
+    guards: All outputs name the same cause for the same path, and printed and saved files keep their meaning.
+    each: [replication, gaps, controller, tiering, compaction, consumer, fencing, classic, replication/1.1, consumer/2.2]
+    needs: [programs]
+    run: python3 .ci/checks/cause_laws.py --model "$FENCEPOST_MODEL" --count 5 {}
   story-laws:
     guards: Random stories, short and long, keep the laws of the manual.
     each: [replication, consumer, compaction, fencing]

@@ -10,12 +10,11 @@ use crate::bugs::{Known, Match, search};
 use crate::engine::program;
 use crate::render::bug::description;
 use crate::render::check::paragraph;
-use crate::route::lead_named;
 use crate::settings::ASSUMPTION;
 
 /// The bugs that `text` names, and unless it is one bug's own name, those that have its words.
 pub(crate) fn matches(text: &str) -> Vec<Match> {
-    if let Some(bug) = lead_named(text) {
+    if let Some(bug) = Known::named(text) {
         return vec![Match { bug, symptom: None }];
     }
     let named = resolve(text, []);

@@ -93,7 +93,7 @@ impl Entry {
     }
 
     pub(crate) fn is_absent(&self) -> bool {
-        matches!(self.presence, Presence::Absent(_))
+        matches!(self.presence, Presence::Absent(..))
     }
 
     /// True if the user may meet the bug, should the release have it.
@@ -298,7 +298,7 @@ fn of_fixed(bug: &Bug, release: KafkaRelease, returns: bool) -> Presence {
     if !(bug.affects(release) || returns) {
         let reason =
             if release < bug.since { format!("it dates from {}", bug.since) } else { "it is fixed".to_owned() };
-        return Presence::Absent(reason);
+        return Presence::Absent(reason, None);
     }
     let is_shown = bug.shown_by.is_some() && !bug.is_withdrawn() && is_modelled(&bug.protocol, release);
     let read = if is_shown { Evidence::Model } else { Evidence::Sources };

@@ -9,8 +9,6 @@ use fencepost_fixtures::variants::KafkaRelease;
 use super::runs::{Outcome, runs};
 use crate::findings::Finding;
 
-const DEMO_RAN: &str = "its demo ran on";
-
 /// Where a release of Kafka has shown a bug. The strongest evidence comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Setup {
@@ -82,7 +80,7 @@ impl fmt::Display for Evidence {
 pub(crate) enum Presence {
     Present(Vec<Evidence>),
     /// With the reason.
-    Absent(String),
+    Absent(String, Option<Setup>),
     /// With the reason.
     Unknown(String),
 }
@@ -91,7 +89,7 @@ impl Presence {
     /// What the recorded runs and the model of the release show.
     pub(crate) fn of(finding: &Finding, release: KafkaRelease) -> Self {
         let recorded = Self::recorded(finding, release);
-        if matches!(recorded, Self::Absent(_)) || !model_shows(finding.name, release) {
+        if matches!(recorded, Self::Absent(..)) || !model_shows(finding.name, release) {
             return recorded;
         }
         Self::Present([Evidence::Model].into_iter().chain(recorded.evidence().iter().copied()).collect())
@@ -100,7 +98,7 @@ impl Presence {
     /// Only the model shows a known limit.
     pub(crate) fn of_limit(name: &str, features: &[String], release: KafkaRelease) -> Self {
         match release.missing_features().find(|feature| features.contains(&feature.id)) {
-            Some(feature) => Self::Absent(format!("it lacks {} ({})", feature.title, feature.id)),
+            Some(feature) => Self::Absent(format!("it lacks {} ({})", feature.title, feature.id), None),
             None if model_shows(name, release) => Self::Present(vec![Evidence::Model]),
             None => Self::Unknown("no model of this release has its steps".to_owned()),
         }
@@ -111,11 +109,11 @@ impl Presence {
         let notes = &finding.notes;
         if let Some(feature) = release.missing_features().find(|feature| notes.features.contains(&feature.id.as_str()))
         {
-            return Self::Absent(format!("it lacks {} ({})", feature.title, feature.id));
+            return Self::Absent(format!("it lacks {} ({})", feature.title, feature.id), None);
         }
         let fixed = finding.fixed_in();
         if release.has_fix(&fixed) {
-            return Self::Absent(format!("fixed in {}", notes.fixed_in.join(", ")));
+            return Self::Absent(format!("fixed in {}", notes.fixed_in.join(", ")), None);
         }
         let with = |outcome| runs(finding.name).filter(move |(_, run)| run.bug == outcome).map(|(ran, _)| ran);
         let setups = Setup::showing(finding).into_iter();
@@ -132,7 +130,7 @@ impl Presence {
         let (evidence, absent) = (evidence.collect::<Vec<_>>(), with(Outcome::Absent).find(|ran| covers(*ran)));
         match absent {
             Some(ran) if ran == release || evidence.is_empty() => {
-                Self::Absent(format!("{DEMO_RAN} {ran} without the bug"))
+                Self::Absent(format!("its demo ran on {ran} without the bug"), Some(Setup::Cluster))
             }
             _ if !evidence.is_empty() => Self::Present(evidence),
             _ => {
@@ -154,7 +152,7 @@ impl Presence {
     pub(crate) fn word(&self) -> &'static str {
         match self {
             Self::Present(_) => "present",
-            Self::Absent(_) => "absent",
+            Self::Absent(..) => "absent",
             Self::Unknown(_) => "unknown",
         }
     }
@@ -165,8 +163,8 @@ impl Presence {
             self.evidence().iter().filter_map(|one| if let Evidence::Run(setup, _) = one { Some(setup) } else { None });
         match self {
             Self::Present(_) => setups.min().map_or_else(|| "only the model".to_owned(), ToString::to_string),
-            Self::Absent(reason) if reason.starts_with(DEMO_RAN) => Setup::Cluster.to_string(),
-            Self::Absent(reason) => reason.clone(),
+            Self::Absent(_, Some(setup)) => setup.to_string(),
+            Self::Absent(reason, None) => reason.clone(),
             Self::Unknown(_) => "no run decides".to_owned(),
         }
     }
@@ -175,7 +173,7 @@ impl Presence {
     pub(crate) fn grounds(&self) -> String {
         match self {
             Self::Present(evidence) => evidence.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
-            Self::Absent(reason) | Self::Unknown(reason) => reason.clone(),
+            Self::Absent(reason, _) | Self::Unknown(reason) => reason.clone(),
         }
     }
 }

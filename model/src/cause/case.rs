@@ -6,22 +6,22 @@ use super::trigger::Steps;
 use super::{Repair, repaired, trigger_of};
 use crate::engine::fair;
 use crate::engine::keys::{ANY_NAME, text};
-use crate::engine::limits::{Limits, Silent};
+use crate::engine::limits::{Cut, Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::runs::Shortest;
 use crate::engine::script::Script;
-use crate::engine::survey::{Request, Strategy, Survey};
+use crate::engine::survey::{Request, StateSpace, Strategy, Survey};
 use crate::findings::{Finding, terms};
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
-use crate::registry::{GENERAL, Registry};
+use crate::registry::{GENERAL, Registry, Subject};
 
 /// The limit of a search that shrinks or attributes a violation.
 const EXPERIMENT_STATES: u64 = 150_000;
 /// A search for another path under lower bounds stops after this many states.
 const LOWERING_STATES: u64 = 15_000;
 /// The explicit search stops at the first violation, while the symbolic one must first find all states.
-const SYMBOLIC_BEYOND_STATES: u64 = 2_000_000;
+const SYMBOLIC_BEYOND_STATES: u64 = 1_000_000;
 /// A budget of `any` is lowered to a number up to this one. No key allows more.
 const MOST_BUDGET: u8 = 6;
 
@@ -40,6 +40,10 @@ pub(crate) struct Case {
 impl Case {
     pub(crate) fn property_id(&self) -> &'static str {
         if self.is_stall() { fair::NAME } else { self.custom.subject.properties()[self.property].id }
+    }
+
+    pub(crate) fn property_name(&self) -> &'static str {
+        self.custom.subject.property_name(self.property_id())
     }
 
     pub(crate) fn statement(&self) -> &'static str {
@@ -73,6 +77,8 @@ pub(crate) struct Lab<'a> {
     pub(crate) pinned: Vec<String>,
     /// The story that the violation comes from. Only its runs can then refute a fix.
     pub(crate) story: Option<&'a dyn Retelling>,
+    /// False to run the experiments even on a bug's own steps.
+    pub(crate) uses_record: bool,
 }
 
 /// A story, as the experiments need it.
@@ -85,7 +91,7 @@ impl<'a> Lab<'a> {
     /// Its searches are short, and their results depend on neither the time nor the memory.
     pub(crate) fn quick(registry: &'a Registry) -> Self {
         let limits = Limits { states: Some(EXPERIMENT_STATES), ..Limits::default() };
-        Self { registry, limits, pinned: Vec::new(), story: None }
+        Self { registry, limits, pinned: Vec::new(), story: None, uses_record: true }
     }
 
     /// Like [`Self::quick`], for the same story.
@@ -100,6 +106,12 @@ impl<'a> Lab<'a> {
         let path = custom.subject.internal()?.follow(script, property)?;
         let script = custom.subject.internal()?.script(&path);
         Some(Case { question, custom, property, path, shortest: false, script })
+    }
+
+    /// The violation of the property with this id at which the path arrives.
+    pub(crate) fn case_at(&self, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Case> {
+        let (question, script) = (Question::parse(subject.name()).ok()?, subject.internal()?.script(path));
+        self.case(question, subject.find_property(property).ok()?, &script)
     }
 
     /// The same steps under another question.
@@ -132,25 +144,34 @@ impl<'a> Lab<'a> {
         (facts.failed >> case.property & 1 == 0).then_some(condition.outside)
     }
 
-    /// The shortest violation, if a search finds one within `limits`.
+    /// The shortest violation, if an exhaustive search finds one within `limits`.
     pub(crate) fn searched(&self, question: Question, property: usize, limits: &Limits) -> Option<Case> {
-        if property == fair::PROPERTY {
-            return None;
-        }
-        let custom =
-            self.registry.customize(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
-        let space = custom.subject.state_space()?;
-        let enough = |survey: &Survey| survey.violation(property).is_some();
+        let question = Question { walks: Some(Question::EXHAUSTIVE), ..question };
+        (property != fair::PROPERTY).then(|| self.shortest(&question, property, limits).ok()?)?
+    }
+
+    /// The shortest violation, or that of the question's walks if it has some. An error means that it is undecided.
+    pub(crate) fn shortest(&self, question: &Question, property: usize, limits: &Limits) -> Result<Option<Case>, Cut> {
+        let Ok(custom) = self.registry.customize(question) else { return Ok(None) };
+        let (space, enough) = (custom.subject.state_space(), |survey: &Survey| survey.violation(property).is_some());
         let request = Request {
             properties: 1 << property,
             enough: &enough,
             strategy: Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
-            lean: space.has_lean_paths(),
+            lean: space.as_ref().is_some_and(StateSpace::has_lean_paths),
             ..Request::new(limits, &Silent)
         };
-        let Shortest { path, .. } = space.survey(&request).shortest(property);
-        let script = custom.subject.internal()?.script(path.as_ref()?);
-        Some(Case { question, custom, property, path: path?, shortest: true, script })
+        let is_exhaustive = space.is_some();
+        let Shortest { path, cut, .. } = match space {
+            Some(space) => space.survey(&request).shortest(property),
+            None => custom.subject.shortest(property, limits, &Silent),
+        };
+        let Some((path, model)) = path.zip(custom.subject.internal()) else { return cut.map_or(Ok(None), Err) };
+        let (question, script) = (question.clone(), model.script(&path));
+        if !is_exhaustive {
+            return Ok(self.case(question, property, &script));
+        }
+        Ok(Some(Case { question, custom, property, path, shortest: true, script }))
     }
 
     /// The shortest violation of each property that one search finds within `limits`.

@@ -82,7 +82,7 @@ impl Limit {
 
     /// The limits that can do the case's harm, that have its rules, and whose events are on its path.
     pub(crate) fn fitting(case: &Case) -> impl Iterator<Item = &'static Self> {
-        let (property, path) = (case.custom.subject.property_name(case.property_id()), case.events());
+        let (property, path) = (case.property_name(), case.events());
         let has = |wanted: &Repair| {
             case.custom.rules.iter().any(|rule| *wanted == Repair::rule(&rule.name, &text(&rule.value)))
         };
@@ -114,14 +114,6 @@ impl Limit {
     /// Its cause, with the name that `findings` has for it.
     pub(crate) fn summary(&self) -> String {
         self.report.as_ref().map_or_else(|| self.cause.clone(), |report| format!("{} [{}]", self.cause, report.name))
-    }
-
-    /// Its line in a hunt and on a page.
-    pub(crate) fn title(&self) -> String {
-        match self.finding() {
-            Some(finding) => format!("Known finding {}: {}", finding.name, self.cause),
-            None => format!("Known limit: {}", self.summary()),
-        }
     }
 
     /// Its name in a hunt.

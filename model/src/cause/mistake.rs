@@ -2,29 +2,41 @@
 
 use std::sync::Arc;
 
-use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::history::Bug;
 
-use super::{Case, Cause, Lab, Repair, bug_on_path, rejected_in, repaired};
+use super::{Case, Cause, Diagnosis, Lab, Length, Repair, rejected_in, repaired};
 use crate::engine::path::Indices;
 use crate::engine::story::Story;
 use crate::engine::survey::Facts;
-use crate::findings::FINDINGS;
 use crate::registry::custom::Question;
 use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, Subject};
 
-const KAFKAS_BUG: &str = "is the bug";
+/// What happens at the step that a mistake names.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lead {
+    Bug,
+    Planted,
+    /// As in "The guarantee ends".
+    Other(&'static str),
+}
+
 /// A fix can also change a harmless step, for example by adding an epoch to each request.
-const FIRST_DIFFERENCE: &str = "The runs with and without the fix first differ";
-const PLANTED: &str = "The planted bug acts";
-const FIRST_VIOLATION: &str = "The first property fails";
-const NEVER_IN_KAFKA: &str = "Kafka never had this design.";
+const FIRST_DIFFERENCE: Lead = Lead::Other("The runs with and without the fix first differ");
+const FIRST_VIOLATION: Lead = Lead::Other("The first property fails");
+
+/// A rule or mutant of the design that a KIP rejected.
+struct Rejection {
+    is_cause: bool,
+    text: String,
+}
 
 pub(crate) struct Mistake {
     pub(crate) cause: Cause,
+    /// The cause in a few words, unless [`Self::why`] names it.
+    pub(crate) name: Option<String>,
     pub(crate) step: usize,
-    /// What happens at that step, as in "The guarantee ends".
-    lead: &'static str,
+    lead: Lead,
     pub(crate) why: String,
     /// What the fix changes at that step, unless [`Self::why`] says that.
     pub(crate) instead: Option<String>,
@@ -50,22 +62,16 @@ pub(crate) struct Told<'a> {
     pub(crate) story: &'a Story,
 }
 
-/// The finding that is stored for this property of this configuration.
-pub(crate) fn stored_cause(configuration: &str, property: &str) -> Option<Cause> {
-    let mut findings = FINDINGS.iter().filter(|finding| finding.properties.contains(&property));
-    findings.find(|finding| finding.shows_in(configuration)).map(Cause::Finding)
-}
-
 impl Mistake {
-    /// Without a `cause`, this takes the first change that stops these steps.
-    pub(crate) fn of(registry: &Registry, told: Told<'_>, cause: Option<Cause>) -> Self {
-        let (lab, Told { subject, path, property, story }) = (Lab::quick(registry), told);
+    pub(crate) fn of(registry: &Registry, told: Told<'_>, diagnosis: Option<&Diagnosis>) -> Self {
+        let Told { subject, path, property, story } = told;
         let script = subject.internal().map(|internal| internal.script(path));
-        let case = script.as_ref().and_then(|script| {
-            lab.case(Question::parse(subject.name()).ok()?, subject.find_property(property).ok()?, script)
-        });
-        let cause = cause.or_else(|| case.as_ref().map(|case| first_cause(&lab, case))).unwrap_or(Cause::Unknown);
-        let cause = case.as_ref().and_then(|case| cause.historic(&lab, case)).unwrap_or(cause);
+        let case = Lab::quick(registry).case_at(subject, path, property);
+        // Without a bug to name, the steps are only compared with those under the repair.
+        let cause = diagnosis.and_then(|one| one.known().cloned().or_else(|| one.cause.repair().map(Cause::Design)));
+        let cause = cause.unwrap_or(Cause::Unknown);
+        let name = diagnosis.filter(|one| one.came_later || cause.reported_finding().is_some());
+        let name = name.and_then(|one| one.words(Length::Short));
         let with_one_change = || {
             let (repair, script) = (cause.repair()?, script.as_ref()?);
             let subject = registry.customize(&repaired(&case.as_ref()?.question, [&repair])).ok()?.subject;
@@ -92,12 +98,12 @@ impl Mistake {
             let violation = story.violation(step, Some(property)).map(|violation| story.explain(step, violation));
             contrast.or(violation).unwrap_or_else(|| "From here on, the steps differ with the fix.".to_owned())
         };
-        let mut rejected = case.as_ref().and_then(|case| rejection(case, &cause)).unwrap_or_default();
+        let mut rejected = case.as_ref().and_then(|case| rejection(case, &cause));
         // A step is the bug if the runs agree before it, and it makes the violating decision that the fix does not make.
         let decides = |fixed: &Story| story.frames[step].scene.events != fixed.frames[step].scene.events;
         let blame = match fork {
             Some((_, fixed)) if decides(fixed) && story.verdict(property).is_some_and(|one| one.since == step) => {
-                KAFKAS_BUG
+                Lead::Bug
             }
             Some(_) => FIRST_DIFFERENCE,
             None => FIRST_VIOLATION,
@@ -110,58 +116,57 @@ impl Mistake {
                         .take(story.frames.len())
                         .rposition(|events| events.iter().any(|one| one == event))
                 });
-                let lead = if marked.is_some() { KAFKAS_BUG } else { blame };
+                let lead = if marked.is_some() { Lead::Bug } else { blame };
                 (lead, marked.unwrap_or(step), finding.notes.mistake.map_or_else(observed, str::to_owned))
             }
-            Cause::FixedInKafka(bug, _) => (if bug.is_withdrawn() { PLANTED } else { blame }, step, mistake_of(bug)),
+            Cause::FixedInKafka(bug, _) => {
+                (if bug.is_withdrawn() { Lead::Planted } else { blame }, step, mistake_of(bug))
+            }
             Cause::Limit(limit) => {
                 let events = if fork.is_none() { case.as_ref().map(Case::events) } else { None };
                 let events = events.unwrap_or_default();
                 let triggered =
                     (1..events.len().min(story.frames.len())).find(|step| limit.trigger().is_on(&events[..=*step]));
                 let lead = if limit.finding().is_some() { "A known finding shows" } else { "A known limit shows" };
-                (lead, triggered.unwrap_or(step), limit.cause.clone())
+                (Lead::Other(lead), triggered.unwrap_or(step), limit.cause.clone())
             }
             Cause::Permitted(when) => {
                 let why = format!("The property is not claimed {when}, and the settings permit that.");
-                (
-                    "The guarantee ends",
-                    case.as_ref().and_then(|case| condition_left(registry, case, when)).unwrap_or(step),
-                    why,
-                )
+                let left = case.as_ref().and_then(|case| condition_left(registry, case, when));
+                (Lead::Other("The guarantee ends"), left.unwrap_or(step), why)
             }
-            Cause::Design(Repair::Mutant(name)) => {
+            Cause::Design(Repair::Mutant(mutant)) => {
                 // The explanation of a rejected design says more than its mutant's summary.
-                let summary =
-                    case.as_ref().and_then(|case| summary(case.custom.protocol, name)).unwrap_or_else(observed);
-                let is_rejected = rejected.starts_with(NEVER_IN_KAFKA);
-                (PLANTED, step, if is_rejected { std::mem::take(&mut rejected) } else { summary })
+                let flaw = rejected.take_if(|one| one.is_cause).map(|one| one.text);
+                let summary = || summary(case.as_ref()?.custom.protocol, mutant);
+                (Lead::Planted, step, flaw.or_else(summary).unwrap_or_else(observed))
             }
             // The first difference can be a harmless step, so it is not called the mistake.
             _ if fork.is_some() => {
                 let design = helps.map_or("", |fix| &fix.design);
-                let why = format!("{rejected}The run first differs at step {step} from the one {design}.");
+                let flaw = rejected.map(|one| one.text + " ").unwrap_or_default();
+                let why = format!("{flaw}The run first differs at step {step} from the one {design}.");
                 let step = story.verdict(property).map_or(story.steps(), |violation| violation.since);
-                return Self { cause, step, lead: "The property fails", why, instead: None, fix };
+                return Self { cause, name, step, lead: Lead::Other("The property fails"), why, instead: None, fix };
             }
             _ => (FIRST_VIOLATION, step, observed()),
         };
         let instead = helps.and_then(|fix| story.instead(&fix.story, step)).filter(|text| !text.starts_with(&why));
-        let why = format!("{why} {rejected}").trim_end().to_owned();
-        Self { cause, step, lead, why, instead, fix }
+        let why = rejected.into_iter().fold(why, |why, one| format!("{why} {}", one.text));
+        Self { cause, name, step, lead, why, instead, fix }
     }
 
     /// Calls the step the bug, because the caller knows that it is. A planted bug keeps its name.
     pub(crate) fn established(self) -> Self {
-        if self.lead == PLANTED { self } else { Self { lead: KAFKAS_BUG, ..self } }
+        if self.lead == Lead::Planted { self } else { Self { lead: Lead::Bug, ..self } }
     }
 
     /// The words before [`Self::why`].
     pub(crate) fn heading(&self) -> String {
-        if self.lead == KAFKAS_BUG {
-            format!("Step {} {KAFKAS_BUG}.", self.step)
-        } else {
-            format!("{} at step {}.", self.lead, self.step)
+        match self.lead {
+            Lead::Bug => format!("Step {} is the bug.", self.step),
+            Lead::Planted => format!("The planted bug acts at step {}.", self.step),
+            Lead::Other(lead) => format!("{lead} at step {}.", self.step),
         }
     }
 }
@@ -174,46 +179,19 @@ fn mistake_of(bug: &Bug) -> String {
     }
 }
 
-/// Says that a KIP rejected the design, and explains its flaw. Ends in a space.
-fn rejection(case: &Case, cause: &Cause) -> Option<String> {
+/// Says that a KIP rejected the design, and explains its flaw.
+fn rejection(case: &Case, cause: &Cause) -> Option<Rejection> {
     let rejected = rejected_in(&case.custom);
     let is_cause = |key: &&str| match cause.repair() {
         Some(Repair::Mutant(name)) => key.strip_prefix('+') == Some(&name),
         repair => repair.is_some_and(|repair| repair.changes(key)),
     };
-    Some(match rejected.iter().find(|(keys, _)| keys.iter().any(is_cause)) {
-        Some((_, flaw)) => format!("{NEVER_IN_KAFKA} {flaw} "),
-        None => format!("This design also has a rule that Kafka never had. {} ", rejected.first()?.1),
-    })
-}
-
-fn first_cause(lab: &Lab<'_>, case: &Case) -> Cause {
-    let permitted = lab.permitted(case);
-    let mut relevant = Repair::all(&case.custom);
-    relevant.retain(|repair| permitted.is_none() || repair.undoes_a_change(&case.custom));
-    relevant.retain(|repair| !lab.survives(case, [repair]));
-    let first = relevant.iter().find_map(|repair| {
-        let cause = Cause::of_repair(repair, case);
-        let is_false = cause.is_new() && lab.only_stalls(case, repair) || lab.outlives_its_fix(&cause, case);
-        (!is_false && !cause.is_later_than(&case.question)).then_some(cause)
-    });
-    first.unwrap_or_else(|| permitted.map_or_else(|| Cause::without_repair(lab, case), Cause::Permitted))
-}
-
-impl Cause {
-    /// The bug of Kafka's history that a mutant or a changed rule has brought back, as the cause of the same violation.
-    pub(crate) fn historic(&self, lab: &Lab<'_>, case: &Case) -> Option<Self> {
-        let Self::Design(repair) = self else { return None };
-        if let Some(bug) = bug_on_path(repair.historic_bugs(&case.custom), case) {
-            return Some(Self::FixedInKafka(bug, repair.clone()));
-        }
-        // The repair can also be a bug's own key, or today's value of a rule that several fixes have changed.
-        let mut undone = history().bugs.iter().filter(|bug| self.brings_back(&bug.id, case));
-        undone.find_map(|bug| {
-            let fix = Repair::of_bug(bug).filter(|fix| !lab.survives(case, [fix]))?;
-            Some(Self::FixedInKafka(bug, fix))
-        })
-    }
+    let own = rejected.iter().find(|(keys, _)| keys.iter().any(is_cause));
+    let text = match own {
+        Some((_, flaw)) => format!("Kafka never had this design. {flaw}"),
+        None => format!("This design also has a rule that Kafka never had. {}", rejected.first()?.1),
+    };
+    Some(Rejection { is_cause: own.is_some(), text })
 }
 
 /// The first step after which the property is not claimed.

@@ -5,6 +5,8 @@
 //!
 //! | module | subject |
 //! |---|---|
+//! | `diagnosis` | [`Lab::diagnose`], which every command asks, and its result |
+//! | `words` | that result in words and in JSON |
 //! | `case` | a violation, and how its bounds and its path are made smaller |
 //! | `repair` | the changes that could remove it |
 //! | `progress` | the changes that only stop the protocol |
@@ -16,6 +18,7 @@
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
 mod case;
+mod diagnosis;
 mod limits;
 mod mistake;
 mod progress;
@@ -24,23 +27,24 @@ mod repair;
 #[cfg(test)]
 mod tests;
 mod trigger;
+mod words;
 
 pub(crate) use case::{Case, Lab, Retelling};
+pub(crate) use diagnosis::{Diagnosis, stored_finding};
 pub(crate) use limits::Limit;
-pub(crate) use mistake::{Mistake, Told, stored_cause};
+pub(crate) use mistake::{Mistake, Told};
 pub(crate) use rejected::rejected_in;
 pub(crate) use repair::{Repair, repaired};
 pub(crate) use trigger::Trigger;
+pub(crate) use words::Length;
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
 
-use crate::engine::path::Indices;
 use crate::findings::{FINDINGS, Finding};
 use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
-use crate::registry::{Registry, Subject};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Cause {
@@ -187,22 +191,13 @@ impl Cause {
 }
 
 impl Lab<'_> {
-    /// Attributes a violation. If the caller of `Mistake::of` knows no cause, that uses `first_cause` instead.
-    ///
-    /// It first shrinks the path and all bounds, even pinned ones, because a property can have several causes within
-    /// large bounds. A known cause must also fit the path as it was given, which is the one that the user sees.
-    pub(crate) fn cause(&self, case: &Case) -> Cause {
-        let cause = self.single_cause(case);
-        if cause.is_new() { self.quickened().overlapping_bugs(case).unwrap_or(cause) } else { cause }
-    }
-
     /// Shrinks and attributes a violation. Lower bounds can bring about a known cause that the violation did not have, as
     /// when they remove a setting that a handler ignores. It is then shrunk only as far as that cause stays away.
     pub(crate) fn lowered_with_cause(&self, found: &Case) -> (Cause, Case) {
         let mut foreign = Vec::<Cause>::new();
         loop {
             let lowered = self.lowered_while(found.clone(), &|other| foreign.iter().all(|cause| !cause.fits(other)));
-            let cause = self.cause(&lowered);
+            let cause = self.diagnose(&lowered).cause;
             if cause.fits(found) {
                 return (cause, lowered);
             }
@@ -338,31 +333,6 @@ fn earlier_bug(later: &Cause, stopping: &[(Cause, Case)]) -> Option<Cause> {
         _ => cause.kafka_bug().is_some() && later.is_new(),
     };
     stopping.iter().map(|(cause, _)| cause).find(is_included).cloned()
-}
-
-/// The known cause of a violation that a search of `subject` found, if it has one.
-pub(crate) fn known_cause(
-    registry: &Registry,
-    subject: &dyn Subject,
-    property: usize,
-    path: &Indices,
-) -> Option<Cause> {
-    Lab::quick(registry).known_cause(subject, property, path)
-}
-
-impl Lab<'_> {
-    /// See [`known_cause`].
-    pub(crate) fn known_cause(&self, subject: &dyn Subject, property: usize, path: &Indices) -> Option<Cause> {
-        let case = self.case(Question::parse(subject.name()).ok()?, property, &subject.internal()?.script(path))?;
-        let events = case.events();
-        let mut findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == case.custom.protocol);
-        // Shrinking takes time, and no known cause can fit a path that lacks its trigger.
-        let may_be_known = case.question.unconditional
-            || Limit::fitting(&case).next().is_some()
-            || Repair::all(&case.custom).iter().any(|repair| !repair.kafka_bugs(&case.custom).is_empty())
-            || findings.any(|finding| trigger_of(finding).is_on(&events));
-        may_be_known.then(|| self.cause(&case)).filter(|cause| !cause.is_new() && !cause.is_later_than(&case.question))
-    }
 }
 
 /// Ranks a property by harm, in the order of the findings and of their properties. Other properties come last.

@@ -160,7 +160,7 @@ impl Repair {
     }
 }
 
-fn fixed_bugs(custom: &Custom) -> impl Iterator<Item = &'static Bug> {
+pub(super) fn fixed_bugs(custom: &Custom) -> impl Iterator<Item = &'static Bug> {
     history().bugs.iter().filter(|bug| bug.protocol == custom.protocol && !bug.fixed.is_empty())
 }
 

@@ -94,7 +94,7 @@ fn shrinking_names_no_cause_that_the_found_violation_lacks() {
     let registry = Registry::shipped();
     let lab = Lab::quick(&registry);
     let found = case_of(&lab, name, "L7", "0/5/5/1/7/6/1/4/6/6/5/0/4/2/0/0/0");
-    assert!(limit_of(&lab.cause(&lab.lowered(found.clone()))).starts_with("The log is not dirty enough"));
+    assert!(limit_of(&lab.diagnose(&lab.lowered(found.clone())).cause).starts_with("The log is not dirty enough"));
     assert!(limit_of(&lab.lowered_with_cause(&found).0).starts_with("A dirtier log"));
 }
 
@@ -124,13 +124,38 @@ fn a_forgotten_log_start_hides_the_events_of_a_limit_that_remains_with_its_fix()
     let registry = Registry::shipped();
     let lab = Lab::quick(&registry);
     let case = case_of(&lab, &name, "T2", "0/2/2/3/0/4/0");
-    assert!(limit_of(&lab.cause(&case)).starts_with("A restarted follower keeps the local log start"));
+    assert!(limit_of(&lab.diagnose(&case).cause).starts_with("A restarted follower keeps the local log start"));
     let fixed = repaired(&case.question, [&Repair::rule("checkpoints_log_start", "true")]);
     let remaining = lab.moved(&case, fixed).expect("the same steps still fail");
-    assert!(limit_of(&lab.cause(&remaining)).starts_with("A follower keeps the log start offset"));
+    assert!(limit_of(&lab.diagnose(&remaining).cause).starts_with("A follower keeps the log start offset"));
 
     // These steps have the same events, but only a broken fix lets them fail with the rule.
     let broken = case_of(&lab, &name.replace("fixed", "fixed+start-not-checkpointed"), "T6", "0/3/4/0/5/0");
     assert!(super::Limit::fitting(&broken).any(|limit| limit.remains_with.is_some()));
-    assert!(lab.cause(&broken).is_new());
+    assert!(lab.diagnose(&broken).cause.is_new());
+}
+
+/// Each row of the table ends with a configuration, a property, a path and the cause that they have.
+#[test]
+fn each_row_of_the_decision_table_has_its_example() {
+    // A package of this crate alone has no manual.
+    let Ok(page) = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/internals/causes.md")) else {
+        return;
+    };
+    let (registry, mut examples) = (Registry::shipped(), Vec::new());
+    let lab = Lab::quick(&registry);
+    for line in page.split("```text\n").nth(1).expect("the examples").lines().take_while(|line| *line != "```") {
+        let [row, expected, name, property, path] = line.split_whitespace().collect::<Vec<_>>()[..] else {
+            panic!("{line}")
+        };
+        let case = case_of(&lab, name, property, path);
+        let (alone, diagnosis) = (lab.single_cause(&case), lab.diagnose(&case));
+        let named = |cause: &Cause| cause.name(if matches!(cause, Cause::Several) { "several" } else { "unknown" });
+        let (alone, whole) = (named(&alone), named(diagnosis.known().unwrap_or(&diagnosis.cause)));
+        let found = if alone == whole { whole } else { format!("{alone}>{whole}") };
+        assert_eq!(if diagnosis.came_later { format!("later:{found}") } else { found }, expected, "row {row}");
+        examples.push(row);
+    }
+    let rows = page.lines().filter_map(|line| line.strip_prefix("| ")?.split(' ').next());
+    assert_eq!(rows.filter(|row| row.parse::<u8>().is_ok()).collect::<Vec<_>>(), examples);
 }

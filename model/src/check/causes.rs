@@ -8,39 +8,12 @@
 use fencepost_fixtures::variants::design::{Fix, is_part_of};
 
 use crate::bugs::Known;
-use crate::cause::{Case, Cause, Lab, Repair, repaired};
-use crate::engine::limits::{Cut, Limits, Silent};
-use crate::engine::runs::Shortest;
-use crate::engine::survey::{Request, Strategy, Survey};
+use crate::cause::{Case, Cause, Diagnosis, Lab, Repair, repaired};
+use crate::engine::limits::Cut;
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
 use crate::registry::release::fixes;
 use crate::registry::{Registry, UnknownName};
-
-const SYMBOLIC_BEYOND_STATES: u64 = 1_000_000;
-
-/// The cause's name in a hunt and in a question file.
-pub(crate) fn name(cause: &Cause, case: &Case) -> String {
-    match cause {
-        Cause::Finding(finding) => finding.name.to_owned(),
-        Cause::FixedInKafka(bug, _) => bug.id.clone(),
-        Cause::Design(repair) => repair_name(repair),
-        Cause::Limit(limit) => limit.name(),
-        Cause::Permitted(when) => permitted_name(when),
-        Cause::Several | Cause::Unknown => case.custom.subject.property_name(case.property_id()).to_owned(),
-    }
-}
-
-pub(crate) fn permitted_name(when: &str) -> String {
-    format!("permitted-{}", when.replace(|c: char| !c.is_alphanumeric(), "-"))
-}
-
-pub(crate) fn repair_name(repair: &Repair) -> String {
-    match repair {
-        Repair::Mutant(mutant) => mutant.clone(),
-        Repair::Rule { key, .. } => format!("rule-{key}"),
-    }
-}
 
 /// The own names of the model's findings, fixed bugs and known limits that `given` selects.
 pub(crate) fn bugs_of_model(given: &str, custom: &Custom) -> Vec<String> {
@@ -64,10 +37,10 @@ pub(crate) fn resolve(given: &str, custom: &Custom, registry: &Registry) -> Resu
     }
     let mut names: Vec<_> = Known::all().map(Known::cause_name).collect();
     names.extend(custom.rules.iter().map(|rule| format!("rule-{}", rule.name)));
-    names.extend(Repair::all(custom).iter().map(repair_name));
+    names.extend(Repair::all(custom).iter().map(Repair::name));
     for subject in registry.subjects().filter(|subject| Name::of(subject.name()).protocol == custom.protocol) {
         names.extend(Name::of(subject.name()).mutant.map(str::to_owned));
-        names.extend(subject.conditions().iter().map(|condition| permitted_name(condition.outside)));
+        names.extend(subject.conditions().iter().map(|condition| Cause::Permitted(condition.outside).name("")));
     }
     let exact = names.iter().find(|name| name.eq_ignore_ascii_case(given)).cloned();
     exact
@@ -76,37 +49,10 @@ pub(crate) fn resolve(given: &str, custom: &Custom, registry: &Registry) -> Resu
         .ok_or_else(|| UnknownName::new("cause", given, names.into_iter()))
 }
 
-/// The shortest violation of a property, or of its walks if the question has some. An error means that it is undecided.
-pub(crate) fn shortest(
-    lab: &Lab<'_>,
-    question: &Question,
-    property: usize,
-    limits: &Limits,
-) -> Result<Option<Case>, Cut> {
-    let Ok(Custom { subject, .. }) = lab.registry.customize(question) else { return Ok(None) };
-    let Shortest { path, cut, .. } = match subject.state_space() {
-        Some(space) => {
-            let request = Request {
-                properties: 1 << property,
-                enough: &|survey: &Survey| survey.violation(property).is_some(),
-                strategy: Strategy::Beyond(SYMBOLIC_BEYOND_STATES),
-                lean: space.has_lean_paths(),
-                ..Request::new(limits, &Silent)
-            };
-            space.survey(&request).shortest(property)
-        }
-        None => subject.shortest(property, limits, &Silent),
-    };
-    match path.zip(subject.internal()) {
-        Some((path, internal)) => Ok(lab.case(question.clone(), property, &internal.script(&path))),
-        None => cut.map_or(Ok(None), Err),
-    }
-}
-
 /// The causes of one property's violations.
 pub(crate) struct Causes {
     /// Each cause with its violation, which has the rules of the causes before it.
-    pub(crate) found: Vec<(Cause, Case)>,
+    pub(crate) found: Vec<(Diagnosis, Case)>,
     /// The limit that ended the search for a further cause.
     pub(crate) cut: Option<Cut>,
 }
@@ -118,17 +64,18 @@ impl Causes {
         first: Case,
         lab: &Lab<'_>,
         search: &dyn Fn(&Question) -> Result<Option<Case>, Cut>,
-        goes_on: &dyn Fn(&Cause, &Case) -> bool,
+        goes_on: &dyn Fn(&Diagnosis, &Case) -> bool,
     ) -> Self {
         let own = first.question.clone();
         let (mut found, mut applied, mut next) = (Vec::new(), Vec::new(), Ok(Some(first)));
         while let Ok(Some(case)) = next {
-            let cause = lab.cause(&case);
+            let diagnosis = lab.diagnose(&case);
+            let cause = &diagnosis.cause;
             // A known limit that appears only with a fix belongs to that fix.
             let is_own = cause.limit().is_none() || lab.moved(&case, own.clone()).is_some();
             let repair =
-                cause.repair().filter(|repair| !applied.contains(repair) && (!is_own || goes_on(&cause, &case)));
-            found.extend(is_own.then_some((cause, case)));
+                cause.repair().filter(|repair| !applied.contains(repair) && (!is_own || goes_on(&diagnosis, &case)));
+            found.extend(is_own.then_some((diagnosis, case)));
             next = repair.map_or(Ok(None), |repair| {
                 applied.push(repair);
                 search(&repaired(&own, &applied))
@@ -140,7 +87,7 @@ impl Causes {
 
 /// True if `names` has the cause, or the finding that it stands for.
 pub(crate) fn is_among(names: &[String], cause: &Cause, case: &Case) -> bool {
-    let (own, finding) = (name(cause, case), cause.reported_finding().map(|finding| finding.name));
+    let (own, finding) = (cause.name(case.property_name()), cause.reported_finding().map(|finding| finding.name));
     // A released rule still names the causes that its parts now have.
     let is_whole = |expected: &str| {
         own.strip_prefix("rule-")

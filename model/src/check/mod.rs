@@ -263,10 +263,9 @@ fn run_of(
     }
     let mut warnings = Vec::new();
     if named && let Some(rest) = &unviolated {
-        warnings.extend(rest.warnings(&|key| own.is_none_or(|own| own.story.is_none() || own.changes(key))));
         // A story can be about work that is refused. If it tests nothing, it lacks evidence.
-        let idleness = item.subject.observed().and_then(|seen| seen.missing_work()).filter(|_| telling.is_some());
-        warnings.retain(|warning| idleness.is_none_or(|idleness| !warning.starts_with(idleness)));
+        warnings.extend(rest.missing_work().filter(|_| telling.is_none()));
+        warnings.extend(rest.absent_faults(&|key| own.is_none_or(|own| own.story.is_none() || own.changes(key))));
     }
     if let Some(own) = own {
         warnings.extend_from_slice(&own.custom.warnings);
@@ -308,6 +307,7 @@ fn run_of(
         failed_assertion: None,
         warnings,
         causes: BTreeMap::new(),
+        refused_causes: Vec::new(),
     }
 }
 

@@ -13,11 +13,12 @@ use super::plan::Decider;
 use super::scope::Unviolated;
 use super::story::{Telling, Variation};
 use super::verdict::{Report, Verdict};
-use crate::cause::{Cause, known_cause};
+use crate::cause::Diagnosis;
 use crate::engine::assertion::FailedAssertion;
 use crate::engine::keys::About;
 use crate::registry::custom::{Custom, Question};
 use crate::registry::{Registry, Subject};
+use crate::story::Storyline;
 
 /// A check of more configurations than this lists them by protocol, except for those that the user named.
 pub(crate) const FEW: usize = 12;
@@ -57,12 +58,14 @@ pub(crate) struct Run {
     pub(crate) telling: Option<Telling>,
     /// Why a user's own configuration tested nothing, and what to change.
     pub(crate) missing_evidence: Option<String>,
-    /// True if the user asked for this very configuration. Only then does it have warnings and causes.
+    /// True if the user asked for this very configuration. Only then does it have warnings.
     pub(crate) named: bool,
     /// Enabled faults that never occurred, missing work, and expectations that claim more than the run showed.
     pub(crate) warnings: Vec<String>,
-    /// The known causes of the violations, by the property's id. [`Outcome::attribute`] finds them.
-    pub(crate) causes: BTreeMap<&'static str, Cause>,
+    /// The causes of the violations, by the property's id. [`Outcome::attribute`] finds them.
+    pub(crate) causes: BTreeMap<&'static str, Diagnosis>,
+    /// The causes of expected violations that their `fails because` does not name.
+    pub(crate) refused_causes: Vec<Diagnosis>,
     /// Its rules and bounds, if a summary can compare it. [`Outcome::attribute`] resolves them.
     pub(crate) resolved: Option<Custom>,
 }
@@ -136,36 +139,42 @@ impl Outcome {
         notes
     }
 
-    /// Each of the user's questions needs evidence of its own. Changed bounds can equal those of a row of the matrix.
+    /// Each of the user's questions needs evidence of its own, unless its own search was cut short. Changed bounds can
+    /// equal those of a row of the matrix.
     pub(crate) fn conclusion(&self) -> Conclusion {
         let mut ledger = self.report.ledger();
         for run in self.runs.iter().filter(|run| run.own || run.missing_evidence.is_some()) {
-            let advice = run.missing_evidence.as_deref();
+            let advice = run.missing_evidence.as_deref().filter(|_| run.unviolated.is_some());
             ledger.require(&run.heading(), advice.is_none(), || advice.unwrap_or_default().to_owned());
         }
         ledger.close()
     }
 
-    /// Finds the causes of the violations in the configurations that the user named. `is_shown` takes the names of a
-    /// configuration and a property.
+    /// Finds the causes of the violations in the configurations that the user named, and in the first few others that
+    /// fail. `is_shown` takes the names of a configuration and a property.
     pub(crate) fn attribute(&mut self, registry: &Registry, is_shown: &dyn Fn(&str, &str) -> bool) {
         let are_few = self.runs.len() <= FEW;
         for run in self.runs.iter_mut().filter(|run| run.named || are_few) {
             run.resolved = Question::parse(run.subject.name()).and_then(|question| registry.customize(&question)).ok();
         }
-        // The experiments that name a cause would meet a failed assertion again.
-        for run in self.runs.iter_mut().filter(|run| run.named && run.failed_assertion.is_none()) {
-            for verdict in &self.report.verdicts[run.verdicts.clone()] {
+        let mut failing = 0;
+        for run in &mut self.runs {
+            let verdicts = &self.report.verdicts[run.verdicts.clone()];
+            let fails = verdicts.iter().any(|verdict| !verdict.as_expected);
+            failing += usize::from(fails);
+            // The experiments that name a cause would meet a failed assertion again.
+            if !(run.named || fails && failing <= FEW) || run.failed_assertion.is_some() {
+                continue;
+            }
+            let lab = Storyline::lab(run.telling.as_ref().map(|telling| &telling.story), registry);
+            for verdict in verdicts.iter().filter(|verdict| run.named || !verdict.as_expected) {
                 let Some(path) = verdict.path.as_ref().and_then(|path| path.parse().ok()) else { continue };
                 let index = run.subject.find_property(&verdict.property).expect("a violation names its property");
-                if !is_shown(run.subject.name(), run.property_name(&verdict.property)) {
-                    continue;
+                let id = run.subject.properties()[index].id;
+                // A row of the matrix that has changed is always explained.
+                if is_shown(run.subject.name(), run.subject.property_name(id)) || !run.own && !verdict.as_expected {
+                    run.causes.extend(lab.diagnose_path(run.subject.as_ref(), &path, id).map(|one| (id, one)));
                 }
-                let cause = match &run.telling {
-                    Some(telling) => telling.story.cause(registry, run.subject.as_ref(), index, &path),
-                    None => known_cause(registry, run.subject.as_ref(), index, &path),
-                };
-                run.causes.extend(cause.map(|cause| (run.subject.properties()[index].id, cause)));
             }
         }
     }
@@ -236,18 +245,9 @@ impl Outcome {
     }
 }
 
-/// Adds the keys that name a known cause.
-pub(super) fn add_cause(line: &mut Value, cause: Option<&Cause>) {
-    match cause {
-        Some(Cause::Finding(finding)) => line["finding"] = json!(finding.name),
-        Some(Cause::FixedInKafka(bug, _)) => line["kafka_bug"] = json!(bug.id),
-        Some(Cause::Limit(limit)) => {
-            line["known_limit"] = json!(limit.cause);
-            if let Some(finding) = limit.finding() {
-                line["finding"] = json!(finding.name);
-            }
-        }
-        Some(Cause::Permitted(when)) => line["permitted"] = json!(when),
-        _ => {}
+/// Adds the keys that name a cause.
+pub(super) fn add_cause(line: &mut Value, diagnosis: Option<&Diagnosis>) {
+    for (key, value) in diagnosis.into_iter().flat_map(Diagnosis::keys).filter(|(_, value)| !value.is_null()) {
+        line[key] = value;
     }
 }

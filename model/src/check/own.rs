@@ -6,12 +6,12 @@ use std::fmt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use super::causes::{Causes, is_among, name, shortest};
+use super::causes::{Causes, is_among};
 use super::outcome::Outcome;
 use super::plan::{Item, Results, UNKNOWN_SIZE};
 use super::scope::{Standing, Unviolated, has_only_faults_to_test, idleness};
 use super::verdict::{Answer, Verdict};
-use crate::cause::{Case, Cause, Lab};
+use crate::cause::{Case, Diagnosis, Lab, Length};
 use crate::engine::limits::{Cut, Limits};
 use crate::engine::program;
 use crate::registry::Registry;
@@ -98,7 +98,8 @@ impl OwnCheck {
 
     /// True if the user has given this bound another value than the configuration has.
     pub(crate) fn changes(&self, key: &str) -> bool {
-        self.custom.subject.name().contains(&format!(":{key}="))
+        let resolved = Question::parse(self.custom.subject.name()).unwrap_or_default();
+        resolved.bounds.iter().any(|(changed, _)| changed == key)
             && self.story.as_ref().is_none_or(|story| is_given(&story.given, &self.custom, key))
     }
 
@@ -110,7 +111,7 @@ impl OwnCheck {
         property: usize,
         limits: &Limits,
     ) -> Result<Option<Case>, Cut> {
-        let Some(story) = &self.story else { return shortest(lab, question, property, limits) };
+        let Some(story) = &self.story else { return lab.shortest(question, property, limits) };
         let Ok(Custom { subject, .. }) = lab.registry.customize(question) else { return Ok(None) };
         let played = story.play(subject.as_ref(), limits);
         match played.violations.get(&property).zip(subject.internal()) {
@@ -143,28 +144,37 @@ impl OwnCheck {
     /// Fails each expected violation that has another cause than the named ones.
     pub(crate) fn judge_causes(&self, outcome: &mut Outcome, registry: &Registry, limits: &Limits) {
         let subject = &self.custom.subject;
-        let lab = self.story.as_ref().map_or_else(|| Lab::quick(registry), |story| story.lab(registry));
-        let Some(run) = outcome.runs.iter().find(|run| Arc::ptr_eq(&run.subject, subject)) else { return };
+        let lab = Storyline::lab(self.story.as_ref(), registry);
+        let Some(run) = outcome.runs.iter_mut().find(|run| Arc::ptr_eq(&run.subject, subject)) else { return };
         let verdicts = &mut outcome.report.verdicts[run.verdicts.clone()];
         let (summary, violations) = verdicts.split_first_mut().expect("every run has a summary");
         for (property, names) in &self.expected.causes {
             let id = subject.properties()[*property].id;
             let Some(verdict) = violations.iter().find(|verdict| verdict.property == id) else { continue };
             let Some(path) = verdict.path.as_ref().and_then(|path| path.parse().ok()) else { continue };
-            let first = Question::parse(subject.name()).ok().zip(subject.internal());
-            let first = first.and_then(|(question, internal)| lab.case(question, *property, &internal.script(&path)));
-            let is_expected = |cause: &Cause, violation: &Case| is_among(names, cause, violation);
+            let first = lab.case_at(subject.as_ref(), &path, id);
+            let is_expected = |one: &Diagnosis, violation: &Case| is_among(names, &one.cause, violation);
             let search = |question: &Question| self.violation(&lab, question, *property, limits);
-            let problem = match first.map(|first| Causes::behind(first, &lab, &search, &is_expected)) {
+            let causes = |first: Case| {
+                let are_expected = |causes: &Causes| causes.found.iter().all(|(one, case)| is_expected(one, case));
+                let own = Causes::behind(first.clone(), &lab, &search, &is_expected);
+                if are_expected(&own) {
+                    return own;
+                }
+                // A stored file can name what the experiments find on a bug's own steps.
+                let lab = Lab { uses_record: false, ..Storyline::lab(self.story.as_ref(), registry) };
+                Some(Causes::behind(first, &lab, &search, &is_expected)).filter(are_expected).unwrap_or(own)
+            };
+            let problem = match first.map(causes) {
                 None => Some("this protocol cannot name causes".to_owned()),
                 Some(Causes { cut: Some(cut), .. }) => {
                     (outcome.report.cut, summary.found) = (true, Answer::Cut(cut));
                     Some(format!("the search for other causes was cut short ({cut})"))
                 }
-                Some(Causes { found, .. }) => found
-                    .iter()
-                    .find(|(cause, one)| !is_expected(cause, one))
-                    .map(|other| other_cause(other, self.story.is_some())),
+                Some(Causes { found, .. }) => found.iter().find(|(cause, one)| !is_expected(cause, one)).map(|other| {
+                    run.refused_causes.push(other.0.clone());
+                    other_cause(other, self.story.is_some())
+                }),
             };
             if let Some(problem) = problem {
                 let (title, names) = (subject.property_title(id), names.join(" and "));
@@ -222,12 +232,11 @@ impl OwnCheck {
     }
 }
 
-fn other_cause((cause, violation): &(Cause, Case), needs_path: bool) -> String {
+fn other_cause((diagnosis, violation): &(Diagnosis, Case), needs_path: bool) -> String {
     let (subject, steps) = (&violation.custom.subject, violation.path.steps());
-    let is_unknown = matches!(cause, Cause::Several | Cause::Unknown);
-    let cause = if is_unknown { "an unknown cause".to_owned() } else { name(cause, violation) };
+    let cause = diagnosis.name_in_file().or_else(|| diagnosis.words(Length::Short));
+    let cause = cause.as_deref().unwrap_or("an unknown cause");
     let path = if needs_path { format!(" --path {}", violation.path) } else { String::new() };
-    let show =
-        format!("{} show {} --violates {}", program(), subject.name(), subject.property_name(violation.property_id()));
+    let show = format!("{} show {} --violates {}", program(), subject.name(), violation.property_name());
     format!("it fails in {steps} steps because of {cause}: {show}{path}")
 }

@@ -200,13 +200,20 @@ impl Unviolated {
 
     /// One warning if the run did no work, and one per enabled fault that never occurred. `is_users` selects the keys.
     pub(crate) fn warnings(&self, is_users: &dyn Fn(&str) -> bool) -> Vec<String> {
+        self.missing_work().into_iter().chain(self.absent_faults(is_users)).collect()
+    }
+
+    pub(super) fn missing_work(&self) -> Option<String> {
+        Some(format!("{}, so the run tests little.", self.observed.as_ref()?.missing_work()?))
+    }
+
+    pub(super) fn absent_faults(&self, is_users: &dyn Fn(&str) -> bool) -> Vec<String> {
         let Some(seen) = &self.observed else { return Vec::new() };
-        let idle = seen.missing_work().map(|missing| format!("{missing}, so the run tests little."));
         let absent = seen.faults.iter().filter(|fault| fault.enabled && is_users(&fault.key) && !seen.has(fault));
         let absent = absent.map(|Fault { key, words, needs, .. }| {
             let needs = needs.map(|needs| format!(" It needs {needs}.")).unwrap_or_default();
             format!("The key `{key}` enables a fault that never occurred: {words}.{needs}")
         });
-        idle.into_iter().chain(absent).collect()
+        absent.collect()
     }
 }

@@ -8,7 +8,7 @@ use super::outcome::add_cause;
 use super::own::OwnCheck;
 use super::plan::{Item, Results, collect};
 use super::verdict::Verdict;
-use crate::cause::{Cause, Mistake, harm_rank};
+use crate::cause::{Diagnosis, harm_rank};
 use crate::engine::limits::{Cut, Limits};
 use crate::engine::plot::Run;
 use crate::engine::program;
@@ -32,6 +32,8 @@ pub(crate) struct Telling {
     pub(crate) warnings: Vec<String>,
     /// After a pass, what the story does with any timing and without conditions.
     pub(crate) variations: Vec<Variation>,
+    /// True if a step cannot happen, and the file does not expect that.
+    pub(crate) is_stuck: bool,
     /// The file and the flags, as `show` and `explore` take them.
     pub(crate) arguments: String,
     /// The ids of the properties whose violation the file accepts without naming it.
@@ -53,9 +55,9 @@ pub(crate) struct Variation {
     pub(crate) text: String,
     /// The command that shows the first violation.
     pub(crate) command: Option<String>,
-    /// The known cause of the first violation.
+    /// The cause of the first violation.
     #[serde(skip)]
-    pub(crate) cause: Option<Cause>,
+    pub(crate) cause: Option<Diagnosis>,
     /// True if the search was cut short without a result. Only the JSON and `--verbose` report that.
     #[serde(skip)]
     pub(crate) is_undecided: bool,
@@ -88,7 +90,9 @@ pub(super) fn execute(check: &OwnCheck, options: &Options) -> Option<(Item, Resu
         cost: played.counted.cost,
     };
     let conditions = (subject.properties().len()..).zip(subject.conditions());
+    let is_unexpected = |stop: &Impossible| check.expected.impossible != Some(stop.step);
     let telling = Telling {
+        is_stuck: limit.is_none() && impossible.as_ref().is_some_and(is_unexpected),
         story: story.clone(),
         impossible,
         limit,
@@ -133,7 +137,7 @@ impl Telling {
         }
         let difference = match (&self.limit, &self.impossible, expected) {
             (Some(limit), ..) => limit.text.clone(),
-            (_, Some(Impossible { step, text }), _) if expected != Some(*step) => {
+            (_, Some(Impossible { step, text }), _) if self.is_stuck => {
                 format!("{text} If that is right, add `impossible: {step}` to `expect`.")
             }
             (_, None, Some(step)) if !is_cut => {
@@ -208,14 +212,8 @@ impl Telling {
         let violated: Vec<_> = new.iter().map(|index| subject.property_name(properties[*index].id)).collect();
         // The experiments that name a cause would meet a failed assertion again.
         let first = new.first().filter(|_| played.counted.cut != Some(Cut::Panicked));
-        let cause = first.and_then(|index| {
-            let (path, property) = (&played.violations[index].path, properties[*index].id);
-            story.cause(registry, subject, *index, path).or_else(|| {
-                // A fix that the user has undone is no known cause of the design, but it has a bug.
-                let told = crate::cause::Told { subject, path, property, story: &subject.story(path)? };
-                Some(Mistake::of(registry, told, None).cause).filter(|cause| cause.kafka_bug().is_some())
-            })
-        });
+        let lab = Storyline::lab(Some(story), registry);
+        let cause = first.and_then(|at| lab.diagnose_path(subject, &played.violations[at].path, properties[*at].id));
         let (Words { name, flag, with, passes }, states) = (words, limits.states.unwrap_or_default());
         let escapes = self.impossible.as_ref().filter(|one| played.calm.starts.len() >= one.step);
         let text = match (&violated[..], escapes, played.counted.cut) {

@@ -173,8 +173,9 @@ impl Report {
         let mut ledger = Ledger::default();
         ledger.require("the check", !self.verdicts.is_empty(), || "No configuration was checked.".to_owned());
         let is_unexpected = !self.dead.is_empty() || self.verdicts.iter().any(|verdict| !verdict.as_expected);
-        let causes =
-            [(self.cut, Cause::CutShort), (!self.stale.is_empty(), Cause::Stale), (is_unexpected, Cause::Unexpected)];
+        // A limit costs only the configurations that it has reached, so the others still need their evidence.
+        let cut = if self.verdicts.is_empty() { Cause::CutShort } else { Cause::Lost };
+        let causes = [(self.cut, cut), (!self.stale.is_empty(), Cause::Stale), (is_unexpected, Cause::Unexpected)];
         causes.into_iter().filter(|(applies, _)| *applies).for_each(|(_, cause)| ledger.mark(cause));
         ledger
     }

@@ -18,10 +18,11 @@ use super::overrides::Overrides;
 use super::reports::Reports;
 use super::{CliError, checkout, print, question_files, warn};
 use crate::check::outcome::{Outcome, Run};
-use crate::check::own::OwnCheck;
+use crate::check::own::{ExpectedVerdict, OwnCheck};
 use crate::check::plan::{Engine, Method};
 use crate::check::spread::Spread;
 use crate::check::{self, CheckError, Options};
+use crate::embedded::Starter;
 use crate::engine::distributed::fingerprint::Width;
 use crate::engine::distributed::hosts;
 use crate::engine::distributed::team::Team;
@@ -308,7 +309,7 @@ fn check(
     }
     if flags.print_config {
         let [check] = own.as_slice() else { return Err(CliError::Usage("--print-config takes one configuration")) };
-        let expected = with_causes(check, registry, &args.limits.without_signals());
+        let (mut expected, _) = with_causes(check, registry, &args.limits.without_signals());
         // A story keeps its comments if it is built in, or if there is nothing to fill in.
         let is_final = |file: &Path| !file.exists() || file.is_file() && expected.causes == check.expected.causes;
         print(match (&check.story, &check.file) {
@@ -316,7 +317,13 @@ fn check(
                 question_files::contents(file)?
             }
             (Some(story), _) => question_file::print_story(story, &check.custom, &expected),
-            _ => question_file::print(&check.custom, &expected),
+            (None, file) => {
+                // A new file shows how to expect something. A user's file keeps its meaning.
+                let starter = Starter::of(&check.custom).filter(|_| file.is_none() && expected.verdicts.is_empty());
+                let example = starter.and_then(|starter| check.custom.subject.find_property(&starter.property).ok());
+                expected.verdicts.extend(example.map(|property| (property, ExpectedVerdict::Holds)));
+                question_file::print(&check.given, &expected, registry)?
+            }
         })?;
         return Ok(None);
     }
@@ -386,14 +393,22 @@ fn search(
         let view = bugs.judge(&mut outcome, registry);
         Ok::<_, CliError>((outcome, view))
     };
-    let (outcome, view) = search(bugs.prints_only_rows())?;
+    let (mut outcome, view) = search(bugs.prints_only_rows())?;
     // If the rows fail for other causes, a longer violation of another property can still show the bug.
     let may_hide_bug = |run: &Run| {
         run.ended_at_rows
             && columns[run.subject.name()].has_others
             && outcome.runs.iter().any(|other| other.protocol == run.protocol && other.missing_evidence.is_some())
     };
-    if !outcome.report.cut && outcome.runs.iter().any(may_hide_bug) { search(false) } else { Ok((outcome, view)) }
+    if outcome.runs.iter().any(may_hide_bug) {
+        if !outcome.report.cut {
+            return search(false);
+        }
+        // The limit leaves it open whether these bounds show the bug.
+        let tables = outcome.runs.iter_mut().filter(|run| columns.contains_key(run.subject.name()));
+        tables.for_each(|run| run.missing_evidence = None);
+    }
+    Ok((outcome, view))
 }
 
 /// Warns if another search than the chosen one will run.

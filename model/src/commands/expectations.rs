@@ -3,22 +3,25 @@
 use indexmap::IndexSet;
 
 use super::warn;
-use crate::cause::{Cause, Lab};
-use crate::check::causes::{Causes, name};
+use crate::cause::{Case, Diagnosis, Length};
+use crate::check::causes::Causes;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::engine::limits::Limits;
 use crate::matrix::Matrix;
 use crate::registry::Registry;
 use crate::registry::custom::Question;
+use crate::story::Storyline;
 
 /// The limit of each search without `--state-limit`. Printing a file should not take as long as a large check.
 const MOST_STATES: u64 = 1_000_000;
 
 /// A file keeps its expectations. A built-in configuration expects those violations of its row that have known causes.
-pub(super) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits) -> Expected {
+/// Also returns the names of all causes that were found for those, even if the file cannot have them.
+pub(super) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits) -> (Expected, Vec<String>) {
     let (subject, mut expected) = (check.custom.subject.as_ref(), check.expected.clone());
-    let Ok(question) = Question::parse(subject.name()) else { return expected };
-    let lab = check.story.as_ref().map_or_else(|| Lab::quick(registry), |story| story.lab(registry));
+    let mut all: Vec<_> = expected.causes.values().flatten().cloned().collect();
+    let Ok(question) = Question::parse(subject.name()) else { return (expected, all) };
+    let lab = Storyline::lab(check.story.as_ref(), registry);
     let limits = Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() };
     let matrix = Matrix::embedded(check.custom.protocol);
     let row = matrix.row(check.custom.row_name()).filter(|_| check.file.is_none());
@@ -28,23 +31,32 @@ pub(super) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
         if !(is_asked || is_recorded) || expected.causes.contains_key(&index) {
             continue;
         }
-        let has_name = |cause: &Cause| !cause.is_new() || is_asked && cause.repair().is_some();
+        let has_name = |one: &Diagnosis, _: &Case| !one.cause.is_new() || is_asked && one.cause.repair().is_some();
         let search = |question: &Question| check.violation(&lab, question, index, &limits);
         let Causes { found, cut } = match search(&question) {
-            Ok(Some(first)) => Causes::behind(first, &lab, &search, &|cause, _| has_name(cause)),
+            Ok(Some(first)) => Causes::behind(first, &lab, &search, &has_name),
             other => Causes { found: Vec::new(), cut: other.err() },
         };
-        let title = subject.property_title(property.id);
-        if let Some(cut) = cut {
-            warn(&format!("the search for the causes of {title} was cut short ({cut}), so the file may lack some"));
-        }
-        if !found.is_empty() && found.iter().all(|(cause, _)| has_name(cause)) {
-            let names: IndexSet<_> = found.iter().map(|(cause, violation)| name(cause, violation)).collect();
+        let is_named = !found.is_empty() && found.iter().all(|(one, violation)| has_name(one, violation));
+        let names: Option<IndexSet<_>> = found.iter().map(|(one, _)| one.name_in_file()).collect();
+        if is_named {
+            all.extend(found.iter().map(|(one, _)| one.name_in_file().unwrap_or_else(|| one.name())));
             expected.verdicts.entry(index).or_insert(ExpectedVerdict::Fails);
-            expected.causes.insert(index, names.into_iter().collect());
-        } else if is_asked && !found.is_empty() {
-            warn(&format!("{title} fails for a cause without a name, so the file accepts any cause"));
+        }
+        let title = subject.property_title(property.id);
+        match (cut, names.filter(|_| is_named)) {
+            // An incomplete list could fail a file that passes now.
+            (Some(cut), _) => {
+                warn(&format!("the search for the causes of {title} was cut short ({cut}), so the file names none"))
+            }
+            (None, Some(names)) => drop(expected.causes.insert(index, names.into_iter().collect())),
+            (None, None) if is_named || is_asked && !found.is_empty() => {
+                let later = found.iter().find(|(one, _)| one.came_later).and_then(|(one, _)| one.words(Length::Short));
+                let cause = later.as_deref().unwrap_or("a cause without a name");
+                warn(&format!("{title} fails for {cause}, so the file accepts any cause"));
+            }
+            (None, None) => {}
         }
     }
-    expected
+    (expected, all)
 }

@@ -1,7 +1,7 @@
 //! `fencepost-model hunt`.
 
 use std::io::{IsTerminal, Write};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
@@ -13,13 +13,10 @@ use super::hunted::Hunted;
 use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::overrides::warn_of_conflicts;
 use super::reports::Reports;
+use super::saving::{Checker, save};
 use super::{CliError, print, question_files, warn};
-use crate::cause::{Case, Lab};
-use crate::check::causes::permitted_name;
-use crate::check::own::{Expected, ExpectedVerdict};
 use crate::engine::limits::Limits;
 use crate::hunt::{FailOn, Hunt, Label, Options, Outcome, conclusion, report};
-use crate::question_file;
 use crate::registry::Registry;
 use crate::registry::custom::key_and_value;
 use crate::route::with_meant_keys;
@@ -68,7 +65,7 @@ pub(super) struct Arguments {
     /// The causes for which the hunt exits with 1
     #[arg(long, value_enum, value_name = "CAUSES", default_value_t, help_heading = "Reports")]
     fail_on: FailOn,
-    /// Write a question file for each cause into this directory; another bug can keep one failing after its fix
+    /// Write a question file for each cause into this directory; it fails with the bug, and passes with the fix that it names
     #[arg(long, value_name = "DIR", help_heading = "Reports")]
     save: Option<PathBuf>,
     /// Write the report as JSON to this file
@@ -112,7 +109,10 @@ impl Arguments {
         let written = reports.write([&|| report::json(&outcomes), &|| report::junit(&outcomes, registry), &|| {
             report::markdown(&outcomes, registry)
         }]);
-        folder.zip(self.save.as_deref()).map_or(Ok(()), |(folder, root)| save(&outcomes, folder, root, registry))?;
+        if let Some(folder) = folder.zip(self.save.as_deref()) {
+            let limits = LimitArgs { memory_limit: self.memory_limit, ..LimitArgs::DEFAULT }.limits();
+            save(&outcomes, folder, &Checker::new(registry, threads(self.threads), limits))?;
+        }
         written?;
         printed?;
         print(report::result(&outcomes))?;
@@ -207,42 +207,4 @@ fn watch(hunt: Hunt<'_>, label: Label, limits: Limits, reports: &Reports) -> Out
     });
     bar.finish_and_clear();
     outcome
-}
-
-/// Several hunts can find the same cause, so each then has a numbered folder.
-fn save(outcomes: &[Outcome], mut folder: OutputFolder<'_>, root: &Path, registry: &Registry) -> Result<(), CliError> {
-    let mut entries =
-        outcomes.iter().zip(1..).flat_map(|(one, number)| one.entries.iter().map(move |entry| (entry, number)));
-    let written = entries.try_for_each(|(entry, number): (_, usize)| {
-        if entry.case.is_stall() {
-            return Ok(print(format!("Not saved: {}, because only a hunt looks for endless work\n", entry.name()))?);
-        }
-        let root = if outcomes.len() > 1 { root.join(number.to_string()) } else { root.to_owned() };
-        let file = root.join(format!("{}.yaml", entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-")));
-        // A loss that the settings permit is no failure of `check` either.
-        let is_permitted = entry.cause.permitted().is_some() && !entry.is_new();
-        let mut expected = if is_permitted { permitted_violations(&entry.case, registry) } else { Expected::default() };
-        // After the fix, this property is the file's evidence. Its least bounds may have none of the model's work.
-        expected.verdicts.entry(entry.case.property).or_insert(ExpectedVerdict::NotViolated);
-        let change = folder.write(&file, &question_file::print(&entry.case.custom, &expected))?;
-        change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
-        Ok(print(format!("Saved {}\n", file.display()))?)
-    });
-    folder.save_manifest()?;
-    written
-}
-
-/// The properties that are violated within the case's bounds, and only where they are not claimed.
-fn permitted_violations(case: &Case, registry: &Registry) -> Expected {
-    let lab = Lab::quick(registry);
-    let limits = Limits { states: None, deadline: Some(Instant::now() + SHRINKING / 6), ..Limits::default() };
-    let violations = lab.violations(&case.question, &limits);
-    let mut expected = Expected::default();
-    for violation in std::iter::once(case).chain(&violations) {
-        if let Some(when) = lab.permitted(violation) {
-            expected.verdicts.insert(violation.property, ExpectedVerdict::Fails);
-            expected.causes.insert(violation.property, vec![permitted_name(when)]);
-        }
-    }
-    expected
 }

@@ -11,7 +11,8 @@ use super::wording::own_rules;
 use super::{CliError, advice};
 use crate::check::own::OwnCheck;
 use crate::engine::limits::Limits;
-use crate::hunt::{CHANGES, Label, more_events};
+use crate::hunt::{Label, more_events};
+use crate::question_file::CHANGES;
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
@@ -97,7 +98,7 @@ impl Hunted {
         hunted.label.name = file.iter().map(|file| printable(&file.display().to_string())).collect();
         hunted.question.bounds.extend(settings);
         hunted.question.rules.clone_from(&given.rules);
-        hunted.expected = with_causes(check, registry, &Limits::default()).causes.into_values().flatten().collect();
+        hunted.expected = with_causes(check, registry, &Limits::default()).1;
 
         let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() })?;
         let is_changed = |name: &str, value: &_| start.bound(name).as_ref() != Some(value);
@@ -110,7 +111,7 @@ impl Hunted {
             8,
             "other keys",
         ));
-        ignored.extend(given.walks.map(|_| "`walks`".to_owned()));
+        ignored.extend((custom.subject.walks() != start.subject.walks()).then(|| "`walks`".to_owned()));
         ignored.extend((given.unconditional && !given.has_starter_bounds()).then(|| "`unconditional`".to_owned()));
         let hints =
             keys.iter().filter_map(|key| Some(format!(" To keep `{}`, write `{}`.", key.name, key.kafka_name?.0)));

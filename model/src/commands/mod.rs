@@ -22,6 +22,7 @@ mod own_steps;
 pub(crate) mod parser;
 mod question_files;
 mod reports;
+mod saving;
 mod scenario;
 mod selection;
 pub(crate) mod show;

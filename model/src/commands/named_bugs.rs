@@ -5,8 +5,7 @@ use strum::VariantArray;
 use super::CliError;
 use super::selection::{mention_others, modelled};
 use crate::bugs::Known;
-use crate::cause::{Case, Lab, known_cause};
-use crate::check::causes::shortest;
+use crate::cause::{Case, Lab};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::rows::Columns;
 use crate::check::verdict::{Answer, Verdict};
@@ -14,7 +13,7 @@ use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::{Registry, matches};
 use crate::render::check::summary::View;
-use crate::route::{Column, Comparison, Example, Rejected, bugs_named, case_of, changed};
+use crate::route::{Column, Comparison, Example, Rejected, bugs_named, changed};
 
 /// What the flags ask of a bug's name.
 pub(super) struct Wanted {
@@ -255,28 +254,22 @@ fn within_own_bounds(
 ) -> Result<Case, &'static str> {
     let (lab, subject) = (Lab::quick(registry), run.subject.as_ref());
     let found =
-        verdicts.iter().filter_map(|one| case_of(registry, subject, &one.path.as_ref()?.parse().ok()?, &one.property));
+        verdicts.iter().filter_map(|one| lab.case_at(subject, &one.path.as_ref()?.parse().ok()?, &one.property));
     let mut found: Vec<_> = found.collect();
     found.sort_by_key(|case| case.property_id() != example.property);
-    // A brief table names only the causes of its rows. A violation of the bug's own property needs no known cause, because
-    // the caller also requires that the bug's fix stops it.
     let has_the_bug = |case: &&Case| {
-        let named = run.causes.get(case.property_id()).cloned();
-        match named.or_else(|| known_cause(registry, subject, case.property, &case.path)) {
-            Some(cause) => cause.kafka_bug() == Some(example.bug),
-            None => case.property_id() == example.property,
-        }
+        // A brief table names only the causes of its rows.
+        let diagnosis = run.causes.get(case.property_id()).cloned().unwrap_or_else(|| lab.diagnose(case));
+        // The caller has seen the bug's fix stop these steps. For the bug's own property, that is enough unless they are
+        // known to have another cause.
+        diagnosis.known().map_or(case.property_id() == example.property, |cause| cause.kafka_bug() == Some(example.bug))
     };
     // A shorter violation with another cause can hide the bug's own steps.
     let hidden = || {
         let hiding = found.first().filter(|case| case.property_id() == example.property)?;
         let usual = match &example.path {
-            Some(path) => {
-                case_of(registry, registry.resolve(&example.configuration).ok()?.as_ref(), path, example.property)
-            }
-            None => {
-                shortest(&lab, &Question::parse(&example.configuration).ok()?, hiding.property, &lab.limits).ok()?
-            }
+            Some(path) => lab.case_at(registry.resolve(&example.configuration).ok()?.as_ref(), path, example.property),
+            None => lab.shortest(&Question::parse(&example.configuration).ok()?, hiding.property, &lab.limits).ok()?,
         };
         lab.moved(&usual?, hiding.question.clone())
     };

@@ -11,6 +11,7 @@ use crate::check::idle_bounds::{blocked_faults, without_effect};
 use crate::check::own::{Expected, OwnCheck};
 use crate::engine::keys::text;
 use crate::engine::protocol::Walks;
+use crate::question_file::ConfigFile;
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question, key_and_value};
 use crate::render::scenario::quoted;
@@ -98,29 +99,13 @@ impl Overrides {
             });
         }
         for path in self.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.iter().flatten() {
-            let (file, in_file) = (question_files::read(path)?, |error| CliError::in_file(path, error));
-            let given = self.applied_to(file.question(registry).map_err(in_file)?, walks);
-            let built = file.build(given.clone(), self.timing, registry);
-            let (story, custom) = built.map_err(|error| in_file(with_meant_keys(error, &given, registry)))?;
-            let expected = file.expected(&custom, registry).map_err(in_file)?;
-            for warning in file.warnings(&custom) {
+            let file = question_files::read(path)?;
+            let check = self.applied_to_file(&file, path, walks, registry)?;
+            for warning in file.warnings(&check.custom) {
                 warn(&format!("{}: {warning}", path.display()));
             }
-            warn_of_conflicts(&self.set, &custom);
-            let asked = story.is_none().then(|| asked(&file.configuration, &custom, registry));
-            // Another command cannot read a pipe again, and takes no --walks.
-            let can_repeat = story.is_some() || path.is_file() && walks.is_none();
-            checks.push(OwnCheck {
-                expected,
-                file: Some(path.clone()),
-                asked,
-                design: wording::design(&given, &custom, &self.set, registry),
-                note: wording::meaning_of(&file.configuration, registry),
-                story,
-                arguments: if can_repeat { self.with_file(path) } else { String::new() },
-                custom,
-                given,
-            });
+            warn_of_conflicts(&self.set, &check.custom);
+            checks.push(check);
         }
         for check in &mut checks {
             if self.timing.is_some() && check.story.is_none() {
@@ -130,6 +115,34 @@ impl Overrides {
             check.custom.warnings.extend(idle);
         }
         Ok(checks)
+    }
+
+    pub(super) fn applied_to_file(
+        &self,
+        file: &ConfigFile,
+        path: &Path,
+        walks: Option<Walks>,
+        registry: &Registry,
+    ) -> Result<OwnCheck, CliError> {
+        let in_file = |error| CliError::in_file(path, error);
+        let given = self.applied_to(file.question(registry).map_err(in_file)?, walks);
+        let built = file.build(given.clone(), self.timing, registry);
+        let (story, custom) = built.map_err(|error| in_file(with_meant_keys(error, &given, registry)))?;
+        let expected = file.expected(&custom, registry).map_err(in_file)?;
+        let asked = story.is_none().then(|| asked(&file.configuration, &custom, registry));
+        // Another command cannot read a pipe again, and takes no --walks.
+        let can_repeat = story.is_some() || path.is_file() && walks.is_none();
+        Ok(OwnCheck {
+            expected,
+            file: Some(path.to_owned()),
+            asked,
+            design: wording::design(&given, &custom, &self.set, registry),
+            note: wording::meaning_of(&file.configuration, registry),
+            story,
+            arguments: if can_repeat { self.with_file(path) } else { String::new() },
+            custom,
+            given,
+        })
     }
 
     fn changes(&self) -> impl Iterator<Item = String> {

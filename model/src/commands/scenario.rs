@@ -8,7 +8,7 @@ use super::overrides::Overrides;
 use super::own_steps::OwnSteps;
 use super::selection::{self, Search, Selection};
 use super::{CliError, warn};
-use crate::cause::{Cause, harm_rank};
+use crate::cause::{Diagnosis, harm_rank};
 use crate::check::own::OwnCheck;
 use crate::engine::path::Indices;
 use crate::explorer::catalogue::Counterexample;
@@ -16,7 +16,6 @@ use crate::explorer::pages::Pages;
 use crate::registry::{Registry, RenderError, Subject};
 use crate::render::saved::{Chosen, Saved};
 use crate::render::scenario::{self, main_violation};
-use crate::route::cause_of;
 use crate::story::{Storyline, Told};
 
 pub(super) struct Scenario {
@@ -33,7 +32,7 @@ pub(super) struct Scenario {
     pub(super) problem: Option<String>,
     /// The exit code that [`Self::problem`] calls for.
     pub(super) problem_code: u8,
-    story: Option<Storyline>,
+    pub(super) story: Option<Storyline>,
 }
 
 /// The arguments that `show` and `explore` share.
@@ -147,16 +146,12 @@ impl Scenario {
         Ok(Self { story: Some(story.clone()), ..scenario })
     }
 
-    /// The known cause of the violation. A story's is confirmed on the story.
-    pub(super) fn cause(&self, registry: &Registry) -> Option<Cause> {
-        let (subject, id) = (self.subject.as_ref(), self.property?);
-        match &self.story {
-            Some(story) => story.cause(registry, subject, subject.find_property(id).ok()?, &self.path),
-            None => cause_of(registry, subject, &self.path, id),
-        }
+    pub(super) fn cause(&self, registry: &Registry) -> Option<Diagnosis> {
+        Storyline::lab(self.story.as_ref(), registry).diagnose_path(self.subject.as_ref(), &self.path, self.property?)
     }
 
-    pub(super) fn saved(&self, cause: Option<&Cause>, registry: &Registry) -> Result<Saved, RenderError> {
+    pub(super) fn saved(&self, cause: Option<&Diagnosis>, registry: &Registry) -> Result<Saved, RenderError> {
+        let cause = cause.and_then(Diagnosis::known);
         let Self { subject, path, property, title, .. } = self;
         Chosen { subject: subject.as_ref(), path, property: *property, title: title.as_deref() }.saved(cause, registry)
     }

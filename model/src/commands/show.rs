@@ -12,14 +12,15 @@ use super::own_steps::OwnSteps;
 use super::scenario::{Request, Scenario};
 use super::selection::{self, Search, Selection, is_stored};
 use super::{CliError, advice, print, warn};
-use crate::cause::{Cause, Mistake, Told};
+use crate::bugs::Known;
+use crate::cause::{Lab, Length, Mistake, Told};
 use crate::check::scope::Unviolated;
 use crate::engine::path::Indices;
 use crate::engine::program;
 use crate::engine::survey::Facts;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::pages::{Mode, Pages};
-use crate::findings::{FINDINGS, Finding};
+use crate::findings::Finding;
 use crate::matrix::{Matrix, Row};
 use crate::registry::custom::Question;
 use crate::registry::{Registry, RenderError, Subject};
@@ -29,8 +30,8 @@ use crate::render::scenario;
 use crate::render::show::{self, Format};
 use crate::render::steps::{self, Detail, paragraph};
 use crate::render::unmodelled::{mentions, without_steps};
-use crate::route::{Column, Example, cause_of, lead_named, mistake_in, told_steps, why_untraced};
-use crate::story::stories_of;
+use crate::route::{Column, Example, mistake_in, told_steps, why_untraced};
+use crate::story::{Storyline, stories_of};
 
 const NO_PICTURES: CliError = CliError::Usage("this configuration has no pictures");
 
@@ -130,7 +131,7 @@ impl Arguments {
         let name = self.what.split(':').next().unwrap_or_default();
         let named = selection::known(name, registry).into_iter().filter_map(|bug| selection::example(&bug.name()));
         let mut named: Vec<_> = named.map(|example| example.bug).collect();
-        named.truncate(if lead_named(name).is_some() { 1 } else { named.len() });
+        named.truncate(if Known::named(name).is_some() { 1 } else { named.len() });
         // A bug's own steps have this sentence below their title, and a page has it too.
         let has_title =
             self.what == name && self.violates.is_none() && self.overrides.is_empty() && self.steps.is_empty();
@@ -166,7 +167,7 @@ impl Arguments {
             bugs = selection::modelled(&self.what, bugs, registry)?;
         }
         // A picture holds one bug.
-        let shows_all = matches!(self.format, Output::Text | Output::Yaml) && lead_named(&self.what).is_none();
+        let shows_all = matches!(self.format, Output::Text | Output::Yaml) && Known::named(&self.what).is_none();
         let ((shown, others), mut code) = (bugs.split_at(if shows_all { bugs.len() } else { 1 }), 0);
         for (index, bug) in shown.iter().enumerate() {
             if index > 0 {
@@ -199,8 +200,7 @@ impl Arguments {
             |finding: &&Finding| path.as_ref().is_some_and(|path| is_stored(finding, subject.as_ref(), path));
         let finding = registry.finding(name).filter(is_unchanged);
         let example = selection::example(name).filter(|_| violates.is_none() && self.overrides.is_empty());
-        let cause = finding.map(Cause::Finding).or_else(|| example.as_ref().map(Example::cause));
-        if self.format == Output::Yaml && cause.is_some() {
+        if self.format == Output::Yaml && (finding.is_some() || example.is_some()) {
             why_untraced(finding.map_or(name, |finding| finding.name)).inspect(|why| warn(why));
         }
         // A finding's trace stays its shortest path.
@@ -223,7 +223,7 @@ impl Arguments {
             (_, None, Some(_)) => return Ok(1),
             (Output::Text, None, None) => violations(subject, &search, registry)?,
             (Output::Text, Some(path), property) => {
-                let mistake = property.and_then(|property| mistake(registry, subject, path, property, cause));
+                let mistake = property.and_then(|property| mistake(&Lab::quick(registry), subject, path, property));
                 let stories = example.as_ref().map(|example| stories_of(example.bug)).unwrap_or_default();
                 let stories = stories.iter().map(|(name, title)| {
                     format!("{}  {} show {name}\n", paragraph(&format!("The KIP's own story: {title}.")), program())
@@ -280,8 +280,8 @@ impl Arguments {
         }
         print(match self.format {
             Output::Text => {
-                let mistake =
-                    property.and_then(|property| mistake(registry, subject, path, property, chosen.cause(registry)));
+                let lab = Storyline::lab(chosen.story.as_ref(), registry);
+                let mistake = property.and_then(|property| mistake(&lab, subject, path, property));
                 let mut text = title.as_ref().map(|title| format!("{title}\n")).unwrap_or_default();
                 text += &steps::text(subject, path, property, self.detail(), mistake.as_ref(), headings)
                     .map_err(RenderError::Path)?;
@@ -324,16 +324,10 @@ fn page(chosen: &Scenario, historic: Option<Counterexample>, registry: &Registry
 }
 
 /// Where the design errs on a path that violates `property`, as the path's page says it.
-fn mistake(
-    registry: &Registry,
-    subject: &dyn Subject,
-    path: &Indices,
-    property: &str,
-    cause: Option<Cause>,
-) -> Option<Mistake> {
+fn mistake(lab: &Lab<'_>, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Mistake> {
     let story = subject.story(path).filter(|story| story.has_pictures() && story.verdict(property).is_some())?;
-    let cause = cause.or_else(|| cause_of(registry, subject, path, property));
-    Some(mistake_in(registry, Told { subject, path, property, story: &story }, cause))
+    let cause = lab.diagnose_path(subject, path, property);
+    Some(mistake_in(lab.registry, Told { subject, path, property, story: &story }, cause.as_ref()))
 }
 
 /// Lists the properties that fail in a configuration. Only one without a row in the matrix is searched.
@@ -355,12 +349,13 @@ fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Re
     let failing: Vec<_> = subject.properties().into_iter().filter(|property| fails.contains_key(property.id)).collect();
     let Some(first) = failing.first() else { return Ok(format!("{name} violates no property {source}.\n{notes}")) };
     let mut text = format!("{name} violates these properties {source}:\n");
+    let (lab, question) = (Lab::quick(registry), Question::parse(name)?);
     for property in &failing {
-        let finding = FINDINGS
-            .iter()
-            .find(|finding| finding.configuration == row_name && finding.properties.contains(&property.id));
-        let finding = finding.map(|finding| format!(", finding {}", finding.name)).unwrap_or_default();
-        let _ = writeln!(text, "  {}: {} steps{finding}", subject.property_title(property.id), fails[property.id]);
+        // A violation that a short search does not reach gets its cause from `--violates`.
+        let case = lab.shortest(&question, subject.find_property(property.id)?, &lab.limits).ok().flatten();
+        let cause = case.and_then(|case| lab.diagnose(&case).words(Length::Short));
+        let cause = cause.map(|words| format!(", {words}")).unwrap_or_default();
+        let _ = writeln!(text, "  {}: {} steps{cause}", subject.property_title(property.id), fails[property.id]);
         let _ = writeln!(text, "      {}", property.statement);
     }
     let _ =

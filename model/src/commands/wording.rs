@@ -5,6 +5,7 @@ use fencepost_fixtures::variants::design::FIXED;
 
 use crate::bugs::Known;
 use crate::engine::keys::text;
+use crate::question_file::last_values;
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
@@ -37,12 +38,6 @@ pub(super) fn design(given: &Question, custom: &Custom, flags: &[(String, String
     let settings = last_values(&given.bounds).filter(|pair| is_setting(&pair.0) || flags.contains(pair));
     let mutant = mutant.map(|name| format!("the mutant {name}"));
     with_changes(&variant, mutant.into_iter().chain(rules.iter().chain(settings).map(change)))
-}
-
-fn last_values(pairs: &[(String, String)]) -> impl Iterator<Item = &(String, String)> {
-    let is_last =
-        |(index, (key, _)): &(usize, &(String, String))| pairs[index + 1..].iter().all(|(later, _)| later != key);
-    pairs.iter().enumerate().filter(is_last).map(|(_, pair)| pair)
 }
 
 /// The rules of a question, without those that only repeat its variant's, as a printed file does.

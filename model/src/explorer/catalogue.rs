@@ -6,10 +6,10 @@ use std::sync::Arc;
 use fencepost_fixtures::open::{Document, corpus};
 use fencepost_fixtures::trace::Origin;
 use fencepost_fixtures::variants::bug_names::normalized;
-use fencepost_fixtures::variants::history::history;
+use fencepost_fixtures::variants::history::{Bug, history};
 use serde::Serialize;
 
-use crate::cause::{Cause, stored_cause};
+use crate::cause::{Cause, Diagnosis, Lab, Length, stored_finding};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::protocol::Aim;
@@ -17,10 +17,9 @@ use crate::findings::{FINDINGS, Finding};
 use crate::matrix::Matrix;
 use crate::registry::names::{Name, trace_id_prefix};
 use crate::registry::{Registry, RenderError, Subject, variant_of_release};
-use crate::render::bug::kafka_bug;
 use crate::render::saved::Saved;
 use crate::render::{scenario, show};
-use crate::route::{Example, cause_of, told_steps};
+use crate::route::{Example, told_steps};
 
 /// A section of the index.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -46,9 +45,12 @@ pub(crate) struct Counterexample {
     /// The finding that causes the violation.
     #[serde(skip)]
     pub(crate) finding: Option<&'static Finding>,
-    /// The cause that the page explains, if it is known without repeating the path.
+    /// The bug of Kafka's history that causes it.
     #[serde(skip)]
-    pub(super) cause: Option<Cause>,
+    pub(super) kafka_bug: Option<&'static Bug>,
+    /// The cause of a user's own path. That of a stored one is named when its page is written.
+    #[serde(skip)]
+    pub(super) cause: Option<Diagnosis>,
     /// The path, unless it is stored or must be searched for.
     #[serde(skip)]
     path: Option<Indices>,
@@ -57,7 +59,7 @@ pub(crate) struct Counterexample {
     pub(super) group: Group,
     pub(crate) title: String,
     impact: Option<&'static str>,
-    /// The known cause of a violation that has no finding.
+    /// The cause of a violation that has no finding.
     explanation: Option<String>,
     /// The Jira issues and KIPs that it cites.
     cites: Vec<String>,
@@ -98,7 +100,7 @@ pub(crate) fn counterexamples(registry: &Registry) -> Vec<Counterexample> {
         });
         for (name, title, configuration, id, sources) in findings.chain(goals) {
             let Some(subject) = entry.subject(configuration) else { continue };
-            let finding = Finding::named(name).or_else(|| stored_cause(configuration, id)?.finding());
+            let finding = Finding::named(name).or_else(|| stored_finding(configuration, id));
             let mut one = Counterexample::new(name.to_owned(), Arc::clone(subject), id, finding);
             (one.slug, one.title) = (name.replace('/', "--"), title.to_owned());
             one.steps = matrix.row(configuration).and_then(|row| row.fails.get(id).copied());
@@ -164,7 +166,8 @@ impl Counterexample {
             protocol: parts.protocol.to_owned(),
             variant: parts.variant.to_owned(),
             explanation: None,
-            cause: finding.map(Cause::Finding),
+            kafka_bug: None,
+            cause: None,
             steps: None,
             trace: None,
             headings: Vec::new(),
@@ -188,7 +191,7 @@ impl Counterexample {
             group: if bug.is_withdrawn() { Group::Mutant } else { Group::History },
             title: format!("{}: {}", bug.run_name(), bug.title),
             cites: bug.names.iter().filter(|name| !bug.title.contains(*name)).cloned().collect(),
-            cause: Some(example.cause()),
+            kafka_bug: Some(bug),
             path: example.path.clone(),
             ..Self::new(bug.id.clone(), subject, example.property, None)
         })
@@ -196,25 +199,19 @@ impl Counterexample {
 
     /// A violation of the property with this index in a user's own configuration.
     pub(crate) fn own(registry: &Registry, subject: &Arc<dyn Subject>, property: usize, path: Indices) -> Self {
-        let cause = cause_of(registry, subject.as_ref(), &path, subject.properties()[property].id);
+        let cause = Lab::quick(registry).diagnose_path(subject.as_ref(), &path, subject.properties()[property].id);
         Self::with_cause(subject, property, path, cause)
     }
 
-    fn with_cause(subject: &Arc<dyn Subject>, property: usize, path: Indices, cause: Option<Cause>) -> Self {
-        let finding = cause.as_ref().and_then(Cause::finding);
+    fn with_cause(subject: &Arc<dyn Subject>, property: usize, path: Indices, cause: Option<Diagnosis>) -> Self {
+        let finding = cause.as_ref().and_then(Diagnosis::known).and_then(Cause::finding);
         let id = subject.properties()[property].id;
         let name = format!("{} --violates {}", subject.name(), subject.property_name(id));
         let one = Self::new(name, Arc::clone(subject), id, finding);
         let bug = format!("{} {}", subject.name(), one.bug);
-        let explanation = match &cause {
-            Some(Cause::FixedInKafka(bug, _)) => Some(format!("{}: {}", kafka_bug(bug), bug.title)),
-            Some(Cause::Limit(limit)) => Some(limit.title()),
-            Some(Cause::Permitted(when)) => {
-                Some(format!("The settings permit this: the property is not claimed {when}."))
-            }
-            _ => None,
-        };
-        Self { explanation, cause, group: Group::Own, steps: Some(path.steps() as u64), path: Some(path), bug, ..one }
+        let explanation = cause.as_ref().filter(|_| finding.is_none()).and_then(|one| one.words(Length::Long));
+        let (kafka_bug, steps) = (cause.as_ref().and_then(Diagnosis::kafka_bug), Some(path.steps() as u64));
+        Self { explanation, kafka_bug, cause, group: Group::Own, steps, path: Some(path), bug, ..one }
     }
 
     /// Steps that a user has chosen, and that violate the property with this id.
@@ -223,11 +220,11 @@ impl Counterexample {
         path: &Indices,
         id: &'static str,
         title: Option<&str>,
-        cause: Option<Cause>,
+        cause: Option<Diagnosis>,
     ) -> Self {
         let one =
             Self::with_cause(subject, subject.find_property(id).expect("the path violates it"), path.clone(), cause);
-        let bug = one.cause.as_ref().and_then(Cause::kafka_bug).map(|bug| format!("{}: {}", bug.run_name(), bug.title));
+        let bug = one.kafka_bug.map(|bug| format!("{}: {}", bug.run_name(), bug.title));
         Self {
             name: format!("{} --path {path} --violates {}", scenario::quoted(subject.name()), one.property),
             slug: trace_id_prefix(&format!("{}:{path}", one.slug)),

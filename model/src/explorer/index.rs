@@ -8,7 +8,6 @@ use serde::Serialize;
 use super::catalogue::{Counterexample, Group};
 use super::manual;
 use crate::bugs::Presence;
-use crate::cause::Cause;
 use crate::findings::Finding;
 use crate::registry::Registry;
 use crate::registry::names::Name;
@@ -84,7 +83,7 @@ pub(super) fn releases() -> Vec<KafkaRelease> {
 
 /// The releases under which the filter lists a finding.
 fn releases_of(finding: &Finding, all: &[KafkaRelease]) -> Vec<String> {
-    let is_absent = |release| matches!(Presence::recorded(finding, release), Presence::Absent(_));
+    let is_absent = |release| matches!(Presence::recorded(finding, release), Presence::Absent(..));
     all.iter()
         .filter(|release| finding.can_be_in(**release) && !is_absent(**release))
         .map(ToString::to_string)
@@ -93,7 +92,7 @@ fn releases_of(finding: &Finding, all: &[KafkaRelease]) -> Vec<String> {
 
 /// The releases that a design stands for. A mutant has those of the Kafka bug that it models.
 fn releases_of_design(entry: &Counterexample, all: &[KafkaRelease]) -> Vec<String> {
-    if let Some(bug) = entry.cause.as_ref().and_then(Cause::kafka_bug) {
+    if let Some(bug) = entry.kafka_bug {
         return all.iter().filter(|release| bug.is_played_in(**release)).map(ToString::to_string).collect();
     }
     let name = Name::of(entry.configuration.split(':').next().unwrap_or_default());

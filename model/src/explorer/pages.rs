@@ -8,7 +8,7 @@ use minijinja::{Environment, UndefinedBehavior, Value, context};
 use super::catalogue::Counterexample;
 use super::{index, manual};
 use crate::bugs::Setup;
-use crate::cause::{Cause, Told};
+use crate::cause::{Lab, Told};
 use crate::check::scope::{Standing, Unviolated};
 use crate::engine::path::Indices;
 use crate::engine::program;
@@ -125,7 +125,8 @@ impl<'a> Pages<'a> {
         let story = subject.story(&path).ok_or_else(unfit)?;
         let verdict = story.verdict(property).ok_or_else(unfit)?;
         let told = Told { subject: subject.as_ref(), path: &path, property, story: &story };
-        let mistake = mistake_in(self.1, told, entry.cause.clone());
+        let stored = || Lab::quick(self.1).diagnose_path(subject.as_ref(), &path, property);
+        let mistake = mistake_in(self.1, told, entry.cause.clone().or_else(stored).as_ref());
         let fix = mistake.fix.as_ref();
         let mut runs = vec![context! {
             is_fixed => false,
@@ -159,8 +160,8 @@ impl<'a> Pages<'a> {
             property_id => property,
             has_story => entry.story().is_some(),
             mistake => context! { step => mistake.step, heading => mistake.heading(), why => mistake.why, instead => mistake.instead },
-            run_or_read => entry.cause.as_ref().and_then(Cause::kafka_bug).map(run_or_read),
-            stories => entry.cause.as_ref().and_then(Cause::kafka_bug).map(stories_of).unwrap_or_default(),
+            run_or_read => entry.kafka_bug.map(run_or_read),
+            stories => entry.kafka_bug.map(stories_of).unwrap_or_default(),
             results => entry.is_chosen().then(|| scenario::results(subject.as_ref(), &path)),
             untraced => why_untraced(&entry.name),
             harm => context! { step => verdict.since, statement => verdict.statement, text => story.explain(verdict.since, verdict) },

@@ -9,8 +9,8 @@
 use super::Hunt;
 use super::searches::internal;
 use super::stored::Stored;
+use super::triage::name;
 use crate::cause::{Case, Cause, Repair, repaired};
-use crate::check::causes::{name, shortest};
 use crate::findings::Finding;
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question};
@@ -107,12 +107,12 @@ impl Hunt<'_> {
         }
         let mut applied = Vec::new();
         loop {
-            let other = match shortest(&self.lab, &question, case.property, &self.lab.limits) {
+            let other = match self.lab.shortest(&question, case.property, &self.lab.limits) {
                 Ok(Some(other)) => other,
                 Ok(None) => return false,
                 Err(_) => return self.base_has_stored(cause, case),
             };
-            let found = self.lab.cause(&other);
+            let found = self.lab.diagnose(&other).cause;
             if name(&found, &other) == name(cause, case) {
                 return true;
             }

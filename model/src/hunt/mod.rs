@@ -12,6 +12,7 @@
 //! | `searches` | the exhaustive searches and the walks |
 //! | `ladder` | the order of the exhaustive searches |
 //! | `triage` | one entry per cause |
+//! | `naming` | the cause that the report gives each entry |
 //! | `base` | the known causes that are new in the user's design |
 //! | `permitted` | the loss that a setting permits |
 //! | `stalls` | endless work |
@@ -23,6 +24,7 @@ mod base;
 mod coverage;
 mod covered;
 mod ladder;
+mod naming;
 mod permitted;
 mod plan;
 pub(crate) mod report;
@@ -42,7 +44,7 @@ use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use self::base::Base;
 use self::coverage::{Coverage, Tally};
 use self::ladder::Ladder;
-pub(crate) use self::plan::{CHANGES, more_events};
+pub(crate) use self::plan::more_events;
 use self::plan::{Change, Plan};
 use self::stored::Stored;
 pub(crate) use self::triage::Entry;
@@ -139,18 +141,20 @@ impl Outcome {
 
     fn enter(&self, ledger: &mut Ledger) {
         let has_failure = self.entries.iter().any(|entry| self.fails(entry));
-        ledger.require(&self.label.name, has_failure || self.has_found_wanted || self.coverage.has_evidence, || {
+        // A limit costs only its own hunt, so the others still need their evidence.
+        let is_explained = has_failure || self.has_found_wanted || self.cut.is_some();
+        ledger.require(&self.label.name, is_explained || self.coverage.has_evidence, || {
             let limit = if self.effort.is_some() { "--effort" } else { "--time-limit" };
             format!("No search with the model's work was exhausted. Raise {limit}, or remove a --set that rules that work out.")
         });
-        self.cut.iter().for_each(|_| ledger.mark(Cause::CutShort));
+        self.cut.iter().for_each(|_| ledger.mark(Cause::Lost));
         self.entries.iter().filter(|entry| self.fails(entry)).for_each(|_| ledger.mark(Cause::Unexpected));
     }
 
     /// A permitted loss is a violation only for a user who has dropped the conditions.
     fn fails(&self, entry: &Entry) -> bool {
         match self.fail_on {
-            FailOn::Any => entry.is_new() || self.unconditional || entry.cause.permitted().is_none(),
+            FailOn::Any => entry.is_new() || self.unconditional || entry.cause().permitted().is_none(),
             FailOn::New => entry.is_new(),
         }
     }
@@ -225,10 +229,9 @@ impl<'a> Hunt<'a> {
             limits: Limits { interrupted: Arc::default(), ..limits.clone() },
             repairs: Repair::all(&custom),
             lab: Lab {
-                story: None,
-                registry,
                 limits: Limits { states: Lab::quick(registry).limits.states, deadline: None, ..limits },
                 pinned,
+                ..Lab::quick(registry)
             },
             design: custom,
             question,
@@ -264,15 +267,17 @@ impl<'a> Hunt<'a> {
                 progress(&line, &entries);
             }
         });
-        let (mut entries, work) = (self.entries(), self.work());
-        for entry in &mut entries {
-            entry.undone = entry.cause.historic(&self.lab, &entry.case).and_then(|cause| cause.kafka_bug());
+        // The experiments that name a cause would meet a failed assertion again.
+        if self.work().failed_assertion.is_none() {
+            let entries = std::mem::take(&mut self.found().entries);
+            entries.iter().filter_map(|entry| self.diagnosed(entry)).for_each(|entry| self.record(entry));
         }
+        let (mut entries, work) = (self.entries(), self.work());
         entries.sort_by_key(|entry| {
-            let place = entry.cause.finding().map(crate::findings::Finding::rank);
+            let place = entry.cause().finding().map(crate::findings::Finding::rank);
             // A summary has only the first counterexample, so that must be about the user's own change.
-            let remoteness = entry.is_new().then(|| (!entry.other_rules.is_empty(), !entry.cause.is_new()));
-            (!entry.is_new(), remoteness, entry.cause.permitted().is_some(), place.is_none(), place, entry.harm())
+            let remoteness = entry.is_new().then(|| (!entry.other_rules.is_empty(), !entry.cause().is_new()));
+            (!entry.is_new(), remoteness, entry.cause().permitted().is_some(), place.is_none(), place, entry.harm())
         });
         let is_listed = self.has_found_wanted() || entries.iter().any(|entry| self.wanted.contains(&entry.name()));
         Outcome {
@@ -295,7 +300,7 @@ impl<'a> Hunt<'a> {
 
     /// Leaves out the known limits of the fixes that the hunt itself has applied.
     fn entries(&self) -> Vec<Entry> {
-        let is_reported = |entry: &&Entry| !(entry.needs_fixes && entry.cause.limit().is_some());
+        let is_reported = |entry: &&Entry| !(entry.needs_fixes && entry.cause().limit().is_some());
         let found = self.found();
         found
             .entries
@@ -303,7 +308,6 @@ impl<'a> Hunt<'a> {
             .filter(is_reported)
             .map(|entry| Entry {
                 properties: found.properties_of(entry),
-                came_later: entry.cause.is_later_than(&self.question),
                 is_expected: self.expects(entry),
                 other_rules: self.other_rules(&entry.case.custom),
                 ..entry.clone()
@@ -318,7 +322,7 @@ impl<'a> Hunt<'a> {
     }
 
     fn expects(&self, entry: &Entry) -> bool {
-        is_among(&self.options.expected, &entry.cause, &entry.case)
+        is_among(&self.options.expected, entry.cause(), &entry.case)
     }
 
     fn found(&self) -> MutexGuard<'_, Found> {
@@ -333,9 +337,9 @@ impl<'a> Hunt<'a> {
         let found = self.found();
         let wanted = |until: &String| {
             found.entries.iter().any(|entry| {
-                entry.name() == *until && (entry.cause.finding().is_none() || entry.harm().0 == 0)
+                entry.name() == *until && (entry.cause().finding().is_none() || entry.harm().0 == 0)
                     || entry.stands_for(until)
-                    || entry.cause.brings_back(until, &entry.case)
+                    || entry.cause().brings_back(until, &entry.case)
                     || found.properties_of(entry).contains(&until.as_str())
                     || until == "new" && entry.is_new() && !self.expects(entry)
             })

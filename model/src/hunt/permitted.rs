@@ -14,7 +14,7 @@ impl Hunt<'_> {
     /// A setting whose loss has no entry yet.
     pub(super) fn open_permit(&self, random: &mut Random) -> Option<&Permit> {
         let found = self.found();
-        let is_shown = |when: &str| found.entries.iter().any(|entry| entry.cause.permitted() == Some(when));
+        let is_shown = |when: &str| found.entries.iter().any(|entry| entry.cause().permitted() == Some(when));
         let open: Vec<_> = self.plan.permits.values().filter(|permit| !is_shown(&permit.when)).collect();
         random.choose(open.len()).map(|index| open[index])
     }
@@ -40,7 +40,7 @@ impl Hunt<'_> {
         Task::new(custom, self.sample_time(), search, move |_, case| {
             let permitted = case.filter(|case| self.lab.permitted(case).is_some());
             let entry = permitted.and_then(|case| self.examine(&case, &[], Care::Full));
-            if let Some(entry) = entry.filter(|entry| entry.cause.permitted() == Some(&permit.when)) {
+            if let Some(entry) = entry.filter(|entry| entry.cause().permitted() == Some(&permit.when)) {
                 self.work().tally.note_permitted(&entry.case.custom, &self.design, &permit.when);
                 self.record(entry);
             }

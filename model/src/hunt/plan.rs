@@ -47,16 +47,6 @@ impl Change {
     }
 }
 
-/// The Kafka settings that can change during a run, each with the bound that lets it change, and the value that does not.
-pub(crate) const CHANGES: [(&str, &str, &str); 6] = [
-    ("eligible.leader.replicas.version", "switches", "0"),
-    ("min.insync.replicas", "settings", "0"),
-    ("replication.factor", "resizes", "false"),
-    ("cleanup.policy", "policies", "0"),
-    ("delete.retention.ms", "altered", "none"),
-    ("remote.storage.enable", "switches", "0"),
-];
-
 /// Gives the question's bounds the keys' own names, also those that it has among its rules under a Kafka name.
 pub(super) fn pin(question: &mut Question, custom: &Custom) {
     let is_bound = |(name, _): &mut (String, String)| custom.bounds.iter().any(|key| key.has_kafka_name(name));

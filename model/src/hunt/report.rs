@@ -8,12 +8,11 @@ use serde_json::{Value, json};
 use super::base::Regression;
 use super::searches::internal;
 use super::{Entry, Label, Outcome, conclusion};
-use crate::cause::{Case, Cause};
+use crate::cause::{Case, Cause, Diagnosis, Length};
 use crate::check::verdict::Answer;
 use crate::engine::fair::Stall;
 use crate::engine::program;
 use crate::registry::Registry;
-use crate::render::bug::kafka_bug;
 use crate::render::check::counterexample::Counterexample;
 use crate::render::check::markdown::{code_block, escaped, page, row};
 use crate::render::check::table::numbered;
@@ -51,7 +50,7 @@ pub(crate) fn result(outcomes: &[Outcome]) -> String {
     let hunts = inflected(&format!("{} hunt(s)", outcomes.len()), outcomes.len() != 1);
     if entries().next().is_none() {
         format!("\nPASS  No violation in {hunts}.\n")
-    } else if entries().all(|entry| entry.cause.permitted().is_some()) {
+    } else if entries().all(|entry| entry.cause().permitted().is_some()) {
         format!("\nPASS  Only losses that the settings permit in {hunts}.\n")
     } else {
         format!("\nPASS  No new cause in {hunts}. With --fail-on new, known causes do not fail the run.\n")
@@ -84,16 +83,16 @@ pub(crate) fn news(entry: &Entry) -> String {
 
 /// Only a new cause has its steps in the report, because it has no page.
 fn counterexample(entry: &Entry, registry: &Registry) -> Option<Counterexample> {
-    let Entry { cause, case, .. } = entry;
+    let Entry { diagnosis, case, .. } = entry;
     let subject = case.custom.subject.as_ref();
     (entry.is_new() && !case.is_stall())
-        .then(|| Counterexample::of(registry, subject, &case.path, case.property_id(), Some(cause.clone())))
+        .then(|| Counterexample::of(registry, subject, &case.path, case.property_id(), Some(diagnosis)))
 }
 
 /// What a hunt has found so far, for its progress line. A log repeats that line, so it names no cause.
-pub(super) fn so_far(entries: &[Entry]) -> String {
-    let new = entries.iter().filter(|entry| entry.is_new()).count();
-    match entries.len() {
+pub(super) fn so_far<'a>(entries: impl IntoIterator<Item = &'a Entry>) -> String {
+    let (all, new) = entries.into_iter().fold((0, 0), |(all, new), one| (all + 1, new + usize::from(one.is_new())));
+    match all {
         0 => "no violation".to_owned(),
         1 => format!("1 cause ({new} new)"),
         causes => format!("{causes} causes ({new} new)"),
@@ -106,17 +105,13 @@ pub(crate) fn found(entry: &Entry) -> (String, Value) {
 }
 
 fn headline(outcome: &Outcome) -> String {
-    let new = outcome.entries.iter().filter(|entry| entry.is_new()).count();
-    let permitted = outcome.entries.iter().filter(|entry| entry.cause.permitted().is_some() && !entry.is_new()).count();
-    let mut found = match outcome.entries.len() - permitted {
-        0 => "no violation".to_owned(),
-        1 => format!("1 cause ({new} new)"),
-        causes => format!("{causes} causes ({new} new)"),
-    };
-    match permitted {
+    let (permitted, others): (Vec<_>, Vec<_>) =
+        outcome.entries.iter().partition(|entry| entry.cause().permitted().is_some() && !entry.is_new());
+    let mut found = so_far(others);
+    match permitted.len() {
         0 => {}
         1 => found.push_str(", besides 1 loss that the settings permit,"),
-        _ => found = format!("{found}, besides {permitted} losses that the settings permit,"),
+        losses => found = format!("{found}, besides {losses} losses that the settings permit,"),
     }
     let cut = outcome.cut.as_ref().map(|cut| format!(" Cut short: {cut}."));
     let untested =
@@ -133,27 +128,11 @@ fn heading(Label { name, design, .. }: &Label) -> String {
     if name == design { name.clone() } else { format!("{name} ({design})") }
 }
 
-fn title(Entry { cause, case, regression, came_later, is_expected, undone, .. }: &Entry) -> String {
-    let property = case.custom.subject.property_name(case.property_id());
-    let title = match cause {
-        _ if *came_later => {
-            format!("{property} is violated in the model, in a way that is known only from later releases")
-        }
-        Cause::Finding(finding) => format!("Known finding {}: {}", finding.name, finding.title),
-        Cause::FixedInKafka(bug, _) => format!("{}: {}", kafka_bug(bug), bug.title),
-        Cause::Limit(limit) => limit.title(),
-        Cause::Permitted(when) => format!("Permitted by the settings: {property} is violated {when}"),
-        Cause::Design(_) | Cause::Several | Cause::Unknown => {
-            let reason = undone.map(|bug| {
-                let change = if bug.is_withdrawn() { "has a planted bug that resembles" } else { "lacks the fix of" };
-                format!(", because the design {change} {}", bug.id)
-            });
-            format!("{property} is violated{}", reason.unwrap_or_default())
-        }
-    };
+fn title(Entry { diagnosis, case, regression, is_expected, .. }: &Entry) -> String {
+    let title = diagnosis.words(Length::Long).unwrap_or_else(|| format!("{} is violated", case.property_name()));
     match regression {
         _ if *is_expected => format!("Expected by the file: {title}"),
-        _ if cause.is_new() => format!("NEW: {title}"),
+        _ if diagnosis.cause.is_new() => format!("NEW: {title}"),
         Some(_) => format!("NEW in this design: {title}"),
         None => title,
     }
@@ -180,7 +159,8 @@ fn command(case: &Case) -> String {
 }
 
 fn description(entry: &Entry, with_harm: bool) -> String {
-    let Entry { cause, case, needs_fixes, regression, properties, other_rules, .. } = entry;
+    let Entry { diagnosis: Diagnosis { cause, .. }, case, needs_fixes, regression, properties, other_rules, .. } =
+        entry;
     let (subject, id, steps) = (&case.custom.subject, case.property_id(), case.path.steps());
     let length = if case.shortest { "" } else { ", and perhaps in fewer" };
     let stall = stall(case);
@@ -233,7 +213,7 @@ fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String {
 }
 
 fn coverage(outcome: &Outcome) -> String {
-    let fixes = outcome.entries.iter().any(|entry| entry.cause.repair().is_some());
+    let fixes = outcome.entries.iter().any(|entry| entry.cause().repair().is_some());
     let assumed = assumptions(&outcome.assumptions);
     format!("{}{assumed}This says nothing about bounds that were not exhausted.\n", outcome.coverage.text(fixes))
 }
@@ -315,7 +295,7 @@ pub(crate) fn markdown(outcomes: &[Outcome], registry: &Registry) -> String {
     let entries = || outcomes.iter().flat_map(|outcome| &outcome.entries);
     let result = match conclusion(outcomes).exit_code() {
         0 if entries().next().is_none() => "no violation found",
-        0 if entries().all(|entry| entry.cause.permitted().is_some()) => "only losses that the settings permit",
+        0 if entries().all(|entry| entry.cause().permitted().is_some()) => "only losses that the settings permit",
         0 => "no new cause found",
         2 => "FAILED, nothing was tested",
         4 => "FAILED, cut short",
@@ -373,7 +353,7 @@ fn section(label: &Label, worst: &Entry, others: &[&Entry], registry: &Registry)
 fn verdict(entry: &Entry, fails: bool) -> Value {
     let Case { custom, path, shortest, .. } = &entry.case;
     let (subject, id) = (&custom.subject, entry.case.property_id());
-    json!({
+    let mut json = json!({
         "configuration": subject.name(),
         "property": id,
         "name": subject.property_name(id),
@@ -385,17 +365,18 @@ fn verdict(entry: &Entry, fails: bool) -> Value {
         "steps": subject.narrate(path).expect("the hunt found this path"),
         "shortest": shortest,
         "stall": stall(&entry.case),
-        "cause": entry.name(),
         "properties": entry.properties,
         "new": entry.is_new(),
         "expected_by_file": entry.is_expected,
         "regression": entry.regression.is_some(),
         "stored": entry.is_stored,
-        "finding": entry.cause.reported_finding().filter(|_| !entry.came_later).map(|finding| finding.name),
-        "kafka_bug": entry.cause.kafka_bug().filter(|_| !entry.came_later).map(|bug| &bug.id),
-        "known_limit": entry.cause.limit().map(|limit| &limit.cause),
-        "permitted": entry.cause.permitted(),
-    })
+    });
+    for (key, value) in entry.diagnosis.keys() {
+        json[key] = value;
+    }
+    // It names the entry and its file, even where the release is not blamed.
+    json["cause"] = json!(entry.name());
+    json
 }
 
 #[cfg(test)]

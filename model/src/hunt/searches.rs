@@ -167,7 +167,7 @@ impl Hunt<'_> {
         levels: Vec<usize>,
         mut random: Random,
     ) -> Task<'_> {
-        let fixes = self.fixes(&|_, repair| Some(repair) == entry.cause.repair().as_ref());
+        let fixes = self.fixes(&|_, repair| Some(repair) == entry.cause().repair().as_ref());
         let property = match entry.worse_property() {
             Some(property) if random.choose(8) == Some(0) => property,
             _ => return self.sample(question, fixes, Some(&entry.case), levels, random),

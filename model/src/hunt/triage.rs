@@ -7,14 +7,12 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 
-use fencepost_fixtures::variants::history::Bug;
-
 use super::Hunt;
 use super::base::Regression;
 use super::plan::Change;
 use super::searches::internal;
-use crate::cause::{Case, Cause, Limit, Repair, harm_rank, repaired, trigger_of};
-use crate::check::causes::{bugs_of_model, name, repair_name};
+use crate::cause::{Case, Cause, Diagnosis, Limit, Repair, harm_rank, repaired, trigger_of};
+use crate::check::causes::bugs_of_model;
 use crate::engine::events::Observed;
 use crate::engine::limits::Limits;
 use crate::engine::{effort, fair};
@@ -38,21 +36,17 @@ pub(super) enum Care {
 
 /// A cause, with the most harmful violation that was found for it.
 #[derive(Clone)]
-#[expect(clippy::struct_excessive_bools, reason = "independent facts about a cause")]
 pub(crate) struct Entry {
-    pub(crate) cause: Cause,
+    /// It is preliminary until the hunt has ended.
+    pub(crate) diagnosis: Diagnosis,
     pub(crate) case: Case,
     /// True if the violation was seen only with the fixes of other causes, and not in the user's design.
     pub(crate) needs_fixes: bool,
     pub(crate) regression: Option<Regression>,
     /// True if a stored path led to the violation.
     pub(crate) is_stored: bool,
-    /// In a report, true if the cause is a bug that came after the hunted release. The release is then not blamed for it.
-    pub(crate) came_later: bool,
     /// In a report, true if a question file of the design expects this cause.
     pub(crate) is_expected: bool,
-    /// In the final report, the bug of Kafka's history whose fix the user has undone.
-    pub(crate) undone: Option<&'static Bug>,
     /// In a report, the names of all properties that the cause was seen to violate. That of `case` comes first.
     pub(crate) properties: Vec<&'static str>,
     /// In a report, the rules in which `case` differs from the user's design, as `KEY=VALUE`.
@@ -62,27 +56,29 @@ pub(crate) struct Entry {
 impl Entry {
     pub(super) fn new(cause: Cause, case: Case) -> Self {
         Self {
-            cause,
+            diagnosis: Diagnosis::preliminary(cause, &case),
             case,
             needs_fixes: false,
             regression: None,
             is_stored: false,
-            came_later: false,
             is_expected: false,
-            undone: None,
             properties: Vec::new(),
             other_rules: Vec::new(),
         }
     }
 
+    pub(crate) fn cause(&self) -> &Cause {
+        &self.diagnosis.cause
+    }
+
     /// Distinguishes the entries of one hunt, and names their files.
     pub(crate) fn name(&self) -> String {
-        name(&self.cause, &self.case)
+        self.diagnosis.name()
     }
 
     /// True if the cause is that of this finding, which has no rule or path of its own in the model.
     pub(super) fn stands_for(&self, name: &str) -> bool {
-        let finding = self.cause.limit().and_then(Limit::finding);
+        let finding = self.cause().limit().and_then(Limit::finding);
         finding.is_some_and(|finding| {
             finding.name == name
                 && !FINDINGS.iter().any(|own| own.name == name && own.notes.protocol == self.case.custom.protocol)
@@ -90,7 +86,7 @@ impl Entry {
     }
 
     pub(crate) fn is_new(&self) -> bool {
-        (self.cause.is_new() || self.regression.is_some()) && !self.is_expected
+        (self.cause().is_new() || self.regression.is_some()) && !self.is_expected
     }
 
     /// The bounds that differ from the least ones.
@@ -100,18 +96,22 @@ impl Entry {
 
     /// Lower is more telling: a worse harm, and then a path of the user's design that is known to be the shortest.
     pub(super) fn harm(&self) -> (usize, bool) {
-        (harm(&self.cause, &self.case), self.needs_fixes || !self.case.shortest && self.cause.repair().is_some())
+        (harm(self.cause(), &self.case), self.needs_fixes || !self.case.shortest && self.cause().repair().is_some())
     }
 
     /// If a more telling violation of the cause may exist, returns the index of its property.
     pub(super) fn worse_property(&self) -> Option<usize> {
         let custom = &self.case.custom;
         let worst =
-            self.cause.finding().or_else(|| FINDINGS.iter().find(|one| one.notes.protocol == custom.protocol))?;
+            self.cause().finding().or_else(|| FINDINGS.iter().find(|one| one.notes.protocol == custom.protocol))?;
         let property = custom.subject.find_property(worst.properties[0]).ok()?;
         let is_worst = property == self.case.property;
-        (!(is_worst && self.case.shortest) && self.cause.repair().is_some()).then_some(property)
+        (!(is_worst && self.case.shortest) && self.cause().repair().is_some()).then_some(property)
     }
+}
+
+pub(super) fn name(cause: &Cause, case: &Case) -> String {
+    cause.name(case.property_name())
 }
 
 /// Checks the argument of `--until`, and returns the own names of the bugs, the other cause or the property that it means.
@@ -128,7 +128,7 @@ pub(super) fn causes_named(name: &str, custom: &Custom) -> Result<Vec<String>, U
 fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
     let bugs = Repair::all(custom)
         .into_iter()
-        .flat_map(|repair| repair.kafka_bugs(custom).into_iter().map(move |bug| (bug, repair_name(&repair))));
+        .flat_map(|repair| repair.kafka_bugs(custom).into_iter().map(move |bug| (bug, repair.name())));
     for (bug, of_repair) in bugs {
         if of_repair == name && bug.trigger.is_empty() {
             return Ok(bug.id.clone());
@@ -136,7 +136,7 @@ fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
     }
     let name = Finding::named(name).map_or(name, |finding| finding.name);
     let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == custom.protocol);
-    let repairs: Vec<_> = Repair::all(custom).iter().map(repair_name).collect();
+    let repairs: Vec<_> = Repair::all(custom).iter().map(Repair::name).collect();
     let properties = custom.subject.properties();
     let known: Vec<_> = findings
         .chain(Limit::all(custom.protocol).iter().filter_map(Limit::finding))
@@ -181,14 +181,11 @@ pub(super) struct Found {
 
 impl Found {
     fn note(&mut self, cause: &Cause, case: &Case) {
-        self.violated
-            .entry(name(cause, case))
-            .or_default()
-            .insert(case.custom.subject.property_name(case.property_id()));
+        self.violated.entry(name(cause, case)).or_default().insert(case.property_name());
     }
 
     pub(super) fn properties_of(&self, entry: &Entry) -> Vec<&'static str> {
-        let own = entry.case.custom.subject.property_name(entry.case.property_id());
+        let own = entry.case.property_name();
         let others = self.violated.get(&entry.name()).into_iter().flatten().copied().filter(|other| *other != own);
         std::iter::once(own).chain(others).collect()
     }
@@ -211,7 +208,7 @@ impl Found {
         let entries = self
             .entries
             .iter()
-            .filter(|entry| entry.cause.repair().is_none() && (entry.cause.permitted().is_none() || unconditional));
+            .filter(|entry| entry.cause().repair().is_none() && (entry.cause().permitted().is_none() || unconditional));
         entries.fold(0, |bits, entry| bits | 1 << entry.case.property)
     }
 
@@ -253,7 +250,7 @@ impl Hunt<'_> {
     pub(super) fn fixes(&self, leave_out: &dyn Fn(&Found, &Repair) -> bool) -> Vec<Repair> {
         let found = self.found();
         let is_found = |repair: &Repair| {
-            found.entries.iter().any(|entry| entry.cause.repair().is_some_and(|whole| repair.is_part_of(&whole)))
+            found.entries.iter().any(|entry| entry.cause().repair().is_some_and(|whole| repair.is_part_of(&whole)))
         };
         self.repairs.iter().filter(|repair| is_found(repair) && !leave_out(&found, repair)).cloned().collect()
     }
@@ -274,7 +271,7 @@ impl Hunt<'_> {
     /// A fix that adds messages stops the steps of any cause. So a guess gains the property at once only if it is a finding
     /// that is known to violate it. Any other waits for [`Self::confirm_properties`]. The property of `--until` needs no guess.
     fn note_property(&self, guess: &Cause, case: &Case, applied: &[Repair], care: Care) {
-        let (id, property) = (case.property_id(), case.custom.subject.property_name(case.property_id()));
+        let (id, property) = (case.property_id(), case.property_name());
         if self.wants_property_of(case) && !self.has_found_wanted() {
             self.examine(case, applied, care).into_iter().for_each(|entry| self.record(entry));
         } else if guess.finding().is_some_and(|finding| finding.properties.contains(&id)) {
@@ -286,7 +283,7 @@ impl Hunt<'_> {
 
     /// True if `--until` names the violated property. An entry then has such a violation, even if its cause has worse ones.
     fn wants_property_of(&self, case: &Case) -> bool {
-        self.wanted.iter().any(|name| name == case.custom.subject.property_name(case.property_id()))
+        self.wanted.iter().any(|name| name == case.property_name())
     }
 
     /// Attributes one violation of each property that only a guess connects with an entry.
@@ -317,7 +314,8 @@ impl Hunt<'_> {
         if let Some(own) = self.beyond_base(&case) {
             // The path of a rejected rule is the record of its harm, even if the base has a similar violation.
             let is_rejected = about.is_some_and(|about| self.base.has_changed_to(about));
-            let added = if is_rejected { Some((self.lab.cause(&own), own)) } else { self.missing_in_base(&own) };
+            let added =
+                if is_rejected { Some((self.lab.diagnose(&own).cause, own)) } else { self.missing_in_base(&own) };
             if let Some((cause, case)) = added {
                 return self.record_added(cause, case);
             }
@@ -351,7 +349,7 @@ impl Hunt<'_> {
         if self.found().is_news(&guess, case)
             && let Some(entry) = self.examine(case, applied, Care::Full)
         {
-            repair = entry.cause.repair();
+            repair = entry.cause().repair();
             self.record(entry);
         }
         repair.is_some_and(|repair| !applied.contains(&repair) && self.fixes(&|_, _| false).contains(&repair))
@@ -380,7 +378,7 @@ impl Hunt<'_> {
     fn entry(&self, cause: Cause, lowered: Case, applied: &[Repair], care: Care) -> Entry {
         // The search may find a shorter violation with another cause. Then the original one is kept.
         let same_cause = |other: &Case| {
-            let found = if care == Care::Full { self.lab.cause(other) } else { self.guess(other, &[]) };
+            let found = if care == Care::Full { self.lab.diagnose(other).cause } else { self.guess(other, &[]) };
             name(&found, other) == name(&cause, other)
         };
         let proving = match (care, &cause) {
@@ -421,7 +419,7 @@ impl Hunt<'_> {
 
     pub(super) fn record(&self, entry: Entry) {
         let (mut found, name) = (self.found(), entry.name());
-        found.note(&entry.cause, &entry.case);
+        found.note(entry.cause(), &entry.case);
         let rank = |entry: &Entry| (!entry.is_new(), !self.wants_property_of(&entry.case), entry.harm());
         if found.entry(&name).is_some_and(|known| rank(known) <= rank(&entry)) {
             return;

@@ -13,7 +13,7 @@ use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::{Value, json};
 
-pub(crate) use self::printing::{print, print_story};
+pub(crate) use self::printing::{last_values, print, print_story};
 pub(crate) use self::schema::{schema, with_all_properties};
 use crate::check::causes;
 use crate::check::own::{Expected, ExpectedVerdict};
@@ -27,6 +27,16 @@ use crate::story::{Storyline, Timing, Written};
 
 const VERDICTS: &str = "holds, holds unconditionally, not violated, not exercised, fails, or fails in N";
 const BECAUSE: &str = " because ";
+
+/// The Kafka settings that can change during a run, each with the bound that lets it change, and the value that does not.
+pub(crate) const CHANGES: [(&str, &str, &str); 6] = [
+    ("eligible.leader.replicas.version", "switches", "0"),
+    ("min.insync.replicas", "settings", "0"),
+    ("replication.factor", "resizes", "false"),
+    ("cleanup.policy", "policies", "0"),
+    ("delete.retention.ms", "altered", "none"),
+    ("remote.storage.enable", "switches", "0"),
+];
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, expecting = "a mapping with the key `configuration`")]
@@ -76,10 +86,15 @@ impl<'de> Visitor<'de> for Entries {
                 return Err(A::Error::custom(format!("duplicate key `{key}`")));
             }
             self.empty.extend(value.is_null().then(|| key.clone()));
-            self.pairs.push((key, if value.is_array() { format!("[{}]", text(&value)) } else { text(&value) }));
+            self.pairs.push((key, as_given(&value)));
         }
         Ok(self)
     }
+}
+
+/// A file's value as a flag would have it.
+fn as_given(value: &Value) -> String {
+    if value.is_array() { format!("[{}]", text(value)) } else { text(value) }
 }
 
 impl ConfigFile {

@@ -3,68 +3,113 @@
 use std::fmt::Write;
 
 use fencepost_fixtures::variants::design::is_part_of;
+use fencepost_fixtures::yaml;
 use serde_json::{Value, json};
 
-use super::{BECAUSE, VERDICTS, brings_a_bug_back};
-use crate::check::own::{Expected, ExpectedVerdict};
+use super::{BECAUSE, CHANGES, VERDICTS, as_given, brings_a_bug_back};
+use crate::check::own::Expected;
 use crate::embedded::Starter;
-use crate::engine::keys::About;
+use crate::engine::keys::{About, text};
 use crate::engine::protocol::Walks;
-use crate::registry::custom::{Custom, Question};
+use crate::registry::Registry;
+use crate::registry::custom::{Custom, Question, QuestionError};
 use crate::registry::names::Name;
 use crate::story::Storyline;
 
-/// A configuration as a file, with every key explained.
-pub(crate) fn print(custom: &Custom, expected: &Expected) -> String {
-    let subject = custom.subject.as_ref();
-    let base = subject.name().split(':').next().unwrap_or("");
-    let starter = Starter::of(custom);
-    let mut out = starter.map(|starter| starter.introduction(Name::of(base))).unwrap_or_default();
+type Pair = (String, String);
+
+/// A question as a file, with every key explained. What the user has given keeps its spelling, because a hunt reads that.
+pub(crate) fn print(given: &Question, expected: &Expected, registry: &Registry) -> Result<String, QuestionError> {
+    let custom = registry.customize(given)?;
+    let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() })?;
+    let (subject, mut base) = (custom.subject.as_ref(), given.base.clone());
+    let mut out = Starter::of(&custom).map(|starter| starter.introduction(Name::of(&base))).unwrap_or_default();
     out.push_str("# PROTOCOL/VARIANT[+MUTANT]/BOUNDS. It supplies every key that is left out below.\n");
-    let switches = subject
-        .name()
-        .split(':')
-        .filter(|part| part.split_once('=').is_some_and(|(key, value)| brings_a_bug_back(key, value)));
-    let base = switches.fold(base.to_owned(), |name, switch| format!("{name}:{switch}"));
+    for key in custom.bounds.iter().filter(|key| brings_a_bug_back(&key.name, &text(&key.value))) {
+        let has_own_name = given.bounds.iter().any(|(name, _)| key.is_named(name) && !key.has_kafka_name(name));
+        base.extend(has_own_name.then(|| format!(":{}={}", key.name, key.value)));
+    }
     let _ = writeln!(out, "configuration: {base}");
     out.push_str("# The values below come from this configuration. To check another one, print the file again.\n");
     let _ = writeln!(out, "printed_from: {base}");
-    for (section, keys) in [("set", &custom.bounds), ("rules", &custom.rules)] {
-        if !keys.is_empty() {
-            let _ = writeln!(out, "\n{section}:");
-        }
-        for About { name, kafka_name, help, allowed, value, .. } in keys {
-            let kafka = kafka_name.map(|(name, _)| format!(" Kafka's name: {name}.")).unwrap_or_default();
-            // A rule's help is its doc comment, which can have several lines.
-            let help = help.replace('\n', " ");
-            let _ = writeln!(out, "  # {help}. Allowed: {allowed}.{kafka}");
-            // A printed value would stay when the user edits the rule that implies it.
-            let is_own = subject.name().contains(&format!(":rule.{name}="));
-            let whole = keys.iter().find(|whole| !is_own && is_part_of(name, &whole.name));
-            let _ = match whole {
-                Some(whole) => {
-                    writeln!(out, "  # It follows `{}`, unless you set it.\n  # {name}: {}", whole.name, flow(value))
-                }
-                None => writeln!(out, "  {name}: {}", flow(value)),
-            };
-        }
+    for (section, lines) in [("set", bounds(given, &custom)), ("rules", rules(given, &custom, &start))] {
+        out.extend((!lines.is_empty()).then(|| format!("\n{section}:\n{lines}")));
     }
     out.push_str("\n# Random walks instead of an exhaustive search, unless their number is 0.\n");
     let Walks { number, seed, steps } = subject.walks().unwrap_or(Walks { seed: 0, number: 0, steps: 100 });
     let _ = writeln!(out, "walks: {{number: {number}, seed: {seed}, steps: {steps}}}");
-    let unconditional = Question::parse(subject.name()).is_ok_and(|question| question.unconditional);
     out.push_str("\n# Check every property in every state, even after an event that it excludes.\n");
     out.push_str("# With false, a setting that permits a loss switches the property off, and the check passes.\n");
-    let _ = writeln!(out, "unconditional: {unconditional}\n\n# A property's verdict: {VERDICTS}.");
+    let _ = writeln!(out, "unconditional: {}\n\n# A property's verdict: {VERDICTS}.", given.unconditional);
     out.push_str("# `fails because CAUSE and CAUSE` accepts a failure only for those causes.\n");
     out.push_str("# `states: N` pins the number of states. Any other violation fails the check.\nexpect:\n");
-    out += &expectations(custom, expected);
-    if expected.verdicts.is_empty()
-        && let Some(starter) = starter
-    {
-        let _ = writeln!(out, "  {}: {}", starter.property, ExpectedVerdict::Holds);
+    Ok(out + &expectations(&custom, expected))
+}
+
+fn bounds(given: &Question, custom: &Custom) -> String {
+    let is_given = |name: &str| given.bounds.iter().chain(&given.rules).any(|(own, _)| own.eq_ignore_ascii_case(name));
+    let lines = |key: &About| {
+        let (name, value) = (&key.name, flow(&key.value));
+        // A hunt keeps the value under Kafka's name, even if the key's own name replaces it in a check.
+        let setting = given.bounds.iter().rfind(|(own, _)| key.has_kafka_name(own));
+        let is_replaced = |(own, value): &Pair| key.translated(own, value) != text(&key.value);
+        let in_rules = given.rules.iter().find(|(own, _)| key.has_kafka_name(own));
+        let changing =
+            CHANGES.iter().find(|(setting, bound, _)| bound == name && is_given(setting) && !is_given(bound));
+        let own = match (in_rules, changing) {
+            (Some((kafka, _)), _) => format!("  # `{kafka}` sets it under `rules`.\n"),
+            _ if setting.is_some_and(|setting| !is_replaced(setting)) => String::new(),
+            (_, Some((setting, ..))) => {
+                format!("  # A hunt keeps {setting}, unless you set this.\n  # {name}: {value}\n")
+            }
+            _ => format!("  {name}: {value}\n"),
+        };
+        help(key) + &setting.map(entry).unwrap_or_default() + &own
+    };
+    // The user's settings come first, and keep their order.
+    let mut keys: Vec<_> = custom.bounds.iter().collect();
+    keys.sort_by_key(|key| given.bounds.iter().rposition(|(own, _)| key.has_kafka_name(own)).unwrap_or(usize::MAX));
+    keys.into_iter().map(lines).collect()
+}
+
+/// The user's own rules come last and keep their order, because a later rule wins.
+fn rules(given: &Question, custom: &Custom, start: &Custom) -> String {
+    let mut out = String::new();
+    for key in custom.rules.iter().filter(|key| given.rules.iter().all(|(own, _)| !key.is_named(own))) {
+        let (name, value) = (&key.name, flow(&key.value));
+        // A printed value would stay when the user edits the key that implies it.
+        let is_default = start.rules.iter().any(|own| own.name == *name && own.value == key.value);
+        let whole = custom.rules.iter().find(|whole| is_part_of(name, &whole.name));
+        let source = whole.map(|whole| format!("`{}`", whole.name)).or((!is_default).then(|| "your other keys".into()));
+        out += &help(key);
+        let _ = match source {
+            Some(source) => writeln!(out, "  # It follows {source}, unless you set it.\n  # {name}: {value}"),
+            None => writeln!(out, "  {name}: {value}"),
+        };
+    }
+    for pair in last_values(&given.rules) {
+        out.extend(custom.rules.iter().find(|key| key.is_named(&pair.0)).map(help));
+        out += &entry(pair);
     }
     out
+}
+
+fn help(About { kafka_name, help, allowed, .. }: &About) -> String {
+    let kafka = kafka_name.map(|(name, _)| format!(" Kafka's name: {name}.")).unwrap_or_default();
+    // A rule's help is its doc comment, which can have several lines.
+    format!("  # {}. Allowed: {allowed}.{kafka}\n", help.replace('\n', " "))
+}
+
+/// A key as the user has given it. The value is quoted if YAML would read it as something else.
+fn entry((key, value): &Pair) -> String {
+    let is_faithful = yaml::from_str::<Value>(value).is_ok_and(|read| !read.is_null() && as_given(&read) == *value);
+    format!("  {key}: {}\n", if is_faithful && value != "off" { value.clone() } else { json!(value).to_string() })
+}
+
+/// The pairs whose key does not occur again.
+pub(crate) fn last_values(pairs: &[Pair]) -> impl Iterator<Item = &Pair> {
+    let is_last = |(index, (key, _)): &(usize, &Pair)| pairs[index + 1..].iter().all(|(later, _)| later != key);
+    pairs.iter().enumerate().filter(is_last).map(|(_, pair)| pair)
 }
 
 /// A story as a file, with the changes of the flags and without the derived bounds.
@@ -74,11 +119,7 @@ pub(crate) fn print_story(story: &Storyline, custom: &Custom, expected: &Expecte
     let _ = writeln!(out, "configuration: {base}");
     for (section, pairs) in [("set", bounds), ("rules", rules)].into_iter().filter(|(_, pairs)| !pairs.is_empty()) {
         let _ = writeln!(out, "{section}:");
-        for (index, (key, value)) in pairs.iter().enumerate() {
-            if pairs[index + 1..].iter().all(|(later, _)| later != key) {
-                let _ = writeln!(out, "  {key}: {value}");
-            }
-        }
+        out.extend(last_values(pairs).map(entry));
     }
     let _ = writeln!(out, "unconditional: {unconditional}\ntiming: {}\nsteps:", story.timing);
     out.extend(story.lines().flat_map(|line| ["- ", line, "\n"]));

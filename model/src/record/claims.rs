@@ -14,7 +14,7 @@ use crate::engine::keys::{is_on, text};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::survey::{Request, Strategy, Survey};
 use crate::findings::Finding;
-use crate::hunt::CHANGES;
+use crate::question_file::CHANGES;
 use crate::registry::Registry;
 use crate::registry::custom::Question;
 use crate::settings::Effect;
@@ -88,7 +88,7 @@ impl Checker<'_> {
 
     pub(super) fn confirms(&mut self, bug: Known, case: &Case, condition: &str, effect: Effect) -> bool {
         let is_own = |lab: &Lab<'_>, other: &Case| {
-            let found = lab.cause(other);
+            let found = lab.diagnose(other).cause;
             let name =
                 found.reported_finding().map(|finding| finding.name).or(found.kafka_bug().map(|bug| bug.id.as_str()));
             (name.is_none_or(|name| name == bug.name()), found.repair())

@@ -10,8 +10,8 @@ use crate::bugs::{Known, lines};
 use crate::cause::{Case, Repair, trigger_of};
 use crate::engine::keys::{is_on, text};
 use crate::engine::limits::Limits;
-use crate::hunt::CHANGES;
 use crate::hunt::{Entry, FailOn, Hunt, Label, Options, keys_that_are_off};
+use crate::question_file::CHANGES;
 use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::{GENERAL, Registry};
@@ -66,15 +66,15 @@ fn shows(entry: &Entry, bug: Known) -> bool {
     if entry.case.property_id() == STALE_READ {
         return false;
     }
-    let named = entry.cause.reported_finding().map(|finding| finding.name);
-    let named = named.or(entry.cause.kafka_bug().map(|bug| bug.id.as_str()));
+    let named = entry.cause().reported_finding().map(|finding| finding.name);
+    let named = named.or(entry.cause().kafka_bug().map(|bug| bug.id.as_str()));
     let (fix, has_trigger) = match bug {
         Known::Finding(finding) => (Repair::of(finding), trigger_of(finding).is_on(&entry.case.events())),
         Known::Fixed(fixed) => (Repair::of_bug(fixed), false),
         Known::Limit(..) => (None, false),
     };
     // One rule can fix several bugs. Their events tell them apart.
-    let is_fixed_by_it = fix.is_some() && entry.cause.repair() == fix && (entry.cause.is_new() || has_trigger);
+    let is_fixed_by_it = fix.is_some() && entry.cause().repair() == fix && (entry.cause().is_new() || has_trigger);
     named == Some(&bug.name()) || is_fixed_by_it
 }
 

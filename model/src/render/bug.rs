@@ -115,15 +115,6 @@ fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
     (facts, ["show", "check"].map(|command| format!("{} {command} {}", program(), bug.id.replace(' ', "-"))).into())
 }
 
-/// Names a bug and its fixed releases. An id that is not a Jira issue names the fix.
-pub(crate) fn kafka_bug(bug: &Bug) -> String {
-    if bug.is_withdrawn() {
-        return bug.label();
-    }
-    let noun = if bug.id.starts_with("KAFKA-") { "Kafka bug" } else { "Kafka's bug before" };
-    format!("{noun} {}", bug.label())
-}
-
 /// Says on which releases the bug's steps were run.
 pub(crate) fn run_or_read(bug: &Bug) -> String {
     let all = runs_of_fixed(bug);

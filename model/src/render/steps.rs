@@ -80,6 +80,9 @@ pub(crate) fn text(
             text.extend(mistake.instead.as_deref().map(paragraph));
         }
         text += &paragraph(&harm);
+        text.extend(
+            mistake.and_then(|mistake| mistake.name.as_ref()).map(|name| paragraph(&format!("Cause: {name}."))),
+        );
     }
     Ok(text)
 }

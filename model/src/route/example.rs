@@ -8,7 +8,7 @@ use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::{designs, in_release};
 use crate::bugs::{counterexample, is_modelled, lines};
-use crate::cause::{Case, Cause, Lab, Repair, repaired};
+use crate::cause::{Case, Lab, Repair, repaired};
 use crate::engine::path::Indices;
 use crate::registry::custom::{Question, QuestionError};
 use crate::registry::names::Name;
@@ -38,10 +38,6 @@ impl Example {
         };
         let path = bug.example.get(2).map(|path| path.parse().expect("the history has valid paths"));
         Some(Self { bug, configuration, property, path, fix: Repair::of_bug(bug)? })
-    }
-
-    pub(crate) fn cause(&self) -> Cause {
-        Cause::FixedInKafka(self.bug, self.fix.clone())
     }
 
     /// True if `subject` is the example's own configuration.
@@ -83,5 +79,28 @@ impl Example {
     /// The full name of a configuration with the bug's fix.
     pub(crate) fn with_fix(&self, buggy: &str, registry: &Registry) -> Result<String, QuestionError> {
         Ok(registry.customize(&repaired(&Question::parse(buggy)?, [&self.fix]))?.subject.name().to_owned())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A bug that Kafka has not fixed is a known limit.
+    #[test]
+    fn the_example_of_a_fixed_bug_has_that_bug_as_its_cause() {
+        let registry = Registry::shipped();
+        let lab = Lab::quick(&registry);
+        for example in history().bugs.iter().filter(|bug| !bug.fixed.is_empty()).filter_map(Example::of) {
+            let subject = registry.resolve(&example.configuration).expect("a configuration");
+            let property = subject.find_property(example.property).expect("a property");
+            let question = Question::parse(subject.name()).expect("a name");
+            let case = match &example.path {
+                Some(path) => lab.case_at(subject.as_ref(), path, example.property),
+                None => lab.searched(question, property, &crate::engine::limits::Limits::default()),
+            };
+            let named = lab.diagnose(&case.expect("a violation")).kafka_bug();
+            assert_eq!(named.map(|bug| &bug.id), Some(&example.bug.id));
+        }
     }
 }

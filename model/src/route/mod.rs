@@ -14,14 +14,13 @@ mod nouns;
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
-use fencepost_fixtures::variants::history::history;
 
 pub(crate) use self::designs::{Design, designs, releases_and_fix};
 pub(crate) use self::example::Example;
 pub(crate) use self::kip::{Column, Comparison, Promise, Rejected, changed};
 pub(crate) use self::nouns::{inflected, not_tried, total, tried, with_meant_keys};
 use crate::bugs::Known;
-use crate::cause::{Case, Cause, Lab, Mistake, Told, known_cause, stored_cause};
+use crate::cause::{Diagnosis, Mistake, Told};
 use crate::engine::keys::text;
 use crate::engine::path::Indices;
 use crate::engine::story::Story;
@@ -42,13 +41,9 @@ pub(crate) fn bugs_named(name: &str, registry: &Registry) -> Vec<Known> {
 /// Like [`bugs_named`], for a caller that has run Kafka's protocols.
 pub(crate) fn kafka_bugs_named(name: &str) -> Vec<Known> {
     let resolved = Fix::named(fixes(), name).into_iter().filter_map(|fix| Known::named(fix.name));
-    let lead = lead_named(name);
+    // A name can mean one bug above its others, as `KIP-320` means the brokers' bug. `KIP-534` does not.
+    let lead = Known::named(name);
     lead.into_iter().chain(resolved.filter(|bug| lead.is_none_or(|lead| lead.name() != bug.name()))).collect()
-}
-
-/// The one bug that a name means above its others, as `KIP-320` means the brokers' bug. `KIP-534` has none.
-pub(crate) fn lead_named(name: &str) -> Option<Known> {
-    Known::named(name)
 }
 
 /// Parses a configuration's name. A bug's name at its start stands for the configuration of that bug's counterexample.
@@ -68,46 +63,14 @@ pub(crate) fn question_named(name: &str, registry: &Registry) -> Result<Question
     }
 }
 
-/// The known cause of a path's violation, however the user has arrived at that path.
-pub(crate) fn cause_of(registry: &Registry, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Cause> {
-    let index = subject.find_property(property).ok()?;
-    recorded_cause(registry, subject, path, property).or_else(|| known_cause(registry, subject, index, path))
-}
-
-/// The cause that is known without a search. A bug's own steps have that bug.
-pub(crate) fn recorded_cause(
-    registry: &Registry,
-    subject: &dyn Subject,
-    path: &Indices,
-    property: &str,
-) -> Option<Cause> {
-    let (lab, case) = (Lab::quick(registry), case_of(registry, subject, path, property)?);
-    let finding = FINDINGS.iter().find(|one| one.properties.contains(&property) && is_own(one, subject, path));
-    let example = || {
-        let mut all = history().bugs.iter().filter(|bug| bug.protocol == case.custom.protocol).filter_map(Example::of);
-        all.find(|one| {
-            one.path.as_ref() == Some(path) && one.is_in(subject, registry) && !lab.survives(&case, [&one.fix])
-        })
-        .map(|one| one.cause())
-    };
-    let stored = || stored_cause(subject.name(), property).filter(|cause| cause.fits(&case));
-    finding.map(Cause::Finding).or_else(example).or_else(stored)
-}
-
-/// The violation of the property at which the path arrives.
-pub(crate) fn case_of(registry: &Registry, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Case> {
-    let (question, script) = (Question::parse(subject.name()).ok()?, subject.internal()?.script(path));
-    Lab::quick(registry).case(question, subject.find_property(property).ok()?, &script)
-}
-
 fn is_own(finding: &Finding, subject: &dyn Subject, path: &Indices) -> bool {
     [(finding.configuration, finding.path), finding.story()].contains(&(subject.name(), &path.to_string()))
 }
 
 /// Explains a violation, for every command and page. On a bug's own steps, its description is about the first step that
 /// differs with its fix, so that step is called the bug.
-pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, cause: Option<Cause>) -> Mistake {
-    let (mistake, Told { subject, path, property, .. }) = (Mistake::of(registry, told, cause), told);
+pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, diagnosis: Option<&Diagnosis>) -> Mistake {
+    let (mistake, Told { subject, path, property, .. }) = (Mistake::of(registry, told, diagnosis), told);
     let has_no_spare_step = || {
         subject.internal().zip(subject.find_property(property).ok()).is_some_and(|(model, index)| {
             model.replayed(&model.shortened(&model.script(path), index)).steps() >= path.steps()

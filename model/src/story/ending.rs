@@ -148,21 +148,19 @@ impl Storyline {
                 |_| "With `timing: any`, a hold delays nothing. It only adds what it names to the search.".to_owned();
             return Vec::from_iter(holds.next().map(warning));
         }
-        let settles = self.steps.iter().position(|step| matches!(step.kind, Kind::Settle));
-        let settles = settles.filter(|index| index + 1 < self.steps.len());
-        let settles = settles.map(|index| format!("{} has an effect only with `timing: any`.", self.step_named(index)));
         let is_open = |hold: usize| {
             played.stuck.is_some_and(|at| hold > at || self.steps[at].held.iter().any(|(one, _)| *one == hold))
         };
         let idle = holds.filter(|(index, _)| !used.contains(index) && !is_open(*index));
-        idle.map(|(index, _)| {
-            format!(
-                "{} holds nothing: under these rules, no such step is due before its release.",
-                self.step_named(index)
-            )
-        })
-        .chain(settles)
-        .collect()
+        let why = "holds nothing: under these rules, no such step is due before its release";
+        idle.map(|(index, _)| format!("{} {why}.", self.step_named(index))).chain(self.idle_settle()).collect()
+    }
+
+    /// Under the default timing, everything settles after each step anyway. The last step is the story's implicit end.
+    fn idle_settle(&self) -> Option<String> {
+        let written = &self.steps[..self.steps.len() - 1];
+        let index = written.iter().position(|step| matches!(step.kind, Kind::Settle))?;
+        Some(format!("{} has an effect only with `timing: any`.", self.step_named(index)))
     }
 
     fn idle_events(&self, subject: &dyn Subject, Played { calm, idle: skipped, .. }: &Played) -> Vec<String> {

@@ -33,9 +33,8 @@ pub(crate) use self::shipped::{shipped, stories_of};
 use self::syntax::Step;
 pub(crate) use self::syntax::Written;
 pub(crate) use self::vocabulary::{Vocabulary, vocabularies};
-use crate::cause::{Cause, Lab, Retelling};
+use crate::cause::{Lab, Retelling};
 use crate::engine::limits::Limits;
-use crate::engine::path::Indices;
 use crate::engine::plot::{Played, Run};
 use crate::engine::script::Script;
 use crate::registry::custom::{Custom, Question, QuestionError};
@@ -174,20 +173,9 @@ impl Storyline {
         self.search(subject, limits).0
     }
 
-    /// The experiments that name a cause, with every fix confirmed on the story itself.
-    pub(crate) fn lab<'a>(&'a self, registry: &'a Registry) -> Lab<'a> {
-        Lab { story: Some(self), ..Lab::quick(registry) }
-    }
-
-    /// The known cause of a violation in one of the story's runs.
-    pub(crate) fn cause(
-        &self,
-        registry: &Registry,
-        subject: &dyn Subject,
-        property: usize,
-        path: &Indices,
-    ) -> Option<Cause> {
-        self.lab(registry).known_cause(subject, property, path)
+    /// The experiments that name a cause. For a story, they confirm every fix on the story itself.
+    pub(crate) fn lab<'a>(story: Option<&'a Self>, registry: &'a Registry) -> Lab<'a> {
+        Lab { story: story.map(|story| story as _), ..Lab::quick(registry) }
     }
 
     /// A heading for each step of the story that a run reaches, with the number of the model's steps before it.

@@ -46,9 +46,9 @@ fn the_fixed_variant_needs_each_of_its_rules_for_longer_paths() {
 fn a_finding_is_named_by_the_fix_that_works_in_the_given_bounds() {
     let (folder, check) = (Folder::new(), "check controller/4.4/general:brokers=2:replicas=1:min_isr=1");
     let check = format!("{check} --set reassignments=1 --set fences=1 --set deletions=1");
-    expect(&folder, &check, 1, &["Finding deleted-records-proposed"]);
+    expect(&folder, &check, 1, &["Known finding deleted-records-proposed"]);
     let check = format!("{check} --rule deletion_waits_for_proposed=true");
-    expect(&folder, &check, 1, &["Finding deleted-records-rejoin"]);
+    expect(&folder, &check, 1, &["Known finding deleted-records-rejoin"]);
 }
 
 /// A reassignment without a leader makes Kafka store -1 as the last known leader, and only ELR clears that again.

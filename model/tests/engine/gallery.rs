@@ -20,7 +20,8 @@ fn the_manual_has_the_current_pages_and_they_need_nothing_else() {
     let (folder, stored) = (Folder::new(), Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/gallery"));
     expect(&folder, "gallery --out pages KIP-101 KIP-279 KIP-320 KIP-534 KIP-1251", 0, &[]);
     let mut current = files(&folder.0.path().join("pages"));
-    current.retain(|name, _| !name.starts_with('.'));
+    // The pages have their style and their script inside.
+    current.retain(|name, _| Path::new(name).extension().is_some_and(|end| end == "html"));
     for (name, text) in &current {
         for attribute in [" href=\"", " src=\""] {
             for target in text.split(attribute).skip(1).filter_map(|rest| rest.split(['"', '#']).next()) {

@@ -35,6 +35,7 @@ mod questions;
 mod releases;
 mod resend;
 mod route;
+mod saved;
 mod scenario;
 mod scope;
 mod settings_files;

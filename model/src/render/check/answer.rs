@@ -6,13 +6,12 @@ use fencepost_fixtures::program::printable;
 use super::counterexample::Counterexample;
 use super::details::{self, headline};
 use super::first_of;
-use crate::cause::{Cause, harm_rank};
+use crate::cause::{Diagnosis, Length, harm_rank};
 use crate::check::outcome::{FEW, Outcome, Run};
 use crate::check::verdict::{self, Verdict};
 use crate::registry::Registry;
-use crate::render::bug::kafka_bug;
 use crate::render::steps::counted;
-use crate::route::{not_tried, recorded_cause, tried};
+use crate::route::{not_tried, tried};
 
 pub(crate) struct Answer<'a> {
     pub(super) run: &'a Run,
@@ -110,14 +109,10 @@ impl<'a> Answer<'a> {
     fn explain(&mut self, registry: &Registry, program: &str) {
         // The experiments that explain a violation would meet a failed assertion again.
         let (run, is_safe) = (self.run, self.run.failed_assertion.is_none());
-        let Some(worst) = self.violations.first_mut().filter(|one| !one.verdict.as_expected && is_safe) else { return };
+        let Some(worst) = self.violations.first().filter(|one| !one.verdict.as_expected && is_safe) else { return };
         let Some(path) = worst.verdict.path.as_ref().and_then(|path| path.parse().ok()) else { return };
         let (subject, id) = (run.subject.as_ref(), worst.verdict.property.as_str());
-        let cause = recorded_cause(registry, subject, &path, id).or_else(|| run.causes.get(id).cloned());
-        let counterexample = Counterexample::of(registry, subject, &path, id, cause.clone());
-        // A fix that the user has undone is no known cause of the design, but the explanation names its bug.
-        let undone = counterexample.mistake.as_ref().map(|one| &one.cause).filter(|one| one.kafka_bug().is_some());
-        worst.cause = cause.as_ref().or(undone).and_then(|cause| in_words(cause, false));
+        let counterexample = Counterexample::of(registry, subject, &path, id, run.causes.get(id));
         let arguments = run.file_arguments.as_deref().unwrap_or(run.arguments());
         self.commands.extend(details::commands(run, worst.verdict, arguments, program));
         self.counterexample = Some(counterexample);
@@ -125,8 +120,7 @@ impl<'a> Answer<'a> {
 
     /// True if a step of the story unexpectedly cannot happen. A violation may then only follow from the missing steps.
     pub(super) fn is_stuck(&self) -> bool {
-        let stop = self.run.telling.as_ref().and_then(|telling| telling.impossible.as_ref());
-        stop.zip(self.problems.first()).is_some_and(|(stop, problem)| problem.starts_with(&stop.text))
+        self.run.telling.as_ref().is_some_and(|telling| telling.is_stuck)
     }
 
     /// The worst of a failure, in one line.
@@ -134,15 +128,20 @@ impl<'a> Answer<'a> {
         let violation = self.violations.first().filter(|one| !one.verdict.as_expected).map(Violation::line);
         let untested = self.untested.as_ref().map(|advice| format!("nothing was tested: {advice}"));
         let (first, second) = (self.problems.first().cloned(), violation);
-        let failure = if self.run.unviolated.is_none() || self.is_stuck() { first } else { second.or(first) };
+        let failure = match (first, second) {
+            (Some(limit), Some(violation)) if self.run.unviolated.is_none() => Some(format!("{violation}; {limit}")),
+            (Some(stop), _) if self.is_stuck() => Some(stop),
+            (problem, violation) => violation.or(problem),
+        };
         failure.or(untested).or_else(|| self.run.missing_evidence.clone()).filter(|_| !self.passes)
     }
 
     /// The violations besides that of the counterexample, one per line. Unless `verbose`, its cause is not repeated.
     pub(super) fn other_violations(&self, verbose: bool) -> Vec<String> {
         let shown = usize::from(self.counterexample.is_some());
+        let cause = |one: &Violation<'_>| self.run.causes.get(one.verdict.property.as_str())?.known_name();
         let has_same_cause =
-            |one: &Violation<'_>| shown > 0 && one.cause.is_some() && one.cause == self.violations[0].cause;
+            |one: &Violation<'_>| shown > 0 && cause(one).is_some() && cause(one) == cause(&self.violations[0]);
         let line = |one: &Violation<'_>| {
             if has_same_cause(one) && !verbose { format!("{}: the same cause", one.result) } else { one.line() }
         };
@@ -159,19 +158,11 @@ fn violation<'a>(run: &Run, verdict: &'a Verdict) -> Violation<'a> {
         }
         _ => headline(run, verdict),
     };
-    Violation { verdict, result, cause: run.causes.get(id).and_then(|cause| in_words(cause, verdict.as_expected)) }
-}
-
-/// A known cause in a few words.
-pub(super) fn in_words(cause: &Cause, is_expected: bool) -> Option<String> {
-    Some(match (cause, cause.reported_finding()) {
-        (_, Some(finding)) => format!("finding {}", finding.name),
-        (Cause::FixedInKafka(bug, _), _) => kafka_bug(bug),
-        (Cause::Limit(limit), _) => format!("a known limit. {}", limit.cause),
-        (Cause::Permitted(_), _) if is_expected => "permitted by the settings".to_owned(),
-        (Cause::Permitted(when), _) => format!("Kafka permits that {when}, but this question does not"),
-        _ => return None,
-    })
+    let in_words = |one: &Diagnosis| {
+        let is_refused = one.cause.permitted().is_some() && !verdict.as_expected;
+        Some(one.words(Length::Short)? + if is_refused { ", but this question does not" } else { "" })
+    };
+    Violation { verdict, result, cause: run.causes.get(id).and_then(in_words) }
 }
 
 /// What a finished run tried, and what it did not. A story's steps say both.

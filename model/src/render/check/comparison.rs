@@ -5,11 +5,12 @@ use std::fmt::Write;
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::{IndexMap, IndexSet};
 
-use super::answer::in_words;
 use super::{COLUMNS, hanging, paragraph, scope};
+use crate::cause::Length;
 use crate::cause::rejected_in;
 use crate::check::outcome::{Outcome, Run};
 use crate::check::scope::Standing;
+use crate::check::verdict::Verdict;
 use crate::drawing::canvas::wrap;
 use crate::engine::keys::text;
 use crate::registry::Property;
@@ -73,8 +74,17 @@ pub(super) fn title(run: &Run) -> String {
     hanging("", &format!("{}: {}", scenario(run), run.subject.reason()))
 }
 
+pub(super) fn violation<'a>(outcome: &'a Outcome, run: &Run, id: &str) -> Option<&'a Verdict> {
+    outcome.verdicts(run).iter().find(|one| one.property == id && one.is_violation())
+}
+
+pub(super) fn holds(outcome: &Outcome, run: &Run, id: &str) -> bool {
+    violation(outcome, run, id).is_none()
+        && run.unviolated.as_ref().is_some_and(|rest| rest.standing(id) == Standing::Holds)
+}
+
 pub(super) fn cell(outcome: &Outcome, run: &Run, id: &str) -> String {
-    if let Some(verdict) = outcome.verdicts(run).iter().find(|one| one.property == id && one.is_violation()) {
+    if let Some(verdict) = violation(outcome, run, id) {
         // The length of a random walk may not be the shortest.
         let is_shortest = verdict.path.is_some() && run.length_caveat(id).is_empty() && verdict.simulated.is_none();
         return if is_shortest { verdict.found.to_string() } else { "fails".to_owned() };
@@ -121,7 +131,7 @@ pub(super) fn table(outcome: &Outcome, runs: &[&Run]) -> String {
         let mut column = Column { heading: design(run), cells };
         column.heading.insert(0, kind(run).to_owned());
         let others = run.subject.properties().into_iter().filter(|one| !violated.contains_key(one.id));
-        let (hold, open): (Vec<_>, Vec<_>) = others.partition(|one| cell(outcome, run, one.id) == "holds");
+        let (hold, open): (Vec<_>, Vec<_>) = others.partition(|one| holds(outcome, run, one.id));
         column.cells.push(format!("{} hold", hold.len()));
         column.cells.extend((!open.is_empty()).then(|| format!("{} undecided", open.len())));
         match blocks.last_mut() {
@@ -165,7 +175,7 @@ fn notes(outcome: &Outcome, runs: &[&Run]) -> String {
     for run in runs {
         let mut causes = IndexMap::<_, Vec<_>>::new();
         for verdict in outcome.verdicts(run) {
-            if let Some(cause) = run.causes.get(verdict.property.as_str()).and_then(|cause| in_words(cause, true)) {
+            if let Some(cause) = run.causes.get(verdict.property.as_str()).and_then(|one| one.words(Length::Short)) {
                 causes.entry(cause).or_default().push(run.property_name(&verdict.property));
             }
         }

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use super::markdown::{code_block, escaped};
 use super::{COLUMNS, paragraph};
-use crate::cause::{Cause, Mistake, Told};
+use crate::cause::{Diagnosis, Mistake, Told};
 use crate::drawing::canvas::wrap;
 use crate::engine::path::Indices;
 use crate::engine::story::Story;
@@ -16,7 +16,7 @@ pub(crate) struct Counterexample {
     steps: String,
     /// The violation in concrete values, or else the broken promise.
     pub(crate) harm: String,
-    pub(crate) mistake: Option<Mistake>,
+    mistake: Option<Mistake>,
 }
 
 impl Counterexample {
@@ -25,7 +25,7 @@ impl Counterexample {
         subject: &dyn Subject,
         path: &Indices,
         id: &str,
-        cause: Option<Cause>,
+        cause: Option<&Diagnosis>,
     ) -> Self {
         let property = subject.properties()[subject.find_property(id).expect("the path violates a property")];
         let story = subject.story(path);

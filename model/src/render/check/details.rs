@@ -5,11 +5,10 @@ use std::fmt::Write;
 
 use indexmap::{IndexMap, IndexSet};
 
-use super::answer::in_words;
 use super::paragraph;
 use super::scope::{self, list};
 use super::table::grouped;
-use crate::cause::{Cause, harm_rank};
+use crate::cause::{Diagnosis, Length, harm_rank};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::plan::Decider;
 use crate::check::story::Variation;
@@ -20,7 +19,6 @@ use crate::matrix::Matrix;
 use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
-use crate::render::bug::kafka_bug;
 use crate::render::saved::Chosen;
 use crate::render::show;
 
@@ -36,7 +34,8 @@ impl Explained {
         verdicts.sort_by_key(|verdict| (!verdict.is_summary(), harm_rank(run.protocol, &verdict.property)));
         let (mut texts, mut repeated) = (Vec::new(), String::new());
         for verdict in verdicts {
-            let cause = if verdict.steps.is_empty() { None } else { known_cause(run, verdict) };
+            let cause = run.causes.get(verdict.property.as_str()).filter(|_| !verdict.steps.is_empty());
+            let cause = cause.and_then(Diagnosis::known_name);
             let Some(first) = cause.as_ref().and_then(|cause| self.0.get(cause)) else {
                 self.0.extend(cause.map(|cause| (cause, run.property_name(&verdict.property).to_owned())));
                 texts.push(unexpected(run, verdict, program));
@@ -49,20 +48,6 @@ impl Explained {
         }
         texts.extend((!repeated.is_empty()).then(|| format!("{}:\n{repeated}", run.heading())));
         texts
-    }
-}
-
-/// The line that names a violation's cause, if that is known.
-fn known_cause(run: &Run, verdict: &Verdict) -> Option<String> {
-    match run.causes.get(verdict.property.as_str())? {
-        Cause::Finding(finding) => Some(format!("Finding {}: {}\n", finding.name, finding.title)),
-        Cause::FixedInKafka(bug, _) => Some(format!("{}: {}\n", kafka_bug(bug), bug.title)),
-        Cause::Limit(limit) => Some(match limit.finding() {
-            Some(finding) => format!("Finding {}: {}\n", finding.name, limit.cause),
-            None => format!("Known limit:  {}\n", limit.summary()),
-        }),
-        Cause::Permitted(when) => Some(format!("Permitted:    the property is not claimed {when}.\n")),
-        _ => None,
     }
 }
 
@@ -84,7 +69,10 @@ fn unexpected(run: &Run, verdict: &Verdict, program: &str) -> String {
                 let shown = path.parse().and_then(|path| show::text(subject, &path, Some(&verdict.property)));
                 out.push_str(&shown.expect("the search found this path"));
             }
-            out.extend(known_cause(run, verdict));
+            let cause = run.causes.get(verdict.property.as_str()).and_then(|one| {
+                one.words(Length::Long).or_else(|| Some(format!("It disappears {}.", one.cause.repair()?)))
+            });
+            out.extend(cause.map(|line| line + "\n"));
             if run.sampled.contains(&verdict.property.as_str()) {
                 out += "A random walk found these steps. The search was cut short before it had the shortest path.\n";
             }
@@ -267,7 +255,8 @@ pub(super) fn remarks(outcome: &Outcome, run: &Run) -> Vec<String> {
 
 /// A story's result under a weaker assumption, with the cause of its first violation.
 fn variation(one: &Variation) -> Option<String> {
-    let cause = one.cause.as_ref().filter(|cause| cause.permitted().is_none()).and_then(|cause| in_words(cause, true));
+    let cause = one.cause.as_ref().filter(|one| one.cause.permitted().is_none());
+    let cause = cause.and_then(|one| one.words(Length::Short));
     let cause = cause.map(|cause| format!(" The cause of {}: {}.", one.violated[0], cause.trim_end_matches('.')));
     (!one.is_undecided).then(|| one.text.clone() + &cause.unwrap_or_default())
 }

@@ -7,11 +7,11 @@ use fencepost_fixtures::variants::history::Bug;
 use indexmap::{IndexMap, IndexSet};
 use strum::VariantArray;
 
-use super::comparison;
+use super::comparison::{self, holds, violation};
 use super::summary::View;
 use super::{COLUMNS, first_of, hanging, paragraph};
 use crate::bugs::Known;
-use crate::cause::{Cause, rejected_in};
+use crate::cause::{Diagnosis, Length, rejected_in};
 use crate::check::outcome::{Outcome, Run};
 use crate::registry::custom::Question;
 use crate::render::bug::run_or_read;
@@ -41,7 +41,7 @@ pub(super) fn text(outcome: &Outcome, kip: &Comparison, view: &View, program: &s
         out.extend(view.verbose.then(|| comparison::title(runs[0])));
         out += &row("", ["before".to_owned(), format!("with {}", kip.kip), today.clone()]);
         out += &rows(outcome, (kip.kip, promise), &runs, &bugs, &mut causes, view.verbose);
-        let fails = |name: &&String| cell_of(outcome, runs[0], name).starts_with("fails");
+        let fails = |name: &&String| violation(outcome, runs[0], id_of(runs[0], name)).is_some();
         let violations = outcome.verdicts(runs[0]).iter().filter(|verdict| verdict.is_violation());
         let others: Vec<_> = violations.map(|one| runs[0].property_name(&one.property)).collect();
         let in_row = promise.wording.properties.keys().find(fails).map(String::as_str);
@@ -55,8 +55,8 @@ pub(super) fn text(outcome: &Outcome, kip: &Comparison, view: &View, program: &s
         }
         notes.extend(view.verbose.then(|| changes(&runs, [kip.kip, &today])));
         let is_decided = |run: &&Run| {
-            let mut cells = promise.wording.properties.keys().map(|name| cell_of(outcome, run, name));
-            cells.all(|cell| cell == "holds" || cell.starts_with("fails"))
+            let mut ids = promise.wording.properties.keys().map(|name| id_of(run, name));
+            ids.all(|id| holds(outcome, run, id) || violation(outcome, run, id).is_some())
         };
         if view.verbose || promise.changes.is_some() || !runs.iter().all(is_decided) {
             notes.extend(comparison::left_open(&runs));
@@ -80,9 +80,9 @@ pub(super) fn text(outcome: &Outcome, kip: &Comparison, view: &View, program: &s
     out
 }
 
-fn cell_of(outcome: &Outcome, run: &Run, property: &str) -> String {
+fn id_of(run: &Run, property: &str) -> &'static str {
     let index = run.subject.find_property(property).expect("a promise names a property");
-    comparison::cell(outcome, run, run.subject.properties()[index].id)
+    run.subject.properties()[index].id
 }
 
 fn answer(kip: &str, bug: &Bug, view: &View) -> String {
@@ -142,19 +142,10 @@ fn rejected(outcome: &Outcome, kip: &Comparison, program: &str) -> String {
         // A design can build on an earlier one, which has a row of its own.
         let (_, flaw) = run.resolved.iter().flat_map(rejected_in).next_back().expect("a rejected design has a flaw");
         out += &hanging(&format!("  {name:width$}  {result:11}  "), flaw);
-        first = first.or_else(|| result.starts_with("fails").then(|| format!("{name}{}", flags(changes.as_ref()))));
+        first =
+            first.or_else(|| violation(outcome, run, property).map(|_| format!("{name}{}", flags(changes.as_ref()))));
     }
     out + &first.map(|name| format!("To see one: {program} show {name}\n")).unwrap_or_default()
-}
-
-fn other_cause(cause: Option<&Cause>) -> String {
-    match (cause, cause.and_then(Cause::reported_finding)) {
-        (_, Some(finding)) => format!("Another bug, our finding {}: {}.", finding.name, finding.title),
-        (Some(Cause::FixedInKafka(bug, _)), _) => format!("Another bug ({}): {}.", bug.label(), bug.title),
-        (Some(Cause::Limit(limit)), _) => format!("A known limit: {}", limit.summary()),
-        (Some(Cause::Permitted(when)), _) => format!("The property is not claimed {when}."),
-        _ => "The cause was not identified.".to_owned(),
-    }
 }
 
 /// The footnote to a property that holds in the latest release, and the finding to show.
@@ -191,10 +182,13 @@ fn rows(
         let property = &subject.properties()[subject.find_property(name).expect("a promise names a property")];
         let cell = |(run, column): (&&Run, &Column)| {
             let result = comparison::cell(outcome, run, property.id);
-            let is_own = run.causes.get(property.id).and_then(Cause::kafka_bug).is_some_and(|bug| bugs.contains(&bug));
-            let footnote = if violations(run).any(|one| one.property == property.id) {
+            let cause = run.causes.get(property.id);
+            let is_own = cause.and_then(Diagnosis::kafka_bug).is_some_and(|bug| bugs.contains(&bug));
+            let footnote = if violation(outcome, run, property.id).is_some() {
                 let arguments = format!("{kip} --violates {name} --column {column}{}", flags(promise.changes.as_ref()));
-                (!is_own).then(|| (other_cause(run.causes.get(property.id)), arguments))
+                let other = cause.and_then(|one| one.words(Length::Long));
+                let other = other.map(|line| format!("Another cause. {}.", line.trim_end_matches('.')));
+                (!is_own).then(|| (other.unwrap_or_else(|| "The cause was not identified.".to_owned()), arguments))
             } else {
                 broken_elsewhere(run, property.id).filter(|_| *column == Column::Latest)
             };

@@ -1,0 +1,101 @@
+//! A cause in words, as a name, and as the keys of a JSON report.
+
+use serde_json::{Value, json};
+
+use super::{Cause, Diagnosis, Repair};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Length {
+    /// A few words that follow a violation.
+    Short,
+    /// A line that stands alone.
+    Long,
+}
+
+impl Diagnosis {
+    /// Returns `None` for a new cause, unless it is a bug that the user has brought back.
+    pub(crate) fn words(&self, length: Length) -> Option<String> {
+        let (property, cause) = (self.property, self.known().unwrap_or(&self.cause));
+        let (short, long) = match (cause, cause.reported_finding()) {
+            _ if self.came_later => (
+                "a cause that is known only from later releases".to_owned(),
+                format!("{property} is violated in the model, in a way that is known only from later releases"),
+            ),
+            (_, Some(finding)) => {
+                let title = cause.limit().map_or(finding.title, |limit| &limit.cause);
+                (format!("finding {}", finding.name), format!("Known finding {}: {title}", finding.name))
+            }
+            (Cause::FixedInKafka(bug, _), _) => {
+                // An id that is not a Jira issue names the fix.
+                let noun = if bug.id.starts_with("KAFKA-") { "Kafka bug " } else { "Kafka's bug before " };
+                let name = format!("{}{}", if bug.is_withdrawn() { "" } else { noun }, bug.label());
+                let change = if bug.is_withdrawn() { "has a planted bug that resembles" } else { "lacks the fix of" };
+                let undone = |_| format!("{property} is violated, because the design {change} {}", bug.id);
+                (name.clone(), format!("{}: {}", self.undone.as_ref().map_or(name, undone), bug.title))
+            }
+            (Cause::Limit(limit), _) => {
+                (format!("a known limit. {}", limit.cause), format!("Known limit: {}", limit.summary()))
+            }
+            (Cause::Permitted(when), _) => (
+                format!("Kafka permits that {when}"),
+                format!("Permitted by the settings: {property} is violated {when}"),
+            ),
+            _ => return None,
+        };
+        Some(if length == Length::Short { short } else { long })
+    }
+
+    pub(crate) fn name(&self) -> String {
+        self.cause.name(self.property)
+    }
+
+    /// Equal for two violations with the same known cause.
+    pub(crate) fn known_name(&self) -> Option<String> {
+        Some(self.known()?.name(self.property))
+    }
+
+    /// The name after `fails because`. Returns `None` if a file has no name for the cause, or must not blame its release.
+    pub(crate) fn name_in_file(&self) -> Option<String> {
+        let bug = self.kafka_bug().filter(|bug| !bug.is_withdrawn()).map(|bug| bug.id.clone());
+        let has_name = !self.came_later && !matches!(self.cause, Cause::Several | Cause::Unknown);
+        bug.or_else(|| has_name.then(|| self.name()))
+    }
+
+    /// The keys that the reports of `check` and `hunt` share. Those that do not apply are null.
+    pub(crate) fn keys(&self) -> [(&'static str, Value); 6] {
+        let known = self.known().unwrap_or(&Cause::Unknown);
+        let bug = known.kafka_bug().filter(|bug| self.undone.is_none() || !bug.is_withdrawn());
+        [
+            ("cause", json!((!self.came_later).then(|| self.name()))),
+            ("came_later", json!(self.came_later.then_some(true))),
+            ("finding", json!(known.reported_finding().map(|finding| finding.name))),
+            ("kafka_bug", json!(bug.map(|bug| &bug.id))),
+            ("known_limit", json!(known.limit().map(|limit| &limit.cause))),
+            ("permitted", json!(known.permitted())),
+        ]
+    }
+}
+
+impl Cause {
+    /// Its name in a hunt. A cause without one takes that of the violated property.
+    pub(crate) fn name(&self, property: &str) -> String {
+        match self {
+            Self::Finding(finding) => finding.name.to_owned(),
+            Self::FixedInKafka(bug, _) => bug.id.clone(),
+            Self::Design(repair) => repair.name(),
+            Self::Limit(limit) => limit.name(),
+            Self::Permitted(when) => format!("permitted-{}", when.replace(|c: char| !c.is_alphanumeric(), "-")),
+            Self::Several | Self::Unknown => property.to_owned(),
+        }
+    }
+}
+
+impl Repair {
+    /// The name of the new cause that it removes.
+    pub(crate) fn name(&self) -> String {
+        match self {
+            Self::Mutant(mutant) => mutant.clone(),
+            Self::Rule { key, .. } => format!("rule-{key}"),
+        }
+    }
+}

@@ -1,0 +1,251 @@
+//! The question files of `hunt --save`.
+//!
+//! A file is a regression test: it fails with its bug, and passes with that bug's fix. Its bounds can allow other causes
+//! too, so it is checked before it is written, and gets the fixes and the expectations that it needs. It does not get all
+//! other fixes, because one of them could remove its own bug.
+
+use std::path::Path;
+use std::time::{Duration, Instant};
+
+use fencepost_fixtures::program::OutputFolder;
+
+use super::overrides::Overrides;
+use super::{CliError, print, warn};
+use crate::cause::{Diagnosis, Lab, Length, Repair, repaired};
+use crate::check::outcome::Outcome;
+use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
+use crate::check::plan::Method;
+use crate::check::progress::Nothing;
+use crate::check::{self, Options};
+use crate::engine::limits::Limits;
+use crate::hunt::{self, Entry};
+use crate::matrix::Matrix;
+use crate::question_file;
+use crate::registry::Registry;
+use crate::registry::custom::Question;
+
+/// The limit of each check. Most take a fraction of a second.
+const MOST_TIME: Duration = Duration::from_secs(30);
+
+/// Several hunts can find the same cause, so each then has a numbered folder.
+pub(super) fn save(
+    outcomes: &[hunt::Outcome],
+    (mut folder, root): (OutputFolder<'_>, &Path),
+    checker: &Checker<'_>,
+) -> Result<(), CliError> {
+    let mut entries =
+        outcomes.iter().zip(1..).flat_map(|(one, number)| one.entries.iter().map(move |entry| (entry, number)));
+    let written = entries.try_for_each(|(entry, number): (_, usize)| {
+        if entry.case.is_stall() {
+            return Ok(print(format!("Not saved: {}, because only a hunt looks for endless work\n", entry.name()))?);
+        }
+        let root = if outcomes.len() > 1 { root.join(number.to_string()) } else { root.to_owned() };
+        let file = root.join(format!("{}.yaml", entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-")));
+        let (text, flaw) = checker.file_for(entry)?;
+        let change = folder.write(&file, &text)?;
+        change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
+        let caveat = flaw.map(|flaw| format!(". {flaw}")).unwrap_or_default();
+        Ok(print(format!("Saved {}{caveat}\n", file.display()))?)
+    });
+    folder.save_manifest()?;
+    written
+}
+
+/// Runs a file as `check` does.
+pub(super) struct Checker<'a> {
+    registry: &'a Registry,
+    options: Options,
+}
+
+#[derive(Clone)]
+struct Draft {
+    /// The user's design within the violation's bounds.
+    question: Question,
+    /// The fixes of other causes.
+    fixes: Vec<Repair>,
+    expected: Expected,
+}
+
+impl<'a> Checker<'a> {
+    pub(super) fn new(registry: &'a Registry, threads: usize, limits: Limits) -> Self {
+        let (globs, matrix) = (Vec::new(), Path::new("").to_owned());
+        Self { registry, options: Options { globs, all: false, threads, bless: false, matrix, limits, spread: None } }
+    }
+
+    /// Returns the file, and why it is no regression test although its cause has a fix.
+    fn file_for(&self, entry: &Entry) -> Result<(String, Option<String>), CliError> {
+        let (name, fix) = (entry.diagnosis.name_in_file().unwrap_or_else(|| entry.name()), entry.cause().repair());
+        let mut plain = Draft::of(entry);
+        // After the fix, this property is the file's evidence. Its least bounds may have none of the model's work.
+        plain.expected.verdicts.insert(entry.case.property, ExpectedVerdict::NotViolated);
+        // A loss that the settings permit is no failure of `check` either.
+        let is_permitted = entry.cause().permitted().is_some() && !entry.is_new();
+        let (claim, draft) = match &fix {
+            _ if is_permitted => (
+                format!("This file expects {name}, and passes, because the settings permit that loss."),
+                self.passing(entry, plain.clone(), None),
+            ),
+            Some(fix) => (
+                format!("This file fails because of {name}, and passes {fix}."),
+                self.passing(entry, plain.clone(), Some(fix))
+                    .and_then(|draft| self.failing(entry, self.trimmed(entry, draft, fix))),
+            ),
+            None => (
+                format!("This file fails because of {name}, for which no single fix is known."),
+                self.failing(entry, plain.clone()),
+            ),
+        };
+        let flaw = draft.as_ref().err().map(|reason| match &fix {
+            Some(fix) => {
+                format!("It shows {name}, whose steps stop {fix}. It is no regression test, because {reason}.")
+            }
+            None => format!("It shows {name}, for which no single fix is known, but {reason}."),
+        });
+        let draft = draft.unwrap_or(plain);
+        let others: Vec<_> = draft.fixes.iter().map(ToString::to_string).collect();
+        let lines = [
+            Some(flaw.clone().unwrap_or(claim)),
+            entry.diagnosis.words(Length::Long),
+            (!others.is_empty())
+                .then(|| format!("Unlike the hunted design, it runs {}, for other causes.", others.join(" and "))),
+        ];
+        let comment: String =
+            lines.into_iter().flatten().flat_map(|line| ["# ".to_owned(), line, "\n".to_owned()]).collect();
+        let question = repaired(&draft.question, &draft.fixes);
+        Ok((comment + "\n" + &question_file::print(&question, &draft.expected, self.registry)?, flaw))
+    }
+
+    /// Adds what the file needs to pass with `fix`, or says why that is not possible.
+    fn passing(&self, entry: &Entry, mut draft: Draft, fix: Option<&Repair>) -> Result<Draft, String> {
+        loop {
+            let (outcome, before) = (self.check(&draft, fix, true)?, draft.size());
+            if outcome.conclusion().exit_code() == 0 {
+                return Ok(draft);
+            }
+            let run = &outcome.runs[0];
+            if run.missing_evidence.is_some() {
+                let old = draft.expected.verdicts.insert(entry.case.property, ExpectedVerdict::NotExercised);
+                if old == Some(ExpectedVerdict::NotExercised) {
+                    return Err("it tests nothing with that fix".to_owned());
+                }
+                continue;
+            }
+            let unexpected = outcome.unexpected(run).filter_map(|verdict| run.causes.get(&*verdict.property));
+            for other in unexpected.chain(&run.refused_causes) {
+                self.accommodate(entry, &mut draft, other, fix)?;
+                // A fix can remove the other violations too.
+                if draft.fixes.len() > before.0 {
+                    break;
+                }
+            }
+            if draft.size() == before {
+                return Err("it still fails for a cause that was not identified".to_owned());
+            }
+        }
+    }
+
+    /// Switches another cause off if the file's own bug survives that, and otherwise expects it.
+    fn accommodate(
+        &self,
+        entry: &Entry,
+        draft: &mut Draft,
+        other: &Diagnosis,
+        fix: Option<&Repair>,
+    ) -> Result<(), String> {
+        let property = entry.case.custom.subject.find_property(other.property).expect("the design has its property");
+        if fix.is_some() && other.name() == entry.name() {
+            return Err("other steps have the same cause even with that fix".to_owned());
+        }
+        if let Some(repair) = other.cause.repair().filter(|repair| !draft.fixes.contains(repair) && Some(repair) != fix)
+        {
+            let mut with = draft.clone();
+            with.fixes.push(repair);
+            if self.has_bug(entry, &with) {
+                *draft = with;
+                return Ok(());
+            }
+        }
+        draft.expected.verdicts.insert(property, ExpectedVerdict::Fails);
+        match other.name_in_file() {
+            Some(name) => {
+                let names = draft.expected.causes.entry(property).or_default();
+                names.extend((!names.contains(&name)).then_some(name));
+            }
+            None if property == entry.case.property => {
+                return Err("it also fails for a cause without a name".to_owned());
+            }
+            None => drop(draft.expected.causes.remove(&property)),
+        }
+        Ok(())
+    }
+
+    /// Drops each fix that the file does not need.
+    fn trimmed(&self, entry: &Entry, mut draft: Draft, fix: &Repair) -> Draft {
+        let passes =
+            |draft: &Draft| self.check(draft, Some(fix), false).is_ok_and(|one| one.conclusion().exit_code() == 0);
+        for index in (0..draft.fixes.len()).rev() {
+            let mut without = draft.clone();
+            without.fixes.remove(index);
+            if self.has_bug(entry, &without) && passes(&without) {
+                draft = without;
+            }
+        }
+        draft
+    }
+
+    /// Confirms that the file fails, and that it has its own bug.
+    fn failing(&self, entry: &Entry, draft: Draft) -> Result<Draft, String> {
+        match self.check(&draft, None, false)?.conclusion().exit_code() {
+            1 if self.has_bug(entry, &draft) => Ok(draft),
+            _ => Err("another cause hides this one".to_owned()),
+        }
+    }
+
+    /// True if the entry's own steps still fail, or if the property's shortest violation has its cause.
+    fn has_bug(&self, entry: &Entry, draft: &Draft) -> bool {
+        let (lab, question) = (Lab::quick(self.registry), repaired(&draft.question, &draft.fixes));
+        let searched = || lab.searched(question.clone(), entry.case.property, &self.timed().limits);
+        let is_own = |case| lab.diagnose(&case).name() == entry.name();
+        lab.moved(&entry.case, question.clone()).is_some_and(is_own) || searched().is_some_and(is_own)
+    }
+
+    /// Checks the draft's text, with `fix` as a flag would apply it. An error says why there is no result.
+    fn check(&self, draft: &Draft, fix: Option<&Repair>, names_causes: bool) -> Result<Outcome, String> {
+        let own = self.read(draft, fix).map_err(|error| error.to_string())?;
+        let (own, matrix) = (std::slice::from_ref(&own), |protocol: &str| Ok(Matrix::embedded(protocol)));
+        let options = self.timed();
+        let outcome = check::against(self.registry, &options, Method::default(), own, &Nothing, &matrix);
+        let mut outcome = outcome.map_err(|error| error.to_string())?;
+        outcome.attribute(self.registry, &|_, _| names_causes);
+        own[0].judge_causes(&mut outcome, self.registry, &options.limits);
+        if outcome.report.cut { Err("its check was cut short".to_owned()) } else { Ok(outcome) }
+    }
+
+    fn timed(&self) -> Options {
+        let limits = Limits { deadline: Some(Instant::now() + MOST_TIME), ..self.options.limits.clone() };
+        Options { limits, ..self.options.clone() }
+    }
+
+    fn read(&self, draft: &Draft, fix: Option<&Repair>) -> Result<OwnCheck, CliError> {
+        let question = repaired(&draft.question, draft.fixes.iter().chain(fix));
+        let text = question_file::print(&question, &draft.expected, self.registry)?;
+        let file = fencepost_fixtures::yaml::from_str(&text).expect("a printed file can be read");
+        Overrides::default().applied_to_file(&file, Path::new("the saved file"), None, self.registry)
+    }
+}
+
+impl Draft {
+    /// The fixes that the hunt has applied on the entry's path are apart from the user's own rules.
+    fn of(entry: &Entry) -> Self {
+        let mut question = Question { walks: None, ..entry.case.question.clone() };
+        let is_hunts = |(key, value): &mut (String, String)| entry.other_rules.contains(&format!("{key}={value}"));
+        let fixes = question.rules.extract_if(.., is_hunts).map(|(key, value)| Repair::rule(&key, &value)).collect();
+        Self { question, fixes, expected: Expected::default() }
+    }
+
+    /// Each change raises one of these numbers.
+    fn size(&self) -> (usize, usize) {
+        let failures = self.expected.verdicts.values().filter(|verdict| verdict.is_failure()).count();
+        (self.fixes.len(), failures + self.expected.causes.values().map(Vec::len).sum::<usize>())
+    }
+}

@@ -1,0 +1,96 @@
+//! All outputs name one cause, and the files that we write keep their meaning. `.ci/checks/cause_laws.py` tries random ones.
+
+use std::fs;
+
+use serde_json::Value;
+
+use crate::program::Folder;
+use crate::questions::{expect, read};
+
+fn with_file(name: &str, text: &str) -> Folder {
+    let folder = Folder::new();
+    fs::write(folder.0.path().join(name), text).expect("written");
+    folder
+}
+
+fn verdict(folder: &Folder, is_wanted: impl Fn(&Value) -> bool) -> Value {
+    let report = folder.report();
+    report["verdicts"].as_array().expect("a list").iter().find(|one| is_wanted(one)).expect("a verdict").clone()
+}
+
+#[test]
+fn an_undone_fix_is_named_by_every_output() {
+    let name = "replication/kafka-4.4/general:writes=1,1,0,0:chosen=2:rule.KIP-279=undone";
+    let folder = with_file("q.yaml", &format!("configuration: {name}\nexpect: {{isr-has-committed: fails}}\n"));
+    for format in ["summary", "table"] {
+        expect(&folder, &format!("check {name} --format {format} --json r.json"), 1, &["KAFKA-6361"]);
+    }
+    assert_eq!(verdict(&folder, |one| one["name"] == "isr-has-committed")["kafka_bug"], "KAFKA-6361");
+    expect(&folder, &format!("show {name}"), 0, &["KAFKA-6361"]);
+    expect(&folder, &format!("show {name} --violates isr-has-committed"), 0, &["KAFKA-6361"]);
+    expect(&folder, "check q.yaml --print-config", 0, &["isr-has-committed: fails because KAFKA-6361"]);
+}
+
+#[test]
+fn a_later_bug_is_never_written_for_a_release_but_a_stored_file_may_name_it() {
+    let bounds = "start.isr=A:writes=1,0,0,0:epochs=1:fences=2:fenced=A,B,C,D:unfences=1:resends=1";
+    let file = format!("configuration: replication/1.1.0/general:{bounds}\nexpect:\n  no-acked-record-lost: fails");
+    let folder = with_file("q.yaml", &file);
+    assert!(!expect(&folder, "check q.yaml --print-config", 0, &["later releases"]).contains("resent-proposal"));
+    fs::write(folder.0.path().join("q.yaml"), file + " because resent-proposal").expect("written");
+    folder.run("check q.yaml --json r.json");
+    assert_eq!(folder.report()["verdicts"][0]["differences"], serde_json::json!([]));
+    let lost = verdict(&folder, |one| one["name"] == "no-acked-record-lost");
+    assert!(lost["came_later"] == true && lost.get("finding").is_none(), "{lost}");
+}
+
+#[test]
+fn a_hunt_of_a_release_lists_no_bug_that_needs_the_hunts_own_fixes_and_came_later() {
+    let folder = Folder::new();
+    let text = expect(&folder, "hunt consumer/2.2 --effort 1 --threads 1 --json r.json", 1, &["KAFKA-7747"]);
+    assert!(!text.contains("later releases") && !read(&folder, "r.json").contains("\"late-answer\""), "{text}");
+}
+
+#[test]
+fn a_printed_file_keeps_kafkas_names_and_adds_no_expectation() {
+    let folder = with_file("q.yaml", "configuration: replication/4.4/starter-2\nset: {min.insync.replicas: 2}\n");
+    let printed =
+        expect(&folder, "check q.yaml --print-config", 0, &["\n  min.insync.replicas: 2\n", "\n  # settings: "]);
+    assert!(!printed.contains("\n  min_isr:") && printed.ends_with("expect:\n"), "{printed}");
+}
+
+#[test]
+fn a_saved_file_gets_only_the_other_fixes_that_it_needs() {
+    let (folder, file) = (Folder::new(), "s/replaced-record.yaml");
+    expect(&folder, "hunt consumer/kafka-4.4 --effort 1 --threads 1 --until replaced-record --save s", 1, &[]);
+    let (fix, text) = ("--rule confirmation=end-offset-and-epoch", read(&folder, file));
+    assert!(
+        text.starts_with(&format!("# This file fails because of replaced-record, and passes with {fix}.")),
+        "{text}"
+    );
+    expect(&folder, &format!("check {file}"), 1, &["replaced-record"]);
+    expect(&folder, &format!("check {file} {fix}"), 0, &[]);
+    // Kafka's own value for the one other rule that the file changes.
+    let rule = expect(&folder, "check consumer/kafka-4.4/general --print-config", 0, &[]);
+    let rule = rule.lines().find_map(|line| line.strip_prefix("  late_fetch: ")).expect("a rule");
+    expect(&folder, &format!("check {file} {fix} --rule late_fetch={rule}"), 1, &["late-answer"]);
+}
+
+#[test]
+fn a_limit_of_one_file_hides_nothing_about_another() {
+    let folder = with_file("idle.yaml", "configuration: replication/kafka-4.4/general\n");
+    fs::write(folder.0.path().join("large.yaml"), "configuration: replication/kafka-4.4/starter-2\n").expect("written");
+    expect(&folder, "check large.yaml --state-limit 1000", 4, &[]);
+    expect(&folder, "check idle.yaml large.yaml --state-limit 1000 --json r.json", 2, &["NOTHING TESTED"]);
+    assert!(verdict(&folder, |one| one["file"] == "idle.yaml")["untested"].is_string());
+    assert!(verdict(&folder, |one| one["file"] == "large.yaml")["untested"].is_null());
+}
+
+#[test]
+fn junit_has_both_the_violation_and_the_limit_of_a_file() {
+    let folder = with_file("q.yaml", "configuration: replication/kip-101/starter-2\n");
+    expect(&folder, "check q.yaml --state-limit 20000 --junit r.xml", 4, &[]);
+    let xml = read(&folder, "r.xml");
+    let message = xml.split("<error message=\"").nth(1).and_then(|rest| rest.split('"').next()).expect("an error");
+    assert!(message.contains("fails in") && message.to_lowercase().contains("cut short"), "{message}");
+}
