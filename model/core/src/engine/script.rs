@@ -22,6 +22,24 @@ pub struct Script {
     roles: Arc<[String]>,
 }
 
+/// How closely an enabled action resembles one of a script, the closest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::exhaustive_enums, reason = "hidden")]
+pub enum Likeness {
+    /// It is the same action, or makes the same choice.
+    Same,
+    /// The same actor has a timer of the same kind, with other arguments.
+    Similar,
+    /// It is a timer or a message of the same kind, at another actor.
+    Elsewhere,
+    /// They have nothing in common.
+    Unlike,
+}
+
+/// Chooses the next step of a path, or ends it. It gets the number of enabled actions, and a function that compares the
+/// enabled action with one index to the script's action with another.
+pub type Steering<'a> = dyn FnMut(usize, &dyn Fn(usize, usize) -> Likeness) -> Option<usize> + 'a;
+
 /// The index of an actor that the bounds do not have.
 const ABSENT: u8 = u8::MAX;
 
@@ -62,6 +80,29 @@ impl Script {
     /// Returns the path up to the first violation of the property with this index, if the actions lead to one.
     pub(crate) fn follow<P: Exported>(&self, world: &World<P>, property: usize) -> Option<Indices> {
         follow(world, &self.actions(&world.protocol), property).map(|(_, path)| path)
+    }
+
+    /// Like [`Self::follow`], but `steering` chooses each step.
+    pub(crate) fn steer<P: Exported>(
+        &self,
+        world: &World<P>,
+        property: usize,
+        steering: &mut Steering<'_>,
+    ) -> Option<Indices> {
+        let (claim, actions) = (world.protocol.properties().get(property)?, self.actions(&world.protocol));
+        let (mut state, mut path, mut enabled) = (world.initial(), Indices(vec![0]), Vec::new());
+        with_steps(&world.protocol, |taken| {
+            while (claim.holds)(world, &state) {
+                super::effort::spend(1, |prices| prices.step_ns);
+                enabled.clear();
+                world.actions(&state, &mut enabled);
+                let index = steering(enabled.len(), &|index, step| likeness::<P>(&actions[step], &enabled[index]))?;
+                taken.push(enabled[index]);
+                state = world.next_state(&state, enabled[index])?;
+                path.0.push(index);
+            }
+            Some(path)
+        })
     }
 
     /// Leaves out every action that the violation does not need.
@@ -114,6 +155,25 @@ fn follow<P: Exported>(
         }
         Some((std::mem::take(taken), path))
     })
+}
+
+fn likeness<P: Exported>(wanted: &ActionOf<P>, enabled: &ActionOf<P>) -> Likeness {
+    let is_same_kind = match (wanted, enabled) {
+        (Action::Timeout(_, one), Action::Timeout(_, other)) => discriminant(one) == discriminant(other),
+        (Action::Deliver(one), Action::Deliver(other)) | (Action::Drop(one), Action::Drop(other)) => {
+            discriminant(&one.msg) == discriminant(&other.msg)
+        }
+        _ => false,
+    };
+    if wanted == enabled || P::same_choice(wanted, enabled) {
+        Likeness::Same
+    } else if similar(wanted, enabled) {
+        Likeness::Similar
+    } else if is_same_kind {
+        Likeness::Elsewhere
+    } else {
+        Likeness::Unlike
+    }
 }
 
 fn similar<M, T: PartialEq>(one: &Action<M, T>, other: &Action<M, T>) -> bool {

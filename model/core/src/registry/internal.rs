@@ -23,7 +23,7 @@ use crate::engine::plot::{Move, Obstacle, Played, Plot};
 use crate::engine::protocol::{Configuration, Exported, Goal, Tier};
 use crate::engine::repeat::Repetition;
 use crate::engine::runs::Shortest;
-use crate::engine::script::Script;
+use crate::engine::script::{Script, Steering};
 use crate::engine::simulate::{Random, random_path};
 use crate::engine::story::Story;
 use crate::engine::survey::Facts;
@@ -64,6 +64,8 @@ pub trait Internal {
     fn shortest_path(&self, limits: &Limits, wanted: Wanted<'_>) -> Shortest;
     /// See `Script::follow`.
     fn follow(&self, script: &Script, property: usize) -> Option<Indices>;
+    /// See `Script::steer`.
+    fn steer(&self, script: &Script, property: usize, steering: &mut Steering<'_>) -> Option<Indices>;
     /// See `Script::shortened`.
     fn shortened(&self, script: &Script, property: usize) -> Script;
     /// Repeats a script with the same step numbers.
@@ -194,6 +196,10 @@ impl<P: Exported> Internal for Typed<P> {
 
     fn follow(&self, script: &Script, property: usize) -> Option<Indices> {
         within(&self.0.name, || script.follow(&self.world(), property))
+    }
+
+    fn steer(&self, script: &Script, property: usize, steering: &mut Steering<'_>) -> Option<Indices> {
+        within(&self.0.name, || script.steer(&self.world(), property, steering))
     }
 
     fn shortened(&self, script: &Script, property: usize) -> Script {

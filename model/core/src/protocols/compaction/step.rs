@@ -82,7 +82,7 @@ struct Step<'a> {
 impl Step<'_> {
     fn event(&mut self, log: &Log, timer: Timer) {
         self.handle(timer);
-        self.broker.observe_event(self.setting, self.added, (log, &self.before.world), timer);
+        self.broker.observe_event(self.setting, (log, &self.before.world), timer);
     }
 
     #[inline]

@@ -8,9 +8,9 @@ use super::cluster::Cluster;
 use super::epochs::{Epoch, Offset};
 use super::labels::Labels;
 use super::log::{Log, Record, Records};
+use super::remote::View;
 use super::setting::{Context, Setting};
 use super::steps::Step;
-use super::unclean::last_lacked;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(super) struct History {
@@ -62,7 +62,10 @@ impl History {
             Step::Age(offset) => self.age(offset),
             Step::DeleteRecords(offset) => self.allow(offset),
             // The operator gives up the records that a replica has only in the remote tier.
-            Step::DisableTiering(_) => before.replicas.iter().for_each(|replica| self.allow(replica.log.local_start)),
+            // Its local log start offset is only a belief, so the segments on its disk must agree.
+            Step::DisableTiering(_) => {
+                before.replicas.iter().for_each(|replica| self.allow(replica.log.local_start.min(replica.log.base())));
+            }
             Step::Elect(broker) if setting.bounds.unclean && !before.replica(broker).in_isr => {
                 let mut winner = before.replica(broker).log;
                 // With this rule, the broker already has the files of a bootstrap that it has not finished.
@@ -71,7 +74,7 @@ impl History {
                 {
                     winner.epochs = before.remote.segment(id).checkpoint;
                 }
-                let lacked = last_lacked(&winner, &before.remote.latest(setting), setting);
+                let lacked = last_unstored(&winner, &before.remote.latest(setting));
                 self.elect_uncleanly(&winner, lacked.map_or(winner.start, |offset| offset + 1));
             }
             _ => {}
@@ -99,4 +102,16 @@ impl History {
         self.committed.truncate(shared);
         self.removable = self.removable.min(shared).max(readable);
     }
+}
+
+/// The last offset of the log's remote range that no finished segment has in the log's epoch.
+///
+/// It looks at the segments themselves. A broker's lookup is under test, and would excuse each record that it fails to find.
+fn last_unstored(log: &Log, view: &View<'_>) -> Option<Offset> {
+    let is_stored = |offset: Offset, epoch: Epoch| {
+        let mut segments = view.finished().map(|id| view.segment(id));
+        segments.any(|segment| offset < segment.next() && segment.epochs.at(offset) == Some(epoch))
+    };
+    (log.start..log.base())
+        .rfind(|offset| !(log.is_tiered && log.epochs.at(*offset).is_some_and(|epoch| is_stored(*offset, epoch))))
 }

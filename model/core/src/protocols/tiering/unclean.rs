@@ -12,7 +12,7 @@ use super::remote::View;
 use super::setting::{Context, Setting};
 
 /// The last offset of the log's remote range that it cannot read.
-pub(super) fn last_lacked(log: &Log, view: &View<'_>, setting: &Setting) -> Option<Offset> {
+fn last_lacked(log: &Log, view: &View<'_>, setting: &Setting) -> Option<Offset> {
     (log.start..log.base()).rfind(|offset| read(log, view, *offset, setting).is_none())
 }
 

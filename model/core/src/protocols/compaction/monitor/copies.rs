@@ -40,6 +40,18 @@ impl<'a> Scanned<'a> {
         });
         !is_unindexed(marker) && previous.map_or_else(|| self.earlier.has_data(marker), Batch::is_transactional_data)
     }
+
+    /// True if a consumer could read records of this marker's transaction when the round started.
+    ///
+    /// The log decides wherever it still shows them, so a tracker that forgets them cannot start the marker's retention.
+    fn has_readable_data(&self, marker: &Batch) -> bool {
+        let is_earlier = |batch: &&Batch| batch.base < marker.base && batch.producer() == marker.producer();
+        let previous = self.log.batches.iter().rfind(is_earlier);
+        let is_readable =
+            |batch: &Batch| batch.is_transactional_data() && !batch.is_empty() && batch.last() >= self.log.start;
+        previous.is_some_and(is_readable)
+            || previous.is_none_or(|batch| batch.base < self.from) && self.has_data(marker)
+    }
 }
 
 impl Pass<'_> {
@@ -76,11 +88,17 @@ impl Pass<'_> {
         }
         // `read-committed-isolated` reports a committed batch that the transaction index lists.
         let is_aborted = || truth.is_aborted(batch) || is_listed(log, batch);
+        // The offset map is the cleaner's own work, so the log must confirm that a newer record replaces a tombstone.
+        let is_replaced = |offset: u8, key: u8| {
+            let newer = round.map[usize::from(key)];
+            let mut records = log.batches.iter().filter(|batch| !truth.is_aborted(batch)).flat_map(Batch::keyed);
+            is_superseded(round, offset, key) && records.any(|(at, record)| (at, record.key) == (newer, key))
+        };
         let lost_tombstone = || {
             batch.records().any(|(at, record)| {
                 record.tombstone
                     && record.key != UNKEYED
-                    && !is_superseded(round, batch.base + at, record.key)
+                    && !is_replaced(batch.base + at, record.key)
                     && copy.is_none_or(|copy| copy.records().all(|(kept, _)| kept != at))
             })
         };
@@ -116,7 +134,8 @@ impl Pass<'_> {
     /// Updates the removal deadlines of a retained tombstone or marker. Returns a violation if it is overdue.
     ///
     /// The retention counts from the round that sets the delete horizon or, in variants without one, from the first
-    /// round that retains the tombstone or finds no data for the marker.
+    /// round that retains the tombstone or finds no data for the marker. A horizon that a marker gets while its records
+    /// remain starts nothing (KAFKA-4545).
     fn retention(&self, scanned: &Scanned<'_>, batch: &Batch, copy: &mut Batch) -> u32 {
         let Self { setting, round, retention, .. } = *self;
         (copy.due, copy.late) = (batch.due, batch.late);
@@ -126,7 +145,8 @@ impl Pass<'_> {
         }
         let stamps = matches!(copy.horizon_rule(&setting.rules), HorizonRule::BatchHeader | HorizonRule::RecordHeader);
         let is_needed = || is_marker && scanned.has_data(batch);
-        if copy.due == 0 && (copy.horizon != 0 || !stamps && !is_needed()) {
+        let is_stamped = || copy.horizon != 0 && !(is_marker && scanned.has_readable_data(batch));
+        if copy.due == 0 && (is_stamped() || !stamps && !is_needed()) {
             copy.due = round.now + retention;
         }
         if !setting.bounds.watch || is_needed() || !is_marker && batch.last() >= round.cleaned_to {

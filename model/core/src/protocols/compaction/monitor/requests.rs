@@ -3,7 +3,6 @@
 use fencepost_fixtures::variants::HorizonRule;
 
 use super::{bit, write_time};
-use crate::protocols::compaction::added::Added;
 use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
 use crate::protocols::compaction::bounds::{Bounds, Setting};
 use crate::protocols::compaction::broker::{Broker, Role, World};
@@ -21,17 +20,12 @@ fn promise(is_kept: bool, text: &'static str) -> Judged {
 
 impl Broker {
     /// Observes a local event. `old` and `world` are from before it.
-    pub(crate) fn observe_event(
-        &mut self,
-        setting: &Setting,
-        added: &Added,
-        (old, world): (&Log, &World),
-        timer: Timer,
-    ) {
+    pub(crate) fn observe_event(&mut self, setting: &Setting, (old, world): (&Log, &World), timer: Timer) {
         match timer {
             Timer::End { producer, commit } => {
-                let earliest = if added.bounds.snapshots { self.truth.after_last_marker(old, producer) } else { 0 };
-                self.truth.decide(old, producer, old.producer(producer).open.max(earliest), commit);
+                // The batches show which records the marker decides. The producer state can only add deleted ones.
+                let first = old.producer(producer).open.min(old.start).max(self.truth.after_last_marker(old, producer));
+                self.truth.decide(old, producer, first, commit);
             }
             Timer::DeleteOldest => self.observe_removals(setting, old),
             Timer::Truncate { .. } | Timer::Lose { .. } | Timer::Crash { .. } if self.log.end < old.end => {

@@ -16,6 +16,7 @@ impl Step<'_> {
         self.check_poll(found);
         self.check_position(found);
         self.check_epochs(found);
+        self.check_last_seen(found);
         self.check_reset(found);
         self.check_divergence(found);
         self.check_reaction(found);
@@ -128,6 +129,19 @@ impl Step<'_> {
             };
             require!(found, POSITION, is_current, "The request lacks the latest leader epoch that the client knows.");
         }
+    }
+
+    /// The client may reject metadata below its last seen epoch, so it must really have seen that epoch.
+    fn check_last_seen(&self, found: &mut Breaches) {
+        let told = match self.input {
+            Input::Timer(Timer::Metadata(heard)) | Input::Message(Msg::Metadata(heard)) => heard.epoch,
+            Input::Message(Msg::ListOffsetsReply(_, _, _, Ok((_, epoch)))) => epoch,
+            // `check_position` judges the epoch of a seek or a committed offset.
+            _ => self.after.position.epoch,
+        };
+        let seen = self.after.last_seen;
+        let is_known = seen <= told.max(self.before.last_seen);
+        require!(found, PROGRESS, is_known, "The client waits for leader epoch {seen}, which nobody has told it.");
     }
 
     /// A reset goes where the application or its policy says.

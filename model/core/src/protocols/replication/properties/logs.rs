@@ -28,15 +28,15 @@ pub(super) fn committed_agree(state: &State) -> bool {
     })
 }
 
-/// Returns true if `log` has every committed record from its start offset on. `of` selects which of each leader's
-/// committed offsets to check.
+/// Returns true if `log` has every committed record. Nothing deletes records in this model, so the log's own start offset
+/// excuses none. `of` selects which of each leader's committed offsets to check.
 fn holds(log: &Log, state: &State, of: fn(&Broker) -> u8) -> bool {
     state.actors.brokers().iter().all(|broker| {
         let offsets = of(broker);
         // Most brokers have committed nothing.
         broker.committed == [Record::NONE; MAX_OFFSETS]
             || (0..).zip(&broker.committed).all(|(offset, record)| {
-                let asked = offset >= log.start && *record != Record::NONE && offsets >> offset & 1 == 1;
+                let asked = *record != Record::NONE && offsets >> offset & 1 == 1;
                 !asked || log.get(offset) == Some(*record)
             })
     })
