@@ -92,6 +92,9 @@ pub fn goals() -> Vec<Goal> {
     for (bounds, labels) in COVERAGE {
         list.cover_rows(&format!("{ORACLE}/{bounds}"), labels, &["KIP-848", "KIP-1251"]);
     }
+    // The target never changes here, so the member reaches this label by replacing one topic with another.
+    let (configuration, aim) = (format!("{ORACLE}/two-subscriptions-and-interval"), vec![Label::UnrevokedStrip.into()]);
+    list.add("subscription-replaces-its-topic", &configuration, Aim::Label(aim), &["KIP-848"], None);
     list.goals
 }
 

@@ -167,6 +167,8 @@ pub(super) const ROWS: &Coverage<Label> = &[
             Label::FutureBack,
         ],
     ),
+    // With three brokers, one proposal removes two followers.
+    ("proposal-kept/leaves-and-joins", &[Label::Shrink]),
     ("proposal-kept/request-given-up", &[Label::Failed]),
     ("proposal-kept/controlled-shutdown", &[Label::ShutDown]),
     ("proposal-kept/last-known-leader", &[Label::ElectLastKnown]),
