@@ -123,7 +123,7 @@ impl Fuzzer<'_> {
             let result =
                 judged.promises.iter_mut().find(|it| it.promise.name == name).expect("a promise of the subject");
             match verdict {
-                Verdict::Broken(breakdown) => judged.fault = Some((breakdown.fault.clone(), save("broken"))),
+                Verdict::Broken(breakdown) => judged.fault = Some((breakdown.fault.with_seed(*seed), save("broken"))),
                 Verdict::Failed(failure) => {
                     let message = promise.map_or("a response or a state is wrong", LogPromise::breach);
                     let details = terminal::abridged_failure(&trace.header().id, failure);

@@ -30,6 +30,7 @@ use self::campaign::{Campaign, Difference, NEEDS_KIP_1251};
 use self::dice::{Limits, Roll};
 use self::workload::{Recording, record};
 use crate::protocols::adapter::base_name;
+use crate::protocols::panics::watch;
 use crate::protocols::with_trace;
 use crate::replay::annotation::Annotated;
 use crate::replay::cause::Promise;
@@ -37,7 +38,7 @@ use crate::replay::design::FUZZED_WITH;
 use crate::replay::document::replay_annotated;
 use crate::replay::fingerprint::oracle;
 use crate::replay::recording;
-use crate::replay::replayer::Verdict;
+use crate::replay::replayer::{Replay, Verdict};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, FaultKind, Feature, Hello, Kind, Settings};
 
@@ -214,7 +215,21 @@ impl Fuzzer<'_> {
         }
     }
 
+    /// A sequence in which the reference panics has no expected responses, so it is broken whatever the target does.
     fn attempt(
+        &mut self,
+        sequence: &Sequence,
+        rolls: &[Roll],
+        state_interval: usize,
+        max_steps: usize,
+    ) -> Result<(Document, Annotated, Limits), Fault> {
+        let (compared, panic) = watch(|| self.compare(sequence, rolls, state_interval, max_steps));
+        let (trace, played, limits) = compared?;
+        let operations = played.replay.operations;
+        Ok((trace, panic.map_or(played, |panic| Replay { operations, ..Replay::panicked(panic) }.into()), limits))
+    }
+
+    fn compare(
         &mut self,
         sequence: &Sequence,
         rolls: &[Roll],

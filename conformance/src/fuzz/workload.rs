@@ -11,7 +11,9 @@ use serde_json::Value;
 use super::dice::{Dice, Limits, Roll};
 use crate::protocols::playable::Playable;
 use crate::protocols::reference::Reference;
-use crate::targets::{Action, Answered, Fault, Feature, Input, Place, Ready, Reset, Settings, Target};
+use crate::targets::{
+    Action, Answered, Fault, FaultKind, Feature, Input, Place, Ready, Reply, Reset, Settings, Target,
+};
 
 pub(super) type StateOf<W> = <<W as Workload>::Protocol as Terms>::State;
 
@@ -51,6 +53,7 @@ pub(super) struct Recording<'a> {
     pub(super) max_steps: usize,
 }
 
+/// If the reference panics, the trace ends with that step, so that `replay` repeats the panic.
 pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits) -> Result<Trace<W::Protocol>, Fault> {
     let &Recording { header, design, rolls, features, state_interval, max_steps } = recording;
     let mut reference = Reference::default();
@@ -58,18 +61,23 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
     let (mut workload, configure) = W::new(&mut limits.dice(&rolls[0]), features);
     let configure = serde_json::from_value(configure).expect("a workload writes a valid configuration");
     let settings = Settings { variant: Some(design), ..Settings::default() };
-    let first_epoch = match target.reset(&Reset { trace: &header.id, configure: &configure, settings })? {
-        Ready::Ok(prepared) => prepared.first_epoch.unwrap_or(1),
-        Ready::Skipped(reason) => return Err(Fault::broken(reason)),
-    };
+    let first_epoch =
+        match unless_panicked(target.reset(&Reset { trace: &header.id, configure: &configure, settings }))? {
+            Some(Ready::Ok(prepared)) => prepared.first_epoch.unwrap_or(1),
+            Some(Ready::Skipped(reason)) => return Err(Fault::broken(reason)),
+            None => return Ok(without_steps(header, configure)),
+        };
     let at: Option<BrokerName> = W::PLACE.map(|place| place.parse().expect("a valid name"));
-    let mut send = |action: Action<'_, W::Protocol>, at: Option<&BrokerName>| {
-        target.step(&Input { trace: &header.id, at: Place::START, broker: at, action, message: None, observe: true })
+    let mut send = |action: Action<'_, W::Protocol>, broker: Option<&BrokerName>, at: Place| {
+        unless_panicked(target.step(&Input { trace: &header.id, at, broker, action, message: None, observe: true }))
     };
-    let mut state = send(Action::Observe, at.as_ref())?.state.expect("the reference shows its state");
+    let Some(first) = send(Action::Observe, at.as_ref(), Place::START)? else {
+        return Ok(without_steps(header, configure));
+    };
+    let mut state = first.state.expect("the reference shows its state");
     let start = workload.expected(state.clone());
     let mut steps = Vec::new();
-    for roll in rolls[1..].iter().map(Some).chain([None]) {
+    'rolls: for roll in rolls[1..].iter().map(Some).chain([None]) {
         let operations = match roll {
             _ if steps.len() == max_steps => break,
             Some(roll) => workload.operations(&mut limits.dice(roll), &state, first_epoch),
@@ -85,7 +93,9 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
             if steps.len() == max_steps || W::Protocol::operation_lacks(&operation, &configure, features).is_some() {
                 continue;
             }
-            let reply = send(Action::Operation(&operation), at.as_ref())?;
+            let reply = send(Action::Operation(&operation), at.as_ref(), Place::step(steps.len() + 1))?;
+            let has_panicked = reply.is_none();
+            let reply = reply.unwrap_or_else(|| Reply { state: Some(state.clone()), ..Reply::new(Answered::Nothing) });
             let (answer, error) = match reply.answered {
                 Answered::Answer(answer) => (Some(answer), None),
                 Answered::Error(error) => (None, Some(error.parse().map_err(Fault::broken)?)),
@@ -94,7 +104,7 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
             };
             workload.record(&operation, answer.as_ref(), &state);
             state = reply.state.expect("the reference shows its state");
-            let is_compared = roll.is_none() || (steps.len() + 1) % state_interval == 0;
+            let is_compared = !has_panicked && (roll.is_none() || (steps.len() + 1) % state_interval == 0);
             steps.push(Step {
                 at,
                 operation,
@@ -106,10 +116,65 @@ pub(super) fn record<W: Workload>(recording: &Recording<'_>, limits: &mut Limits
                 refuse: Vec::new(),
                 note: None,
             });
+            if has_panicked {
+                break 'rolls;
+            }
         }
     }
     let header = Header { decisive: Some(steps.len()), ..header.clone() };
     // In a trace, the first epoch is always 1.
     let behaviour = W::Protocol::shift(&Behaviour { configure, setup: Vec::new(), start, steps }, 1 - first_epoch);
     Ok(Trace { header, body: Body::Behaviour(behaviour) })
+}
+
+fn unless_panicked<T>(result: Result<T, Fault>) -> Result<Option<T>, Fault> {
+    result.map(Some).or_else(|fault| if fault.kind == FaultKind::Died { Ok(None) } else { Err(fault) })
+}
+
+fn without_steps<V: Terms>(header: &Header, configure: V::Configure) -> Trace<V> {
+    let start = serde_json::from_str("{}").expect("every entity of a state is optional");
+    let behaviour = Behaviour { configure, setup: Vec::new(), start, steps: Vec::new() };
+    Trace { header: Header { decisive: Some(0), ..header.clone() }, body: Body::Behaviour(behaviour) }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::atomic::AtomicBool;
+
+    use crate::fuzz::{Fuzzer, Subject};
+    use crate::protocols::panics::PANICKING_SEED;
+    use crate::protocols::reference::ReferenceLauncher;
+    use crate::replay::document::replay_annotated;
+    use crate::replay::replayer::Verdict;
+    use crate::targets::Settings;
+    use crate::targets::implementation::Launcher as _;
+
+    #[test]
+    fn a_panic_of_the_reference_names_its_seed_and_leaves_a_trace_that_repeats_it() {
+        for subject in Subject::ALL {
+            let mut target = ReferenceLauncher.launch().unwrap();
+            let mut fuzzer = Fuzzer {
+                launcher: &ReferenceLauncher,
+                hello: target.open_hello().unwrap(),
+                target,
+                subject,
+                name: "kafka-4.4",
+                design: "kafka-4.4".to_owned(),
+                mutant: None,
+                is_thorough: false,
+                truncates: false,
+                cancelled: &AtomicBool::new(false),
+            };
+            let campaign = fuzzer.run(&mut [0, PANICKING_SEED].into_iter()).unwrap();
+            assert_eq!((campaign.agreed, campaign.differences.len()), (1, 1), "{subject}");
+            let (fault, _) = fuzzer.judged(&campaign, &[], None).fault.unwrap();
+            assert_eq!(
+                fault.message,
+                format!("fencepost's reference panicked at step 2: planted (seed {PANICKING_SEED})")
+            );
+            let saved = &campaign.differences[0];
+            let again = replay_annotated(&saved.trace, &fuzzer.hello, fuzzer.target.as_mut(), Settings::default());
+            assert!(matches!(saved.verdict, Verdict::Broken(_)) && again.replay.verdict == saved.verdict, "{subject}");
+        }
+    }
 }

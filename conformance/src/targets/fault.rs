@@ -31,6 +31,11 @@ impl Fault {
         }
     }
 
+    /// The same fault, with the seed of the random operations that caused it.
+    pub(crate) fn with_seed(&self, seed: u64) -> Self {
+        Self { message: format!("{} (seed {seed})", self.message), ..self.clone() }
+    }
+
     /// Creates a fault with an empty `standard_error`.
     #[must_use]
     pub fn new(kind: FaultKind, message: impl Into<String>) -> Self {

@@ -115,7 +115,7 @@ pub(super) fn random<J: Judge>(
             Err(_) if stage.cancelled.load(Ordering::Relaxed) => break,
             Err(fault) => {
                 let saved = output.save(&format!("{}-broken-{seed}", J::SUBJECT), &file::write(None, None, &history));
-                tally.judged.fault = Some((fault, saved));
+                tally.judged.fault = Some((fault.with_seed(seed), saved));
             }
         }
         if !is_whole || tally.judged.fault.is_some() {
