@@ -111,11 +111,6 @@ impl Limit {
         self.records(protocol).next()
     }
 
-    /// Its cause, with the name that `findings` has for it.
-    pub(crate) fn summary(&self) -> String {
-        self.report.as_ref().map_or_else(|| self.cause.clone(), |report| format!("{} [{}]", self.cause, report.name))
-    }
-
     /// Its name in a hunt.
     pub(crate) fn name(&self) -> String {
         if let Some(name) = &self.name {

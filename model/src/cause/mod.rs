@@ -30,7 +30,7 @@ mod trigger;
 mod words;
 
 pub(crate) use case::{Case, Lab, Retelling};
-pub(crate) use diagnosis::{Diagnosis, stored_finding};
+pub(crate) use diagnosis::Diagnosis;
 pub(crate) use limits::Limit;
 pub(crate) use mistake::{Mistake, Told};
 pub(crate) use rejected::rejected_in;

@@ -4,6 +4,8 @@ use serde_json::{Value, json};
 
 use super::{Cause, Diagnosis, Repair};
 
+const LATER: &str = "that is known only from later releases";
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Length {
     /// A few words that follow a violation.
@@ -15,12 +17,9 @@ pub(crate) enum Length {
 impl Diagnosis {
     /// Returns `None` for a new cause, unless it is a bug that the user has brought back.
     pub(crate) fn words(&self, length: Length) -> Option<String> {
-        let (property, cause) = (self.property, self.known().unwrap_or(&self.cause));
+        let (violated, cause) = (format!("{} is violated", self.property), self.known().unwrap_or(&self.cause));
         let (short, long) = match (cause, cause.reported_finding()) {
-            _ if self.came_later => (
-                "a cause that is known only from later releases".to_owned(),
-                format!("{property} is violated in the model, in a way that is known only from later releases"),
-            ),
+            _ if self.came_later => (format!("a cause {LATER}"), format!("{violated} in the model, in a way {LATER}")),
             (_, Some(finding)) => {
                 let title = cause.limit().map_or(finding.title, |limit| &limit.cause);
                 (format!("finding {}", finding.name), format!("Known finding {}: {title}", finding.name))
@@ -30,16 +29,16 @@ impl Diagnosis {
                 let noun = if bug.id.starts_with("KAFKA-") { "Kafka bug " } else { "Kafka's bug before " };
                 let name = format!("{}{}", if bug.is_withdrawn() { "" } else { noun }, bug.label());
                 let change = if bug.is_withdrawn() { "has a planted bug that resembles" } else { "lacks the fix of" };
-                let undone = |_| format!("{property} is violated, because the design {change} {}", bug.id);
+                let undone = |_| format!("{violated}, because the design {change} {}", bug.id);
                 (name.clone(), format!("{}: {}", self.undone.as_ref().map_or(name, undone), bug.title))
             }
             (Cause::Limit(limit), _) => {
-                (format!("a known limit. {}", limit.cause), format!("Known limit: {}", limit.summary()))
+                let name = limit.report.as_ref().map(|report| format!(" [{}]", report.name)).unwrap_or_default();
+                (format!("a known limit. {}", limit.cause), format!("Known limit: {}{name}", limit.cause))
             }
-            (Cause::Permitted(when), _) => (
-                format!("Kafka permits that {when}"),
-                format!("Permitted by the settings: {property} is violated {when}"),
-            ),
+            (Cause::Permitted(when), _) => {
+                (format!("Kafka permits that {when}"), format!("Permitted by the settings: {violated} {when}"))
+            }
             _ => return None,
         };
         Some(if length == Length::Short { short } else { long })
@@ -82,20 +81,11 @@ impl Cause {
         match self {
             Self::Finding(finding) => finding.name.to_owned(),
             Self::FixedInKafka(bug, _) => bug.id.clone(),
-            Self::Design(repair) => repair.name(),
+            Self::Design(Repair::Mutant(mutant)) => mutant.clone(),
+            Self::Design(Repair::Rule { key, .. }) => format!("rule-{key}"),
             Self::Limit(limit) => limit.name(),
             Self::Permitted(when) => format!("permitted-{}", when.replace(|c: char| !c.is_alphanumeric(), "-")),
             Self::Several | Self::Unknown => property.to_owned(),
-        }
-    }
-}
-
-impl Repair {
-    /// The name of the new cause that it removes.
-    pub(crate) fn name(&self) -> String {
-        match self {
-            Self::Mutant(mutant) => mutant.clone(),
-            Self::Rule { key, .. } => format!("rule-{key}"),
         }
     }
 }

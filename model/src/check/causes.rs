@@ -37,7 +37,7 @@ pub(crate) fn resolve(given: &str, custom: &Custom, registry: &Registry) -> Resu
     }
     let mut names: Vec<_> = Known::all().map(Known::cause_name).collect();
     names.extend(custom.rules.iter().map(|rule| format!("rule-{}", rule.name)));
-    names.extend(Repair::all(custom).iter().map(Repair::name));
+    names.extend(Repair::all(custom).into_iter().map(|repair| Cause::Design(repair).name("")));
     for subject in registry.subjects().filter(|subject| Name::of(subject.name()).protocol == custom.protocol) {
         names.extend(Name::of(subject.name()).mutant.map(str::to_owned));
         names.extend(subject.conditions().iter().map(|condition| Cause::Permitted(condition.outside).name("")));

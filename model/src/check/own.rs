@@ -145,6 +145,8 @@ impl OwnCheck {
     pub(crate) fn judge_causes(&self, outcome: &mut Outcome, registry: &Registry, limits: &Limits) {
         let subject = &self.custom.subject;
         let lab = Storyline::lab(self.story.as_ref(), registry);
+        // A stored file can name what the experiments find on a bug's own example.
+        let experiments = Lab { uses_record: false, ..Storyline::lab(self.story.as_ref(), registry) };
         let Some(run) = outcome.runs.iter_mut().find(|run| Arc::ptr_eq(&run.subject, subject)) else { return };
         let verdicts = &mut outcome.report.verdicts[run.verdicts.clone()];
         let (summary, violations) = verdicts.split_first_mut().expect("every run has a summary");
@@ -155,17 +157,11 @@ impl OwnCheck {
             let first = lab.case_at(subject.as_ref(), &path, id);
             let is_expected = |one: &Diagnosis, violation: &Case| is_among(names, &one.cause, violation);
             let search = |question: &Question| self.violation(&lab, question, *property, limits);
-            let causes = |first: Case| {
-                let are_expected = |causes: &Causes| causes.found.iter().all(|(one, case)| is_expected(one, case));
-                let own = Causes::behind(first.clone(), &lab, &search, &is_expected);
-                if are_expected(&own) {
-                    return own;
-                }
-                // A stored file can name what the experiments find on a bug's own steps.
-                let lab = Lab { uses_record: false, ..Storyline::lab(self.story.as_ref(), registry) };
-                Some(Causes::behind(first, &lab, &search, &is_expected)).filter(are_expected).unwrap_or(own)
-            };
-            let problem = match first.map(causes) {
+            let are_expected = |causes: &Causes| causes.found.iter().all(|(one, case)| is_expected(one, case));
+            let causes = |lab| Some(Causes::behind(first.clone()?, lab, &search, &is_expected));
+            let accepted =
+                |own| if are_expected(&own) { own } else { causes(&experiments).filter(are_expected).unwrap_or(own) };
+            let problem = match causes(&lab).map(accepted) {
                 None => Some("this protocol cannot name causes".to_owned()),
                 Some(Causes { cut: Some(cut), .. }) => {
                     (outcome.report.cut, summary.found) = (true, Answer::Cut(cut));

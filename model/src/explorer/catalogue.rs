@@ -9,7 +9,7 @@ use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::history::{Bug, history};
 use serde::Serialize;
 
-use crate::cause::{Cause, Diagnosis, Lab, Length, stored_finding};
+use crate::cause::{Cause, Diagnosis, Lab, Length};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::Indices;
 use crate::engine::protocol::Aim;
@@ -100,7 +100,8 @@ pub(crate) fn counterexamples(registry: &Registry) -> Vec<Counterexample> {
         });
         for (name, title, configuration, id, sources) in findings.chain(goals) {
             let Some(subject) = entry.subject(configuration) else { continue };
-            let finding = Finding::named(name).or_else(|| stored_finding(configuration, id));
+            let lists_it = |one: &&Finding| one.properties.contains(&id) && one.shows_in(configuration);
+            let finding = Finding::named(name).or_else(|| FINDINGS.iter().find(lists_it));
             let mut one = Counterexample::new(name.to_owned(), Arc::clone(subject), id, finding);
             (one.slug, one.title) = (name.replace('/', "--"), title.to_owned());
             one.steps = matrix.row(configuration).and_then(|row| row.fails.get(id).copied());

@@ -126,9 +126,9 @@ pub(super) fn causes_named(name: &str, custom: &Custom) -> Result<Vec<String>, U
 }
 
 fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
-    let bugs = Repair::all(custom)
-        .into_iter()
-        .flat_map(|repair| repair.kafka_bugs(custom).into_iter().map(move |bug| (bug, repair.name())));
+    let bugs = Repair::all(custom).into_iter().flat_map(|repair| {
+        repair.kafka_bugs(custom).into_iter().map(move |bug| (bug, Cause::Design(repair.clone()).name("")))
+    });
     for (bug, of_repair) in bugs {
         if of_repair == name && bug.trigger.is_empty() {
             return Ok(bug.id.clone());
@@ -136,7 +136,7 @@ fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
     }
     let name = Finding::named(name).map_or(name, |finding| finding.name);
     let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == custom.protocol);
-    let repairs: Vec<_> = Repair::all(custom).iter().map(Repair::name).collect();
+    let repairs: Vec<_> = Repair::all(custom).into_iter().map(|repair| Cause::Design(repair).name("")).collect();
     let properties = custom.subject.properties();
     let known: Vec<_> = findings
         .chain(Limit::all(custom.protocol).iter().filter_map(Limit::finding))
