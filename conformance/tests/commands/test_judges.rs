@@ -267,6 +267,14 @@ fn a_saved_history_still_gets_the_constant_inputs_of_earlier_releases() {
 }
 
 #[test]
+fn a_saved_history_fails_again_although_another_mistake_ends_it() {
+    let sandbox = with_mistake(&group(), ("stored.get(key) for", "None if request['member'] else stored.get(key) for"));
+    sandbox.write("wrong.py", &sandbox.read("wrong.py").replace("range(self.topics", "range(1, self.topics"));
+    sandbox.run(&format!("{TEST} {WRONG} --count 1 --out saved; ls saved/*-stored-* saved/*-converges-*"), 0);
+    assert_fails_again(&sandbox, WRONG, RIGHT);
+}
+
+#[test]
 fn a_terminal_names_each_phase_while_the_driver_is_slow() {
     let sandbox =
         with_mistake(REPLICAS, ("    match command:", "    __import__('time').sleep(0.05)\n    match command:"));

@@ -208,6 +208,9 @@ impl Observed {
 
     /// Adds what an earlier play of the same history has shown.
     fn add(&mut self, earlier: Self) {
+        if self.end == End::Complete {
+            self.end = earlier.end;
+        }
         self.operations += earlier.operations;
         for (situation, count) in earlier.tested {
             *self.tested.entry(situation).or_default() += count;

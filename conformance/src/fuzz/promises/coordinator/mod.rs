@@ -98,7 +98,7 @@ impl Judge for Coordinator {
         // A file does not say with which inputs it has failed, so it must pass with both.
         let constant = play(stage, Inputs::Constant)?;
         let is_judged = |promise: &&str| stage.progress.focus.is_none_or(|it| it == *promise) && !stage.allows(promise);
-        if constant.end != End::Complete || constant.breaches.keys().any(is_judged) {
+        if matches!(constant.end, End::Refused(_) | End::Dropped(_)) || constant.breaches.keys().any(is_judged) {
             return Ok(constant);
         }
         let mut varied = play(stage, Inputs::Varied)?;
