@@ -132,8 +132,10 @@ impl KipResult {
             _ if self.weight == Weight::Kept && self.lacks_judges => {
                 " This rests on part of the evidence; `test` runs every judge.".to_owned()
             }
-            Some((last, [])) => format!(" But the run did not test {last}."),
-            Some((last, others)) => format!(" But the run did not test {} or {last}.", others.join(", ")),
+            Some((last, [])) => format!(" This is a partial result: the run did not test {last}."),
+            Some((last, others)) => {
+                format!(" This is a partial result: the run did not test {} or {last}.", others.join(", "))
+            }
             None => String::new(),
         };
         format!("{} is {result}: {}.{caveat}", self.name, self.reason)
