@@ -18,7 +18,7 @@ use super::overrides::Overrides;
 use super::reports::Reports;
 use super::{CliError, checkout, print, question_files, warn};
 use crate::check::outcome::{Outcome, Run};
-use crate::check::own::{ExpectedVerdict, OwnCheck};
+use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::check::plan::{Engine, Method};
 use crate::check::spread::Spread;
 use crate::check::{self, CheckError, Options};
@@ -309,7 +309,7 @@ fn check(
     }
     if flags.print_config {
         let [check] = own.as_slice() else { return Err(CliError::Usage("--print-config takes one configuration")) };
-        let (mut expected, _) = with_causes(check, registry, &args.limits.without_signals());
+        let (expected, _) = with_causes(check, registry, &args.limits.without_signals());
         // A story keeps its comments if it is built in, or if there is nothing to fill in.
         let is_final = |file: &Path| !file.exists() || file.is_file() && expected.causes == check.expected.causes;
         print(match (&check.story, &check.file) {
@@ -317,13 +317,8 @@ fn check(
                 question_files::contents(file)?
             }
             (Some(story), _) => question_file::print_story(story, &check.custom, &expected),
-            (None, file) => {
-                // A new file shows how to expect something. A user's file keeps its meaning.
-                let starter = Starter::of(&check.custom).filter(|_| file.is_none() && expected.verdicts.is_empty());
-                let example = starter.and_then(|starter| check.custom.subject.find_property(&starter.property).ok());
-                expected.verdicts.extend(example.map(|property| (property, ExpectedVerdict::Holds)));
-                question_file::print(&check.given, &expected, registry)?
-            }
+            (None, Some(_)) => question_file::print(&check.given, &expected, registry)?,
+            (None, None) => new_file(check, expected, registry)?,
         })?;
         return Ok(None);
     }
@@ -360,6 +355,15 @@ fn check(
     let (mut outcome, view) = search(flags, &options, &own, registry, directory, reports)?;
     outcome.assumptions = assumptions;
     Ok(Some((outcome, view)))
+}
+
+/// Unlike a user's file, a new one gets its release in full, and shows how to expect something.
+fn new_file(check: &OwnCheck, mut expected: Expected, registry: &Registry) -> Result<String, CliError> {
+    let starter = Starter::of(&check.custom).filter(|_| expected.verdicts.is_empty());
+    let example = starter.and_then(|starter| check.custom.subject.find_property(&starter.property).ok());
+    expected.verdicts.extend(example.map(|property| (property, ExpectedVerdict::Holds)));
+    let base = Question::parse(registry.resolve(&check.given.base)?.name())?.base;
+    Ok(question_file::print(&Question { base, ..check.given.clone() }, &expected, registry)?)
 }
 
 /// Runs the searches, and judges their causes.

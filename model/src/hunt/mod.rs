@@ -267,10 +267,17 @@ impl<'a> Hunt<'a> {
                 progress(&line, &entries);
             }
         });
+        let (has_found_wanted, mut notes) = (self.has_found_wanted(), self.design.notes.clone());
         // The experiments that name a cause would meet a failed assertion again.
         if self.work().failed_assertion.is_none() {
             let entries = std::mem::take(&mut self.found().entries);
-            entries.iter().filter_map(|entry| self.diagnosed(entry)).for_each(|entry| self.record(entry));
+            for (name, entry) in entries.iter().map(|entry| (entry.name(), self.diagnosed(entry))) {
+                let is_missed = entry.is_none() && self.wanted.contains(&name);
+                notes.extend(
+                    is_missed.then(|| format!("{name} needs other fixes, and is known only from later releases.")),
+                );
+                entry.into_iter().for_each(|entry| self.record(entry));
+            }
         }
         let (mut entries, work) = (self.entries(), self.work());
         entries.sort_by_key(|entry| {
@@ -279,11 +286,11 @@ impl<'a> Hunt<'a> {
             let remoteness = entry.is_new().then(|| (!entry.other_rules.is_empty(), !entry.cause().is_new()));
             (!entry.is_new(), remoteness, entry.cause().permitted().is_some(), place.is_none(), place, entry.harm())
         });
-        let is_listed = self.has_found_wanted() || entries.iter().any(|entry| self.wanted.contains(&entry.name()));
+        let is_listed = has_found_wanted || entries.iter().any(|entry| self.wanted.contains(&entry.name()));
         Outcome {
             missed: self.options.until.clone().filter(|until| until != "new" && !is_listed),
             assumptions: Vec::from_iter(self.design.assumptions.clone()),
-            notes: self.design.notes.clone(),
+            notes,
             label,
             entries,
             coverage: Coverage::new(&self, &work.ladder, &work.tally),
@@ -294,7 +301,7 @@ impl<'a> Hunt<'a> {
             cut: work.cut.clone(),
             failed_assertion: work.failed_assertion.clone(),
             effort: self.options.effort,
-            has_found_wanted: self.has_found_wanted(),
+            has_found_wanted,
         }
     }
 

@@ -10,8 +10,7 @@ impl Hunt<'_> {
     pub(super) fn diagnosed(&self, entry: &Entry) -> Option<Entry> {
         let (lab, mut case) = (Lab::quick(self.lab.registry), entry.case.clone());
         if entry.cause().is_later_than(&self.question) && !self.other_rules(&case.custom).is_empty() {
-            let own = lab.moved(&case, self.own(&case.question)).filter(|own| lab.diagnose(own).came_later);
-            case = own.or(self.wanted.contains(&entry.name()).then_some(case))?;
+            case = lab.moved(&case, self.own(&case.question)).filter(|own| lab.diagnose(own).came_later)?;
         }
         let diagnosis = lab.diagnose(&case);
         // If these steps have another cause, the guessed one may still show once that is fixed.

@@ -75,14 +75,14 @@ pub(crate) fn text(
         && (story.has_pictures() || violation.harm.is_some())
     {
         let harm = story.explain(steps, violation);
+        text.extend(
+            mistake.and_then(|mistake| mistake.name.as_ref()).map(|name| paragraph(&format!("Cause: {name}."))),
+        );
         if let Some(mistake) = mistake.filter(|mistake| mistake.why != harm) {
             text += &paragraph(&format!("{} {}", mistake.heading(), mistake.why));
             text.extend(mistake.instead.as_deref().map(paragraph));
         }
         text += &paragraph(&harm);
-        text.extend(
-            mistake.and_then(|mistake| mistake.name.as_ref()).map(|name| paragraph(&format!("Cause: {name}."))),
-        );
     }
     Ok(text)
 }

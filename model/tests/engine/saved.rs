@@ -36,7 +36,7 @@ fn a_later_bug_is_never_written_for_a_release_but_a_stored_file_may_name_it() {
     let bounds = "start.isr=A:writes=1,0,0,0:epochs=1:fences=2:fenced=A,B,C,D:unfences=1:resends=1";
     let file = format!("configuration: replication/1.1.0/general:{bounds}\nexpect:\n  no-acked-record-lost: fails");
     let folder = with_file("q.yaml", &file);
-    assert!(!expect(&folder, "check q.yaml --print-config", 0, &["later releases"]).contains("resent-proposal"));
+    assert!(!expect(&folder, "check q.yaml --print-config", 0, &["later releases"]).contains("because resent"));
     fs::write(folder.0.path().join("q.yaml"), file + " because resent-proposal").expect("written");
     folder.run("check q.yaml --json r.json");
     assert_eq!(folder.report()["verdicts"][0]["differences"], serde_json::json!([]));
@@ -53,7 +53,7 @@ fn a_hunt_of_a_release_lists_no_bug_that_needs_the_hunts_own_fixes_and_came_late
 
 #[test]
 fn a_printed_file_keeps_kafkas_names_and_adds_no_expectation() {
-    let folder = with_file("q.yaml", "configuration: replication/4.4/starter-2\nset: {min.insync.replicas: 2}\n");
+    let folder = with_file("q.yaml", "configuration: controller/4.4/starter-2\nset: {min.insync.replicas: 2}\n");
     let printed =
         expect(&folder, "check q.yaml --print-config", 0, &["\n  min.insync.replicas: 2\n", "\n  # settings: "]);
     assert!(!printed.contains("\n  min_isr:") && printed.ends_with("expect:\n"), "{printed}");
@@ -88,7 +88,7 @@ fn a_limit_of_one_file_hides_nothing_about_another() {
 
 #[test]
 fn junit_has_both_the_violation_and_the_limit_of_a_file() {
-    let folder = with_file("q.yaml", "configuration: replication/kip-101/starter-2\n");
+    let folder = with_file("q.yaml", "configuration: replication/high-watermark/starter-2\n");
     expect(&folder, "check q.yaml --state-limit 20000 --junit r.xml", 4, &[]);
     let xml = read(&folder, "r.xml");
     let message = xml.split("<error message=\"").nth(1).and_then(|rest| rest.split('"').next()).expect("an error");

@@ -136,14 +136,17 @@ impl<'a> Answer<'a> {
         failure.or(untested).or_else(|| self.run.missing_evidence.clone()).filter(|_| !self.passes)
     }
 
+    /// True if the violation has the known cause of the counterexample.
+    pub(super) fn has_same_cause(&self, other: &Violation<'_>) -> bool {
+        let cause = |one: &Violation<'_>| self.run.causes.get(one.verdict.property.as_str())?.known_name();
+        self.counterexample.is_some() && cause(other).is_some() && cause(other) == cause(&self.violations[0])
+    }
+
     /// The violations besides that of the counterexample, one per line. Unless `verbose`, its cause is not repeated.
     pub(super) fn other_violations(&self, verbose: bool) -> Vec<String> {
         let shown = usize::from(self.counterexample.is_some());
-        let cause = |one: &Violation<'_>| self.run.causes.get(one.verdict.property.as_str())?.known_name();
-        let has_same_cause =
-            |one: &Violation<'_>| shown > 0 && cause(one).is_some() && cause(one) == cause(&self.violations[0]);
         let line = |one: &Violation<'_>| {
-            if has_same_cause(one) && !verbose { format!("{}: the same cause", one.result) } else { one.line() }
+            if self.has_same_cause(one) && !verbose { format!("{}: the same cause", one.result) } else { one.line() }
         };
         self.violations[shown..].iter().map(line).collect()
     }

@@ -117,7 +117,7 @@ fn section(answer: &Answer<'_>) -> String {
     out.extend(answer.counterexample.iter().map(super::counterexample::Counterexample::markdown));
     let mut others = answer.other_violations(false);
     // Without causes of their own, they are short enough to share a line.
-    if others.len() > 1 && answer.violations[1..].iter().all(|one| one.cause.is_none()) {
+    if others.len() > 1 && answer.violations[1..].iter().all(|one| one.cause.is_none() || answer.has_same_cause(one)) {
         others = vec![others.join("; ")];
     }
     let others = others.iter().map(|line| format!("- {}\n", escaped(line)));
