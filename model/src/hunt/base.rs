@@ -24,6 +24,8 @@ pub(crate) enum Regression {
     NotInBase,
     /// The base is the fixed variant, and the cause is not recorded as remaining there.
     ClaimedFixed,
+    /// The fixed variant violates a property on a path at the boundary of a fix, which only an edited handler can cause.
+    AtBoundary,
 }
 
 pub(super) struct Base {

@@ -8,6 +8,8 @@
 //! |---|---|
 //! | `plan` | the sizes and faults to combine |
 //! | `stored` | the stored counterexamples |
+//! | `boundaries` | the stored paths at the boundaries of the fixes |
+//! | `enlarged` | a stored counterexample in larger bounds |
 //! | `schedule` | the order of the searches, and their threads |
 //! | `searches` | the exhaustive searches and the walks |
 //! | `ladder` | the order of the exhaustive searches |
@@ -21,8 +23,10 @@
 //! | `report` | the result as text, JSON, `JUnit` and Markdown |
 
 mod base;
+mod boundaries;
 mod coverage;
 mod covered;
+mod enlarged;
 mod ladder;
 mod naming;
 mod permitted;

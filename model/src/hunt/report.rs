@@ -187,6 +187,9 @@ fn description(entry: &Entry, with_harm: bool) -> String {
         }
         Regression::NotInBase => "Without your rules and mutant, these steps do not violate the property.".to_owned(),
         Regression::ClaimedFixed => "The fixed variant is meant to remove this cause.".to_owned(),
+        Regression::AtBoundary => {
+            "The fixed variant is meant to pass these steps, which test a fix's boundary.".to_owned()
+        }
     }));
     if let [_, others @ ..] = &properties[..]
         && !others.is_empty()

@@ -1,4 +1,5 @@
-//! Replays the stored counterexamples under the user's rules and pins: those of the findings, and those in `model/hunt/paths`.
+//! Replays the stored counterexamples under the user's rules and pins: those of the findings, and those in
+//! `model/hunt/paths`, which also has the paths at the boundaries of the fixes.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
@@ -6,12 +7,16 @@ use std::time::{Duration, Instant};
 use fencepost_fixtures::variants::history::{Bug, history};
 use indexmap::IndexMap;
 
-use super::Hunt;
+use super::base::Regression;
+use super::boundaries::Boundary;
+use super::enlarged::enlarged;
 use super::plan::Change;
 use super::searches::{Task, internal};
+use super::{Entry, Hunt};
 use crate::cause::{Case, Lab, Repair};
 use crate::embedded::{Model, records};
 use crate::engine::keys::text;
+use crate::engine::path::Indices;
 use crate::engine::script::Script;
 use crate::findings::{FINDINGS, Finding};
 use crate::registry::custom::{Custom, Question};
@@ -27,10 +32,21 @@ const LONG_PROBE_TIME: Duration = Duration::from_millis(200);
 
 /// The key that counts the brokers or members which start outside the ISR or the group.
 const OUTSIDE: &str = "outside";
+/// The key that names the brokers which have shut down at the start.
+const DOWN: &str = "down";
 
-/// The key that counts a model's brokers or members, and its value.
-fn nodes(custom: &Custom) -> Option<(&'static str, u64)> {
-    ["brokers", "members"].into_iter().find_map(|key| Some((key, custom.bound(key)?.as_u64()?)))
+/// The bounds with which the brokers or members that `large` has beyond `small` start idle, so that no step waits for them.
+fn idle(small: &Custom, large: &Custom) -> Option<Change> {
+    let counts = |key: &str| small.bound(key)?.as_u64().zip(large.bound(key)?.as_u64()).filter(|(old, new)| old < new);
+    let (key, value) = if let Some(down) = small.bound(DOWN) {
+        let (old, new) = counts("replicas")?;
+        let added = (0..).zip('A'..='Z').filter(|(id, _)| (old..new).contains(id)).map(|(_, name)| name.to_string());
+        (DOWN, down.as_array()?.iter().map(text).chain(added).collect::<Vec<_>>().join(","))
+    } else {
+        let (old, new) = counts("brokers").or_else(|| counts("members"))?;
+        (OUTSIDE, (small.bound(OUTSIDE)?.as_u64()? + new - old).to_string())
+    };
+    Some(Change(vec![(key.to_owned(), value)]))
 }
 
 /// A counterexample in a form that fits any design of its model.
@@ -39,13 +55,15 @@ pub(super) struct Stored {
     pub(super) about: String,
     /// The question that it was found in.
     origin: Question,
-    /// How many of its brokers or members start inside, if the model has the key [`OUTSIDE`].
-    inside: Option<u64>,
+    /// The configuration of that question.
+    custom: Custom,
     /// The keys in which it differs from the general bounds.
     pub(super) bounds: Change,
     pub(super) property: usize,
     /// `None` if the model was edited, and no longer has the path's steps.
     pub(super) script: Option<Script>,
+    /// True if it is a [`Boundary`], which violates nothing in its own design.
+    is_boundary: bool,
 }
 
 impl Stored {
@@ -55,31 +73,35 @@ impl Stored {
             Question::parse(name).and_then(|question| registry.customize(&question)).expect("a built-in name is valid")
         };
         let general = build(&format!("{protocol}/fixed/{GENERAL}"));
-        let load = |about: &str, configuration: &str, property: &str, path: &str| {
+        let load = |about: &str, configuration: &str, property: &str, path: &dyn Fn(&Custom) -> Option<Indices>| {
             let custom = build(configuration);
             let raised = custom.bounds.iter().zip(&general.bounds).filter(|(own, least)| own.value != least.value);
-            let path = path.parse().expect("a stored path is valid");
             // A mistake can break an invariant in the path's own design, which need not be the hunted one.
-            let script = catch_unwind(AssertUnwindSafe(|| internal(&custom).stored_script(&path).ok()));
+            let script = catch_unwind(AssertUnwindSafe(|| internal(&custom).stored_script(&path(&custom)?).ok()));
             Self {
                 about: about.to_owned(),
-                inside: nodes(&custom).and_then(|(_, all)| all.checked_sub(custom.bound(OUTSIDE)?.as_u64()?)),
                 origin: Question::parse(configuration).expect("a built-in name is valid"),
                 bounds: Change(raised.map(|(key, _)| (key.name.clone(), text(&key.value))).collect()),
                 property: custom.subject.find_property(property).expect("a stored path names its property"),
                 script: script.ok().flatten(),
+                is_boundary: false,
+                custom,
             }
         };
+        let counterexample = |about: &str, configuration: &str, property: &str, path: &str| {
+            let path: Indices = path.parse().expect("a stored path is valid");
+            load(about, configuration, property, &|_| Some(path.clone()))
+        };
         let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == protocol);
-        let findings = findings.map(|one| load(one.name, one.configuration, one.properties[0], one.path));
-        let others =
-            records(model).into_iter().map(|one| load(&one.about, &one.configuration, &one.property, &one.path));
-        findings.chain(others).collect()
-    }
-
-    /// Lets the brokers or members that the path does not know start outside, so that no step waits for them.
-    fn idle_among(&self, all: u64) -> Option<Change> {
-        Some(Change(vec![(OUTSIDE.to_owned(), all.checked_sub(self.inside?)?.to_string())]))
+        let findings = findings.map(|one| counterexample(one.name, one.configuration, one.properties[0], one.path));
+        let others = records(model)
+            .into_iter()
+            .map(|one| counterexample(&one.about, &one.configuration, &one.property, &one.path));
+        let boundaries = Boundary::all(protocol).into_iter().map(|one| Self {
+            is_boundary: true,
+            ..load(&one.about, &one.configuration, &one.property, &|custom| one.path(custom))
+        });
+        findings.chain(others).chain(boundaries).collect()
     }
 
     /// True if the path still leads to its violation in its own design, within the bounds of `question`.
@@ -92,6 +114,14 @@ impl Stored {
     /// The violation of its property to which the path leads under this question.
     pub(super) fn case(&self, lab: &Lab<'_>, question: Question) -> Option<Case> {
         lab.case(question, self.property, self.script.as_ref()?)
+    }
+
+    /// The other properties that the path violates in `custom`.
+    fn other_violations<'a>(&'a self, custom: &'a Custom) -> impl Iterator<Item = usize> {
+        let others = (0..custom.subject.properties().len()).filter(|property| *property != self.property);
+        others.filter(|property| {
+            self.script.as_ref().is_some_and(|own| internal(custom).follow(own, *property).is_some())
+        })
     }
 }
 
@@ -128,43 +158,47 @@ impl Hunt<'_> {
                 && !self.has_found_wanted()
                 && self.limits.stopped().is_none()
         };
+        let mut lost = Vec::new();
         for stored in paths.into_iter().take_while(|_| goes_on()) {
-            let Some((question, custom)) = self.bounds_of(stored) else {
+            let candidates = self.bounds_of(stored);
+            let Some((question, custom)) = self.fitting(stored, &candidates) else {
                 self.work().tally.stored.unfit += 1;
                 continue;
             };
             let case = stored.case(&self.lab, question.clone());
             if let Some(script) = &stored.script {
-                if case.is_some() || self.question.bounds.is_empty() || stored.fits(&self.lab, &question) {
-                    self.work().tally.stored.replayed += 1;
-                } else {
-                    self.work().tally.stored.unfit += 1;
-                }
-                let violated = (0..custom.subject.properties().len())
-                    .filter(|property| *property != stored.property)
-                    .filter(|property| internal(&custom).follow(script, *property).is_some());
                 // In another design, a finding's path may reach only a milder harm of that finding.
                 let finding = Finding::named(&stored.about).filter(|_| case.is_none());
-                for other in violated.filter_map(|property| self.lab.case(question.clone(), property, script)) {
+                for other in
+                    stored.other_violations(&custom).filter_map(|one| self.lab.case(question.clone(), one, script))
+                {
                     let own = finding.filter(|finding| finding.properties.contains(&other.property_id()));
                     others.push((other, own.map(|finding| finding.name)));
                 }
+                let is_direct = case.is_some() || self.question.bounds.is_empty();
+                let fits = is_direct || stored.is_boundary || stored.fits(&self.lab, &question);
+                let tally = &mut self.work().tally.stored;
+                *(if fits { &mut tally.replayed } else { &mut tally.unfit }) += 1;
+                lost.extend((!is_direct).then_some((stored, candidates, fits)));
             } else {
                 self.work().tally.stored.skipped += 1;
             }
             if let Some(case) = case {
-                self.work().tally.note_stored(&case);
-                let further = self.wanted_violation(stored, &case);
-                self.triage_stored(case, Some(&stored.about));
-                if let Some(case) = further {
-                    self.triage_stored(case, None);
-                }
-            } else {
+                self.enter_stored(stored, case);
+            } else if !stored.is_boundary {
                 let new = Misfit { question, properties: 0, is_likely: false };
                 let misfit = misfits.entry(custom.subject.name().to_owned()).or_insert(new);
                 misfit.properties |= 1 << stored.property;
                 misfit.is_likely |= self.is_asked_for(stored) || self.lacks_fix(stored);
             }
+        }
+        for (stored, candidates, fits) in lost.into_iter().take_while(|_| goes_on()) {
+            let Some(case) = self.carried_over(stored, &candidates) else { continue };
+            if !fits {
+                let tally = &mut self.work().tally.stored;
+                (tally.replayed, tally.unfit) = (tally.replayed + 1, tally.unfit - 1);
+            }
+            self.enter_stored(stored, case);
         }
         // Most of these have a cause that a path of its own has already named.
         others.into_iter().take_while(|_| goes_on()).for_each(|(case, about)| self.triage_stored(case, about));
@@ -209,16 +243,58 @@ impl Hunt<'_> {
     }
 
     /// The user's design in the path's bounds, raised as far as the pins need, and without the events that are off.
-    fn bounds_of(&self, stored: &Stored) -> Option<(Question, Custom)> {
-        let mut bounds = stored.bounds.clone();
-        bounds.0.retain(|(key, _)| !self.plan.off.contains_key(key));
+    ///
+    /// If the pins add brokers or members, the same bounds come first with those idle.
+    fn bounds_of(&self, stored: &Stored) -> Vec<(Question, Custom)> {
         let is_valid = |bounds: &Change| self.within(bounds.clone()).is_some();
-        let raised = self.plan.raised(&bounds, &self.general, &self.question.bounds, &is_valid);
-        let (question, custom) = self.within(raised.clone())?;
-        let idle =
-            nodes(&custom).filter(|_| !self.question.bounds.is_empty()).and_then(|(_, all)| stored.idle_among(all));
-        let idle = idle.and_then(|idle| self.within(raised.with(&idle)));
-        idle.filter(|(idle, _)| stored.fits(&self.lab, idle)).or(Some((question, custom)))
+        let raised = self.plan.raised(&self.own_bounds(stored), &self.general, &self.question.bounds, &is_valid);
+        let Some((question, custom)) = self.within(raised.clone()) else { return Vec::new() };
+        let idle = idle(&stored.custom, &custom).and_then(|idle| self.within(raised.with(&idle)));
+        idle.into_iter().chain([(question, custom)]).collect()
+    }
+
+    fn own_bounds(&self, stored: &Stored) -> Change {
+        Change(stored.bounds.0.iter().filter(|(key, _)| !self.plan.off.contains_key(key)).cloned().collect())
+    }
+
+    /// The first of the candidates in which the path leads to its violation, or else the last one.
+    fn fitting(&self, stored: &Stored, candidates: &[(Question, Custom)]) -> Option<(Question, Custom)> {
+        let (last, earlier) = candidates.split_last()?;
+        let fits = |(question, _): &&(Question, Custom)| {
+            if stored.is_boundary {
+                stored.case(&self.lab, question.clone()).is_some()
+            } else {
+                stored.fits(&self.lab, question)
+            }
+        };
+        Some(earlier.iter().find(fits).unwrap_or(last).clone())
+    }
+
+    /// If the path violates a property in the user's design without the pins, looks for that violation with them.
+    fn carried_over(&self, stored: &Stored, candidates: &[(Question, Custom)]) -> Option<Case> {
+        let small = Question { bounds: self.own_bounds(stored).0, ..self.question.clone() };
+        let small = stored.case(&self.lab, small.clone()).or_else(|| {
+            let property = stored.other_violations(&self.lab.registry.customize(&small).ok()?).next()?;
+            self.lab.case(small, property, stored.script.as_ref()?)
+        })?;
+        candidates.iter().find_map(|(question, _)| enlarged(&self.lab, &small, question))
+    }
+
+    fn enter_stored(&self, stored: &Stored, case: Case) {
+        self.work().tally.note_stored(&case);
+        // The right model passes such a path, so no known cause excuses its failure.
+        if stored.is_boundary && stored.case(&self.lab, stored.origin.clone()).is_some() {
+            let (known, regression) = (self.lab.diagnose(&case).cause, Some(Regression::AtBoundary));
+            if !known.is_new() {
+                return self.record(Entry { regression, ..Entry::new(known, case) });
+            }
+        }
+        let further = self.wanted_violation(stored, &case);
+        let is_known = !stored.is_boundary && case.property == stored.property;
+        self.triage_stored(case, is_known.then_some(&stored.about));
+        if let Some(case) = further {
+            self.triage_stored(case, None);
+        }
     }
 
     /// True if the path is about the cause of `--until`, the user's mutant or one of the user's rules.
@@ -246,26 +322,102 @@ impl Hunt<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::embedded::MODELS;
+    use crate::engine::keys::About;
+    use crate::engine::limits::Limits;
+    use crate::engine::simulate::Random;
+    use crate::hunt::{FailOn, Options};
 
+    /// The keys that count brokers, members, partitions or their like.
+    const SIZES: [&str; 6] = ["brokers", "members", "partitions", "other_partitions", "keys", "producers"];
+    /// Besides Kafka's settings and the initial state, these keys change what happens. A larger value does not only allow more.
+    const NO_BOUNDS: [&str; 10] = [
+        "outside",
+        "uploaded",
+        "flushed",
+        "batch",
+        "protocol",
+        "replicas",
+        "other",
+        "patience",
+        "idle_at",
+        "rebalances",
+    ];
+
+    fn raised(key: &About) -> Option<(String, String)> {
+        let numbers: Option<Vec<u8>> = text(&key.value).split(',').map(|part| part.parse().ok()).collect();
+        let parts: Vec<_> = numbers?.iter().map(|number| number.saturating_add(1).to_string()).collect();
+        let is_bound = key.kafka_name.is_none() && !key.name.starts_with("start.") && !NO_BOUNDS.contains(&&*key.name);
+        is_bound.then(|| (key.name.clone(), parts.join(",")))
+    }
+
+    /// Raises all sizes of each path at once, and a random sample of its bounds one by one.
     #[test]
-    fn a_stored_path_still_fails_with_one_more_idle_broker_or_member() {
+    fn a_stored_counterexample_still_fails_in_larger_bounds() {
         let registry = Registry::shipped();
-        let (lab, mut lost) = (Lab::quick(&registry), Vec::new());
-        for model in crate::embedded::MODELS.iter().map(Model::name) {
-            for stored in Stored::all(&registry, model) {
-                let (mut question, custom) =
-                    (stored.origin.clone(), registry.customize(&stored.origin).expect("valid"));
-                let Some((key, count)) = nodes(&custom) else { continue };
-                question.bounds.push((key.to_owned(), (count + 1).to_string()));
-                question.bounds.extend(stored.idle_among(count + 1).unwrap_or_default().0);
-                // Convergence is judged only after every broker or member has acted, so there none can stay idle.
-                let id = custom.subject.properties()[stored.property].id;
-                let is_convergence = ["L", "P7", "G5", "T9", "T10"].iter().any(|start| id.starts_with(start));
-                if !is_convergence && registry.customize(&question).is_ok() && stored.case(&lab, question).is_none() {
-                    lost.push(format!("{model} {}", stored.about));
+        let (mut random, mut tried, mut lost) = (Random::new(0, 0), 0, Vec::new());
+        let paths = MODELS.iter().flat_map(|model| Stored::all(&registry, model.name()));
+        for stored in paths.filter(|stored| !stored.is_boundary) {
+            let small = stored.case(&Lab::quick(&registry), stored.origin.clone()).expect("it fails in its own bounds");
+            let raises = stored.custom.bounds.iter().filter_map(raised);
+            let sizes = raises.clone().filter(|(key, _)| SIZES.contains(&&**key)).collect();
+            for pins in raises.filter(|_| random.choose(8) == Some(0)).map(|pin| vec![pin]).chain([sizes]) {
+                let lab = Lab { pinned: pins.iter().map(|(key, _)| key.clone()).collect(), ..Lab::quick(&registry) };
+                let with = |more: &[_]| Question {
+                    bounds: [&stored.origin.bounds[..], &pins, more].concat(),
+                    ..stored.origin.clone()
+                };
+                let Ok(large) = registry.customize(&with(&[])) else { continue };
+                let questions = [with(&idle(&stored.custom, &large).unwrap_or_default().0), with(&[])];
+                tried += 1;
+                if !questions.iter().any(|question| stored.case(&lab, question.clone()).is_some())
+                    && !questions.iter().any(|question| enlarged(&lab, &small, question).is_some())
+                {
+                    lost.push(format!("{} with {}", stored.about, Change(pins).text()));
                 }
             }
         }
-        assert!(lost.is_empty(), "{lost:?}");
+        assert!(tried > 500, "only {tried} questions were valid");
+        assert_eq!(lost, [""; 0]);
+    }
+
+    #[test]
+    fn a_design_that_a_stored_path_turns_red_stays_red_under_larger_pins() {
+        let registry = Registry::shipped();
+        for (design, pins) in [
+            ("fencing/fixed/general:rule.commit_check=assignment-epoch", "members=3:partitions=3"),
+            ("fencing/fixed/general:rule.commit_check=strict", "members=3:partitions=4:fail_overs=1"),
+            ("fencing/fixed/general:rule.release=4.0", "members=3:crashes=1"),
+            ("classic/fixed/general:rule.stable_fetch=false", "members=3:partitions=2"),
+            ("replication/fixed/general:rule.moved_epoch=lost", "brokers=3:fences=2"),
+            ("consumer/fixed/general:rule.late_fetch=by-offset", "brokers=3:appends=3,3,3"),
+            ("compaction/fixed/general:rule.emptied_marker=forgets-epoch", "keys=3:retention=3"),
+            ("gaps/fixed/general:rule.clamps_watermark=false", "brokers=4:writes=3"),
+            ("tiering/fixed/general:rule.skips_empty_tier=false", "brokers=3:writes=3"),
+            ("controller/fixed/general:rule.deletion_updates_index=false", "brokers=5:replicas=4"),
+        ] {
+            let pins = Change::try_from(pins.to_owned()).expect("a change").0;
+            for bounds in [Vec::new(), pins] {
+                let options = Options {
+                    seed: 0,
+                    threads: 1,
+                    limits: Limits::default(),
+                    effort: Some(Duration::from_secs(1)),
+                    replays_stored: true,
+                    until: Some("new".to_owned()),
+                    fail_on: FailOn::New,
+                    expected: Vec::new(),
+                };
+                let question = Question { bounds: bounds.clone(), ..Question::parse(design).expect("a name") };
+                let hunt = Hunt::new(&registry, question, options).expect("a design");
+                hunt.replay_stored();
+                let entries = hunt.entries();
+                let red = entries.iter().find(|entry| entry.is_new() && entry.is_stored);
+                let custom = &red.unwrap_or_else(|| panic!("{design} passes with {bounds:?}")).case.custom;
+                for (key, value) in &bounds {
+                    assert_eq!(custom.bound(key).as_ref().map(text).as_ref(), Some(value), "{design}");
+                }
+            }
+        }
     }
 }

@@ -1,0 +1,70 @@
+//! The paths on which a fix compares two offsets or epochs at its boundary (`model/hunt/paths/boundaries.yaml`).
+//!
+//! Such a path violates nothing in the right model, which may not even offer its last steps. So it names its steps in the
+//! explorer's words, and not by their indices.
+
+use fencepost_fixtures::yaml;
+use serde::Deserialize;
+
+use super::searches::internal;
+use crate::engine::path::Indices;
+use crate::registry::custom::Custom;
+use crate::registry::names::Name;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Boundary {
+    /// The rule, and the comparison that is at its boundary.
+    pub(super) about: String,
+    pub(super) configuration: String,
+    /// The property that fails if the comparison is off by one.
+    pub(super) property: String,
+    /// The steps that the right model can take, which include the comparison.
+    steps: Vec<String>,
+    /// The further steps that only the mistake makes possible.
+    #[serde(default)]
+    then: Vec<String>,
+}
+
+impl Boundary {
+    pub(super) fn all(protocol: &str) -> Vec<Self> {
+        let mut all: Vec<Self> = yaml::from_checked_str(include_str!("../../hunt/paths/boundaries.yaml"))
+            .expect("the built-in boundaries are valid");
+        all.retain(|one| Name::of(&one.configuration).protocol == protocol);
+        all
+    }
+
+    /// The path in its own configuration, as far as the model offers its steps. Is `None` if it ends within `steps`.
+    pub(super) fn path(&self, custom: &Custom) -> Option<Indices> {
+        let mut path = Indices(vec![0]);
+        for step in self.steps.iter().chain(&self.then) {
+            let offered = internal(custom).next_actions(&path).ok()?;
+            let Some(index) = offered.iter().position(|action| action == step) else { break };
+            path.0.push(index);
+        }
+        (path.steps() >= self.steps.len()).then_some(path)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::embedded::MODELS;
+    use crate::registry::Registry;
+    use crate::registry::custom::Question;
+
+    /// A path that stops earlier or goes further has met other offsets or epochs than those that it was stored for.
+    #[test]
+    fn the_model_takes_exactly_the_steps_of_each_boundary_and_violates_nothing() {
+        let registry = Registry::shipped();
+        for boundary in MODELS.iter().flat_map(|model| Boundary::all(model.name())) {
+            let Boundary { about, configuration, property, steps, .. } = &boundary;
+            let custom = registry.customize(&Question::parse(configuration).expect("a name")).expect("valid");
+            let property = custom.subject.find_property(property).expect("a property");
+            let path = boundary.path(&custom).filter(|path| path.steps() == steps.len());
+            let path = path.unwrap_or_else(|| panic!("`{about}` no longer applies; see model/hunt/README.md"));
+            let model = internal(&custom);
+            assert_eq!(model.follow(&model.script(&path), property), None, "{about}");
+        }
+    }
+}
