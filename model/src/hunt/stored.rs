@@ -323,6 +323,7 @@ impl Hunt<'_> {
 mod tests {
     use super::*;
     use crate::embedded::MODELS;
+    use crate::engine::effort;
     use crate::engine::keys::About;
     use crate::engine::limits::Limits;
     use crate::engine::simulate::Random;
@@ -410,6 +411,7 @@ mod tests {
                 };
                 let question = Question { bounds: bounds.clone(), ..Question::parse(design).expect("a name") };
                 let hunt = Hunt::new(&registry, question, options).expect("a design");
+                effort::set_prices(hunt.plan.prices());
                 hunt.replay_stored();
                 let entries = hunt.entries();
                 let red = entries.iter().find(|entry| entry.is_new() && entry.is_stored);
