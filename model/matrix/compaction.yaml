@@ -3514,6 +3514,7 @@ rows:
     L3: 6
     S1: 8
     S10: 6
+    S7: 8
     S8: 9
     S9: 6
   vacuous:
@@ -3529,9 +3530,10 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired+tracker-per-group/many-passes-two-keys
-  unique: 56861
-  generated: 88916
+  unique: 57513
+  generated: 89328
   fails:
+    S7: 8
     S8: 8
   vacuous:
   - S2
@@ -3704,8 +3706,8 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired+filtered-twice/transaction
-  unique: 134716
-  generated: 220415
+  unique: 134970
+  generated: 220567
   fails:
     L3: 4
     S1: 6
@@ -3871,12 +3873,13 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired+aborted-unknown/transaction
-  unique: 135961
-  generated: 225232
+  unique: 137507
+  generated: 226215
   fails:
     L3: 4
     S1: 5
     S10: 4
+    S7: 5
     S9: 4
   vacuous:
   - S3
@@ -4043,10 +4046,11 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired+aborted-data-mapped/transaction
-  unique: 124755
-  generated: 211459
+  unique: 125316
+  generated: 211819
   fails:
     S1: 5
+    S7: 5
   vacuous:
   - S3
   - S3'
