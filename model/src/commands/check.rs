@@ -360,7 +360,7 @@ fn check(
 /// Unlike a user's file, a new one gets its release in full, and shows how to expect something.
 fn new_file(check: &OwnCheck, mut expected: Expected, registry: &Registry) -> Result<String, CliError> {
     let starter = Starter::of(&check.custom).filter(|_| expected.verdicts.is_empty());
-    let example = starter.and_then(|starter| check.custom.subject.find_property(&starter.property).ok());
+    let example = starter.and_then(|starter| check.custom.subject.find_property(starter.property).ok());
     expected.verdicts.extend(example.map(|property| (property, ExpectedVerdict::Holds)));
     let base = Question::parse(registry.resolve(&check.given.base)?.name())?.base;
     Ok(question_file::print(&Question { base, ..check.given.clone() }, &expected, registry)?)

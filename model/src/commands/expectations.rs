@@ -47,7 +47,7 @@ pub(super) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
         match (cut, names.filter(|_| is_named)) {
             // An incomplete list could fail a file that passes now.
             (Some(cut), _) => {
-                warn(&format!("the search for the causes of {title} was cut short ({cut}), so the file names none"))
+                warn(&format!("the search for the causes of {title} was cut short ({cut}), so the file names none"));
             }
             (None, Some(names)) => drop(expected.causes.insert(index, names.into_iter().collect())),
             (None, None) if is_named || is_asked && !found.is_empty() => {

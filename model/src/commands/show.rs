@@ -352,8 +352,8 @@ fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Re
     let (lab, question) = (Lab::quick(registry), Question::parse(name)?);
     for property in &failing {
         // A violation that a short search does not reach gets its cause from `--violates`.
-        let case = lab.shortest(&question, subject.find_property(property.id)?, &lab.limits).ok().flatten();
-        let cause = case.and_then(|case| lab.diagnose(&case).words(Length::Short));
+        let found = lab.shortest(&question, subject.find_property(property.id)?, &lab.limits).ok().flatten();
+        let cause = found.and_then(|violation| lab.diagnose(&violation).words(Length::Short));
         let cause = cause.map(|words| format!(", {words}")).unwrap_or_default();
         let _ = writeln!(text, "  {}: {} steps{cause}", subject.property_title(property.id), fails[property.id]);
         let _ = writeln!(text, "      {}", property.statement);

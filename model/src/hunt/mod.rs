@@ -198,6 +198,8 @@ struct Work {
     spent: Duration,
     /// Why the hunt cannot go on.
     cut: Option<String>,
+    has_panicked: bool,
+    /// The steps to that panic, if they are known.
     failed_assertion: Option<FailedAssertion>,
 }
 
@@ -224,8 +226,14 @@ impl<'a> Hunt<'a> {
         let memory_bytes = options.limits.memory_bytes.filter(|_| options.effort.is_none());
         let limits = Limits { memory_bytes, ..options.limits.clone() };
         let ladder = Ladder::new(plan.sizes.len(), plan.faults.values().map(Vec::len).collect());
-        let work =
-            Work { ladder, tally: Tally::new(&custom), spent: Duration::ZERO, cut: None, failed_assertion: None };
+        let work = Work {
+            ladder,
+            tally: Tally::new(&custom),
+            spent: Duration::ZERO,
+            cut: None,
+            has_panicked: false,
+            failed_assertion: None,
+        };
         Ok(Self {
             base: Base::new(registry, &question, &custom),
             stored: Stored::all(registry, custom.protocol),
@@ -273,14 +281,16 @@ impl<'a> Hunt<'a> {
         });
         let (has_found_wanted, mut notes) = (self.has_found_wanted(), self.design.notes.clone());
         // The experiments that name a cause would meet a failed assertion again.
-        if self.work().failed_assertion.is_none() {
+        if !self.work().has_panicked {
             let entries = std::mem::take(&mut self.found().entries);
             for (name, entry) in entries.iter().map(|entry| (entry.name(), self.diagnosed(entry))) {
                 let is_missed = entry.is_none() && self.wanted.contains(&name);
                 notes.extend(
                     is_missed.then(|| format!("{name} needs other fixes, and is known only from later releases.")),
                 );
-                entry.into_iter().for_each(|entry| self.record(entry));
+                if let Some(entry) = entry {
+                    self.record(entry);
+                }
             }
         }
         let (mut entries, work) = (self.entries(), self.work());
@@ -363,6 +373,7 @@ impl<'a> Hunt<'a> {
         let failed = failed.filter(|failed| !failed.configuration.is_empty());
         let place = failed.as_ref().map_or(place, |failed| &failed.configuration);
         self.cut_short(format!("{} in {place}", Cut::Panicked));
+        self.work().has_panicked = true;
         if let Some(failed) = failed {
             self.work().failed_assertion.get_or_insert(failed);
         }

@@ -136,15 +136,12 @@ impl Judges<'_> {
             let mut stage = venue.stage(target, &mode, &design);
             stage.commits_by_majority = plan.commits_by_majority;
             let count = arguments.count.unwrap_or(if cluster.is_some() { BROKER_SEEDS } else { mode.counts[1] });
-            let judged = match file {
-                Some((id, saved)) => {
-                    spinner.phase(&format!("The saved history {id}"));
-                    Judged { id: Some(id.clone()), ..(mode.repeat)(&mut stage, saved) }
-                }
-                None => {
-                    let phase = format!("Histories of {}", mode.subject);
-                    (mode.random)(&mut stage, &mut spinner.seeds(&phase, arguments.seed, count), &mut self.output)
-                }
+            let judged = if let Some((id, saved)) = file {
+                spinner.phase(&format!("The saved history {id}"));
+                Judged { id: Some(id.clone()), ..(mode.repeat)(&mut stage, saved) }
+            } else {
+                let phase = format!("Histories of {}", mode.subject);
+                (mode.random)(&mut stage, &mut spinner.seeds(&phase, arguments.seed, count), &mut self.output)
             };
             driver = driver.filter(|_| judged.fault.is_none());
             all.push(judged);

@@ -194,7 +194,7 @@ impl Group<'_> {
         let members = self.members.iter().filter(|(_, it)| it.has_joined() && it.known.is_member);
         let senders: Vec<_> = members.filter(|(_, it)| it.client.lost == 0).map(|(name, _)| *name).collect();
         let sender = senders.get(self.choose(Choice::Sender, senders.len().max(1))).copied();
-        let owned = Vec::from_iter(sender.iter().flat_map(|name| self.members[name].client.owned.keys().copied()));
+        let owned: Vec<_> = sender.iter().flat_map(|name| self.members[name].client.owned.keys().copied()).collect();
         let index = self.commits.number.cast_unsigned().try_into().unwrap_or(0) % all.len();
         let partitions = match self.choose(Choice::Partitions, 4) {
             0 | 1 if !owned.is_empty() => &owned,
