@@ -4935,8 +4935,8 @@ rows:
   - S19
   - S22
 - configuration: compaction/kafka-4.4/snapshots-and-crashes
-  unique: 55100
-  generated: 201502
+  unique: 55119
+  generated: 201540
   fails:
     L3: 7
     S1: 8

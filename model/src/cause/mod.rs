@@ -286,11 +286,14 @@ impl Lab<'_> {
         }
         let limit = Cause::without_repair(self, case).limit().map(Cause::Limit);
         let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
-        // The repair has removed this violation if the one that remains has a known cause of its own.
-        let beside_another = || {
-            let mut candidates = unconfirmed.iter();
-            candidates.find(|(_, other)| !self.cause_within_bounds(other).is_new()).map(|(cause, _)| cause.clone())
+        // The repair has removed this violation if the one that remains has a cause of its own. That is a known one, or a
+        // change by the user that these steps do not need.
+        let is_explained = |other: &Case| match self.cause_within_bounds(other) {
+            Cause::Design(repair) => repair.undoes_a_change(&case.custom) && self.survives(case, [&repair]),
+            cause => !cause.is_new(),
         };
+        let beside_another =
+            || unconfirmed.iter().find(|(_, other)| is_explained(other)).map(|(cause, _)| cause.clone());
         let several = || {
             let is_removed = !self.survives(case, &repairs) && self.remaining(case, &repairs).is_none();
             if repairs.len() > 1 && is_removed { Cause::Several } else { Cause::Unknown }

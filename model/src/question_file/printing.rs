@@ -52,7 +52,8 @@ fn bounds(given: &Question, custom: &Custom) -> String {
         let (name, value) = (&key.name, flow(&key.value));
         // A hunt keeps the value under Kafka's name, even if the key's own name replaces it in a check.
         let setting = given.bounds.iter().rfind(|(own, _)| key.has_kafka_name(own));
-        let is_replaced = |(own, value): &Pair| key.translated(own, value) != text(&key.value);
+        let last = given.bounds.iter().rfind(|(own, _)| key.is_named(own));
+        let is_replaced = |one: &Pair| last != Some(one) && key.translated(&one.0, &one.1) != text(&key.value);
         let in_rules = given.rules.iter().find(|(own, _)| key.has_kafka_name(own));
         let changing =
             CHANGES.iter().find(|(setting, bound, _)| bound == name && is_given(setting) && !is_given(bound));

@@ -32,6 +32,20 @@ fn an_undone_fix_is_named_by_every_output() {
 }
 
 #[test]
+fn an_undone_fix_that_the_steps_do_not_need_leaves_them_their_cause() {
+    let (folder, bounds) = (Folder::new(), "members=1:other_partitions=1:give_ups=1:rebalances=1:subscriptions=2");
+    expect(&folder, &format!("check fencing/4.4/general:{bounds}:rule.KAFKA-19233=undone --json r.json"), 1, &[]);
+    assert_eq!(verdict(&folder, |one| one["name"] == "group-converges")["finding"], "late-subscription");
+}
+
+#[test]
+fn a_setting_in_another_spelling_is_printed_once() {
+    let check = "check compaction/4.4/starter-2 --set isolation.level=READ_UNCOMMITTED --print-config";
+    let printed = expect(&Folder::new(), check, 0, &["\n  isolation.level: READ_UNCOMMITTED\n"]);
+    assert!(!printed.contains("\n  reader:"), "{printed}");
+}
+
+#[test]
 fn a_later_bug_is_never_written_for_a_release_but_a_stored_file_may_name_it() {
     let bounds = "start.isr=A:writes=1,0,0,0:epochs=1:fences=2:fenced=A,B,C,D:unfences=1:resends=1";
     let file = format!("configuration: replication/1.1.0/general:{bounds}\nexpect:\n  no-acked-record-lost: fails");
