@@ -42,8 +42,10 @@ impl Lab<'_> {
     /// because a property can have several causes within large bounds. A known cause must also fit the path as it was
     /// given, which is the one that the user sees.
     pub(crate) fn diagnose(&self, case: &Case) -> Diagnosis {
-        let cause = self.recorded(case).filter(|_| self.uses_record).unwrap_or_else(|| self.single_cause(case));
-        let cause = if cause.is_new() { self.quickened().overlapping_bugs(case).unwrap_or(cause) } else { cause };
+        let cause = self.recorded(case).filter(|_| self.uses_record).unwrap_or_else(|| {
+            let cause = self.single_cause(case);
+            if cause.is_new() { self.quickened().overlapping_bugs(case).unwrap_or(cause) } else { cause }
+        });
         let undone = self.undone(&cause, case);
         // The name has only the rules that differ from its design, however the question has spelled them.
         let came_later = cause.is_later_than(&Question::parse(case.custom.subject.name()).expect("it is a name"));

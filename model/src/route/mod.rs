@@ -14,13 +14,14 @@ mod nouns;
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
+use fencepost_fixtures::variants::history::history;
 
 pub(crate) use self::designs::{Design, designs, releases_and_fix};
 pub(crate) use self::example::Example;
 pub(crate) use self::kip::{Column, Comparison, Promise, Rejected, changed};
 pub(crate) use self::nouns::{inflected, not_tried, total, tried, with_meant_keys};
 use crate::bugs::Known;
-use crate::cause::{Diagnosis, Mistake, Told};
+use crate::cause::{Diagnosis, Mistake, Repair, Told};
 use crate::engine::keys::text;
 use crate::engine::path::Indices;
 use crate::engine::story::Story;
@@ -89,8 +90,11 @@ pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, diagnosis: Option<
     if mistake.cause.kafka_bug().and_then(|bug| told_steps(&bug.id)).is_some_and(is_told) {
         return at_first_decision(mistake.established(), told.story);
     }
+    // A bug that Kafka has not fixed is a known limit with the same fix.
+    let unfixed =
+        || history().bugs.iter().find(|bug| bug.fixed.is_empty() && Repair::of_bug(bug) == mistake.cause.repair());
     let has_own_steps = mistake.cause.finding().is_some_and(|finding| is_own(finding, subject, path))
-        || mistake.cause.kafka_bug().and_then(Example::of).is_some_and(is_example);
+        || mistake.cause.kafka_bug().or_else(unfixed).and_then(Example::of).is_some_and(is_example);
     if has_own_steps { mistake.established() } else { mistake }
 }
 
