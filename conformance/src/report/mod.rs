@@ -17,6 +17,7 @@ pub mod markdown;
 mod parts;
 pub(crate) mod promises;
 pub mod show;
+pub(crate) mod situations;
 mod subjects;
 mod summary;
 pub mod terminal;

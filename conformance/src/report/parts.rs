@@ -8,8 +8,9 @@ use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::variants::design::Fix;
 
 use super::promises::Judged;
-use crate::fuzz::promises::coordinator::{AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED};
-use crate::fuzz::promises::replicas::{COMMITTED, UNCOMMITTED_KEPT, UNKNOWN_EPOCH};
+use super::situations::{
+    AFTER_FAIL_OVER, COMMITTED, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED, UNCOMMITTED_KEPT, UNKNOWN_EPOCH,
+};
 use crate::replay::bugs::{fixes, ids_of};
 use crate::replay::observed::{Observed, View};
 use crate::replay::replayer::Verdict;

@@ -287,9 +287,11 @@ impl Lab<'_> {
         let limit = Cause::without_repair(self, case).limit().map(Cause::Limit);
         let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
         // The repair has removed this violation if the one that remains has a cause of its own. That is a known one, or a
-        // change by the user that these steps do not need.
+        // rule of the user's that these steps do not need. A mutant can break the very fix, so it explains nothing.
         let is_explained = |other: &Case| match self.cause_within_bounds(other) {
-            Cause::Design(repair) => repair.undoes_a_change(&case.custom) && self.survives(case, [&repair]),
+            Cause::Design(repair @ Repair::Rule { .. }) => {
+                repair.undoes_a_change(&case.custom) && self.survives(case, [&repair])
+            }
             cause => !cause.is_new(),
         };
         let beside_another =

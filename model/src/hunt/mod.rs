@@ -280,19 +280,7 @@ impl<'a> Hunt<'a> {
             }
         });
         let (has_found_wanted, mut notes) = (self.has_found_wanted(), self.design.notes.clone());
-        // The experiments that name a cause would meet a failed assertion again.
-        if !self.work().has_panicked {
-            let entries = std::mem::take(&mut self.found().entries);
-            for (name, entry) in entries.iter().map(|entry| (entry.name(), self.diagnosed(entry))) {
-                let is_missed = entry.is_none() && self.wanted.contains(&name);
-                notes.extend(
-                    is_missed.then(|| format!("{name} needs other fixes, and is known only from later releases.")),
-                );
-                if let Some(entry) = entry {
-                    self.record(entry);
-                }
-            }
-        }
+        notes.extend(self.name_causes());
         let (mut entries, work) = (self.entries(), self.work());
         entries.sort_by_key(|entry| {
             let place = entry.cause().finding().map(crate::findings::Finding::rank);

@@ -15,7 +15,7 @@ use crate::commands::fuzz::{design_of, needs};
 use crate::commands::histories::Venue;
 use crate::fuzz::Subject;
 use crate::fuzz::promises::Mode;
-use crate::fuzz::promises::replicas::{COMMITTED, MAJORITY, Replicas, commits_by_majority};
+use crate::fuzz::promises::replicas::{MAJORITY, Replicas, commits_by_majority};
 use crate::protocols::with_trace;
 use crate::replay::compatibility::Release;
 use crate::replay::design::{Choice, TargetDesign};
@@ -26,6 +26,7 @@ use crate::replay::runner::TraceResult;
 use crate::replay::standard::records_a_bug;
 use crate::report::kips::Request;
 use crate::report::promises::{Judged, PromiseResult};
+use crate::report::situations::COMMITTED;
 use crate::targets::implementation::Launcher;
 use crate::targets::{Fault, Feature, Hello, Kind, Settings};
 

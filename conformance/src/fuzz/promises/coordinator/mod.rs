@@ -35,6 +35,7 @@ use super::{End, Example, Judge, Observed, Stage};
 use crate::fuzz::Subject;
 use crate::report::kips::Criterion;
 use crate::report::promises::Promise;
+use crate::report::situations::{AFTER_FAIL_OVER, EXPIRY, IN_TRANSACTION, OLDER_OWNER_ACCEPTED};
 use crate::targets::{Fault, Feature, Hello};
 
 const ONE_OWNER: &str = "one-owner";
@@ -46,19 +47,8 @@ pub(super) const CONVERGES: &str = "converges";
 
 pub(crate) const KIP_1251: &str = "KIP-1251";
 // The commits that KIP-1251 is about: the sender is a member, and its epoch has risen since.
-pub(crate) const OLDER_OWNER_ACCEPTED: &str = "an owner's commit was accepted after its member epoch had risen";
 const OLDER_OWNER_REFUSED: &str = "an owner's commit was refused after its member epoch had risen";
 const OLDER_ZOMBIE_REFUSED: &str = "a former owner's commit was refused after its member epoch had risen";
-// The same commits in the situations that have code of their own in a coordinator.
-pub(crate) const IN_TRANSACTION: [&str; 2] = [
-    "an owner's transactional commit with an older epoch",
-    "a former owner's transactional commit with an older epoch",
-];
-pub(crate) const AFTER_FAIL_OVER: [&str; 2] = [
-    "an owner's commit with an older epoch after a fail-over",
-    "a former owner's commit with an older epoch after a fail-over",
-];
-pub(crate) const EXPIRY: &str = "a member's session has expired";
 
 pub(crate) struct Coordinator;
 

@@ -25,20 +25,16 @@ use crate::replay::bugs::fixes;
 use crate::replay::cause::Harm;
 use crate::report::kips::Criterion;
 use crate::report::promises::Promise;
+use crate::report::situations::{COMMITTED, UNCOMMITTED_KEPT, UNKNOWN_EPOCH};
 use crate::targets::{Action, Answered, Fault, Feature, Hello, Input, Place, Ready, Reset};
 
 const CATCHES_UP: &str = "follower-catches-up";
 const COMMON: &str = "common-records-kept";
 const DIVERGENT: &str = "divergent-records-removed";
 pub(crate) const MAJORITY: &str = "follows-minority-leader";
-pub(crate) const COMMITTED: &str = "follows-unclean-leader";
 pub(crate) const THIRD: &str = "third-replica";
 pub(crate) const WATERMARK: &str = "high-watermark-safe";
 
-/// The situation of KIP-101: a truncation to the high watermark would remove a common record.
-pub(crate) const UNCOMMITTED_KEPT: &str = "an uncommitted record that the follower must keep";
-/// The situation of KIP-279: the leader's end offset for the follower's last epoch is above the common prefix.
-pub(crate) const UNKNOWN_EPOCH: &str = "a follower whose last epoch the leader lacks";
 const LOST_ACK: &str = "lost-ack";
 
 /// The leader's high watermark is above 0 when a follower first appears, or after it has caught up.
