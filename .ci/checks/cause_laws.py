@@ -142,7 +142,8 @@ class Laws:
         for section, keys in ("set", self.protocol.keys), ("rules", self.protocol.rules):
             key = self.dice.choice(list(keys))
             changes += [(section, key, value(keys[key], self.dice, small=True))] * self.dice.randrange(2)
-        changes += [("rules", *switch.split("=")) for switch in [self.switch()] if switch and self.dice.random() < 0.5]
+        bug, _, state = self.switch().partition("=")
+        changes += [("rules", bug, state)] if bug and self.dice.random() < 0.5 else []
         file: Json = {"configuration": name, "set": {}, "rules": {}}
         for section, key, new in changes:
             (self.folder / "own.yaml").write_text(json.dumps(file | {section: file[section] | {key: new}}))
@@ -171,7 +172,7 @@ class Laws:
                 print(f"{self.design}, {file.name}: {first}")
                 continue
             fix = re.findall(r"--rule (\S+?)\.?(?: |$)", first)
-            expected = [([], 0 if "This file expects" in first else 1)]
+            expected: list[tuple[list[str], int]] = [([], 0 if "This file expects" in first else 1)]
             expected += [([f"--rule={rule}" for rule in fix], 0)] if fix else []
             for flags, code in expected:
                 found = self.run("check", str(file), "--threads=1", *flags).returncode
