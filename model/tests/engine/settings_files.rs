@@ -86,7 +86,8 @@ fn one_unsafe_object_keeps_a_bug() {
         ("late-upload", "base --config tiered", "applies"),
         ("late-upload", "tiered --config base", "applies"),
         ("late-upload", "base --config topic", "applies"),
-        ("commit-after-rejoin", "node", "ruled-out"),
+        // A group can have its own interval, which no node's file shows.
+        ("commit-after-rejoin", "node", "applies"),
         ("commit-after-rejoin", "node --config group", "applies"),
         ("lost-ack", "mirror", "applies"),
         ("lost-ack", "streams", "applies"),

@@ -20,7 +20,6 @@ public final class CommitAfterRejoin extends GroupScenario {
         cluster.configure(ConfigResource.Type.BROKER, "", INTERVAL, 0);
         offset = rejoin("no-interval", true);
         workaround(offset == 100, "without an interval, the offset is " + offset);
-        ruledOut(INTERVAL + " is 0", offset == 100, "the same run");
     }
 
     private long rejoin(String group, boolean atOnce) throws Exception {
