@@ -182,7 +182,7 @@ fn a_value_that_is_a_step_or_leaves_another_trigger_or_the_same_harm_rules_nothi
         ("4.4", "replication.factor=1", &["dropped-disk-elected"]),
         ("3.6", "replication.factor=1", &["KIP-966", "KAFKA-15583"]),
         ("4.2.2", "eligible.leader.replicas.version=0", &["PR-20716"]),
-        ("4.2.2", "group.protocol=classic", &["KAFKA-20601"]),
+        ("4.2.2", "group.protocol=classic", &["KAFKA-20601", "KIP-1251"]),
         // The offsets topic is compacted in every cluster.
         (
             "4.4",
@@ -203,7 +203,7 @@ fn a_bug_of_a_feature_that_kafka_refuses_cites_no_run() {
     for (name, value, words) in [
         ("interrupted-bootstrap", "remote.log.storage.system.enable=false", "(the bug needs tiered storage)"),
         ("compacted-group-log", "group.coordinator.rebalance.protocols=classic", "(the bug needs the streams group"),
-        ("KIP-1251", "group.protocol=classic", "(the bug needs the consumer group protocol)"),
+        ("KAFKA-20442", "group.protocol=classic", "(the bug needs the consumer group protocol)"),
     ] {
         let flags = format!("--release 4.2.2 --set {value} {name}");
         let text = crate::answers::words(&expect(&folder, &format!("findings {flags}"), 0, &[]));
