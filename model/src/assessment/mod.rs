@@ -164,6 +164,12 @@ impl Assessment {
                     (report.name.as_str(), report.impact.as_str(), presence, false)
                 }
             };
+            let presence = match presence {
+                Presence::Absent(..) if is_in_early_coordinator(bug, release, &given.settings) => {
+                    Presence::Unknown("you use the early access of the new group coordinator".to_owned())
+                }
+                other => other,
+            };
             let checks = checks(bug, release, &given.settings);
             let ruled_out = reason(&checks).or_else(|| by_bounds.then(|| "the bounds of --set".to_owned()));
             entries.push(Entry { bug, name, impact, presence, checks, ruled_out, returns });
@@ -291,6 +297,28 @@ fn early_access(finding: &Finding, release: KafkaRelease, is_used: &dyn Fn(&'sta
         .iter()
         .all(|feature| feature.early_access.as_ref().is_some_and(is_in_use))
         .then_some(Presence::Unknown(reason))
+}
+
+/// True if the user runs the early access of KIP-848, and the bug can be in that feature's first stable release.
+/// The early access also replaces the coordinator of classic groups, so no run with the old one clears it.
+fn is_in_early_coordinator(bug: Known, release: KafkaRelease, settings: &Settings) -> bool {
+    let feature = history().features.iter().find(|feature| feature.id == "KIP-848").expect("a known feature");
+    let Some((first, of_client)) = &feature.early_access else { return false };
+    if !(*first..feature.since).contains(&release) {
+        return false;
+    }
+    let of_broker = settings.check("group.coordinator.rebalance.protocols lacks consumer", Effect::RulesOut, release);
+    let is_used = of_broker.is_some_and(|check| check.met == Some(false))
+        || settings.check(of_client, Effect::Permits, release).is_some_and(|check| check.is_possible());
+    let is_in_stable = || match bug {
+        Known::Finding(finding) => {
+            matches!(finding.notes.protocol, "fencing" | "classic")
+                && !matches!(Presence::of(finding, feature.since), Presence::Absent(..))
+        }
+        Known::Fixed(fixed) => fixed.protocol == "fencing" && fixed.affects(feature.since),
+        Known::Limit(..) => false,
+    };
+    is_used && is_in_stable()
 }
 
 /// The history's ranges come from Kafka's sources, so they also hold where no model covers the release.

@@ -198,6 +198,19 @@ fn a_value_that_is_a_step_or_leaves_another_trigger_or_the_same_harm_rules_nothi
 }
 
 #[test]
+fn the_old_coordinator_does_not_clear_the_early_access_of_the_new_one() {
+    for name in ["KIP-1251", "sync-while-loading", "group-gone"] {
+        for (value, presence) in [
+            ("group.coordinator.rebalance.protocols=classic", "it is absent"),
+            ("group.coordinator.rebalance.protocols=classic,consumer", "it is unknown"),
+            ("group.protocol=consumer", "it is unknown"),
+        ] {
+            expect(&Folder::new(), &format!("findings {name} --release 3.9.2 --set {value}"), 0, &[presence]);
+        }
+    }
+}
+
+#[test]
 fn a_bug_of_a_feature_that_kafka_refuses_cites_no_run() {
     let folder = Folder::new();
     for (name, value, words) in [
