@@ -46,6 +46,12 @@ fn a_step_that_kafka_takes_is_a_limit_of_the_model() {
         ("fencing/4.4", "commit a, hold b, join b, commit b", "still joining"),
         ("fencing/4.4", "commit a, retry a", "client=listener"),
         ("fencing/4.4", "commit a, target b, reconcile a, reconcile b", "assign_step"),
+        // `GroupMetadataManager#onLoaded`.
+        (
+            "fencing/4.4",
+            "commit a, hold reconcile, target b, leave a temporarily, fail_over, expire a rebalance",
+            "no such timer in the model",
+        ),
     ] {
         let story = steps(configuration, story, 4, reason);
         assert!(story["impossible"].is_null() && story["limit"].is_object(), "{story}");

@@ -183,10 +183,8 @@ fn at_member(model: &Fencing, state: &State, verb: &str, id: u8, arguments: &[&s
         ("expire", _) if own().any(|member| member.armed != 0) => {
             (Limit, "has a rebalance timeout in the model only after it has sent another heartbeat")
         }
-        ("expire", _) => (
-            Check("GroupMetadataManager#maybeReconcile"),
-            "has no such timer at the coordinator; a rebalance timeout needs a revocation that is held",
-        ),
+        // `GroupMetadataManager#onLoaded` also starts this timer for a static member that has left. The model does not.
+        ("expire", _) => (Limit, "has no such timer in the model; a rebalance timeout needs a revocation that is held"),
         ("join", Life::Active) if is_in_group && now.sessions + now.rebalances > 0 => {
             (NoEffect, "is in the group; a fenced member rejoins by itself")
         }
