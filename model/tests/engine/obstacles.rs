@@ -32,6 +32,13 @@ fn a_step_that_kafka_takes_is_a_limit_of_the_model() {
         ("replication/4.4", "produce A, shut_down B, start B", "add `stop`"),
         ("replication/4.4", "produce A, poll B, poll B", "use `expire`"),
         ("replication/4.4", "produce A, crash B, disk_online B", "only while it runs"),
+        ("replication/0.10.2", "crash B, crash C, produce A, crash A, start B, start C, fail C", "on by default"),
+        ("replication/0.10.2", "produce A 2, crash B, start B 1", "recovered by itself"),
+        ("replication/2.4", "produce A, crash B, shut_down A, produce A", "kept leading"),
+        ("replication/2.4", "produce A, fence B, crash A, unfence B, elect B", "ZooKeeper session"),
+        ("replication/2.4", "produce A, fence B, crash A, unfence B, produce B", "ZooKeeper session"),
+        ("consumer/4.4", "append A, hold lead, elect B, append A, follow B", "has learnt of its election"),
+        ("consumer/4.4", "append A, hold A, recreate B, append A", "a deleted topic"),
         ("consumer/4.4", "append A, end_transaction A", "no empty one"),
         ("consumer/4.4", "append A, elect B unclean, append B, elect A", "did not start alone"),
         ("consumer/4.4", "append A, elect B, elect A unclean", "no replica leaves it"),
@@ -39,6 +46,16 @@ fn a_step_that_kafka_takes_is_a_limit_of_the_model() {
         // `UnifiedLog#truncateTo` and `#deleteSegments`.
         ("compaction/4.4", "append k, append l, delete_records 1, truncate 0", "never lowers"),
         ("compaction/4.4", "append k, roll, append l, delete_segments, delete_segments", "add `roll`"),
+        ("compaction/4.4", "append k, truncate 2", "beyond the log end"),
+        (
+            "compaction/0.11.0",
+            "hold clean, hold high_watermark, append l, roll, delete_segments",
+            "before Kafka 0.11.0.1",
+        ),
+        ("compaction/4.4", "append_other, clean_other, lose_checkpoint, append k", "for the second log"),
+        ("compaction/4.4", "append k, clean A, elect B, append l, clean A", "does not roll by itself"),
+        // `TransactionManager.TxnOffsetCommitHandler#handleResponse`.
+        ("fencing/4.4", "hold replicate, txn_commit a, fail_over, release, end_transaction commit", "does not retry"),
         // An application can call `commit` and `subscribe`, or start a process, at any time.
         ("fencing/4.4", "commit a, commit b", "`+commit-without-ownership`"),
         ("fencing/4.4", "commit a, leave a, commit a", "has left"),
@@ -59,6 +76,31 @@ fn a_step_that_kafka_takes_is_a_limit_of_the_model() {
 }
 
 #[test]
+fn a_step_that_kafka_takes_with_other_settings_is_a_limit_of_the_model() {
+    let (min_isr, listener) = ("set: {min_isr: 2}", "rules: {client: listener}");
+    let ahead = "set: {reset: none, start.ends: [2, 1], start.read: 2}";
+    for (configuration, settings, story, reason) in [
+        ("replication/0.8.1", min_isr, "produce A, crash B, produce A", "before Kafka 0.8.2"),
+        ("replication/2.4", min_isr, "produce A, hold metadata B, shut_down B, produce A", "was shutting down"),
+        ("replication/2.4", "set: {old_formats: [A, B]}", "produce A 2, crash A, start A 1", "only whole batches"),
+        ("consumer/4.4", ahead, "elect B unclean, seek divergence, seek divergence", "its next call"),
+        ("consumer/find-offsets", ahead, "elect B unclean, find_offset, seek found, seek found", "its next call"),
+        ("consumer/4.4", "set: {start.epoch: 2}", "append A, metadata A 0", "before `start.epoch`"),
+        ("fencing/4.4", listener, "hold deliver commit, commit a, expire a, time_out a commit", "has abandoned"),
+        ("fencing/4.4", listener, "hold deliver txn_commit, txn_commit a, time_out a commit", "in a transaction"),
+    ] {
+        check(configuration, &format!("{settings}\nsteps: [{story}]"), "", 4, &[reason]);
+    }
+    check(
+        "replication/0.8.2",
+        &format!("{min_isr}\nsteps: [produce A, crash B, produce A]"),
+        "",
+        1,
+        &["cannot happen"],
+    );
+}
+
+#[test]
 fn a_named_mutant_takes_the_step() {
     steps("fencing/4.4+commit-without-ownership", "commit a, commit b", 1, "no-zombie-commit");
 }
@@ -74,6 +116,15 @@ fn a_check_in_kafka_or_a_contradiction_makes_a_step_impossible() {
         ("replication/4.4", "produce A, crash A, elect A", "A is down"),
         ("replication/4.4", "produce A, elect A", "A already leads"),
         ("replication/0.11.0", "crash B, produce A, crash A, start B, produce B", "B is not the leader"),
+        ("replication/0.11.0", "produce A 2, crash B, start B 1", "no batch that ends"),
+        ("replication/4.4", "produce A, crash B, shut_down A, produce A", "A is not the leader"),
+        ("compaction/0.11.0.1", "hold clean, hold high_watermark, append l, roll, delete_segments", "is not committed"),
+        ("compaction/4.4", "append k value p, tick, tick, expire_producers", "outside a transaction"),
+        (
+            "fencing/4.4",
+            "hold deliver txn_commit, txn_commit a, leave a, release, end_transaction commit",
+            "only abort",
+        ),
         ("consumer/4.4", "append B", "B is not the leader"),
         ("compaction/4.4", "append k, delete_records 2", "above the high watermark"),
         ("fencing/4.4", "commit a, crash a, commit a", "has crashed"),

@@ -146,7 +146,8 @@ fn obstacle(model: &Compaction, state: &WorldState<Compaction>, verb: &str, argu
         "high_watermark" => Obstacle::first(&[(log.high == log.end, Story, "the high watermark is at the log end")]),
         "truncate" => Obstacle::first(&[
             (offset == Some(log.end), NoEffect, "the log ends there"),
-            is_beyond,
+            // `UnifiedLog#truncateTo` accepts such an offset, and removes no record.
+            (offset.is_some_and(|to| to > log.end), Limit, "the model has no truncation beyond the log end"),
             is_deleted,
             in_round,
         ]),
@@ -162,18 +163,28 @@ fn obstacle(model: &Compaction, state: &WorldState<Compaction>, verb: &str, argu
         ]),
         "delete_segments" => {
             let (next, retention) = (log.segments.get(1), Check("UnifiedLog#deletableSegments"));
+            let is_empty = next.is_none() && !log.can_roll();
+            if !is_empty && next.map_or(log.end, |next| next.base) > log.high {
+                let obstacle = Obstacle::new(retention, "the oldest segment is not committed");
+                return Some(obstacle.since("0.11.0.1", "retention ignored the high watermark"));
+            }
             Obstacle::first(&[
-                (next.is_none() && !log.can_roll(), retention, "the log is empty"),
-                (next.map_or(log.end, |next| next.base) > log.high, retention, "the oldest segment is not committed"),
+                (is_empty, retention, "the log is empty"),
                 (next.is_none(), Limit, "the model's retention does not roll the active segment; add `roll`"),
                 in_round,
             ])
         }
-        "expire_producers" => {
-            only(Check("ProducerStateManager#isProducerExpired"), "no producer has been idle for `expiry` ticks")
-        }
+        "expire_producers" => only(
+            Check("ProducerStateManager#isProducerExpired"),
+            "no producer has been idle for `expiry` ticks outside a transaction",
+        ),
         "lose_checkpoint" => {
-            Obstacle::first(&[(log.checkpoint == NONE, Story, "the cleaner has written no checkpoint"), in_round])
+            Obstacle::first(&[
+                // The logs of one directory share the file.
+                (log.checkpoint == NONE && bounds.other > 0, Limit, "the model has no checkpoint for the second log"),
+                (log.checkpoint == NONE, Story, "the cleaner has written no checkpoint"),
+                in_round,
+            ])
         }
         "alter" if arguments[0] == "delete_retention" => Obstacle::first(&[
             (
@@ -204,6 +215,11 @@ fn of_cleaner(bounds: &Bounds, broker: &Broker, is_second: bool) -> Option<Obsta
         (broker.round.is_some(), SELECTION, "a round is still running"),
         (broker.is_uncleanable(), SELECTION, "the cleaner has marked the partition as uncleanable"),
         (!world.compacts, SELECTION, "cleanup.policy is `delete`"),
+        (
+            broker.role == Role::Follower && world.elected && log.can_roll(),
+            Limit,
+            "the former leader does not roll by itself in the model; add `roll`",
+        ),
         (first_dirty < log.active() && (bounds.dirty_percent > 0 || world.other > 0), Limit, ratios),
         (
             true,

@@ -10,6 +10,7 @@ use crate::protocols::consumer::bounds::{Bounds, Commits, Setting};
 use crate::protocols::consumer::client::{State, Thrown};
 use crate::protocols::consumer::cluster::Cluster;
 use crate::protocols::consumer::display::text::place;
+use crate::protocols::consumer::enabled::Budget;
 use crate::protocols::consumer::log::UNDEFINED;
 use crate::protocols::consumer::message::{CONSUMER, MAX_BROKERS, Msg, NOBODY, Target, Timer};
 
@@ -148,7 +149,17 @@ fn obstacle(model: &Consumer, state: &WorldState<Consumer>, verb: &str, argument
         "seek" => {
             let has_divergence = matches!(client.thrown, Some(Thrown::Truncation(_, _, at)) if at.end != UNDEFINED);
             let (to, has_stored) = (arguments[0], client.committed.0 != UNDEFINED);
+            // An application can keep a reported offset. The model's drops it with its next call.
+            let has_moved_on = client.found != UNDEFINED
+                || client.spent[Budget::Seeks as usize] > 0
+                || client.spent[Budget::Restarts as usize] > 0;
+            let is_reported = to.starts_with("divergence") || to == "found" && model.setting.rules.finds_offsets;
             Obstacle::first(&[
+                (
+                    is_reported && has_moved_on && cluster.unclean,
+                    Limit,
+                    "the model's application keeps a reported offset only until its next call; seek to the number",
+                ),
                 (to == "beginning", Limit, "the model seeks there only after an error; use `seek: 0`"),
                 (to.starts_with("divergence") && !has_divergence, Story, "no exception has reported a divergence"),
                 ((to.starts_with("stored") || to == "nearest") && !has_stored, Story, "no position was stored"),
@@ -167,7 +178,9 @@ fn obstacle(model: &Consumer, state: &WorldState<Consumer>, verb: &str, argument
                     .answers()
                     .filter(|one| fits(arguments[0], broker(one.leader)) && fits(arguments[1], numeral(one.epoch)))
             };
+            let is_earlier = (0..model.setting.bounds.start.epoch).any(|epoch| fits(arguments[1], numeral(epoch)));
             Obstacle::first(&[
+                (named().next().is_none() && is_earlier, Limit, "the model has no metadata from before `start.epoch`"),
                 (named().next().is_none(), Story, "there was no such election"),
                 (named().any(|one| one == client.known), NoEffect, "the consumer already has that metadata"),
             ])
@@ -222,7 +235,10 @@ fn at_broker(cluster: &Cluster, verb: &str, id: u8, is_unclean: bool) -> Option<
         }
         "append" | "end_transaction" | "high_watermark" => {
             let is_open = one.log.last_stable(one.log.end()) < one.log.end();
+            // Kafka's broker leads the deleted topic until it applies the deletion.
+            let may_lead_deleted = cluster.topic > 0 && one.leader_epoch == 0 && cluster.leaders[0].contains(&id);
             Obstacle::first(&[
+                (!one.leads && may_lead_deleted, Limit, "stops leading a deleted topic at once in the model"),
                 (!one.leads, Check("Partition#leaderLogIfLocal"), "is not the leader"),
                 (verb == "high_watermark" && one.high == one.log.end(), Story, "has no uncommitted record"),
                 (verb == "high_watermark", Limit, "commits in the model only when a follower has its whole log"),
@@ -245,7 +261,7 @@ fn at_broker(cluster: &Cluster, verb: &str, id: u8, is_unclean: bool) -> Option<
                 followed == *one
             });
             Obstacle::first(&[
-                (is_elected, Story, "is the leader"),
+                (is_elected && one.leads, Story, "is the leader"),
                 (has_everything, NoEffect, "has nothing to copy from the leader"),
                 (leader.is_none(), Limit, "follows in the model only after the leader has learnt of its election"),
             ])

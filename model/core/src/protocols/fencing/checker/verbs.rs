@@ -144,6 +144,12 @@ fn obstacle(model: &Fencing, state: &State, verb: &str, arguments: &[&str]) -> O
             Obstacle::first(&[(is_current, NoEffect, reason)])
         }
         "end_transaction" => Obstacle::first(&[
+            // Kafka's `TxnOffsetCommitHandler` retries after NOT_COORDINATOR. The model's producer keeps no error code.
+            (
+                producer == Stage::Refused && broker.now.fail_overs > 0,
+                Limit,
+                "the model's producer aborts after any error, and does not retry its commit after a fail-over",
+            ),
             (
                 producer == Stage::Refused,
                 Check("TransactionManager#beginCommit"),
@@ -201,10 +207,24 @@ fn at_member(model: &Fencing, state: &State, verb: &str, id: u8, arguments: &[&s
         ("heartbeat" | "reconcile", Life::Failed) => (Story, "has stopped after a fatal error"),
         (_, Life::Left) => (Limit, "has left, and then does nothing in the model until it joins again"),
         (_, Life::Failed) => (Limit, "has had a fatal error, and then does nothing in the model"),
+        ("time_out", Life::Active) if arguments[1] == "commit" && has_untimed_commit(model, state, id) => {
+            (Limit, "has no timeout in the model for a commit that it has abandoned, or for one in a transaction")
+        }
         ("commit" | "txn_commit" | "fetch", Life::Active) => of_offsets(model, state, verb, client, arguments[1])?,
         (_, Life::Active) => of_membership(model, verb, client, arguments)?,
     };
     Obstacle::only(by, reason)
+}
+
+/// True if a commit of the member has no response yet, and its client rule has a timeout only for other commits.
+fn has_untimed_commit(model: &Fencing, state: &State, id: u8) -> bool {
+    let client = &state.actors.consumers[usize::from(id)];
+    let is_own = |actor: u8, msg: Msg| actor == id + 1 && matches!(msg, Msg::Commit(_) | Msg::CommitAnswer { .. });
+    let is_pending = state.network.iter().any(|sent| is_own(sent.src.max(sent.dst), sent.msg))
+        || state.actors.broker.held.iter().flat_map(|held| &held.answers).any(|(to, msg)| is_own(*to, *msg));
+    let is_abandoned = is_pending && client.open == 0 && client.commit_give_ups == 0;
+    let is_transactional = client.transaction && matches!(state.actors.producer.stage, Stage::Idle | Stage::Adding);
+    model.setting.rules.client != ClientRule::Free && (is_abandoned || is_transactional)
 }
 
 /// The reasons against a running member's other steps.

@@ -22,6 +22,8 @@ const CONTROLLER: &str = "controller";
 const APPEND: By = Check("Partition#appendRecordsToLeader");
 const CANDIDATE: By = Check("PartitionChangeBuilder#isValidNewLeader");
 const CLEAN_FIRST: By = Check("PartitionChangeBuilder#electAnyLeader");
+const REJOINED: &str = "a leader could add a follower to the ISR that was shutting down or had no ZooKeeper session";
+const UNCLEAN_BY_DEFAULT: &str = "unclean elections were on by default";
 
 fn node(state: &State, id: u8) -> &'static str {
     if id == state.actors.count { CONTROLLER } else { BROKERS[usize::from(id)] }
@@ -186,24 +188,11 @@ fn obstacle(model: &Replication, state: &State, verb: &str, arguments: &[&str]) 
         "fence" => Obstacle::first(&[(now.fenced & bit(id) != 0, Story, "is already fenced")]),
         "unfence" => Obstacle::first(&[(now.fenced & bit(id) == 0, Story, "is not fenced")]),
         "shut_down" => Obstacle::first(&[(now.shutting & bit(id) != 0, Story, "is already shutting down")]),
-        "start" => {
-            let keep = arguments[1].parse().unwrap_or(broker.log.end);
-            let is_boundary = keep == broker.log.end || keep < broker.log.end && broker.log.base_of(keep) == keep;
-            Obstacle::first(&[
-                (
-                    broker.up && now.shutting & bit(id) != 0,
-                    Limit,
-                    "does not stop by itself after `shut_down` in the model; add `stop`",
-                ),
-                (broker.up, Story, "is running"),
-                (!is_boundary, Check("LogSegment#recover"), "has no batch that ends at that offset"),
-                (keep < bounds.flushed.cast_signed(), Limit, "keeps the records below the bound `flushed`"),
-                (
-                    arguments[2] != "intact",
-                    Limit,
-                    "starts with a damaged checkpoint only with `keep: all` in the model",
-                ),
-            ])
+        "start" => of_start(state, bounds, id, arguments),
+        "expire" | "fail" if broker.up && now.leader == NOBODY && broker.outstanding == [0; MAX_BROKERS] => {
+            let obstacle = Obstacle::new(Story, "has no request in flight");
+            let has_candidate = (0..bounds.brokers).any(|other| other != id && now.is_active(other));
+            Some(if has_candidate { obstacle.since("0.11", UNCLEAN_BY_DEFAULT) } else { obstacle })
         }
         "expire" => {
             let waits = state.actors.brokers().iter().any(|leader| leader.parked.iter().any(|fetch| fetch.from == id));
@@ -229,6 +218,39 @@ fn obstacle(model: &Replication, state: &State, verb: &str, arguments: &[&str]) 
     };
     let needs_epoch = matches!(verb, "elect" | "fence" | "unfence" | "shut_down");
     obstacle.map(|obstacle| obstacle.of(node(state, id))).or_else(|| limit().filter(|_| needs_epoch))
+}
+
+fn of_start(state: &State, bounds: &Bounds, id: u8, arguments: &[&str]) -> Option<Obstacle> {
+    let (now, broker) = (&state.actors.controller.now, &state.actors.all[usize::from(id)]);
+    let keep = arguments[1].parse().unwrap_or(broker.log.end);
+    let (recovery, no_boundary) = (Check("LogSegment#recover"), "has no batch that ends at that offset");
+    if !broker.up && keep < broker.log.end && broker.log.base_of(keep) != keep {
+        // A follower stores the leader's bytes, so any broker's old format can be in this log.
+        return Some(if bounds.old_formats == 0 {
+            Obstacle::new(recovery, no_boundary).since("0.11", "each uncompressed record was recovered by itself")
+        } else {
+            Obstacle::new(Limit, "keeps only whole batches in the model, also in an old message format")
+        });
+    }
+    Obstacle::first(&[
+        (
+            broker.up && now.shutting & bit(id) != 0,
+            Limit,
+            "does not stop by itself after `shut_down` in the model; add `stop`",
+        ),
+        (broker.up, Story, "is running"),
+        (keep > broker.log.end, recovery, no_boundary),
+        (keep < bounds.flushed.cast_signed(), Limit, "keeps the records below the bound `flushed`"),
+        (arguments[2] != "intact", Limit, "starts with a damaged checkpoint only with `keep: all` in the model"),
+    ])
+}
+
+/// True if the broker may have kept up while it was fenced. Before 2.8, its leader then added it to the ISR again.
+fn may_have_rejoined(state: &State, id: u8) -> bool {
+    let (controller, broker) = (&state.actors.controller, &state.actors.all[usize::from(id)]);
+    let [_, _, _, _, unfences, _] = controller.spent;
+    let has_committed = state.actors.brokers().iter().all(|other| other.high <= broker.log.end);
+    unfences > 0 && broker.crashes == 0 && controller.now.is_active(id) && has_committed
 }
 
 /// The reasons that a running broker's own state shows.
@@ -281,13 +303,22 @@ fn at_leader(state: &State, bounds: &Bounds, id: u8, writes: bool, is_pair: bool
             return Obstacle::only(by, "has not applied the metadata that makes it the leader");
         }
         let (obstacle, may_win) = (Obstacle::new(by, "is not the leader"), now.leader == NOBODY && now.is_active(id));
-        return Some(if may_win { obstacle.since("0.11", "unclean elections were on by default") } else { obstacle });
+        return Some(if now.last_leader == id && now.shutting & !now.fenced & bit(id) != 0 {
+            // `KafkaController#doControlledShutdown`.
+            obstacle.since("2.8", "a leader without a successor kept leading during its controlled shutdown")
+        } else if may_win && may_have_rejoined(state, id) {
+            obstacle.since("2.8", REJOINED)
+        } else if may_win {
+            obstacle.since("0.11", UNCLEAN_BY_DEFAULT)
+        } else {
+            obstacle
+        });
     }
     if writes && broker.isr.count_ones() < bounds.effective_min_isr() {
         let obstacle = Obstacle::new(APPEND, "has fewer ISR members than min.insync.replicas");
-        let may_rejoin = members(now.fenced).any(|other| brokers[usize::from(other)].up);
-        let before = "a leader could add a follower to the ISR whose ZooKeeper session had expired";
-        return Some(if may_rejoin { obstacle.since("2.8", before) } else { obstacle });
+        let may_rejoin = members(now.fenced | now.shutting).any(|other| brokers[usize::from(other)].up);
+        let (release, before) = if may_rejoin { ("2.8", REJOINED) } else { ("0.8.2", "that setting did not exist") };
+        return Some(obstacle.since(release, before));
     }
     let is_full = broker.log.end + i8::from(is_pair) >= bounds.offsets.cast_signed();
     Obstacle::first(&[
@@ -307,6 +338,9 @@ fn of_election(state: &State, bounds: &Bounds, id: u8, is_unclean: bool) -> Opti
     } else {
         "is not in the ISR, so only an `unclean` election can choose it"
     };
+    if !is_electable && !is_unclean && may_have_rejoined(state, id) {
+        return Some(Obstacle::new(CANDIDATE, outside).since("2.8", REJOINED));
+    }
     let obstacle = Obstacle::first(&[
         (now.leader == id, Story, "already leads"),
         (!now.is_active(id) && !state.actors.all[usize::from(id)].up, Story, "is down"),
