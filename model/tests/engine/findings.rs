@@ -162,11 +162,13 @@ fn a_value_that_is_a_step_or_leaves_another_trigger_or_the_same_harm_rules_nothi
     let folder = Folder::new();
     let downgrades =
         ["downgrade-forgets-rebalance", "downgrade-skips-handover", "conversion-fails-sync", "timed-out-join-stays"];
-    let cases: [(&str, &str, &[&str]); 14] = [
+    let cases: [(&str, &str, &[&str]); 15] = [
         ("4.4", "log.dirs=/a", &["dropped-disk-elected"]),
         ("4.4", "log.cleaner.enable=false", &["checkpoint-above-a-truncation"]),
         ("4.4", "group.protocol=classic", &downgrades),
         ("4.4", "group.coordinator.rebalance.protocols=classic", &downgrades),
+        // A consumer that assigns its own partitions sends no heartbeat for the broker to refuse.
+        ("4.4", "group.coordinator.rebalance.protocols=classic", &["early-auto-commit"]),
         ("4.4", "group.protocol=consumer", &["recreated-topic-keeps-offsets"]),
         ("4.4", "client.rack=", &["late-out-of-range"]),
         (
