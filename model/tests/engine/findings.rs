@@ -162,7 +162,7 @@ fn a_value_that_is_a_step_or_leaves_another_trigger_or_the_same_harm_rules_nothi
     let folder = Folder::new();
     let downgrades =
         ["downgrade-forgets-rebalance", "downgrade-skips-handover", "conversion-fails-sync", "timed-out-join-stays"];
-    let cases: [(&str, &str, &[&str]); 15] = [
+    let cases: [(&str, &str, &[&str]); 16] = [
         ("4.4", "log.dirs=/a", &["dropped-disk-elected"]),
         ("4.4", "log.cleaner.enable=false", &["checkpoint-above-a-truncation"]),
         ("4.4", "group.protocol=classic", &downgrades),
@@ -191,6 +191,7 @@ fn a_value_that_is_a_step_or_leaves_another_trigger_or_the_same_harm_rules_nothi
             "cleanup.policy=delete",
             &["compaction-hides-divergence", "unclean-election-after-compaction", "truncated-marker"],
         ),
+        ("0.11.0.0", "cleanup.policy=delete", &["KAFKA-5490"]),
         ("2.1.1", "cleanup.policy=delete", &["KAFKA-8335", "KAFKA-8522", "KAFKA-17076"]),
     ];
     for (release, value, names) in cases {
