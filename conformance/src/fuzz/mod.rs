@@ -12,6 +12,7 @@ mod dice;
 mod edges;
 mod fencing;
 mod lifetimes;
+mod log_end;
 pub(crate) mod promises;
 mod round;
 mod tiering;
@@ -28,6 +29,7 @@ use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 use self::campaign::{Campaign, Difference, NEEDS_KIP_1251};
 use self::dice::{Limits, Roll};
+use self::log_end::record_within_log;
 use self::workload::{Recording, record};
 use crate::protocols::adapter::base_name;
 use crate::protocols::panics::watch;
@@ -37,7 +39,6 @@ use crate::replay::cause::Promise;
 use crate::replay::design::FUZZED_WITH;
 use crate::replay::document::replay_annotated;
 use crate::replay::fingerprint::oracle;
-use crate::replay::recording;
 use crate::replay::replayer::{Replay, Verdict};
 use crate::targets::implementation::{Implementation, Launcher};
 use crate::targets::{Fault, FaultKind, Feature, Hello, Kind, Settings};
@@ -368,7 +369,7 @@ pub(crate) fn replay_saved(
     hello: &Hello,
     target: &mut dyn Implementation,
 ) -> Annotated {
-    let trace = recording::record(trace, design).unwrap_or_else(|| trace.clone());
+    let trace = record_within_log(trace, design).unwrap_or_else(|| trace.clone());
     let settings = Settings { variant: Some(design), ..Settings::default() };
     let played = replay_annotated(&trace, hello, target, settings);
     or_as_fixed(trace, played, hello, target, settings).1
@@ -376,7 +377,7 @@ pub(crate) fn replay_saved(
 
 /// The same operations with the responses of the fixed variant.
 fn with_fixed_responses(trace: &Document) -> Option<Document> {
-    let recorded = recording::record(trace, oracle(trace.header().protocol)?)?;
+    let recorded = record_within_log(trace, oracle(trace.header().protocol)?)?;
     // The reference would replay the trace with the design of the original command.
     let origin = Origin::Written { source: "random operations".to_owned() };
     let header = Header { origin, ..recorded.header().clone() };

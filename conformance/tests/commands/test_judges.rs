@@ -299,3 +299,55 @@ print(shown.decode(errors="replace"))
         assert_contains(&shown, phase);
     }
 }
+
+/// Like the fixed variant and unlike Kafka 4.4, it refuses a first batch whose sequence number is not 0.
+fn log_that_trusts_its_offsets() -> String {
+    let checks = r#".popitem()
+                if name == "append" and body.get("sequence") and not log.end:
+                    print(json.dumps(response | {"error": "OUT_OF_ORDER_SEQUENCE_NUMBER"}), flush=True)
+                    continue
+                if name == "crash" and "loses_from" in body:
+                    assert body.pop("loses_from") <= log.end
+                assert name not in ("high_watermark", "truncate") or body <= log.end"#;
+    LOG.replace(".popitem()", checks).replace("set(sys.argv[1:])", "{'truncates'}")
+}
+
+#[test]
+fn a_log_that_rightly_refuses_a_batch_gets_no_offset_beyond_its_end() {
+    let sandbox = Sandbox::new();
+    sandbox.write("right.py", &log_that_trusts_its_offsets());
+    for operation in ["high_watermark: 1", "truncate: 1", "crash: {loses_from: 1}"] {
+        let trace = format!(
+            "
+schema: 0
+id: compaction/fuzz/seed-0
+title: Random operations
+protocol: compaction
+variant: kafka-4.4
+holds_for: [kafka-4.4]
+origin: {{written: {{source: random operations (saved by fencepost-conformance test)}}}}
+rests_on: [KAFKA-15591]
+decisive: 3
+configure: {{now_ms: 5000, delete_retention_ms: 100, map_entries: 100, index_interval_bytes: 0, transaction_protocol: 2}}
+setup: []
+start: {{}}
+steps:
+- do: {{append: {{producer: i, epoch: 0, sequence: 1, records: [{{key: a, value: v}}]}}}}
+  answer: {{first: 0, last: 0}}
+- do: {{{operation}}}
+- do: {{read: {{isolation: read_committed, from: 0}}}}
+  answer: {{records: []}}
+"
+        );
+        sandbox.write("saved.yaml", &trace);
+        sandbox.run(&format!("{TEST} saved.yaml --saved-only {RIGHT}"), 0);
+    }
+}
+
+#[test]
+#[ignore = "runs in the regression run"]
+fn the_steps_before_a_logs_breach_are_aligned() {
+    let report = Sandbox::new().run(&format!("{TEST} --target reference --protocol compaction --seed 32 --count 1"), 1);
+    let mut lines = report.lines().skip_while(|line| !line.starts_with("    before"));
+    assert!(lines.nth(1).expect("a second step").starts_with(&" ".repeat(14)), "{report}");
+}
