@@ -127,11 +127,8 @@ impl Fuzzer<'_> {
                 Verdict::Failed(failure) => {
                     let message = promise.map_or("a response or a state is wrong", LogPromise::breach);
                     let details = terminal::abridged_failure(&trace.header().id, failure);
-                    let requests = details
-                        .lines()
-                        .skip(1)
-                        .map(|line| line.strip_prefix("    ").unwrap_or(line).to_owned())
-                        .collect();
+                    let requests =
+                        details.lines().skip(1).map(|line| line.trim_start_matches("    ").to_owned()).collect();
                     let saved = (!result.is_allowed).then(|| save(name)).flatten().as_deref().map(printable_path);
                     (result.broken, result.breach) =
                         (*count, Some(Breach { message: message.to_owned(), requests, bug: None, saved }));

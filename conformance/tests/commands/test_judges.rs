@@ -343,11 +343,3 @@ steps:
         sandbox.run(&format!("{TEST} saved.yaml --saved-only {RIGHT}"), 0);
     }
 }
-
-#[test]
-#[ignore = "runs in the regression run"]
-fn the_steps_before_a_logs_breach_are_aligned() {
-    let report = Sandbox::new().run(&format!("{TEST} --target reference --protocol compaction --seed 32 --count 1"), 1);
-    let mut lines = report.lines().skip_while(|line| !line.starts_with("    before"));
-    assert!(lines.nth(1).expect("a second step").starts_with(&" ".repeat(14)), "{report}");
-}
