@@ -136,6 +136,7 @@ impl Outcome {
             notes.extend(variations.iter().filter_map(worded));
         }
         notes.extend(story.left_out_in_words());
+        notes.extend(impossible.as_ref().and_then(|one| one.check.clone()));
         notes
     }
 

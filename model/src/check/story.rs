@@ -137,7 +137,7 @@ impl Telling {
         }
         let difference = match (&self.limit, &self.impossible, expected) {
             (Some(limit), ..) => limit.text.clone(),
-            (_, Some(Impossible { step, text }), _) if self.is_stuck => {
+            (_, Some(Impossible { step, text, .. }), _) if self.is_stuck => {
                 format!("{text} If that is right, add `impossible: {step}` to `expect`.")
             }
             (_, None, Some(step)) if !is_cut => {
@@ -153,8 +153,8 @@ impl Telling {
     pub(super) fn unknown_bugs(&self) -> Option<String> {
         let release = self.story.release()?;
         let denies = self.limit.is_none() && (self.failed == 0 || self.impossible.is_some());
-        let note = format!("This model has at most the bugs that `findings` lists for Kafka {release}.");
-        (denies && release < KafkaRelease::latest()).then(|| note + " It plays any other ticket as fixed.")
+        let note = format!("This model has only some of the bugs that `findings` lists for Kafka {release}.");
+        (denies && release < KafkaRelease::latest()).then(|| note + " It plays every other bug as fixed.")
     }
 
     /// What the story does without the conditions that it has left, if that was tried.

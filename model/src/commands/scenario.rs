@@ -128,12 +128,17 @@ impl Scenario {
             .counted
             .cut
             .map(|cut| format!("The search was cut short ({cut}), so the run may not tell the whole story."));
+        let refusal = impossible.as_ref().and_then(|one| one.check.clone());
         match (cut.or(limit.map(|limit| limit.text)), impossible) {
             (Some(undecided), _) => (scenario.problem, scenario.problem_code) = (Some(undecided), CUT_SHORT),
             (_, Some(impossible)) if check.expected.impossible == Some(impossible.step) => {
                 scenario.notes.push(impossible.text);
+                scenario.notes.extend(refusal);
             }
-            (_, Some(impossible)) => scenario.problem = Some(impossible.text),
+            (_, Some(impossible)) => {
+                scenario.problem = Some(impossible.text);
+                scenario.notes.extend(refusal);
+            }
             _ if run.starts.len() < story.lines().count() => {
                 scenario.notes.push("The rest of the story happens only in runs without this violation.".to_owned());
             }

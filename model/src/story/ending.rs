@@ -30,6 +30,8 @@ pub(crate) struct Impossible {
     pub(crate) step: usize,
     /// Sentences with the reason.
     pub(crate) text: String,
+    /// The sentence that names the method in Kafka which refuses the step.
+    pub(crate) check: Option<String>,
 }
 
 impl Storyline {
@@ -77,7 +79,7 @@ impl Storyline {
         };
         let sentences: Vec<_> =
             [Some(head), self.replaced_bounds(), Some(UNDECIDED.to_owned())].into_iter().flatten().collect();
-        Impossible { step: index + 1, text: sentences.join(" ") }
+        Impossible { step: index + 1, text: sentences.join(" "), check: None }
     }
 
     /// The user's bounds can keep away the state in which a step happens, so a second search goes without them.
@@ -85,6 +87,7 @@ impl Storyline {
         let other = self.play(self.replaced.as_ref()?.1.as_deref()?, limits);
         (other.stuck.is_none_or(|stuck| stuck > index) || other.blocked.is_some()).then(|| Impossible {
             step: index + 1,
+            check: None,
             text: format!(
                 "{} meets a limit of your bounds. {} {UNDECIDED}",
                 self.step_named(index),
@@ -102,7 +105,7 @@ impl Storyline {
         Played { calm, .. }: &Played,
     ) -> Option<Impossible> {
         let (model, event) = (subject.internal()?, self.steps[index].event()?);
-        let needs_leader = matches!(event.verb, "produce" | "shrink_isr" | "elect");
+        let needs_leader = matches!(event.verb, "produce" | "shrink_isr" | "finish_fetch" | "elect");
         let broker = *event.arguments.first().filter(|_| needs_leader)?;
         let moves = model.moves_on(&calm.path);
         let at = moves.iter().rposition(|step| step.verb == "elect" || step.effect.is_some())?;
@@ -115,7 +118,7 @@ impl Storyline {
                 election.arguments[0]
             );
             let text = format!("{} meets a limit of the model: {reason}. {UNDECIDED}", self.step_named(index));
-            Impossible { step: index + 1, text }
+            Impossible { step: index + 1, text, check: None }
         })
     }
 
@@ -124,8 +127,8 @@ impl Storyline {
         let event = self.steps[index].event().expect("only an event can be impossible");
         let obstacle = model.why_not(path, event.verb, &event.arguments).expect("the model has stories");
         let check = match obstacle.by {
-            By::Check(method) => format!(" Current Kafka checks that in `{method}`."),
-            By::Story => String::new(),
+            By::Check(method) => Some(format!("Current Kafka refuses step {} in `{method}`.", index + 1)),
+            By::Story => None,
             By::Limit | By::NoEffect => unreachable!("the search has dealt with every other obstacle"),
         };
         let moves = model.next_moves(path);
@@ -136,8 +139,8 @@ impl Storyline {
             "" => "nothing else can happen there".to_owned(),
             list => format!("these can happen there: {list}"),
         };
-        let head = format!("{} cannot happen: {}.{check}", self.step_named(index), obstacle.reason);
-        Impossible { step: index + 1, text: format!("{head} Within the story's bounds, {instead}.") }
+        let head = format!("{} cannot happen: {}.", self.step_named(index), obstacle.reason);
+        Impossible { step: index + 1, text: format!("{head} Within the story's bounds, {instead}."), check }
     }
 
     /// A hold that is still open where the story gets stuck may be meant for a later step.

@@ -27,6 +27,8 @@ fn a_step_that_kafka_takes_is_a_limit_of_the_model() {
         // The partition's list of replicas decides (`PartitionChangeBuilder#electAnyLeader`).
         ("replication/4.4", format!("{lagging}, elect C unclean").as_str(), "alphabetical order"),
         ("replication/4.4", "produce A, crash A, produce C", "`elect: C` chooses another"),
+        ("replication/4.4", "produce A, crash A, finish_fetch C", "`elect: C` chooses another"),
+        ("fencing/4.4", "hold replicate, commit a, fail_over, release, deliver commit, deliver commit", "retried"),
         ("replication/3.5", "produce A, crash C, metadata B 1", "before Kafka 3.6"),
         ("replication/0.10.2", "crash B, produce A, crash A, start B, produce B", "on by default"),
         ("replication/4.4", "produce A, shut_down B, start B", "add `stop`"),
@@ -101,6 +103,13 @@ fn a_step_that_kafka_takes_with_other_settings_is_a_limit_of_the_model() {
 }
 
 #[test]
+fn the_reason_in_the_json_keeps_its_released_words() {
+    let story = steps("replication/4.4", "produce B", 1, "Partition#");
+    let reason = story["impossible"]["reason"].as_str().expect("a reason");
+    assert!(reason.contains("cannot happen: B is not the leader. Within the story's bounds"), "{reason}");
+}
+
+#[test]
 fn a_named_mutant_takes_the_step() {
     steps("fencing/4.4+commit-without-ownership", "commit a, commit b", 1, "no-zombie-commit");
 }
@@ -108,7 +117,7 @@ fn a_named_mutant_takes_the_step() {
 #[test]
 fn a_check_in_kafka_or_a_contradiction_makes_a_step_impossible() {
     for (configuration, story, reason) in [
-        ("replication/4.4", "produce B", "Kafka checks that in `Partition#appendRecordsToLeader`"),
+        ("replication/4.4", "produce B", "Kafka refuses step 1 in `Partition#appendRecordsToLeader`"),
         ("replication/4.4", "produce A, crash A, elect B, produce C", "C is not the leader"),
         ("replication/4.4", "hold A B, produce A, shrink_isr A, elect B", "#isValidNewLeader"),
         ("replication/4.4", "produce A, crash C, metadata B 1", "no such metadata"),
@@ -128,6 +137,7 @@ fn a_check_in_kafka_or_a_contradiction_makes_a_step_impossible() {
         ("consumer/4.4", "append B", "B is not the leader"),
         ("compaction/4.4", "append k, delete_records 2", "above the high watermark"),
         ("fencing/4.4", "commit a, crash a, commit a", "has crashed"),
+        ("fencing/4.4", "commit a, fail_over, expire a rebalance", "no such timer at the coordinator"),
         ("fencing/4.4", "commit a, deliver commit, deliver commit", "no such message"),
     ] {
         assert!(steps(configuration, story, 1, reason)["impossible"].is_object(), "{story}");

@@ -213,7 +213,7 @@ fn stating_that_eligible_leader_replicas_are_off_changes_no_verdict() {
 
 #[test]
 fn an_old_release_that_passes_or_forbids_a_step_says_which_bugs_it_has() {
-    let caveat = "This model has at most the bugs";
+    let caveat = "This model has only some of the bugs";
     expect(&with_file("configuration: consumer/2.2\nsteps: [append A]"), "check s.yaml", 0, &[caveat]);
     expect(&with_file("configuration: replication/2.2\nsteps: [produce B]"), "check s.yaml", 1, &[caveat]);
     let latest = expect(&with_file("configuration: consumer/latest\nsteps: [append A]"), "check s.yaml", 0, &[]);

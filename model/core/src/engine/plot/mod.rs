@@ -123,6 +123,8 @@ pub struct Verbs<P: Protocol> {
     pub(crate) name: fn(&World<P>, &WorldState<P>, &ActionOf<P>) -> Move,
     /// Why no step with this verb and these arguments is enabled, if the state shows that.
     pub(crate) obstacle: fn(&P, &WorldState<P>, &str, &[&str]) -> Option<Obstacle>,
+    /// True after a fault that makes Kafka's client retry a request, if the model's client does not.
+    pub(crate) may_retry: fn(&WorldState<P>) -> bool,
     /// The model without the budgets that routine steps use up. Its steps are listed, and never taken.
     pub(crate) unlimited: fn(&P) -> P,
     /// Names the limit that blocks a step.
@@ -140,6 +142,10 @@ impl<P: Protocol> Verbs<P> {
             ("deliver", [_, _, "" | "fetch" | "fetch_reply"]) => own()
                 .filter(|obstacle| obstacle.by == By::Story)
                 .or_else(|| Obstacle::only(By::Limit, "no such message is in flight, and the model repeats no fetch")),
+            ("deliver", _) if (self.may_retry)(state) => Obstacle::only(
+                By::Limit,
+                "no such message is in flight, but a real client may have retried its request",
+            ),
             ("deliver", _) => Obstacle::only(By::Story, "no such message is in flight"),
             _ => own(),
         };

@@ -13,7 +13,7 @@ use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::recovery::Moment;
 use crate::protocols::compaction::round::Round;
 
-pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle, unlimited, limit, play };
+pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit, play };
 const KEYS: [&str; 3] = ["k", "l", "m"];
 const PRODUCERS: [&str; 3] = ["plain", "p", "q"];
 const SELECTION: By = Check("LogCleanerManager#grabFilthiestCompactedLog");

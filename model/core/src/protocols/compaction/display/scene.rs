@@ -8,6 +8,7 @@ use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::Part;
 use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED, UNKNOWN};
+use crate::protocols::compaction::bounds::Bounds;
 use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::labels::{Label, Trail};
 use crate::protocols::compaction::log::Log;
@@ -28,7 +29,7 @@ pub(crate) fn scene(protocol: &Compaction, walk: &Walk<Compaction>) -> Scene {
     for (name, broker) in LOGS.into_iter().zip(actors.brokers()) {
         let row = scene.add_row(name);
         row.fact_if(bounds.replicas > 1, "role", if broker.role == Role::Leader { "leader" } else { "follower" });
-        replica(row, broker, bounds.deletes || bounds.deletes_records);
+        replica(row, broker, bounds);
         inputs::of_broker(row, protocol, broker);
         log_choice(row, protocol, broker);
         producer_state(row, protocol, &broker.log);
@@ -116,9 +117,16 @@ fn is_reopened(broker: &Broker, producer: u8, offset: u8) -> bool {
         && (broker.log.producer(producer).open..broker.truth.after_last_marker(&broker.log, producer)).contains(&offset)
 }
 
-/// `deletes` is true if the bounds delete segments or records, which Kafka does only with the policy `delete`.
-fn replica(row: &mut Row, broker: &Broker, deletes: bool) {
-    let compacting = if deletes { "compact,delete" } else { "compact" };
+/// The value of `cleanup.policy`. Kafka deletes segments or records only if that includes `delete`.
+fn policy(bounds: &Bounds, broker: &Broker) -> &'static str {
+    match (broker.world.compacts, bounds.deletes || bounds.deletes_records) {
+        (true, true) => "compact,delete",
+        (true, false) => "compact",
+        (false, _) => "delete",
+    }
+}
+
+fn replica(row: &mut Row, broker: &Broker, bounds: &Bounds) {
     let log = &broker.log;
     let aborted: Vec<_> = log
         .aborted
@@ -127,7 +135,7 @@ fn replica(row: &mut Row, broker: &Broker, deletes: bool) {
         .collect();
     row.fact("clock", broker.clock)
         .fact("delete.retention.ms", broker.world.retention)
-        .fact("cleanup.policy", if broker.world.compacts { compacting } else { "delete" })
+        .fact("cleanup.policy", policy(bounds, broker))
         .fact_if(!aborted.is_empty(), "abort index", aborted.join(", "))
         .fact_if(broker.world.other > 0, "other log's dirty batches", broker.world.other)
         .fact("active segment", log.active());
@@ -207,7 +215,7 @@ fn events(
     scene.cause = party(timer);
     let words = match timer {
         Timer::SwitchPolicy => {
-            format!("the operator sets cleanup.policy to {}", if new.world.compacts { "compact" } else { "delete" })
+            format!("the operator sets cleanup.policy to {}", policy(&protocol.setting.bounds, new))
         }
         Timer::Alter => format!("the operator sets delete.retention.ms to {}", new.world.retention),
         Timer::Tick => format!("the clock advances to {}", new.clock),

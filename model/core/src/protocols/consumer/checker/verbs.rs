@@ -14,7 +14,7 @@ use crate::protocols::consumer::enabled::Budget;
 use crate::protocols::consumer::log::UNDEFINED;
 use crate::protocols::consumer::message::{CONSUMER, MAX_BROKERS, Msg, NOBODY, Target, Timer};
 
-pub(super) const VERBS: Verbs<Consumer> = Verbs { name, obstacle, unlimited, limit, play };
+pub(super) const VERBS: Verbs<Consumer> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit, play };
 const CLIENT: &str = "consumer";
 const STALL: &str = "the consumer rejects the current metadata as outdated. No property requires it to read on";
 

@@ -10,7 +10,7 @@ use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::Role;
 use crate::protocols::fencing::bounds::{Bounds, Setting};
 use crate::protocols::fencing::consumer::{Consumer, Life};
-use crate::protocols::fencing::coordinator::AWAY;
+use crate::protocols::fencing::coordinator::{AWAY, Phase};
 use crate::protocols::fencing::message::{Msg, Timer};
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::Partitions;
@@ -18,7 +18,8 @@ use crate::protocols::fencing::producer::Stage;
 
 type State = WorldState<Fencing>;
 
-pub(super) const VERBS: Verbs<Fencing> = Verbs { name, obstacle, unlimited, limit, play };
+pub(super) const VERBS: Verbs<Fencing> =
+    Verbs { name, obstacle, may_retry: |state| state.actors.broker.now.fail_overs > 0, unlimited, limit, play };
 const MEMBERS: [&str; 3] = ["a", "b", "c"];
 const PARTITIONS: [&str; 7] = ["t-0", "t-1", "t-2", "t-3", "u-0", "u-1", "u-2"];
 const FIRST_OF_U: u8 = 4;
@@ -190,7 +191,13 @@ fn at_member(model: &Fencing, state: &State, verb: &str, id: u8, arguments: &[&s
             (Limit, "has a rebalance timeout in the model only after it has sent another heartbeat")
         }
         // `GroupMetadataManager#onLoaded` also starts this timer for a static member that has left. The model does not.
-        ("expire", _) => (Limit, "has no such timer in the model; a rebalance timeout needs a revocation that is held"),
+        ("expire", _) if now.fail_overs > 0 && own().any(|one| one.phase == Phase::Unrevoked && one.epoch == AWAY) => {
+            (Limit, "has left temporarily, and has no such timer in the model after a fail-over")
+        }
+        ("expire", _) => (
+            Check("GroupMetadataManager#maybeReconcile"),
+            "has no such timer at the coordinator; a rebalance timeout needs a revocation that is held",
+        ),
         ("join", Life::Active) if is_in_group && now.sessions + now.rebalances > 0 => {
             (NoEffect, "is in the group; a fenced member rejoins by itself")
         }

@@ -17,7 +17,7 @@ use crate::protocols::replication::replica_state::Role;
 type State = WorldState<Replication>;
 
 pub(in crate::protocols::replication) const VERBS: Verbs<Replication> =
-    Verbs { name, obstacle, unlimited, limit, play };
+    Verbs { name, obstacle, may_retry: |_| false, unlimited, limit, play };
 const CONTROLLER: &str = "controller";
 const APPEND: By = Check("Partition#appendRecordsToLeader");
 const CANDIDATE: By = Check("PartitionChangeBuilder#isValidNewLeader");
@@ -276,7 +276,7 @@ fn at_broker(broker: &Broker, verb: &str) -> Option<Obstacle> {
             (true, Limit, "sends its next request in the model only after a response; use `expire` or `fail`"),
         ]),
         "finish_fetch" => Obstacle::first(&[
-            (!broker.leads(), Story, "is not the leader"),
+            (!broker.leads(), Check("Partition#fetchRecords"), "is not the leader"),
             (true, Limit, "is not in the middle of a fetch, and the model repeats no fetch; use `expire`"),
         ]),
         "copy" | "disk_offline" | "disk_online" => Obstacle::first(&[

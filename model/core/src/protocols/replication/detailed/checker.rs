@@ -141,6 +141,7 @@ impl Protocol for Detailed {
             name_with(&world.protocol.whole, &whole(state), &plain(action), claims_clean_start(action))
         },
         obstacle: |detailed, state, verb, arguments| (VERBS.obstacle)(detailed.model(), &whole(state), verb, arguments),
+        may_retry: |state| (VERBS.may_retry)(&whole(state)),
         unlimited: |detailed| Self::around((VERBS.unlimited)(detailed.model())),
         limit: |detailed, state, step| (VERBS.limit)(detailed.model(), &whole(state), step),
         play,
