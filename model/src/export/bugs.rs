@@ -24,6 +24,7 @@ use crate::engine::protocol::{Aim, Goal};
 use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::{Registry, Subject};
+use crate::render::bug::withdrawal;
 use crate::render::check::{hanging, paragraph};
 use crate::render::saved::common_steps;
 use crate::render::scenario::quoted;
@@ -48,6 +49,8 @@ struct Pair {
     traces: [Document; 2],
     /// The arguments of `--rule` that give the twin's design the bug.
     undo: Vec<String>,
+    /// The reason not to require this fix of an implementation.
+    warning: Option<String>,
 }
 
 /// Writes the traces of the bugs that each name selects, or only compares them with the files. Also returns the text that
@@ -173,7 +176,8 @@ impl Pair {
         let twin = subject.twin_in(fixed.as_ref(), &goal, &path).map_err(no_trace)?;
         let twin = twin.filter(|twin| fails(subject.as_ref(), twin, &counterexample));
         let twin = twin.ok_or_else(|| refuse("Its fix changes no response or state that a trace of its steps has."))?;
-        Ok(Self { name, traces: [counterexample, twin], undo })
+        let warning = if let Known::Finding(finding) = bug { withdrawal(finding) } else { None };
+        Ok(Self { name, traces: [counterexample, twin], undo, warning })
     }
 
     fn usage(&self, directory: &Path) -> String {
@@ -181,6 +185,7 @@ impl Pair {
         let mut out = format!("\n{}", hanging("", &self.traces[0].header().title));
         let _ = writeln!(out, "  {bug} records the bug.");
         let _ = writeln!(out, "  {test} is the regression test: the same steps with only its fix.");
+        out.extend(self.warning.as_deref().map(paragraph));
         let test = quoted(&test);
         let undo: String = self.undo.iter().flat_map(|rule| [" --rule ", rule]).collect();
         let _ = writeln!(out, "  It passes with the fix:\n    fencepost-conformance replay {test}");

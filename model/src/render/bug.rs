@@ -36,6 +36,11 @@ pub(crate) fn description(bug: Known) -> String {
         let assumption =
             if effect == Effect::RulesOut { format!(" This assumes that {ASSUMPTION}.") } else { String::new() };
         facts.extend((!claims.is_empty()).then(|| format!("{heading} {}.{assumption}", claims.join(joint))));
+        if effect == Effect::RulesOut && claims.iter().any(|claim| claim.starts_with("cleanup.policy")) {
+            facts.push(
+                "Kafka's internal topics are always compacted, so cleanup.policy protects only your own.".to_owned(),
+            );
+        }
     }
     let commands: Vec<_> = commands.iter().map(|command| format!("  {command}\n")).collect();
     let facts: String = facts.iter().map(|fact| paragraph(fact)).collect();
@@ -59,6 +64,11 @@ pub(crate) fn claim(bug: Known, condition: &str, effect: Effect) -> Option<Strin
     (!evidence.is_empty()).then(|| format!("{condition}{unless} (checked {})", evidence.join(", and ")))
 }
 
+/// The warning for a user who might copy the finding's fix.
+pub(crate) fn withdrawal(finding: &Finding) -> Option<String> {
+    finding.notes.patch_withdrawn.map(|reason| format!("Our patch is withdrawn. {reason}"))
+}
+
 fn of_finding(finding: &'static Finding) -> (Vec<String>, Vec<String>) {
     let Finding { name, impact, notes, .. } = finding;
     let mut facts = vec![format!("Impact: {impact}."), kind(finding), releases(finding)];
@@ -69,7 +79,7 @@ fn of_finding(finding: &'static Finding) -> (Vec<String>, Vec<String>) {
     facts.push(workaround(finding));
     facts.push(format!("Fix: {}", notes.fix));
     facts.extend(notes.patch_review.map(|review| format!("Our patch is a proposal for review. {review}")));
-    facts.extend(notes.patch_withdrawn.map(|reason| format!("Our patch is withdrawn. {reason}")));
+    facts.extend(withdrawal(finding));
     facts.push(format!("Upstream: {} Searched on {}.", notes.upstream, notes.searched));
     facts.extend(notes.arranges.map(str::to_owned));
     let mut commands = Vec::from_iter((!finding.path.is_empty()).then(|| format!("{} show {name}", program())));

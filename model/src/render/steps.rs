@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use indexmap::IndexMap;
 
+use super::bug::withdrawal;
 use crate::cause::Mistake;
 use crate::drawing::canvas::wrap;
 use crate::engine::path::{Indices, PathError};
@@ -81,6 +82,7 @@ pub(crate) fn text(
         if let Some(mistake) = mistake.filter(|mistake| mistake.why != harm) {
             text += &paragraph(&format!("{} {}", mistake.heading(), mistake.why));
             text.extend(mistake.instead.as_deref().map(paragraph));
+            text.extend(mistake.cause.reported_finding().and_then(withdrawal).as_deref().map(paragraph));
         }
         text += &paragraph(&harm);
     }

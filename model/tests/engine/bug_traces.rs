@@ -76,6 +76,16 @@ fn a_name_without_a_regression_test_gets_the_reason_and_no_file() {
 }
 
 #[test]
+fn a_fix_whose_patch_is_withdrawn_comes_with_a_warning() {
+    for (name, is_withdrawn) in [("deleted-replica-elected", true), ("stale-abort-entry", false)] {
+        for command in [format!("export {name} --directory t"), format!("show {name}")] {
+            let text = expect(&Folder::new(), &command, 0, &[]);
+            assert_eq!(text.contains("Our patch is withdrawn."), is_withdrawn, "{text}");
+        }
+    }
+}
+
+#[test]
 #[ignore = "runs in the regression run"]
 fn every_bug_exports_its_two_traces_or_says_why_not() {
     let names = history().bugs.iter().map(|bug| bug.id.as_str()).chain(Finding::all().map(|finding| finding.name));

@@ -201,6 +201,13 @@ fn a_value_that_is_a_step_or_leaves_another_trigger_or_the_same_harm_rules_nothi
 }
 
 #[test]
+fn the_cleanup_policy_rules_a_bug_out_only_for_the_users_topics() {
+    for name in ["early-stamp", "KAFKA-4545"] {
+        expect(&Folder::new(), &format!("findings {name}"), 0, &["internal topics are always compacted"]);
+    }
+}
+
+#[test]
 fn the_old_coordinator_does_not_clear_the_early_access_of_the_new_one() {
     for name in ["KIP-1251", "sync-while-loading", "group-gone"] {
         for (value, presence) in [
