@@ -29,7 +29,10 @@ SETTINGS: dict[str, tuple[list[str], list[str]]] = {
     # They need a restarted member, for which the model has no member id left.
     "fencing": (["--set=members=3"], ["KAFKA-20601", "newer-epoch-accepted", "replaced-member-accepted"]),
     # They need a truncation, which the model has only with one replica.
-    "compaction": (["--set=replication.factor=2"], ["clamp=compacted", "snapshot_replay=with-producers"]),
+    "compaction": (
+        ["--set=replication.factor=2"],
+        ["clamp=compacted", "outdated_snapshot=kept", "snapshot_replay=with-producers"],
+    ),
 }
 
 

@@ -51,6 +51,11 @@ limits:
     impact: Aborted records become visible, and can replace a committed value
     features: [KIP-98]
 
+- cause: A producer snapshot outlives a cleaned marker, so loading it reopens that transaction.
+  harm: wrong records
+  trigger: [SnapshotReload + CleanedTransactionReopened]
+  fix: outdated_snapshot=deleted
+
 - cause: A follower misses a tombstone or a marker, because it is offline for longer than delete.retention.ms.
   harm: wrong records
   trigger: [Unreplicated + B7|A6Gone|A6Header|CrashSwap|CrashDeleted|CrashRenamed]

@@ -4888,7 +4888,7 @@ rows:
   generated: 268951
   fails:
     S1: 12
-    S10: 11
+    S10: 8
     S12: 9
   vacuous:
   - S2

@@ -174,6 +174,22 @@
   - producer p writes a value for key k
   - producer p aborts its transaction
   - the log is truncated to offset 1
+- about: 'outdated_snapshot: the snapshot is at the removed marker''s offset'
+  configuration: compaction/fixed/general:offsets=5:deletable=0:producers=1:rolls=4:retention=0:truncations=1:snapshots=true
+  property: S10
+  steps:
+  - producer p writes a value for key k
+  - a client writes a value for key k
+  - the active segment rolls
+  - producer p aborts its transaction
+  - producer p writes a value for key k
+  - the active segment rolls
+  - the cleaner runs (with room for 3 keys)
+  - producer p aborts its transaction
+  - the cleaner runs (with room for 3 keys)
+  - the active segment rolls
+  - the cleaner runs (with room for 3 keys)
+  - the log is truncated to offset 3
 - about: 'tombstones: a round starts exactly at the delete horizon'
   configuration: compaction/fixed/general:offsets=3:keys=2:rolls=3:clock=2:watch=true
   property: L2
@@ -744,6 +760,28 @@
   - the leader starts an upload
   - the leader finishes its upload
   - A runs its local retention
+- about: 'reads_within_epochs: the first foreign record follows the fetch offset, in place of the abort marker'
+  configuration: tiering/fixed/general:writes=1:transactional=1:rolls=3:elections=1:unclean=true:shrinks=1
+  property: T4
+  steps:
+  - the leader appends a record in a transaction
+  - the leader appends a record
+  - the leader appends the transaction's ABORT marker
+  - B fetches
+  - A rolls its active segment
+  - B rolls its active segment
+  - the leader starts its copy task
+  - B is fenced, and leaves the ISR
+  - the leader starts an upload
+  - the leader finishes its upload
+  - B is elected
+  - the leader appends the transaction's ABORT marker
+  - B rolls its active segment
+  - the leader starts its copy task
+  - the leader starts an upload
+  - the leader finishes its upload
+  - B runs its local retention
+  - B runs its local retention
 - about: 'waits_for_log_start: the ISR has exactly the leader''s log start offset'
   configuration: tiering/fixed/general:writes=1:rolls=1
   property: T9
@@ -837,6 +875,16 @@
   - the leader finishes its upload
   - B runs its local retention
   - the metadata log receives late record 1
+- about: 'finds_covering_segment: the only segment starts one above the offset'
+  configuration: tiering/fixed/general:outside=1:uploaded=2:elections=2:unclean=true
+  property: T1
+  steps:
+  - B is elected
+  - the leader runs its expiration task
+  - the leader continues to delete remote segments
+  - A is elected
+  then:
+  - A runs its local retention
 - about: 'keeps_tiered_history: an epoch starts just below the truncation offset'
   configuration: tiering/fixed/unclean-truncation
   property: T2
@@ -949,6 +997,18 @@
   property: T2
   steps:
   - the leader appends a record
+- about: 'keeps_local_records: the log start offset moves exactly to the local one'
+  configuration: tiering/fixed/general:outside=1:uploaded=1:elections=2:unclean=true
+  property: T8
+  steps:
+  - A runs its local retention
+  - B is elected
+  - the leader runs its expiration task
+  - the leader continues to delete remote segments
+  - the leader continues to delete remote segments
+  - A is elected
+  - B fetches
+  - the leader starts its copy task
 - about: 'rechecks_uploads: the index lacks only the first local offset'
   configuration: tiering/fixed/general:outside=1:uploaded=1:elections=2:unclean=true
   property: T2

@@ -206,6 +206,10 @@
   configuration: compaction/delete-horizon-repaired/general:offsets=3:keys=2:rolls=2:clock=3:dirty_percent=50:patience=1
   property: L7
   path: 0/0/0/3/0/1/1/1/0
+- about: limit-a-producer-snapshot-outlives-a-cleaned
+  configuration: compaction/kafka-4.4/general:offsets=5:deletable=0:producers=1:rolls=4:retention=0:truncations=1:snapshots=true
+  property: S10
+  path: 0/1/0/4/2/1/4/4/2/1/0/0/3
 - about: limit-a-truncation-skips-the-replay-after
   configuration: compaction/kafka-4.4/general:offsets=2:producers=1:clock=2:truncations=1:expiry=1:snapshots=true
   property: S10

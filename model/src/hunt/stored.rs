@@ -331,25 +331,17 @@ mod tests {
 
     /// The keys that count brokers, members, partitions or their like.
     const SIZES: [&str; 6] = ["brokers", "members", "partitions", "other_partitions", "keys", "producers"];
+    /// A further replica takes part in most steps, so each path is tried with one.
+    const REPLICAS: &str = "replicas";
     /// Besides Kafka's settings and the initial state, these keys change what happens. A larger value does not only allow more.
-    const NO_BOUNDS: [&str; 10] = [
-        "outside",
-        "uploaded",
-        "flushed",
-        "batch",
-        "protocol",
-        "replicas",
-        "other",
-        "patience",
-        "idle_at",
-        "rebalances",
-    ];
+    const NO_BOUNDS: [&str; 9] =
+        ["outside", "uploaded", "flushed", "batch", "protocol", "other", "patience", "idle_at", "rebalances"];
 
     fn raised(key: &About) -> Option<(String, String)> {
         let numbers: Option<Vec<u8>> = text(&key.value).split(',').map(|part| part.parse().ok()).collect();
         let parts: Vec<_> = numbers?.iter().map(|number| number.saturating_add(1).to_string()).collect();
         let is_bound = key.kafka_name.is_none() && !key.name.starts_with("start.") && !NO_BOUNDS.contains(&&*key.name);
-        is_bound.then(|| (key.name.clone(), parts.join(",")))
+        (is_bound || key.name == REPLICAS).then(|| (key.name.clone(), parts.join(",")))
     }
 
     /// Raises all sizes of each path at once, and a random sample of its bounds one by one.
@@ -362,7 +354,11 @@ mod tests {
             let small = stored.case(&Lab::quick(&registry), stored.origin.clone()).expect("it fails in its own bounds");
             let raises = stored.custom.bounds.iter().filter_map(raised);
             let sizes = raises.clone().filter(|(key, _)| SIZES.contains(&&**key)).collect();
-            for pins in raises.filter(|_| random.choose(8) == Some(0)).map(|pin| vec![pin]).chain([sizes]) {
+            for pins in raises
+                .filter(|(key, _)| key == REPLICAS || random.choose(8) == Some(0))
+                .map(|pin| vec![pin])
+                .chain([sizes])
+            {
                 let lab = Lab { pinned: pins.iter().map(|(key, _)| key.clone()).collect(), ..Lab::quick(&registry) };
                 let with = |more: &[_]| Question {
                     bounds: [&stored.origin.bounds[..], &pins, more].concat(),

@@ -10,6 +10,7 @@ use super::labels::Trail;
 use super::log::Producer;
 use super::message::{Msg, Timer};
 use super::round::Round;
+use super::transactions::Tracker;
 use crate::protocols::shared::corruption::Case::{self, Impossible, Violates};
 use crate::protocols::shared::corruption::Kind::{
     AddedElement, DiscardedEffect, DroppedElement, ErrorForSuccess, ShiftedNumber, SuccessForError,
@@ -175,6 +176,28 @@ fn a_cleaned_segment_is_judged() {
             Violates(AddedElement, "records-unaltered", |_, round, copy, _| copy.push(value(round.next))),
             Violates(DiscardedEffect, "superseded-records-removed", |old, round, copy, _| {
                 *copy = old.log.segment_batches(old.log.segment_of(round.next)).into();
+            }),
+        ],
+    );
+}
+
+#[test]
+fn the_transactions_that_a_round_carries_between_its_steps_are_judged() {
+    check::<Timer, ()>(
+        "offsets=2:plain=false:deletable=0:producers=1:empty_transactions=true:rolls=2:capacity=1:grain=steps:watch=true",
+        &[
+            no_errors(),
+            Impossible(&[ShiftedNumber], "the observer reads only whether a transaction has data"),
+            after!(Timer::CleanGroup, DroppedElement, "delete-retention-honoured", |_, new| {
+                new.round = new.round.map(|round| Round { tracker: Tracker::default(), ..round });
+            }),
+            after!(Timer::CleanGroup, DiscardedEffect, "delete-retention-honoured", |old, new| {
+                new.round = new.round.zip(old.round).map(|(round, was)| Round { tracker: was.tracker, ..round });
+            }),
+            after!(Timer::CleanGroup, AddedElement, "marker-removed", |_, new| {
+                let mut with_data = Tracker::default().image();
+                with_data[0] = 1;
+                new.round = new.round.map(|round| Round { tracker: Tracker::from_image(with_data), ..round });
             }),
         ],
     );

@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::batch::{Batch, Kind};
+use super::batch::{Batch, Kind, NONE};
 use super::bounds::{MAX_KEYS, MAX_PRODUCERS};
 use super::log::Log;
 
@@ -68,6 +68,34 @@ impl Truth {
         let below = log.batches.iter().take_while(|batch| batch.base < stable);
         let mut data = below.filter(|batch| batch.is_transactional_data() && !batch.is_empty());
         data.find(|data| data.last() >= log.start && is_open(data)).map_or(stable, |open| open.base.max(log.start))
+    }
+
+    /// Returns the first committed batch that the last stable offset hides, although no transaction before it is open.
+    pub(super) fn withheld<'a>(&self, log: &'a Log) -> Option<&'a Batch> {
+        let stable = log.stable();
+        if stable == log.high {
+            return None;
+        }
+        let due = (1..).take(MAX_PRODUCERS).map(|producer| self.first_undecided(log, producer)).fold(log.high, u8::min);
+        log.batches.iter().find(|batch| batch.last() >= stable && !batch.is_empty() && self.is_committed(due, batch))
+    }
+
+    /// Returns the offset at which the producer's state holds back the last stable offset. If a replicated marker has ended
+    /// that transaction, returns the start of the next undecided one, or [`NONE`].
+    ///
+    /// Data that has lost its marker counts as undecided, because `marker-outlives-data` reports it.
+    fn first_undecided(&self, log: &Log, producer: u8) -> u8 {
+        let claimed = log.producer(producer).open.min(log.producer(producer).undecided);
+        let mut first = if claimed < self.ended[usize::from(producer - 1)] { NONE } else { claimed };
+        let replicated = log.batches.iter().filter(|batch| (claimed..log.high).contains(&batch.base));
+        for batch in replicated.filter(|batch| batch.producer() == producer) {
+            if batch.is_transactional_data() {
+                first = first.min(batch.base);
+            } else if batch.is_control() && !batch.is_empty() {
+                first = NONE;
+            }
+        }
+        first
     }
 
     /// Returns the offset of the key's latest committed record in the log, and true if that record is a tombstone.
@@ -200,5 +228,20 @@ mod tests {
         log.batches.push(Batch::marker(2, true, 1, 0));
         (log.end, log.high) = (3, 3);
         assert_eq!(Truth::default().stable(&log), 3);
+    }
+
+    #[test]
+    fn a_replicated_marker_ends_its_transaction_whatever_the_producer_state_says() {
+        let record = [Record { key: 0, tombstone: false }];
+        let withheld = |truth: Truth, log: &Log| truth.withheld(log).map(|batch| batch.base);
+        let mut log = Log::new(1);
+        log.batches.extend([Batch::data(1, Kind::Plain, 0, 0, &record), Batch::marker(2, true, 1, 0)]);
+        (log.end, log.high, log.producers[0].open) = (3, 2, 0);
+        assert_eq!(withheld(Truth::default(), &log), None);
+        log.high = 3;
+        assert_eq!(withheld(Truth::default(), &log), Some(1));
+        log.batches.pop();
+        assert_eq!(withheld(Truth::default(), &log), None);
+        assert_eq!(withheld(Truth { ended: [3, 0], ..Truth::default() }, &log), Some(1));
     }
 }

@@ -34,7 +34,10 @@ impl Broker {
         let mut step = Step { setting, added, before, broker: self, effect: Effect::default() };
         match timer {
             Timer::Clean { entries } => step.whole_round(entries),
-            Timer::CleanGroup => step.group(&before.log),
+            Timer::CleanGroup => {
+                step.group(&before.log);
+                step.broker.observe_tracker(setting, before);
+            }
             Timer::Crash { moment, .. } if moment != Moment::Between => {
                 step.interrupted_group(moment);
                 step.event(&step.broker.log.clone(), timer);

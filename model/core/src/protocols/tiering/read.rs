@@ -62,7 +62,7 @@ fn read_segment(log: &Log, view: &View<'_>, offset: Offset, setting: &Setting) -
         return None;
     }
     if setting.mutants.has(Mutant::ReadIgnoresEpoch) {
-        let id = view.finished().find(|id| (view.segment(*id).base..view.segment(*id).next()).contains(&offset))?;
+        let id = view.finished().find(|id| view.segment(*id).has(offset))?;
         return Some(Fetched {
             records: view.segment(id).records,
             next: offset + 1,
@@ -70,7 +70,7 @@ fn read_segment(log: &Log, view: &View<'_>, offset: Offset, setting: &Setting) -
             aborts: Vec::new(),
         });
     }
-    let id = view.lookup(log.epochs.at(offset)?, offset)?;
+    let id = view.lookup(log.epochs.at(offset)?, offset).filter(|id| view.segment(*id).has(offset))?;
     let records = &view.segment(id).records;
     // Kafka has checked only the first offset's epoch, and returns the rest of the segment unchecked.
     let next =

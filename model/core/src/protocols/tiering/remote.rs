@@ -41,6 +41,11 @@ impl Segment {
         self.records.length()
     }
 
+    /// True if the segment's file has this offset, whatever a lookup says.
+    pub(super) fn has(&self, offset: Offset) -> bool {
+        (self.base..self.next()).contains(&offset)
+    }
+
     pub(super) fn size(&self) -> u8 {
         self.next() - self.base
     }

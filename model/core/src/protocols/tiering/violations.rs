@@ -187,7 +187,9 @@ pub(super) fn missing_upload(cluster: &Cluster, setting: &Setting) -> Culprit {
     let (log, view) = (cluster.leader_log(), cluster.remote.latest(setting));
     let stable = replay(&log.records, log.start, None).unwrap_or(log.end()).min(log.last_stable_offset());
     let closed = log.segments.iter().map(|segment| segment.base).rfind(|base| *base <= stable)?;
-    let is_missing = |offset: &Offset| view.lookup(log.records[usize::from(*offset)].epoch, *offset).is_none();
+    let is_missing = |offset: &Offset| {
+        view.lookup(log.records[usize::from(*offset)].epoch, *offset).is_none_or(|id| !view.segment(id).has(*offset))
+    };
     let offset = (log.start.max(log.base()).max(cluster.history.removable)..closed).find(is_missing)?;
     (cluster.copies() && is_at_rest(cluster, setting)).then_some((cluster.leader, offset))
 }

@@ -58,6 +58,8 @@ pub enum Event {
     Outranked,
     /// A log is past `max.compaction.lag.ms`.
     Overdue,
+    /// The producer state reopens a transaction whose marker the cleaner has removed or emptied.
+    CleanedTransactionReopened,
 }
 
 impl Compaction {
@@ -148,6 +150,9 @@ impl Eventful for Compaction {
         marks.add_if(unmapped.any(is_stamped), Event::StampedAboveMap);
         let is_reload = self.added.bounds.snapshots && matches!(timer, Timer::Truncate { .. });
         marks.add_if(is_reload && old.log.producers.iter().all(|producer| !producer.exists), Event::ReplaySkipped);
+        let mut producers = old.log.producers.iter().zip(&new.log.producers).zip(new.truth.ended);
+        let is_reopened = producers.any(|((was, is), ended)| is.open < ended.min(was.open));
+        marks.add_if(is_reopened, Event::CleanedTransactionReopened);
         let mut truncated = old.log.batches.iter().filter(|batch| batch.base >= new.log.end);
         marks.add_if(truncated.any(|batch| matches!(batch.kind(), Kind::Abort | Kind::Commit)), Event::MarkerTruncated);
     }

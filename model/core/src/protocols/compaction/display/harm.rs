@@ -11,7 +11,7 @@ use crate::protocols::compaction::broker::Broker;
 use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::log::{Log, is_listed};
 use crate::protocols::compaction::message::Msg;
-use crate::protocols::compaction::monitor::write_time;
+use crate::protocols::compaction::monitor::{Scanned, write_time};
 use crate::protocols::compaction::properties::{WrongFetch, wrong_fetch};
 
 /// Describes how the last step of `walk` violated `property`.
@@ -82,8 +82,24 @@ pub(crate) fn harm(protocol: &Compaction, walk: &Walk<Compaction>, property: &st
             Harm::new("The recovered log has neither the old segments nor the cleaned one in their place.".to_owned())
         }
         "S18" => Harm::new("Nothing is dirty or expired, but another cleaning round would change the log.".to_owned()),
-        _ => return removed_wrongly(row, old, new, property).or_else(|| left_wrongly(row, old, new, property)),
+        _ => {
+            return removed_wrongly(row, old, new, property)
+                .or_else(|| left_wrongly(row, old, new, property))
+                .or_else(|| mistracked(row, old, new, property));
+        }
     })
+}
+
+/// Describes the violation if a round carries a wrong belief about a transaction into its next step.
+fn mistracked(row: &str, old: &Broker, new: &Broker, property: &str) -> Option<Harm> {
+    let (scanned, round) = (Scanned::since(old), new.round.as_ref()?);
+    let (offset, problem) = match property {
+        "S7" => (scanned.forgotten(&new.log, round)?, "forgotten the records that it removed, so it will start"),
+        "L4" => (scanned.invented(round)?, "noted records that the log never showed it, so it will not start"),
+        _ => return None,
+    };
+    let text = format!("The cleaning round has {problem} the retention of their marker at offset {offset}.");
+    Some(Harm::new(text).mark(row, offset, "marker"))
 }
 
 fn broken_promise(
@@ -179,6 +195,10 @@ fn left_wrongly(row: &str, old: &Broker, new: &Broker, property: &str) -> Option
             "S10" if !aborted && !batch.is_empty() && batch.base < new.log.stable() && is_listed(&new.log, batch) => {
                 ("hidden", "was committed but is in the abort index, so read_committed consumers skip it".to_owned())
             }
+            "S10" if new.truth.withheld(&new.log) == Some(batch) => (
+                "hidden",
+                "was committed, but read_committed consumers wait for a transaction that has ended".to_owned(),
+            ),
             "L3" if aborted => ("not removed", "was aborted and survived a cleaning round".to_owned()),
             "L2" | "L4" if batch.is_control() == (property == "L4") && (2..=clock + 1).contains(&batch.late) => (
                 "overdue",

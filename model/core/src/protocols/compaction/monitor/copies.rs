@@ -5,10 +5,12 @@ use fencepost_fixtures::variants::HorizonRule;
 use super::rounds::is_superseded;
 use super::{bit, write_time};
 use crate::protocols::compaction::batch::{Batch, Kind, UNKEYED};
+use crate::protocols::compaction::bounds::Setting;
 use crate::protocols::compaction::broker::Broker;
 use crate::protocols::compaction::labels::{Label, Trail};
 use crate::protocols::compaction::log::{Log, is_listed};
 use crate::protocols::compaction::recopy::{Output, Pass};
+use crate::protocols::compaction::round::Round;
 use crate::protocols::compaction::transactions::Tracker;
 
 /// The log as the running round has found it.
@@ -17,7 +19,7 @@ pub(crate) struct Scanned<'a> {
     pub(crate) log: &'a Log,
     /// Earlier steps have already rewritten `log` below this offset.
     pub(crate) from: u8,
-    /// The only remaining trace of the data that those steps removed.
+    /// The only remaining trace of the data that those steps removed. [`Broker::observe_tracker`] has checked it after each.
     pub(crate) earlier: Tracker,
 }
 
@@ -45,12 +47,52 @@ impl<'a> Scanned<'a> {
     ///
     /// The log decides wherever it still shows them, so a tracker that forgets them cannot start the marker's retention.
     fn has_readable_data(&self, marker: &Batch) -> bool {
-        let is_earlier = |batch: &&Batch| batch.base < marker.base && batch.producer() == marker.producer();
-        let previous = self.log.batches.iter().rfind(is_earlier);
-        let is_readable =
-            |batch: &Batch| batch.is_transactional_data() && !batch.is_empty() && batch.last() >= self.log.start;
-        previous.is_some_and(is_readable)
-            || previous.is_none_or(|batch| batch.base < self.from) && self.has_data(marker)
+        shows_data(self.log, marker)
+            || previous(self.log, marker).is_none_or(|batch| batch.base < self.from) && self.has_data(marker)
+    }
+
+    /// The markers that later steps of `round` will copy without meeting another batch of their producer.
+    fn markers_ahead(&self, round: &Round) -> impl Iterator<Item = &Batch> {
+        self.log.batches.iter().filter(|marker| {
+            marker.is_control()
+                && !marker.is_empty()
+                && marker.base >= round.next.max(self.log.start)
+                && self.log.segments[self.log.segment_of(marker.base)].base < round.cleaned_to
+                && previous(self.log, marker).is_none_or(|batch| batch.base < round.next)
+        })
+    }
+
+    /// The offset of a marker whose records `round` has found, if neither its tracker nor the log `cleaned` shows them.
+    pub(crate) fn forgotten(&self, cleaned: &Log, round: &Round) -> Option<u8> {
+        let mut unknown =
+            self.markers_ahead(round).filter(|one| !round.tracker.has_data(one) && !shows_data(cleaned, one));
+        unknown.find(|marker| marker.due == 0 && self.has_readable_data(marker)).map(|marker| marker.base)
+    }
+
+    /// The offset of a marker for which the tracker of `round` has data that the round has not found.
+    pub(crate) fn invented(&self, round: &Round) -> Option<u8> {
+        self.markers_ahead(round).find(|one| round.tracker.has_data(one) && !self.has_data(one)).map(|one| one.base)
+    }
+}
+
+/// The last batch of the marker's producer before it.
+fn previous<'a>(log: &'a Log, marker: &Batch) -> Option<&'a Batch> {
+    log.batches.iter().rfind(|batch| batch.base < marker.base && batch.producer() == marker.producer())
+}
+
+/// True if a consumer can read records of this marker's transaction.
+fn shows_data(log: &Log, marker: &Batch) -> bool {
+    previous(log, marker)
+        .is_some_and(|data| data.is_transactional_data() && !data.is_empty() && data.last() >= log.start)
+}
+
+impl Broker {
+    /// Observes a step that has rewritten one group. The next step takes a marker's deadlines from the round's tracker,
+    /// so that must agree with the batches which this step could still see.
+    pub(crate) fn observe_tracker(&mut self, setting: &Setting, before: &Self) {
+        let (scanned, Some(round)) = (Scanned::since(before), self.round) else { return };
+        self.require(bit::S7, scanned.forgotten(&self.log, &round).is_none());
+        self.require(bit::L4, !setting.bounds.watch || scanned.invented(&round).is_none());
     }
 }
 

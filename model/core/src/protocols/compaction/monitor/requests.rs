@@ -291,6 +291,7 @@ fn learned(was: &Producer, is: &Producer, batch: &Batch) -> Judged {
     promise(is.open == open, "a transaction is open from its first batch until its marker")
 }
 
+/// `read-committed-isolated` checks that the transactions in the producers' state are really open.
 fn stable_follows(old: &Log, new: &Log) -> Judged {
     let stable = new.stable();
     if new.high == new.end {

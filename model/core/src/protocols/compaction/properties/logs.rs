@@ -49,13 +49,13 @@ pub(super) fn index_complete(broker: &Broker) -> bool {
             .all(|batch| is_listed(log, batch))
 }
 
-/// Returns true if a `read_committed` consumer skips exactly the aborted records, and reads no open transaction (S10).
+/// Returns true if a `read_committed` consumer skips exactly the aborted records, and stops exactly at an open transaction (S10).
 ///
 /// It checks a fetch from every batch to the end of that batch's segment.
 pub(super) fn isolates(broker: &Broker) -> bool {
     let log = &broker.log;
     let stable = log.stable();
-    if broker.truth.stable(log) < stable {
+    if broker.truth.stable(log) < stable || broker.truth.withheld(log).is_some() {
         return false;
     }
     // Without aborted data or transaction index entries, a consumer skips no record, which is correct.

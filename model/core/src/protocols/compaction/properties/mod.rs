@@ -162,7 +162,10 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
         statement: "the transaction index and the last stable offset show a read_committed consumer every committed record, and no aborted or undecided one",
         assumption: "checked on the leader, from every offset",
         holds: |_, state| state.actors.leaders().all(isolates),
-        applies: antecedents::serves_aborted,
+        applies: |world, state| {
+            antecedents::serves_aborted(world, state)
+                || state.actors.leaders().any(|broker| broker.truth.withheld(&broker.log).is_some())
+        },
     },
     Claim {
         id: "S11",
@@ -277,7 +280,10 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
         statement: "once two cleaning rounds have found no data for a marker, the first round that starts delete.retention.ms later removes it",
         assumption: "the cleaner keeps running, and delete.retention.ms was not lowered; checked only in configurations that enable it",
         holds: |world, state| LOWERED.excuses(world, state) || right(state, bit::L4),
-        applies: |world, state| !LOWERED.excuses(world, state) && antecedents::copies_overdue(world, state, true),
+        applies: |world, state| {
+            !LOWERED.excuses(world, state)
+                && (antecedents::copies_overdue(world, state, true) || !right(state, bit::L4))
+        },
     },
     Claim {
         id: "L5",
