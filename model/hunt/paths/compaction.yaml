@@ -207,7 +207,7 @@
   property: L7
   path: 0/0/0/3/0/1/1/1/0
 - about: limit-a-producer-snapshot-outlives-a-cleaned
-  configuration: compaction/kafka-4.4/general:offsets=5:deletable=0:producers=1:rolls=4:retention=0:truncations=1:snapshots=true
+  configuration: compaction/kafka-4.4/general:offsets=5:deletable=0:producers=1:protocol=1:rolls=4:retention=0:truncations=1:snapshots=true
   property: S10
   path: 0/1/0/4/2/1/4/4/2/1/0/0/3
 - about: limit-a-truncation-skips-the-replay-after
