@@ -86,7 +86,12 @@ impl Chosen<'_> {
     }
 
     fn with_fix(self, cause: &Cause, registry: &Registry) -> Option<Arc<dyn Subject>> {
-        let question = repaired(&Question::parse(self.subject.name()).ok()?, [&cause.repair()?]);
+        let mut question = Question::parse(self.subject.name()).ok()?;
+        // The repair of overlapping bugs has all their fixes, but the user applies only that of the named one.
+        match cause.kafka_bug() {
+            Some(bug) => question.rules.push((bug.id.replace(' ', "-"), "applied".to_owned())),
+            None => question = repaired(&question, [&cause.repair()?]),
+        }
         Some(registry.customize(&question).ok()?.subject)
     }
 

@@ -220,6 +220,19 @@ fn an_old_release_that_passes_or_forbids_a_step_says_which_bugs_it_has() {
     assert!(!(latest + &expect(&with_file(RACE), "check s.yaml", 1, &[])).contains(caveat));
 }
 
+/// Kafka 2.0.0 has KIP-279, and still knows no end offset for an epoch below its whole cache (KAFKA-7415).
+#[test]
+fn a_trace_that_needs_two_fixes_is_no_regression_test_of_the_named_one() {
+    let steps = "[stop B, stop A, start B 0, elect B unclean, produce B, produce B, start A]";
+    for (release, bug, needs_two) in [("1.1", "KAFKA-6361", true), ("2.0.0", "KAFKA-7415", false)] {
+        let folder =
+            with_file(&format!("configuration: replication/{release}\nset: {{start.records: 1}}\nsteps: {steps}"));
+        expect(&folder, "check s.yaml", 1, &[&format!("Kafka bug {bug}")]);
+        let shown = expect(&folder, "show s.yaml --format yaml", 0, &[]);
+        assert_eq!(shown.contains("cannot tell the bug from its fix"), needs_two, "{shown}");
+    }
+}
+
 /// KAFKA-12257, which Kafka fixed with topic ids.
 #[test]
 fn a_consumer_that_rejects_the_current_metadata_gets_a_warning() {
