@@ -55,7 +55,7 @@ impl Repair {
     }
 
     /// The rules of Kafka's fix that the design lacks, if its rules have the bug.
-    fn within(bug: &'static Bug, custom: &Custom) -> Option<Self> {
+    pub(crate) fn within(bug: &'static Bug, custom: &Custom) -> Option<Self> {
         let has =
             |key: &str, value: &str| custom.rules.iter().any(|rule| rule.name == key && text(&rule.value) == value);
         if has(&bug.key(), "present") {

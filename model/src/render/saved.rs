@@ -8,7 +8,7 @@ use fencepost_fixtures::open::{Document, Terms};
 use fencepost_fixtures::trace::{Body, Origin, Trace};
 
 use super::steps::counted;
-use crate::cause::{Cause, repaired};
+use crate::cause::{Cause, Repair, repaired};
 use crate::engine::path::Indices;
 use crate::engine::protocol::{Aim, Goal};
 use crate::registry::custom::Question;
@@ -86,12 +86,10 @@ impl Chosen<'_> {
     }
 
     fn with_fix(self, cause: &Cause, registry: &Registry) -> Option<Arc<dyn Subject>> {
-        let mut question = Question::parse(self.subject.name()).ok()?;
+        let question = Question::parse(self.subject.name()).ok()?;
         // The repair of overlapping bugs has all their fixes, but the user applies only that of the named one.
-        match cause.kafka_bug() {
-            Some(bug) => question.rules.push((bug.id.replace(' ', "-"), "applied".to_owned())),
-            None => question = repaired(&question, [&cause.repair()?]),
-        }
+        let own = cause.kafka_bug().and_then(|bug| Repair::within(bug, &registry.customize(&question).ok()?));
+        let question = repaired(&question, [&own.or_else(|| cause.repair())?]);
         Some(registry.customize(&question).ok()?.subject)
     }
 
