@@ -4,7 +4,6 @@ The traces, the matrix, the drivers and the Rust sources are read from each comm
 folder; a release wrote the data among them. Never edit a sample to make this check pass.
 """
 
-import fnmatch
 import json
 import re
 import shutil
@@ -14,6 +13,7 @@ from pathlib import Path
 
 import formats
 import rules
+from corrected import require_corrected
 from sources import compiler, documents, run, type_check
 
 HERE = Path(__file__).resolve().parent
@@ -23,19 +23,6 @@ CONFORMANCE = ROOT / "target/release/fencepost-conformance"
 HOMES = [f"fixtures/{home}{version}" for home in ("generated", "written") for version in ("", "-v1")]
 NEWEST = re.findall(r"^\[(\w+)\]$", (HERE / "corrected.txt").read_text(), re.MULTILINE)[-1]
 PYTHON_DRIVER = "--target=python3 conformance/drivers/python/fencing_functions.py"
-
-
-def require_corrected(release: str, changes: set[tuple[str, str]], what: str) -> None:
-    """A result may differ from the release's only if corrected.txt lists it. A change is a name and a field."""
-    text = (HERE / "corrected.txt").read_text().partition(f"[{release}]\n")[2]
-    entries = [line.split() for line in text.splitlines() if line and line[0] not in "#["]
-
-    def is_listed(name: str, field: str) -> bool:
-        globs = (entry[0] for entry in entries if entry[1:] == [field])
-        return [name] in entries or any(fnmatch.fnmatchcase(name, glob) for glob in globs)
-
-    if missing := sorted(f"{name} {field}" for name, field in changes if not is_listed(name, field)):
-        sys.exit(f"{what} since {release}, but corrected.txt does not list them:\n" + "\n".join(missing))
 
 
 def without_notes(value: object) -> object:
@@ -172,7 +159,7 @@ def main(releases: list[str]) -> None:
             if release == formats.PROMISES.name:
                 formats.histories_with_a_promise(old, MODEL, CONFORMANCE)
             if (examples := old / "conformance/bugs/exported.yaml").exists():
-                formats.require_passes(old, CONFORMANCE, examples)
+                formats.require_passes(release, old, CONFORMANCE, examples)
             questions(release, old)
             pins = HERE / release / "rules.txt"
             if release == NEWEST or pins.exists():

@@ -8,6 +8,7 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+from corrected import require_corrected
 from sources import documents, run
 
 SAMPLES = Path(__file__).resolve().parent / "583cfd58"
@@ -113,7 +114,7 @@ def exports(old: Path, model: Path, conformance: Path) -> None:
     """Replays the traces that users have exported. Those of a Kafka release name only one of its mutants."""
     (old / "exports.yaml").write_bytes(lzma.decompress((EXPORTS / "exports.yaml.xz").read_bytes()))
     for file in (old / "exports.yaml", EXPORTS / "saved-path.yaml"):
-        require_passes(old, conformance, file)
+        require_passes(EXPORTS.name, old, conformance, file)
     if "9" not in re.findall(r"^ *(\d+)\b", run(old, model, "show", EXPORTS / "saved-path.yaml"), re.MULTILINE):
         sys.exit("the saved path no longer has its steps")
 
@@ -142,11 +143,11 @@ def histories_with_a_promise(old: Path, model: Path, conformance: Path) -> None:
     require_keys(PROMISES / "test.json", old / "test.json")
 
 
-def require_passes(old: Path, conformance: Path, file: Path) -> None:
+def require_passes(release: str, old: Path, conformance: Path, file: Path) -> None:
     """An inconclusive trace does not change the exit code."""
     results = json.loads(run(old, conformance, "replay", "--format=json", file, codes=(0, 1)))["traces"]
-    if others := [result["id"] for result in results if result["verdict"] != "passed"]:
-        sys.exit(f"these traces of {file.name} no longer pass: {others}")
+    others = {(result["id"], "") for result in results if result["verdict"] != "passed"}
+    require_corrected(release, others, f"these traces of {file.name} no longer pass")
 
 
 def scenarios(root: Path, old: Path, conformance: Path) -> None:
