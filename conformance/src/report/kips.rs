@@ -202,6 +202,9 @@ impl Request<'_> {
                 Some(why) if !(reaches_leader && controls.has_leaders_part()) => return Err(why),
                 _ => self.advice(fix, &controls, &own),
             },
+            Presence::Undecided if grounds.iter().all(|trace| is_lost(trace)) => {
+                format!("some of its traces have no result, such as {}", traces[0])
+            }
             Presence::Undecided => format!("the target's results fit neither the bug nor its fix; see {shown}"),
         };
         Ok(BugResult { name: fix.name, result, reason, traces })

@@ -343,3 +343,61 @@ steps:
         sandbox.run(&format!("{TEST} saved.yaml --saved-only {RIGHT}"), 0);
     }
 }
+
+/// A marker expires with the first record that its transaction loses, and a restart aborts the others.
+fn log_that_drops_markers_early() -> String {
+    let expiry = "for other in self.records:
+                    other.horizon = self.now + self.retention if it.ended and other.decided_at == it.decided_at else other.horizon
+                self.records.remove(it)";
+    let loading = "it.is_aborted |= bool(it.ended and it.horizon and self.now > it.horizon)
+            if it.horizon is not None and";
+    LOG.replace("self.records.remove(it)", expiry).replace("if it.horizon is not None and", loading)
+}
+
+#[test]
+fn a_marker_that_goes_before_its_records_shows_without_a_restart_in_the_trace() {
+    let trace = "
+schema: 0
+id: compaction/own/two-batches
+title: A transaction has two batches
+protocol: compaction
+variant: delete-horizon-repaired
+holds_for: [delete-horizon-repaired]
+origin: {written: {source: KIP-534}}
+rests_on: [KIP-534]
+decisive: 7
+configure: {now_ms: 5000, delete_retention_ms: 100, map_entries: 100, index_interval_bytes: 0, transaction_protocol: 2}
+setup: []
+start: {}
+steps:
+- do: {append: {producer: p, transactional: true, records: [{key: a, value: v}]}}
+  answer: {first: 0, last: 0}
+- do: {append: {producer: p, transactional: true, records: [{key: b, value: v}]}}
+  answer: {first: 1, last: 1}
+- do: {end_transaction: {producer: p, result: commit}}
+  answer: {first: 2, last: 2}
+- do: {roll: {}}
+- do: {high_watermark: 3}
+- do: {clean: {}}
+- do: {read: {isolation: read_committed, from: 0}}
+  answer: {records: [[0, a, v], [1, b, v]]}
+";
+    let sandbox = Sandbox::new();
+    sandbox.write("t.yaml", trace);
+    sandbox.write("wrong.py", &log_that_drops_markers_early());
+    let text = sandbox.run(&format!("{TEST} t.yaml --saved-only {WRONG}"), 1);
+    assert_contains(&text, "0 a=v stays");
+    for right in [LOG.to_owned(), log_that_drops_markers_early().replace("def restart", "def unused")] {
+        sandbox.write("right.py", &right);
+        sandbox.run(&format!("{TEST} t.yaml --saved-only {RIGHT}"), 0);
+    }
+}
+
+#[test]
+fn a_broken_driver_is_not_said_to_differ_from_a_bug_and_its_fix() {
+    let sandbox = Sandbox::new();
+    sandbox.write("wrong.py", &LOG.replace("\"answer\": getattr", "\"unknown\": getattr"));
+    let replay = "fencepost-conformance replay compaction/checkpoint-list-lost-file-begins-anew-repaired";
+    let text = sandbox.run(&format!("{replay} {WRONG}"), 2);
+    assert_contains(&text, "KIP-534 is not tested conclusively: some of its traces have no result");
+}

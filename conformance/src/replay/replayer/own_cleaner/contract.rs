@@ -3,10 +3,10 @@
 //! [`Contract`] never cleans. It remembers every write, decides which records may be gone by now, and compares that
 //! with what a consumer reads.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::ops::Range;
 
-use fencepost_fixtures::names::ProducerName;
+use fencepost_fixtures::names::{ProducerName, RecordName};
 use fencepost_fixtures::open::compaction::{
     Answer, Append, Batch, CleanupPolicy, Configure, Crash, Isolation, LogRecord, Operation, Read, TimestampType,
     TransactionResult,
@@ -429,6 +429,22 @@ impl Contract {
 
     pub(super) fn has_transactions(&self) -> bool {
         !self.markers.is_empty() || self.entries.iter().any(|entry| entry.is_transactional)
+    }
+
+    pub(super) fn has_transactional_records(&self) -> bool {
+        self.entries.iter().any(|entry| entry.is_transactional && !entry.is_gone)
+    }
+
+    /// The keys in the last batch of each transaction that still has records in several.
+    pub(super) fn keys_of_last_batches(&self) -> Vec<RecordName> {
+        let left = self.entries.iter().filter(|entry| entry.is_transactional && !entry.is_gone);
+        let mut transactions = BTreeMap::<_, Vec<_>>::new();
+        for entry in left {
+            let marker = self.marker_after(entry.offset(), entry.producer.as_ref());
+            transactions.entry(marker.map(|it| it.offset)).or_default().push(entry);
+        }
+        let batches = transactions.values().map(|entries| entries.chunk_by(|one, next| one.batch == next.batch));
+        batches.filter_map(|own| own.skip(1).last()).flatten().filter_map(|entry| entry.record.1.clone()).collect()
     }
 
     pub(super) fn has_marker_from(&self, offset: i64) -> bool {

@@ -13,7 +13,7 @@ use fencepost_fixtures::open::compaction::{Append, EndTransaction, NewRecord, No
 use super::super::End;
 use super::Play;
 use crate::replay::cause::{Cause, Mismatch, Promise};
-use crate::targets::Place;
+use crate::targets::{Feature, Place};
 
 /// The cleanings that a log gets before its tombstones expire, and again afterwards. Each record of the trace adds one,
 /// because a cleaning may handle only one record.
@@ -29,6 +29,33 @@ const LATEST_MS: i64 = 253_402_300_799_000;
 
 impl Play<'_, '_> {
     pub(super) fn ending(&mut self) -> Result<(), End> {
+        self.remove_records()?;
+        if !(self.contract.has_transactional_records() && self.run.hello.features.contains(&Feature::Restart)) {
+            return Ok(());
+        }
+        match self.restart_after_markers_expire() {
+            // The trace has passed, and a driver may have `crash` instead of `restart`.
+            Err(End::Inconclusive(_)) => Ok(()),
+            end => end,
+        }
+    }
+
+    /// A running log remembers a transaction's result, so a marker that goes before its records shows only in a restart.
+    fn restart_after_markers_expire(&mut self) -> Result<(), End> {
+        // A cleaner that asks only a transaction's last batch then takes the marker for unneeded.
+        for key in self.contract.keys_of_last_batches() {
+            self.extra(&filler(Some(key), "v".parse().ok()))?;
+        }
+        let write = filler(self.unused_key(), "v".parse().ok());
+        self.clean_after(&write)?;
+        self.advance(self.contract.now_ms.saturating_add(self.contract.retention_ms).saturating_add(ROUNDING_MS + 1))?;
+        self.clean_after(&write)?;
+        self.clean_after(&write)?;
+        self.extra(&Operation::Restart(NoFields {}))?;
+        self.extra(&Operation::HighWatermark(self.contract.end))
+    }
+
+    fn remove_records(&mut self) -> Result<(), End> {
         self.extra(&Operation::HighWatermark(self.contract.end))?;
         while let Some(producer) = self.contract.open_producer() {
             let (result, coordinator_epoch) = (TransactionResult::Abort, self.coordinator_epoch);

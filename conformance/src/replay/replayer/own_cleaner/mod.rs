@@ -267,7 +267,8 @@ impl Play<'_, '_> {
 
     /// Notes an operation whose response was right, and judges what it has done to the log.
     fn proceed(&mut self, operation: &Operation, got: &Answered<Compaction>) -> Result<(), End> {
-        if (1..=self.steps).contains(&self.at.step) || matches!(operation, Operation::Clean(_) | Operation::ClockMs(_))
+        if (1..=self.steps).contains(&self.at.step)
+            || matches!(operation, Operation::Clean(_) | Operation::ClockMs(_) | Operation::Restart(_))
         {
             let (doing, answered) = (phrases::operation(operation), answered_phrase(got));
             self.before.push(PastStep { step: self.at.step, doing, answered });
