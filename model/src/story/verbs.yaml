@@ -82,7 +82,7 @@ compaction:
       takes: {during_swap: =none cleaned swap_named first_deleted all_deleted renamed, snapshots: =keeps_snapshots loses_snapshots, loses_from: =none 0..15}
       does: The leader crashes and recovers.
     truncate: {takes: {to: 0..15}, does: "The log is truncated."}
-    delete_records: {takes: {to: 1..16}, does: "The log start offset advances."}
+    delete_records: {takes: {to: 1..16}, does: "The log start offset advances. In a story with this verb or the next, a compacted topic has the policy `compact,delete`."}
     delete_segments: {does: "Retention deletes the oldest segment."}
     alter: {takes: {setting: cleanup_policy delete_retention}, does: "The policy switches between `compact` and `delete`, or the retention becomes the bound `altered`."}
     expire_producers: {does: "The log forgets the producers that were idle for `expiry` ticks (default: 1)."}

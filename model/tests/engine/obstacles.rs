@@ -23,6 +23,7 @@ fn steps(configuration: &str, steps: &str, code: i32, part: &str) -> Value {
 #[test]
 fn a_step_that_kafka_takes_is_a_limit_of_the_model() {
     let lagging = "produce A, hold A B, hold A C, produce A, shrink_isr A, crash A";
+    let switched = "append l, append l, roll, build_map, alter cleanup_policy";
     for (configuration, story, reason) in [
         // The partition's list of replicas decides (`PartitionChangeBuilder#electAnyLeader`).
         ("replication/4.4", format!("{lagging}, elect C unclean").as_str(), "alphabetical order"),
@@ -54,6 +55,8 @@ fn a_step_that_kafka_takes_is_a_limit_of_the_model() {
             "hold clean, hold high_watermark, append l, roll, delete_segments",
             "before Kafka 0.11.0.1",
         ),
+        ("compaction/3.0", &format!("{switched}, clean_group"), "KAFKA-12840"),
+        ("compaction/2.8", &format!("{switched}, hold build_map, alter cleanup_policy, finish_round"), "KAFKA-12840"),
         ("compaction/4.4", "append_other, clean_other, lose_checkpoint, append k", "for the second log"),
         ("compaction/4.4", "append k, clean A, elect B, append l, clean A", "does not roll by itself"),
         // `TransactionManager.TxnOffsetCommitHandler#handleResponse`.
@@ -128,6 +131,7 @@ fn a_check_in_kafka_or_a_contradiction_makes_a_step_impossible() {
         ("replication/0.11.0", "produce A 2, crash B, start B 1", "no batch that ends"),
         ("replication/4.4", "produce A, crash B, shut_down A, produce A", "A is not the leader"),
         ("compaction/0.11.0.1", "hold clean, hold high_watermark, append l, roll, delete_segments", "is not committed"),
+        ("compaction/3.1", "append l, append l, roll, build_map, alter cleanup_policy, clean_group", "no round is at"),
         ("compaction/4.4", "append k value p, tick, tick, expire_producers", "outside a transaction"),
         (
             "fencing/4.4",

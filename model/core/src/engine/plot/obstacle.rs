@@ -58,6 +58,7 @@ impl Obstacle {
         if release >= KafkaRelease::named(first).expect("an obstacle names a release") {
             return self;
         }
-        Self::new(By::Limit, &format!("{} in the model, but before Kafka {first}, {before}", self.reason))
+        let reason = self.reason.split_once("; see ").map_or(&*self.reason, |(reason, _)| reason);
+        Self::new(By::Limit, &format!("{reason} in the model, but before Kafka {first}, {before}"))
     }
 }

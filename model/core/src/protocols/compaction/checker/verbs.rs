@@ -16,6 +16,7 @@ use crate::protocols::compaction::round::Round;
 pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit, play };
 const KEYS: [&str; 3] = ["k", "l", "m"];
 const PRODUCERS: [&str; 3] = ["plain", "p", "q"];
+const POLICY_IGNORED: &str = "a round went on after compaction was switched off (KAFKA-12840)";
 const SELECTION: By = Check("LogCleanerManager#grabFilthiestCompactedLog");
 
 fn name(world: &World<Compaction>, state: &WorldState<Compaction>, action: &ActionOf<Compaction>) -> Move {
@@ -114,17 +115,19 @@ fn obstacle(model: &Compaction, state: &WorldState<Compaction>, verb: &str, argu
     let is_beyond = (offset.is_some_and(|offset| offset > log.end), Story, "the log has no such offset");
     let is_deleted = (offset.is_some_and(|to| to < log.start), Limit, "the model never lowers the log start offset");
     let (bounds, only) = (&model.setting.bounds, Obstacle::only);
+    let no_round = |reason| {
+        let obstacle = Obstacle::new(Story, reason);
+        Some(if broker.world.policies > 0 { obstacle.since("3.1", POLICY_IGNORED) } else { obstacle })
+    };
     match verb {
         "clean" | "clean_other" => of_cleaner(bounds, broker, verb == "clean_other"),
         "build_map" | "clean_group" | "finish_round" | "abort_round" => {
-            only(Story, "no round is at that point; see `hold: clean_group`")
+            no_round("no round is at that point; see `hold: clean_group`")
+        }
+        "crash" if arguments[0] != "none" && !broker.round.as_ref().is_some_and(Round::has_group) => {
+            no_round("no round is about to swap segments; see `hold: clean_group`")
         }
         "crash" => Obstacle::first(&[
-            (
-                arguments[0] != "none" && !broker.round.as_ref().is_some_and(Round::has_group),
-                Story,
-                "no round is about to swap segments; see `hold: clean_group`",
-            ),
             is_beyond,
             is_deleted,
             (offset == Some(log.end), Limit, "the model loses at least one record; leave out `loses_from`"),
