@@ -151,6 +151,8 @@ impl Mistake {
             }
             _ => (FIRST_VIOLATION, step, observed()),
         };
+        // No fix is named for a loss that the settings permit.
+        let helps = helps.filter(|_| !matches!(cause, Cause::Permitted(_)));
         let instead = helps.and_then(|fix| story.instead(&fix.story, step)).filter(|text| !text.starts_with(&why));
         let why = rejected.into_iter().fold(why, |why, one| format!("{why} {}", one.text));
         Self { cause, name, step, lead, why, instead, fix }

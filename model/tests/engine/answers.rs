@@ -163,6 +163,23 @@ fn a_failure_names_an_undone_fix_however_the_model_plants_its_bug() {
 }
 
 #[test]
+fn the_same_cause_never_follows_a_line_with_another() {
+    let design = "compaction/kafka-3.9+index-of-mapped-part/transaction-map-of-one";
+    let check = format!("check {design} --rule epoch-of-an-emptied-marker=applied --format summary");
+    let text = words(&expect(&Folder::new(), &check, 1, &[]));
+    let (before, after) = text.split_once("finding early-stamp").expect("another cause");
+    assert!(before.contains("the same cause") && !after.contains("the same cause"), "{text}");
+}
+
+#[test]
+fn a_loss_that_the_settings_permit_is_compared_with_no_fix() {
+    let story = "configuration: replication/0.10.2\nsteps: [produce A, stop B, crash A, start A 0, start B, produce A]";
+    let show = "show s.yaml --unconditional --violates no-acked-record-lost";
+    let text = expect(&with_files(&[("s.yaml", story)]), show, 0, &["The guarantee ends"]);
+    assert!(!text.contains("With the fix"), "{text}");
+}
+
+#[test]
 fn a_step_is_called_the_bug_only_where_that_is_established() {
     let folder = with_files(&[("s.yaml", STORY)]);
     expect(&folder, "show KIP-279 --violates isr-has-committed", 0, &["Step 9 is the bug."]);

@@ -142,11 +142,14 @@ impl<'a> Answer<'a> {
         self.counterexample.is_some() && cause(other).is_some() && cause(other) == cause(&self.violations[0])
     }
 
-    /// The violations besides that of the counterexample, one per line. Unless `verbose`, its cause is not repeated.
+    /// The violations besides that of the counterexample, one per line. Unless `verbose`, its cause is not repeated
+    /// until a line has named another.
     pub(super) fn other_violations(&self, verbose: bool) -> Vec<String> {
         let shown = usize::from(self.counterexample.is_some());
+        let mut is_same = !verbose;
         let line = |one: &Violation<'_>| {
-            if self.has_same_cause(one) && !verbose { format!("{}: the same cause", one.result) } else { one.line() }
+            is_same &= self.has_same_cause(one);
+            if is_same { format!("{}: the same cause", one.result) } else { one.line() }
         };
         self.violations[shown..].iter().map(line).collect()
     }
