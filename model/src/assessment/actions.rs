@@ -34,9 +34,14 @@ pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
     let bugs = || target.entries.iter().filter(is_bug);
     let applying = causes(bugs().filter(|entry| entry.applies())).len();
     let possible = causes(bugs().filter(|entry| entry.applies() || entry.is_unknown())).len() - applying;
+    let partial = match target.partial_fixes().count() {
+        0 => String::new(),
+        1 => " One more is only partly fixed.".to_owned(),
+        count => format!(" {count} more are only partly fixed."),
+    };
     let _ = writeln!(
         out,
-        "In all, {applying} known bugs apply, and {possible} may. `--format full` lists them. `findings WORD` looks up a name or a log line."
+        "In all, {applying} known bugs apply, and {possible} may.{partial} `--format full` lists them. `findings WORD` looks up a name or a log line."
     );
     out
 }

@@ -59,6 +59,7 @@ fn release(assessment: &Assessment) -> Value {
         "unfixed": entries(Group::Unfixed),
         "known_limits": entries(Group::Limits),
         "unchecked_fixes": unchecked.map(|one| json!({"name": one.name, "returns_if": one.returns.unknown})).collect::<Value>(),
+        "partly_fixed": assessment.partial_fixes().map(|(one, case)| json!({"name": one.name, "uncovered": case})).collect::<Value>(),
         "absent": absent.map(|one| json!({"finding": one.name, "reason": one.presence.grounds()})).collect::<Value>(),
         "not_modelled": assessment.not_modelled(),
         "assumptions": assumptions,
@@ -69,6 +70,7 @@ fn entry(entry: &Entry, assessment: &Assessment) -> Value {
     let mut keys = match entry.bug {
         Known::Fixed(bug) => json!({
             "protocol": bug.protocol, "since": bug.since.to_string(), "unconfirmed": bug.unconfirmed, "advice": bug.advice,
+            "uncovered": bug.uncovered,
             "fixed_in": bug.fixed.iter().map(ToString::to_string).collect::<Vec<_>>(),
             "returns_if": entry.returns.met.first().copied().or(bug.return_conditions().next()),
             "return_conditions": bug.return_conditions().collect::<Value>(), "returned_by": entry.returns.values,

@@ -52,7 +52,9 @@ fn standing(bug: Known, assessments: &[Assessment]) -> String {
         let ruled_out = if entry.is_absent() { None } else { entry.ruled_out.as_ref() };
         let ruled_out = ruled_out.map(|reason| format!("It is ruled out, because you have {reason}."));
         let assumption = entry.is_ruled_out_by_a_setting().then(|| format!("This assumes that {ASSUMPTION}."));
-        let sentences = [ruled_out, assumption, assessment.upgrade_advice(entry)].into_iter().flatten();
+        let is_fixed = entry.is_absent() && entry.fixed().is_some_and(|bug| bug.is_fixed_in(assessment.release));
+        let caveat = is_fixed.then(|| "That does not rule out the same harm by other steps.".to_owned());
+        let sentences = [caveat, ruled_out, assumption, assessment.upgrade_advice(entry)].into_iter().flatten();
         let rest: String = sentences.flat_map(|sentence| [" ".to_owned(), sentence]).collect();
         let (word, grounds) = (entry.presence.word(), entry.presence.grounds());
         let returned = match &entry.returns.values[..] {

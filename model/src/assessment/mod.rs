@@ -223,6 +223,12 @@ impl Assessment {
         upgrade::target([self.release, self.installed], |one| fixes.iter().all(|fixed| one.has_fix(fixed)))
     }
 
+    /// The bugs whose fixes this release has, each with a case that its fix leaves open and that the user may meet.
+    fn partial_fixes(&self) -> impl Iterator<Item = (&Entry, &'static str)> {
+        let fixed = self.entries.iter().filter(|entry| entry.is_absent() && entry.ruled_out.is_none());
+        fixed.filter_map(|entry| Some((entry, entry.fixed()?.uncovered_in(self.release)?)))
+    }
+
     /// True if the user may meet the bug, and only a later release has its fix.
     fn awaits_fix(&self, entry: &Entry) -> bool {
         let fixed = entry.bug.fixed_in();

@@ -239,6 +239,7 @@ fn entry(entry: &Entry, of: &Assessment, given: &Given) -> String {
         let advice = bug.advice.as_deref().unwrap_or_default();
         let fixed = of.fixed_in(entry).unwrap_or_else(|| "no release".to_owned());
         facts.push(format!("Impact: {}. Fixed in {fixed}. {advice}", entry.impact));
+        facts.extend(bug.uncovered.clone());
         facts.extend(bug.unconfirmed.iter().map(|why| format!("The range of releases is not confirmed: {why}")));
         facts.extend(bug.is_withdrawn().then(|| "The model has only a planted bug that resembles it.".to_owned()));
         command = format!("  {} show {}\n", program(), of.counterexample(bug));
@@ -333,6 +334,14 @@ fn scope(assessment: &Assessment, is_brief: bool) -> String {
         let _ = writeln!(out, "Fixes in Kafka {release} that depend on settings that you did not give:");
         for Entry { name, returns, .. } in assessment.unchecked_fixes() {
             out += &paragraph(&format!("The bug of {name} returns if {}.", returns.unknown.join(", or if ")));
+        }
+    }
+    if is_brief {
+        out += &names(&format!("Only partly fixed in {release}"), assessment.partial_fixes().map(|one| one.0), false);
+    } else if assessment.partial_fixes().next().is_some() {
+        let _ = writeln!(out, "Fixes in Kafka {release} that leave a known case open:");
+        for (Entry { name, bug, .. }, case) in assessment.partial_fixes() {
+            out += &paragraph(&format!("{name}: {}. {case}", bug.title()));
         }
     }
     if !missing.is_empty() {

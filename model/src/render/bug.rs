@@ -109,6 +109,7 @@ fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
         _ => bug.fixes_after(bug.since),
     };
     facts.push(format!("Since {}. Fixed in {fixed}. {}", bug.since, bug.advice.as_deref().unwrap_or_default()));
+    facts.extend(bug.uncovered.clone());
     facts.push(run_or_read(bug));
     facts.extend(bug.return_conditions().map(|condition| format!("It returns if {condition}.")));
     facts.extend(bug.unconfirmed.iter().map(|why| format!("The range of releases is not confirmed: {why}")));

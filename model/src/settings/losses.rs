@@ -90,9 +90,13 @@ impl Settings {
                 check: example,
             };
             let Some(check) = self.check(condition, Effect::Permits, release) else {
-                assert!(condition.starts_with(ELR), "every release has the other settings");
-                let values = vec![format!("Kafka {release}, which has no ELR")];
-                losses.push(loss(ELR, values, false));
+                let setting = condition.split_once(' ').expect("a setting and a test").0;
+                let lacks = |what| loss(setting, vec![format!("Kafka {release}, which has no {what}")], false);
+                losses.push(if setting == ELR {
+                    lacks("ELR")
+                } else {
+                    Loss { action: action.replacen("Set", "Upgrade, and set", 1), ..lacks("such setting") }
+                });
                 continue;
             };
             let before = self.check(condition, Effect::Permits, installed);

@@ -86,7 +86,7 @@ pub(super) static SETTINGS: &[Setting] = {
         // When ELR is switched on, the controller makes its own value the cluster's default, which overrides the brokers'.
         Setting {
             reader: Reader::Both,
-            ..setting("min.insync.replicas", Topic("min.insync.replicas"), Number, &[("0.8", "1")])
+            ..setting("min.insync.replicas", Topic("min.insync.replicas"), Number, &[("0.8.2", "1")])
         },
         Setting {
             until: Some("4.0"),
@@ -100,7 +100,7 @@ pub(super) static SETTINGS: &[Setting] = {
         lenient(setting("transaction.partition.verification.enable", Broker, Flag, &[("3.6", "true")])),
         Setting {
             reader: Reader::Controller,
-            ..setting(UNCLEAN, Topic(UNCLEAN), Flag, &[("0.8", "true"), ("0.11", "false")])
+            ..setting(UNCLEAN, Topic(UNCLEAN), Flag, &[("0.8.2", "true"), ("0.11", "false")])
         },
         Setting {
             per_topic: true,
@@ -108,23 +108,23 @@ pub(super) static SETTINGS: &[Setting] = {
                 "cleanup.policy",
                 Topic("log.cleanup.policy"),
                 Words(&["compact", "delete"]),
-                &[("0.8", "delete")],
+                &[("0.8.1", "delete")],
             )
         },
-        setting("delete.retention.ms", Topic("log.cleaner.delete.retention.ms"), Number, &[("0.8", "86400000")]),
+        setting("delete.retention.ms", Topic("log.cleaner.delete.retention.ms"), Number, &[("0.8.1", "86400000")]),
         Setting {
             per_topic: true,
             ..setting("max.compaction.lag.ms", Topic("log.cleaner.max.compaction.lag.ms"), Number, &[("2.3", "")])
         },
         Setting {
             reader: Reader::Controller,
-            ..setting("auto.leader.rebalance.enable", Broker, Flag, &[("0.8", "true")])
+            ..setting("auto.leader.rebalance.enable", Broker, Flag, &[("0.8.1", "false"), ("0.8.2", "true")])
         },
         setting("log.dirs", Broker, Paths, &[("0.8", "/tmp/kafka-logs")]),
         setting("min.compaction.lag.ms", Topic("log.cleaner.min.compaction.lag.ms"), Number, &[("0.10.1", "0")]),
-        setting("log.cleaner.enable", Broker, Flag, &[("0.8", "false"), ("0.9.0.1", "true")]),
-        setting("log.cleaner.threads", Broker, Number, &[("0.8", "1")]),
-        setting("log.cleaner.dedupe.buffer.size", Broker, Number, &[("0.8", "524288000"), ("0.9.0.1", "134217728")]),
+        setting("log.cleaner.enable", Broker, Flag, &[("0.8.1", "false"), ("0.9.0.1", "true")]),
+        setting("log.cleaner.threads", Broker, Number, &[("0.8.1", "1")]),
+        setting("log.cleaner.dedupe.buffer.size", Broker, Number, &[("0.8.1", "524288000"), ("0.9.0.1", "134217728")]),
         setting("producer.id.expiration.ms", Broker, Number, &[("3.4", "86400000")]),
         lenient(setting("remote.log.storage.system.enable", Broker, Flag, &[("3.0", "false")])),
         lenient(setting("follower.fetch.last.tiered.offset.enable", Broker, Flag, &[("4.3", "false")])),
@@ -156,7 +156,7 @@ pub(super) static SETTINGS: &[Setting] = {
         setting("max.poll.interval.ms", Consumer, Number, &[("0.10.1", "300000")]),
         setting("session.timeout.ms", Consumer, Number, &[("0.9", "30000"), ("0.10.1", "10000"), ("3.0", "45000")]),
         setting("group.instance.id", Consumer, Text, &[("2.3", "")]),
-        setting("acks", Producer, Word(&["all", "-1", "0", "1"]), &[("0.8", "1"), ("3.0", "all")]),
+        setting("acks", Producer, Word(&["all", "-1", "0", "1"]), &[("0.8", "0"), ("0.8.2", "1"), ("3.0", "all")]),
     ]
 };
 

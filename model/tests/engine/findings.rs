@@ -162,7 +162,8 @@ fn a_value_that_is_a_step_or_leaves_another_trigger_or_the_same_harm_rules_nothi
     let folder = Folder::new();
     let downgrades =
         ["downgrade-forgets-rebalance", "downgrade-skips-handover", "conversion-fails-sync", "timed-out-join-stays"];
-    let cases: [(&str, &str, &[&str]); 16] = [
+    let cases: [(&str, &str, &[&str]); 17] = [
+        ("4.4", "group.instance.id=", &["static-subscription"]),
         ("4.4", "log.dirs=/a", &["dropped-disk-elected"]),
         ("4.4", "log.cleaner.enable=false", &["checkpoint-above-a-truncation"]),
         ("4.4", "group.protocol=classic", &downgrades),
@@ -492,6 +493,43 @@ fn each_release_has_its_own_defaults() {
         assert_eq!(text.contains("Set unclean.leader.election.enable=false"), is_unclean, "{text}");
     }
     statuses(&folder, "--config s --release 0.10.2", &[("KAFKA-1211", "applies")]);
+}
+
+/// The cases were run on Kafka 4.4.0.
+#[test]
+fn a_case_that_a_fix_leaves_open_is_listed_wherever_that_fix_is() {
+    let folder = Folder::new();
+    let partly_fixed = |flags: &str| {
+        expect(&folder, &format!("findings {flags} --json r.json"), 0, &[]);
+        let entries = folder.report()["releases"][0]["partly_fixed"].take();
+        entries.as_array().expect("a list").iter().map(|entry| entry["name"].clone()).collect::<Vec<_>>()
+    };
+    let all = partly_fixed("--release 4.4");
+    for name in ["KAFKA-20732", "KAFKA-17076", "KAFKA-19233", "KAFKA-20601", "KIP-447", "KIP-966", "KIP-1251"] {
+        assert!(all.contains(&name.into()), "{name} is not in {all:?}");
+        expect(&folder, &format!("findings {name} --release 4.4"), 0, &["cover", "That does not rule out"]);
+    }
+    for flags in ["--release 3.5", "--release 4.3.1", "--release 4.4 --set remote.log.storage.system.enable=false"] {
+        assert!(!partly_fixed(flags).contains(&"KAFKA-20732".into()), "{flags}");
+    }
+    let earlier = partly_fixed("--release 3.9.2");
+    assert!(earlier.contains(&"KIP-207".into()) && !all.contains(&"KIP-207".into()), "KIP-896 removed version 0");
+    assert!(!earlier.contains(&"KAFKA-17076".into()), "{earlier:?}");
+    expect(&folder, "findings --release 4.4 --format actions", 0, &[&format!("{} more are only partly", all.len())]);
+    expect(&folder, "findings --release 4.4 --format summary", 0, &["Only partly fixed in 4.4", "KAFKA-20732"]);
+    expect(&folder, "findings --release 4.4 --format full", 0, &["leave a known case open"]);
+}
+
+/// `KafkaConfig` has both settings from 0.8.2.0.
+#[test]
+fn a_setting_that_a_release_lacks_prevents_no_loss() {
+    let folder = folder(&[("s", "broker.id=1\nmin.insync.replicas=2\nunclean.leader.election.enable=false\n")]);
+    for (release, losses, status) in [("0.8.0", 2, ""), ("0.8.1", 2, ""), ("0.8.2", 0, "applies")] {
+        let flags = format!("--config s --release {release}");
+        let text = expect(&folder, &format!("findings {flags}"), 0, &[]);
+        assert_eq!(text.matches("Upgrade, and set").count(), losses, "{text}");
+        statuses(&folder, &flags, &[("KAFKA-15583", status)]);
+    }
 }
 
 /// KIP-320 also fences a deposed leader, and every election leaves one.

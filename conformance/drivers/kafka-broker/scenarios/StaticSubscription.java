@@ -16,8 +16,7 @@ public final class StaticSubscription extends GroupScenario {
         cluster.set("group.initial.rebalance.delay.ms", 0);
         start(1);
         var owned = addTopic("classic-control", Map.of(), false);
-        boolean dynamicWorks = owned.contains(U0);
-        control(dynamicWorks, "a dynamic classic member that adds topic u owns " + owned);
+        control(owned.contains(U0), "a dynamic classic member that adds topic u owns " + owned);
         owned = addTopic("classic", STATIC, false);
         bug(!owned.contains(U0), "a static one owns " + owned);
         owned = addTopic("classic-removed", STATIC, true);
@@ -25,12 +24,10 @@ public final class StaticSubscription extends GroupScenario {
 
         if (Cluster.isKafka4()) {
             owned = dropPattern("pattern-control", Map.of());
-            dynamicWorks &= owned.size() == 2;
             control(owned.size() == 2, "after a dynamic member has replaced the pattern t by topic u, its neighbour owns " + owned);
             owned = dropPattern("pattern", STATIC);
             bug(owned.size() < 2, "after a static one has, its neighbour owns " + owned);
         }
-        ruledOut("group.instance.id is unset", dynamicWorks, "the controls");
     }
 
     private Set<TopicPartition> addTopic(String group, Map<String, String> settings, boolean removesMember) throws Exception {
