@@ -36,6 +36,8 @@ class Case:
     after: str
     program: str
     ran_on: str
+    # Selects the shortest counterexample where `show` would print a longer run.
+    flags: tuple[str, ...] = ()
 
 
 CASES = [
@@ -43,9 +45,9 @@ CASES = [
     Case("KIP-279", "KAFKA-6361", "1.1.1", "2.0.0", "Replication", "two brokers"),
     Case("KIP-320", "KIP-320", "2.0.1", "2.1.0", "Replication", "three brokers"),
     Case("KIP-320", "KAFKA-7747", "2.2.2", "2.3.0", "Truncation", "two brokers and the Java consumer"),
-    Case("KIP-534", "KAFKA-4545", "3.0.2", "3.1.0", "Compaction", "the log cleaner's classes"),
+    Case("KIP-534", "KAFKA-4545", "3.0.2", "3.1.0", "Compaction", "the log cleaner's classes", ("--violates", "S7")),
     Case("KIP-534", "KAFKA-8522", "3.0.2", "3.1.0", "Compaction", "the log cleaner's classes"),
-    Case("KIP-1251", "KIP-1251", "4.2.2", "4.3.0", "OwnerCommit", "one broker"),
+    Case("KIP-1251", "KIP-1251", "4.2.2", "4.3.0", "OwnerCommit", "one broker", ("--violates", "S4")),
 ]
 
 
@@ -101,7 +103,7 @@ def read_model(text: str) -> Run:
 
 
 def run_model(case: Case) -> Run:
-    model = read_model(show(case.bug))
+    model = read_model(show(case.bug, *case.flags))
     if model.steps and case.program == "OwnerCommit":
         # The text ends while the commit is in flight. The trace also delivers it.
         commit = yaml.safe_load(show(case.bug, "--format", "yaml"))["steps"][-1]
@@ -194,7 +196,8 @@ def print_runs(model: Run, before: Run, after: Run) -> None:
 
 def check(case: Case, options: argparse.Namespace) -> int:
     """Run one counterexample on both releases, and return its exit code."""
-    print(f"{case.kip}: the steps of `fencepost-model show {case.bug}`, on {case.ran_on}\n", flush=True)
+    shown = " ".join([case.bug, *case.flags])
+    print(f"{case.kip}: the steps of `fencepost-model show {shown}`, on {case.ran_on}\n", flush=True)
     model = run_model(case)
     before, after = run_release(case, case.before), run_release(case, case.after)
     print_runs(model, before, after)
