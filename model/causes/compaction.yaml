@@ -44,7 +44,7 @@ limits:
 
 - cause: A truncation skips the replay after all producers have expired, so the log forgets an open transaction.
   harm: wrong records
-  trigger: [Truncation + ReplaySkipped + !SnapshotReload]
+  trigger: [Truncation + ReplaySkipped + !TransactionReopened]
   fix: snapshot_replay=always
   report:
     name: truncation-forgets-transaction

@@ -22,6 +22,9 @@ probes:
 - offsets=3:deletable=0:plain=false:producers=1:lagging=true:replicas=2:elects=true
 - offsets=3:keys=2:rolls=1:retention=0:map_least=1:map_most=1:replicas=2:follower_cleans=true
 - offsets=5:deletable=0:plain=false:producers=1:empty_transactions=true:rolls=3:retention=0:watch=true
+# A follower copies two producers' transactions in one response, and the cleaner leaves a gap before an open one.
+- offsets=5:deletable=0:plain=false:producers=2:rolls=0:clock=1:replicas=2:elects=true
+- offsets=3:deletable=0:plain=false:producers=2:rolls=1:clock=1:reader=read_committed
 # The dirty ratio, and then the maximum lag, must make the log eligible. In larger bounds, a known limit comes first.
 - offsets=1:rolls=1:clock=3:dirty_percent=50:patience=1
 - offsets=2:rolls=2:clock=3:max_lag=1:dirty_percent=50:patience=1

@@ -28,7 +28,7 @@ const LOG_MATCHES: Promise = Promise::optional("log-matches-kafka", SEQUENCE);
 const CONTROLLER_MATCHES: Promise = Promise::optional("controller-matches-kafka", SEQUENCE);
 const TIERING_MATCHES: Promise = Promise::optional("tiering-matches-kafka", SEQUENCE);
 pub(crate) const COMPARISONS: [Promise; 4] = [GROUP_MATCHES, LOG_MATCHES, CONTROLLER_MATCHES, TIERING_MATCHES];
-pub(crate) const LOG_PROMISES: [Promise; 8] = [
+pub(crate) const LOG_PROMISES: [Promise; 9] = [
     Promise::required(LogPromise::RecordKept.name(), "a `read` of a live record after a `clean`"),
     Promise::required(LogPromise::KeyStaysDeleted.name(), "a tombstone that is removed"),
     Promise::required(LogPromise::RetentionHonoured.name(), "a `read` of a young tombstone after a `clean`"),
@@ -36,6 +36,7 @@ pub(crate) const LOG_PROMISES: [Promise; 8] = [
     Promise::required(LogPromise::ValueRemoved.name(), "a `clean` after a value was replaced"),
     Promise::required(LogPromise::ReadsAreExact.name(), "a `read` after a `clean`"),
     Promise::optional(LogPromise::TimestampsKept.name(), "`look_up_ms` or `look_up` after a `clean`"),
+    Promise::optional(LogPromise::EndReachable.name(), "a `read` with `batches` that returns `next`, and a `clean`"),
     RESPONSES,
 ];
 

@@ -63,6 +63,7 @@ pub(crate) enum Promise {
     /// The tombstone goes after a far longer time. With KAFKA-8522, it never goes.
     TombstoneRemovedInTime,
     ValueRemoved,
+    EndReachable,
 }
 
 impl Promise {
@@ -76,6 +77,7 @@ impl Promise {
             Self::KeyStaysDeleted => "key-stays-deleted",
             Self::TombstoneRemoved | Self::TombstoneRemovedInTime => "tombstone-removed",
             Self::ValueRemoved => "value-removed",
+            Self::EndReachable => "end-reachable",
         }
     }
 
@@ -91,6 +93,7 @@ impl Promise {
             Self::TombstoneRemoved => "an expired tombstone is not removed",
             Self::TombstoneRemovedInTime => "an expired tombstone is not removed in time",
             Self::ValueRemoved => "a replaced value is not removed",
+            Self::EndReachable => "a cleaning lowers the offset that a consumer can reach",
         }
     }
 }

@@ -12,6 +12,7 @@ use fencepost_reference::storage::segment_files::FileKind;
 use fencepost_reference::storage::transaction_index::ENTRY_BYTES;
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;
 
+use super::early_stop::EarlyStop;
 use super::keys::{Keys, shown};
 use super::listing::{Listing, SegmentFile};
 use super::problems::{Problem, Problems};
@@ -33,6 +34,7 @@ pub(super) struct Contents<'a> {
     aborts: Vec<(i64, i64, u64)>,
     /// For each ABORT marker of this segment, by producer and offset: where its index entry may start.
     valid_starts: BTreeMap<(i64, i64), RangeInclusive<i64>>,
+    early_stop: EarlyStop,
 }
 
 fn problem((file, position): Place<'_>, (rule, offset, text): Broken) -> Problem {
@@ -71,6 +73,7 @@ impl<'a> Contents<'a> {
             keys: Keys::default(),
             aborts: Vec::new(),
             valid_starts: BTreeMap::new(),
+            early_stop: EarlyStop::default(),
         }
     }
 
@@ -102,6 +105,8 @@ impl<'a> Contents<'a> {
                 }
                 Some(Ok(Some(_))) => {
                     self.valid_starts.insert((producer, offset), self.transactions.valid_starts(producer, offset));
+                    let oldest = self.transactions.oldest_record(producer);
+                    self.early_stop.oldest_records.extend(oldest.map(|record| (offset, record)));
                     let needs_entry = self.transactions.abort(producer, offset, false).is_some();
                     self.aborts.extend(needs_entry.then_some((producer, offset, at.1)));
                 }
@@ -158,6 +163,9 @@ impl<'a> Contents<'a> {
             }
             return;
         };
+        let next = self.listing.segments.partition_point(|other| other.base <= segment.base);
+        let end = self.listing.segments.get(next).map_or(i64::MAX, |next| next.base);
+        problems.extend(self.early_stop.end_segment(&path, &after, end));
         let listed: std::collections::BTreeSet<_> = after.iter().map(marker_of).collect();
         aborts.retain(|&(producer, offset, _)| !listed.contains(&(producer, offset)));
         if let [(producer, offset, position), others @ ..] = aborts.as_slice() {

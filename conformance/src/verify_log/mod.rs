@@ -7,6 +7,7 @@ pub(crate) mod checkpoints;
 pub(crate) mod compare;
 mod contents;
 pub mod directory;
+mod early_stop;
 mod epochs;
 mod gaps;
 mod indexes;

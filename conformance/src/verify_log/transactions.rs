@@ -75,7 +75,12 @@ impl Transactions {
     /// offset.
     pub(super) fn valid_starts(&self, producer: i64, marker: i64) -> RangeInclusive<i64> {
         let lowest = self.last_committed.get(&producer).map_or(0, |last| last.saturating_add(1));
-        lowest..=self.open.get(&producer).and_then(|open| open.records).map_or(marker, |(oldest, _)| oldest)
+        lowest..=self.oldest_record(producer).unwrap_or(marker)
+    }
+
+    /// The last offset of the first batch with records in the producer's open transaction.
+    pub(super) fn oldest_record(&self, producer: i64) -> Option<i64> {
+        Some(self.open.get(&producer)?.records?.0)
     }
 
     /// Handles an ABORT marker. `is_listed` is true if the segment's transaction index has an entry for it. Returns a

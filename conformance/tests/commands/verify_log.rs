@@ -127,6 +127,28 @@ fn a_healthy_log_has_no_findings() {
 }
 
 #[test]
+fn an_index_entry_must_not_end_the_search_before_a_later_abort() {
+    let with_stable_offset = |stable: i64, split: usize| {
+        let batches = [transactional(0, 0, "k"), marker(1, 1, false), transactional(2, 1, "k"), marker(3, 2, false)];
+        let mut first = entry(0, 1);
+        first[26..].copy_from_slice(&stable.to_be_bytes());
+        let (early, late) = batches.split_at(split);
+        let base = i64::try_from(split).unwrap();
+        let log = if late.is_empty() {
+            Log::new(&[(0, early)], &[(0, &[first, entry(2, 3)])], None)
+        } else {
+            Log::new(&[(0, early), (base, late)], &[(0, &[first]), (base, &[entry(2, 3)])], None)
+        };
+        let findings = log.verify().findings.into_iter();
+        findings.map(|it| (it.rule, it.offset, it.file == log.file(0, "txnindex"))).collect::<Vec<_>>()
+    };
+    assert_eq!(with_stable_offset(2, 4), []);
+    assert_eq!(with_stable_offset(4, 4), [(Rule::S9, Some(2), true)]);
+    assert_eq!(with_stable_offset(3, 3), [(Rule::S9, Some(2), true)], "the later marker may be in another segment");
+    assert_eq!(with_stable_offset(4, 2), [], "a search starts at the segment of the fetched batch");
+}
+
+#[test]
 fn a_corrupt_record_fails_the_checksum() {
     let log = sound();
     Log::damage(&log.file(4, "log"), 65, 0xff);

@@ -43,7 +43,7 @@ impl Log {
         let mut read = Vec::new();
         loop {
             match self.broker.read(Isolation::ReadCommitted, from, &mut Trail::default()) {
-                Msg::Fetched { batch, next, end, .. } if from < end => {
+                Msg::Fetched { batch, next, end, .. } if from < end && next > from => {
                     read.extend(batch.as_ref().map(words::batch));
                     from = next;
                 }

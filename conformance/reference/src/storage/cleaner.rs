@@ -251,8 +251,9 @@ impl RoundStorage for LogStorage<'_> {
         self.log.config.delete_retention()
     }
 
+    /// The round uses this only to keep the batch that ends there.
     fn high_watermark(&mut self) -> Offset {
-        self.log.high_watermark
+        if self.log.added.keeps_last_stable_batch { self.log.last_stable_offset() } else { self.log.high_watermark }
     }
 
     fn clean_times(&mut self) -> Result<CleanTimes, LogError> {

@@ -272,12 +272,22 @@ impl Log {
             } else {
                 self.producers.append(origin, batch)?
             };
-            if let Some(completed) = completed {
-                ended.push((completed, self.producers.last_stable_offset_after(&completed)));
-                self.producers.complete(&completed);
-            }
+            ended.extend(completed);
         }
-        Ok(ended)
+        // Like `UnifiedLog#append`, complete the transactions only now, when those of the later batches have begun.
+        Ok(ended.into_iter().map(|completed| (completed, self.complete(&completed))).collect())
+    }
+
+    /// Completes a transaction, and returns the last stable offset for its index entry.
+    ///
+    /// ```text
+    /// offset  0  1      2  3      4     one append
+    /// batch   p  ABORT  p  ABORT  q     Kafka stores 4 for the first abort, so a search below 4 misses the second
+    /// ```
+    fn complete(&mut self, completed: &CompletedTransaction) -> Offset {
+        let stable = self.producers.last_stable_offset_after(completed);
+        self.producers.complete(completed);
+        if self.added.limits_indexed_stable_offset { stable.min(completed.last_offset.next()) } else { stable }
     }
 
     /// True if the append needs a new segment (`LogSegment#shouldRoll`).

@@ -70,12 +70,22 @@ impl Log {
             let next = self.read_segment(segment, from, max_bytes, isolation, &mut fetched.batches)?;
             if let Some(next) = next {
                 if isolation == Isolation::Committed {
-                    fetched.aborted = self.aborted_transactions(from, next);
+                    fetched.aborted = self.aborted_transactions(from, self.search_end(segment, next));
+                    fetched.aborted.retain(|transaction| transaction.first_offset < next);
                 }
                 break;
             }
         }
         Ok(fetched)
+    }
+
+    /// The offset up to which Kafka looks for the aborted transactions of a response that ends at `next`. It is that of
+    /// the following index entry, or else the segment's end (`LocalLog#addAbortedTransactions`).
+    fn search_end(&self, segment: &Segment, next: Offset) -> Offset {
+        // An append lies within one segment. If it has only one entry, the segment's end therefore finds the same.
+        let entries = if self.added.indexes_each_batch { segment.offset_index().entries() } else { &[] };
+        let following = entries.get(entries.partition_point(|entry| entry.offset < next));
+        following.map_or_else(|| self.end_of(segment.base()), |entry| entry.offset)
     }
 
     /// Reads from one segment into `out`. Returns the offset after the last batch read, or `None` if there was none.

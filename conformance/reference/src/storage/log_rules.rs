@@ -4,7 +4,7 @@ use super::batch::TimestampType;
 use super::compression::Compression;
 use super::mutation::Mutation;
 use super::names::Millis;
-use super::rules::{Removal, Rules};
+use super::rules::{LegacyBatches, Removal, Rules};
 use crate::bugs::Bugs;
 
 /// The topic configuration that affects a log. The defaults are Kafka's, except that `cleanup.policy` is `compact`.
@@ -186,6 +186,13 @@ pub struct AddedLogRules {
     pub deletes_outdated_snapshots: bool,
     /// Any truncation that removes a batch aborts the cleaning round (docs/findings/truncated-marker.md).
     pub always_aborts_round: bool,
+    /// An index entry's last stable offset is at most the offset after its marker (docs/findings/follower-hides-abort.md).
+    pub limits_indexed_stable_offset: bool,
+    /// The search for a response's aborted transactions can end inside a follower's append (KAFKA-806).
+    pub indexes_each_batch: bool,
+    /// The cleaner keeps the last batch before the last stable offset, and not before the high watermark
+    /// (docs/findings/gap-below-open-transaction.md).
+    pub keeps_last_stable_batch: bool,
     /// The rule by which markers expire. `Rules::removal` then applies only to tombstones.
     pub markers: Removal,
     /// The fixes that no model has.
@@ -205,6 +212,10 @@ impl AddedLogRules {
             always_replays: fixed,
             deletes_outdated_snapshots: fixed,
             always_aborts_round: false,
+            limits_indexed_stable_offset: fixed,
+            // The variants of Kafka 3 and the designs that KIP-534 rejected predate it.
+            indexes_each_batch: rules.cleaner.legacy == LegacyBatches::Convert,
+            keeps_last_stable_batch: fixed,
             markers,
             fixes: LogFixes::all(fixed),
             bugs: Bugs::NONE,

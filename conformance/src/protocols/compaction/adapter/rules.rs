@@ -2,7 +2,8 @@
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::added::{
-    self, AllRules, FirstSequence, OutdatedSnapshot, RoundAbort, SnapshotReplay,
+    self, AllRules, FirstSequence, IndexedStableOffset, LastBatchBefore, OffsetIndexing, OutdatedSnapshot, RoundAbort,
+    SnapshotReplay,
 };
 use fencepost_fixtures::variants::reference::LogRules as OwnRules;
 use fencepost_fixtures::variants::{
@@ -39,13 +40,24 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<ReplicaRul
         EmptiedMarker::KeepsEpoch => EmptyMarker::RestoresEpoch,
     };
     // `first_log` chooses between two logs, and a trace has only one.
-    let added::CompactionRules { first_sequence, snapshot_replay, outdated_snapshot, round_abort, first_log: _ } =
-        added;
+    let added::CompactionRules {
+        first_sequence,
+        snapshot_replay,
+        outdated_snapshot,
+        round_abort,
+        indexed_stable_offset,
+        offset_index,
+        last_batch_before,
+        first_log: _,
+    } = added;
     let added = AddedLogRules {
         new_log_starts_at_zero: first_sequence == FirstSequence::ZeroInNewLog,
         always_replays: snapshot_replay == SnapshotReplay::Always,
         deletes_outdated_snapshots: outdated_snapshot == OutdatedSnapshot::Deleted,
         always_aborts_round: round_abort == RoundAbort::Always,
+        limits_indexed_stable_offset: indexed_stable_offset == IndexedStableOffset::AtMarker,
+        indexes_each_batch: offset_index == OffsetIndexing::PerBatch,
+        keeps_last_stable_batch: last_batch_before == LastBatchBefore::LastStable,
         markers: removal(rules.markers),
         fixes: LogFixes {
             lookup_continues: own.lookup_continues,

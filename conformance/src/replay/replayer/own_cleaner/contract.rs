@@ -258,7 +258,7 @@ impl Contract {
     }
 
     /// The offset up to which a consumer must get, and the one that it must not pass.
-    fn limits(&self, isolation: Isolation) -> (i64, i64) {
+    pub(super) fn limits(&self, isolation: Isolation) -> (i64, i64) {
         match isolation {
             Isolation::ReadUncommitted => (self.high_watermark, self.high_watermark),
             Isolation::ReadCommitted => {

@@ -2,11 +2,12 @@
 //!
 //! The trace supplies the inputs, and the responses that no cleaning can change. The replayer reads the log between the
 //! steps, and `contract` judges those reads. `ending` then cleans until everything that may go must be gone.
-//! `missing` tells a record that was removed from one that a read only omits.
+//! `missing` tells a record that was removed from one that a read only omits, and `reach` judges the consumer's position.
 
 mod contract;
 mod ending;
 mod missing;
+mod reach;
 mod retention;
 
 use fencepost_fixtures::open::KafkaError;
@@ -61,6 +62,7 @@ impl Run<'_, Compaction> {
             at: Place::START,
             before: Vec::new(),
             look_ups: Vec::new(),
+            last_fetches: Vec::new(),
             coordinator_epoch: None,
             has_cleaned: false,
             has_discarded: false,
@@ -104,6 +106,8 @@ struct Play<'a, 'r> {
     before: Vec<PastStep>,
     /// The trace's lookups by time. The ending repeats them, because a cleaner may rewrite their batches only then.
     look_ups: Vec<Operation>,
+    /// The fetches that reached the readable end before the cleaning that is in progress.
+    last_fetches: Vec<Read>,
     /// The highest in the trace's markers. The log rejects a marker with a lower one.
     coordinator_epoch: Option<i32>,
     has_cleaned: bool,
@@ -194,6 +198,9 @@ impl Play<'_, '_> {
     fn send(&mut self, operation: &Operation) -> Result<Answered<Compaction>, End> {
         if let Some(feature) = Compaction::operation_lacks(operation, self.configure, &self.run.hello.features) {
             return Err(lacks(feature, Part::At(self.at)));
+        }
+        if matches!(operation, Operation::Clean(_)) {
+            self.last_fetches = self.fetches_to_the_end()?;
         }
         let action = if self.at.step == 0 { Action::Setup(operation) } else { Action::Operation(operation) };
         match self.run.ask(self.at, None, action, false)?.answered {
@@ -295,7 +302,12 @@ impl Play<'_, '_> {
         }
         self.contract.apply(operation, answer.and_then(|answer| answer.first));
         let changes_no_read = is_read(operation) || matches!(operation, Operation::Append(_) | Operation::Roll(_));
-        if changes_no_read { Ok(()) } else { self.read_back() }
+        if changes_no_read {
+            return Ok(());
+        }
+        self.read_back()?;
+        let fetches = std::mem::take(&mut self.last_fetches);
+        self.repeat_fetches(&fetches)
     }
 
     fn read_back(&mut self) -> Result<(), End> {

@@ -102,13 +102,31 @@ impl StaterightActor for Actor {
     }
 
     fn on_msg(&self, _: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Self>) {
+        self.deliver(&Added::implied_by(self.setting.rules), state, src, msg, out);
+    }
+
+    fn on_timeout(&self, _: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {
+        self.fire(&Added::default(), state, timer, out);
+    }
+}
+
+impl Actor {
+    pub(super) fn deliver(
+        &self,
+        added: &Added,
+        state: &mut Cow<'_, ActorState>,
+        src: Id,
+        msg: Msg,
+        out: &mut Out<Self>,
+    ) {
         if let (ActorState::Broker(broker), Msg::Fetch { from }) = (&**state, msg) {
             // Serving a consumer's fetch does not change the replica, so this avoids copying its state.
-            return out.send(src, broker.serve_consumer(&self.setting, from, &mut super::labels::Trail::default()));
+            return out
+                .send(src, broker.serve_consumer(&self.setting, added, from, &mut super::labels::Trail::default()));
         }
         match state.to_mut() {
             ActorState::Broker(broker) => {
-                if let Some(answer) = broker.receive(&self.setting, msg).sends {
+                if let Some(answer) = broker.receive_with(&self.setting, added, msg).sends {
                     out.send(src, answer);
                 }
             }
@@ -120,12 +138,6 @@ impl StaterightActor for Actor {
         }
     }
 
-    fn on_timeout(&self, _: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {
-        self.fire(&Added::default(), state, timer, out);
-    }
-}
-
-impl Actor {
     pub(super) fn fire(&self, added: &Added, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Self>) {
         if let (ActorState::Broker(broker), Part::Broker(id)) = (state.to_mut(), self.part) {
             let sends = broker.time_out_with(&self.setting, added, *timer).sends;

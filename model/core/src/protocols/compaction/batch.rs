@@ -65,6 +65,10 @@ pub struct Batch {
     ///
     /// It is 0 until a cleaning round could remove them, and 1 until a second round sets the deadline.
     pub late: u8,
+    /// For an ABORT marker, the last stable offset in its index entry if that is above the offset after the marker, or 0.
+    /// A lower one never ends a search too early, so it needs no state. See `abort_index.rs`.
+    #[serde(default)]
+    pub(super) stable_ahead: u8,
 }
 
 impl Batch {
@@ -76,7 +80,16 @@ impl Batch {
     /// Creates a data batch. `producer` is 0 for a producer without an id.
     #[must_use]
     pub fn data(base: u8, kind: Kind, producer: u8, epoch: u8, records: &[Record]) -> Self {
-        let mut batch = Self { base, head: kind as u8 | producer << 2, epoch, horizon: 0, records: 0, due: 0, late: 0 };
+        let mut batch = Self {
+            base,
+            head: kind as u8 | producer << 2,
+            epoch,
+            horizon: 0,
+            records: 0,
+            due: 0,
+            late: 0,
+            stable_ahead: 0,
+        };
         for (index, record) in records.iter().enumerate() {
             batch.records |= (RECORD | u8::from(record.tombstone) << 1 | record.key << 2) << (4 * index);
             batch.head |= u8::from(index == 1) << 4;
@@ -88,13 +101,22 @@ impl Batch {
     #[must_use]
     pub fn marker(base: u8, commit: bool, producer: u8, epoch: u8) -> Self {
         let kind = if commit { Kind::Commit } else { Kind::Abort };
-        Self { base, head: kind as u8 | producer << 2, epoch, horizon: 0, records: RECORD, due: 0, late: 0 }
+        Self {
+            base,
+            head: kind as u8 | producer << 2,
+            epoch,
+            horizon: 0,
+            records: RECORD,
+            due: 0,
+            late: 0,
+            stable_ahead: 0,
+        }
     }
 
     /// Returns the fields as bytes, for hashing.
     #[must_use]
     pub fn image(&self) -> [u8; 8] {
-        [self.base, self.head, self.epoch, self.horizon, self.records, self.due, self.late, 0]
+        [self.base, self.head, self.epoch, self.horizon, self.records, self.due, self.late, self.stable_ahead]
     }
 
     /// The part of the batch that a client wrote, and its offset.
@@ -119,12 +141,8 @@ impl Batch {
         self.records & !source.records == 0
     }
 
-    pub(super) fn to_bytes(self) -> [u8; 7] {
-        [self.base, self.head, self.epoch, self.horizon, self.records, self.due, self.late]
-    }
-
-    pub(super) fn from_bytes([base, head, epoch, horizon, records, due, late]: [u8; 7]) -> Self {
-        Self { base, head, epoch, horizon, records, due, late }
+    pub(super) fn from_image([base, head, epoch, horizon, records, due, late, stable_ahead]: [u8; 8]) -> Self {
+        Self { base, head, epoch, horizon, records, due, late, stable_ahead }
     }
 
     /// Returns the batch's type.
@@ -170,6 +188,10 @@ impl Batch {
         self.head &= !(LOST_COMMIT | LOST_ABORT);
         self.head |= marker.map_or(0, |kind| if kind == Kind::Commit { LOST_COMMIT } else { LOST_ABORT });
         self
+    }
+
+    pub(super) fn with_stable_ahead(self, stable_ahead: u8) -> Self {
+        Self { stable_ahead, ..self }
     }
 
     /// Returns the batch's last offset. Removing records does not change it.
@@ -240,6 +262,6 @@ impl Batch {
     /// (`docs/compaction.md` 1.8).
     #[must_use]
     pub fn emptied(self) -> Self {
-        Self { records: 0, horizon: 0, due: 0, late: 0, ..self }
+        Self { records: 0, horizon: 0, due: 0, late: 0, stable_ahead: 0, ..self }
     }
 }

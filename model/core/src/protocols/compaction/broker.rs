@@ -231,15 +231,22 @@ impl Broker {
 
     /// Handles a message from the other replica, and returns the response.
     #[deny(clippy::wildcard_enum_match_arm)]
-    pub(super) fn handle_message(&mut self, setting: &Setting, bugs: Bugs, msg: Msg, trail: &mut Trail) -> Option<Msg> {
+    pub(super) fn handle_message(
+        &mut self,
+        setting: &Setting,
+        added: &Added,
+        msg: Msg,
+        trail: &mut Trail,
+    ) -> Option<Msg> {
         match msg {
             Msg::Replicate { from } if self.role == Role::Leader => {
                 self.replicated = from;
-                let batch = self.log.batches.iter().find(|batch| batch.last() >= from).copied();
+                let batch =
+                    self.log.batches.iter().find(|batch| batch.last() >= from).map(|batch| self.log.in_response(batch));
                 Some(Msg::Replicated { batch, high: self.log.high, truth: Truth::default() })
             }
             Msg::Replicated { batch, high, .. } if self.role == Role::Follower => {
-                self.follow(setting, bugs, batch, high, trail);
+                self.follow(setting, added, batch, high, trail);
                 Some(Msg::Replicate { from: self.log.end })
             }
             Msg::Elect { epochs } => {
@@ -327,6 +334,7 @@ impl Broker {
         self.restart_cleaner();
         let end = self.log.end;
         self.log.recover_end(lost, self.clock);
+        self.log.reindex_active_segment();
         if added.bounds.snapshots {
             self.reload_after_crash(setting, !replays);
         } else if replays || self.log.active() <= self.log.start {
@@ -403,9 +411,32 @@ impl Broker {
         }
     }
 
-    /// Serves a consumer's fetch with the batch that contains `from`, or with the next batch after a gap.
+    /// Serves a consumer's fetch with the batch that contains `from`, or with the next batch after a gap. The response lists
+    /// every aborted transaction in the index.
     #[must_use]
     pub fn read(&self, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
+        self.read_listing(isolation, from, |_| true, trail)
+    }
+
+    /// Like [`Self::read`], with Kafka's search of the index.
+    pub(super) fn read_with(
+        &self,
+        setting: &Setting,
+        added: &Added,
+        isolation: Isolation,
+        from: u8,
+        trail: &mut Trail,
+    ) -> Msg {
+        self.read_listing(isolation, from, |batch| self.log.search_stops_before(setting, added, batch).is_none(), trail)
+    }
+
+    fn read_listing(
+        &self,
+        isolation: Isolation,
+        from: u8,
+        finds_entry: impl Fn(&Batch) -> bool,
+        trail: &mut Trail,
+    ) -> Msg {
         let end = match isolation {
             Isolation::ReadCommitted => self.log.stable(),
             Isolation::ReadUncommitted => self.log.high,
@@ -414,12 +445,13 @@ impl Broker {
         let from = from.max(self.log.start);
         let Some(batch) = self.log.batches.iter().find(|batch| batch.last() >= from && batch.base.max(from) < end)
         else {
-            return Msg::Fetched { batch: None, next: end.max(from), end, time };
+            // A consumer takes its next position only from the batches that it receives.
+            return Msg::Fetched { batch: None, next: from, end, time };
         };
         if batch.base > from {
             trail.mark(Label::ReadGap);
         }
-        let aborted = isolation == Isolation::ReadCommitted && is_listed(&self.log, batch);
+        let aborted = isolation == Isolation::ReadCommitted && is_listed(&self.log, batch) && finds_entry(batch);
         let records: SmallVec<[Record; 2]> = if batch.is_control() || aborted {
             SmallVec::new()
         } else {
@@ -437,7 +469,7 @@ impl Broker {
     }
 
     /// Appends a fetched batch unchanged, including its delete horizon (`docs/protocols/compaction.md` 6.1).
-    fn follow(&mut self, setting: &Setting, bugs: Bugs, batch: Option<Batch>, high: u8, trail: &mut Trail) {
+    fn follow(&mut self, setting: &Setting, added: &Added, batch: Option<Batch>, high: u8, trail: &mut Trail) {
         if let Some(batch) = batch.filter(|batch| batch.base >= self.log.end) {
             if batch.base > self.log.end {
                 trail.mark(Label::FetchedGap);
@@ -445,7 +477,7 @@ impl Broker {
             if batch.horizon != 0 {
                 trail.mark(Label::FetchedStamped);
             }
-            self.append(setting, bugs, batch, trail);
+            self.append(setting, Bugs::of([setting.mutant]), self.log.as_indexed(added, batch), trail);
         }
         self.log.raise_high(high.min(self.log.end));
     }

@@ -80,7 +80,7 @@ impl Broker {
         let pass = self.pass(setting, &round);
         let mut tracker = round.tracker;
         let bugs = added.bugs(setting);
-        let mut output = Rewrite { pass, bugs }.clean(&mut tracker, trail);
+        let mut output = Rewrite::new(pass, added).clean(&mut tracker, trail);
         if bugs.has(AddedMutant::RecordsRenumbered) {
             // Mutant: a record moves to the offset of the removed record before it.
             output.batches.iter_mut().for_each(Batch::renumber);

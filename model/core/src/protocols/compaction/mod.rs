@@ -37,7 +37,7 @@
 //! | the log is truncated or loses its end | `LogManager#truncateTo`, `LogCleanerManager#maybeTruncateCheckpoint` |
 //! | the oldest segment is deleted | `UnifiedLog#deleteOldSegments` |
 //! | a consumer fetches | `UnifiedLog#read`, `CompletedFetch` |
-//! | a follower fetches | `UnifiedLog#appendAsFollower` |
+//! | a follower fetches | `UnifiedLog#appendAsFollower`; see `abort_index.rs` |
 //!
 //! Read [`log`], [`round`], [`recopy`] and [`broker`] first, then [`properties`]. [`configurations::scenarios`] lists the bounds,
 //! each with its reason. `step.rs` runs each handler, and then the monitor, which records the history for the properties.
@@ -73,6 +73,7 @@
 )]
 #![allow(clippy::doc_markdown, reason = "comments double as user-facing text, which has no backticks")]
 
+mod abort_index;
 pub mod actors;
 pub mod batch;
 pub mod broker;
@@ -161,7 +162,9 @@ impl Compaction {
             _ => None,
         };
         match action {
-            Action::Deliver(envelope) => Some(broker(envelope.dst)?.receive(&self.setting, envelope.msg)),
+            Action::Deliver(envelope) => {
+                Some(broker(envelope.dst)?.receive_with(&self.setting, &self.added, envelope.msg))
+            }
             Action::Timeout(id, timer) => Some(broker(*id)?.time_out_with(&self.setting, &self.added, *timer)),
             Action::Drop(_) => None,
         }

@@ -3,9 +3,11 @@
 //! See Kafka's `Cleaner#cleanSegments`, `#cleanInto`, `#shouldDiscardBatch`, `#shouldRetainRecord` and
 //! `MemoryRecords#filterTo`. To *stamp* a batch is to set its delete horizon.
 
+use fencepost_fixtures::variants::added::LastBatchBefore;
 use fencepost_fixtures::variants::{HorizonRule, LastOfRound, RemovalRule, StampRule};
 use smallvec::SmallVec;
 
+use super::added::Added;
 use super::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED};
 use super::bounds::{MAX_KEYS, MAX_PRODUCERS, Setting};
 use super::history::Truth;
@@ -79,13 +81,18 @@ struct Source<'a> {
     producers: &'a [Producer; MAX_PRODUCERS],
 }
 
-/// A [`Pass`] with all planted bugs, which that released struct cannot hold.
+/// A [`Pass`] with the planted bugs and the rule that the released struct cannot hold.
 pub(super) struct Rewrite<'a> {
-    pub(super) pass: Pass<'a>,
-    pub(super) bugs: Bugs,
+    pass: Pass<'a>,
+    bugs: Bugs,
+    last_batch_before: LastBatchBefore,
 }
 
-impl Rewrite<'_> {
+impl<'a> Rewrite<'a> {
+    pub(super) fn new(pass: Pass<'a>, added: &Added) -> Self {
+        Self { pass, bugs: added.bugs(pass.setting), last_batch_before: added.rules.last_batch_before }
+    }
+
     /// See [`Pass::clean`].
     pub(super) fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
         let Pass { setting, log, round, .. } = self.pass;
@@ -472,7 +479,11 @@ impl Rewrite<'_> {
             && match setting.rules.last_of_round {
                 LastOfRound::Off => false,
                 LastOfRound::UpperBound => batch.next() == round.bound,
-                LastOfRound::HighWatermark => batch.next() == log.high,
+                LastOfRound::HighWatermark => match self.last_batch_before {
+                    // Kafka forgets that a `read_committed` consumer stops earlier (docs/findings/gap-below-open-transaction.md).
+                    LastBatchBefore::HighWatermark => batch.next() == log.high,
+                    LastBatchBefore::LastStable => batch.next() == log.stable(),
+                },
             };
         if last_of_round {
             trail.mark(Label::LastOfRound);

@@ -50,13 +50,17 @@ impl Broker {
 
     /// Handles a message from the consumer or the other replica.
     pub fn receive(&mut self, setting: &Setting, msg: Msg) -> Effect {
+        self.receive_with(setting, &Added::implied_by(setting.rules), msg)
+    }
+
+    pub(super) fn receive_with(&mut self, setting: &Setting, added: &Added, msg: Msg) -> Effect {
         let mut effect = Effect::default();
         if let Msg::Fetch { from } = msg {
-            effect.sends = Some(self.serve_consumer(setting, from, &mut effect.trail));
+            effect.sends = Some(self.serve_consumer(setting, added, from, &mut effect.trail));
             return effect;
         }
         let before = self.clone();
-        effect.sends = self.handle_message(setting, Bugs::of([setting.mutant]), msg, &mut effect.trail);
+        effect.sends = self.handle_message(setting, added, msg, &mut effect.trail);
         #[cfg(test)]
         corruption::apply(&before, &msg, &mut effect.sends, self);
         self.observe_message(setting, &before, msg, &mut effect.sends);
@@ -65,8 +69,9 @@ impl Broker {
     }
 
     /// Responds to the consumer's fetch. The replica stays as it is, so a step property judges the response.
-    pub(super) fn serve_consumer(&self, setting: &Setting, from: u8, trail: &mut Trail) -> Msg {
-        let response = &mut self.read(setting.bounds.reader.unwrap_or(Isolation::ReadUncommitted), from, trail);
+    pub(super) fn serve_consumer(&self, setting: &Setting, added: &Added, from: u8, trail: &mut Trail) -> Msg {
+        let isolation = setting.bounds.reader.unwrap_or(Isolation::ReadUncommitted);
+        let response = &mut self.read_with(setting, added, isolation, from, trail);
         #[cfg(test)]
         corruption::apply(self, &from, response, &mut self.clone());
         *response
@@ -141,7 +146,7 @@ impl Pass<'_> {
     #[must_use]
     pub fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
         let scanned = monitor::Scanned { log: self.log, from: self.round.next, earlier: *tracker };
-        let mut output = Rewrite { pass: *self, bugs: Bugs::of([self.setting.mutant]) }.clean(tracker, trail);
+        let mut output = Rewrite::new(*self, &Added::implied_by(self.setting.rules)).clean(tracker, trail);
         self.observe_copy(scanned, &mut output, trail);
         output
     }

@@ -66,7 +66,7 @@ fn encode_log(log: &Log, bytes: &mut Writer<'_>) {
     for &Producer { exists, epoch, last_data, open, undecided, seen } in producers {
         bytes.put([exists.into(), epoch, last_data, open, undecided, seen]);
     }
-    bytes.put_list(batches, Batch::to_bytes);
+    bytes.put_list(batches, |batch| batch.image());
     bytes.put_list(segments, |Segment { base, mtime }| [base, mtime]);
     bytes.put_list(aborted, |Entry { last, first, producer }| [last, first, producer]);
     bytes.put_list(times, |time| [time]);
@@ -78,7 +78,7 @@ fn decode_log(bytes: &mut Reader<'_>, log: &mut Log) {
         let [exists, epoch, last_data, open, undecided, seen] = bytes.take();
         *producer = Producer { exists: exists != 0, epoch, last_data, open, undecided, seen };
     }
-    bytes.take_list(&mut log.batches, Batch::from_bytes);
+    bytes.take_list(&mut log.batches, Batch::from_image);
     bytes.take_list(&mut log.segments, |[base, mtime]| Segment { base, mtime });
     bytes.take_list(&mut log.aborted, |[last, first, producer]| Entry { last, first, producer });
     bytes.take_list(&mut log.times, |[time]| time);

@@ -60,6 +60,12 @@ pub enum Event {
     Overdue,
     /// The producer state reopens a transaction whose marker the cleaner has removed or emptied.
     CleanedTransactionReopened,
+    /// After a truncation, the producer state has an open transaction whose marker is still in the log.
+    TransactionReopened,
+    /// A follower indexes an abort with a last stable offset above the offset after its marker.
+    StableOffsetAhead,
+    /// The cleaner removes the batch that ends at the last stable offset, while the high watermark is above it.
+    LastStableBatchRemoved,
 }
 
 impl Compaction {
@@ -135,10 +141,17 @@ impl Eventful for Compaction {
         for broker in walk[walk.len() - 1].0.actors.brokers() {
             self.in_log(broker, marks);
         }
-        let Some((before, Action::Timeout(id, timer), after)) = last_step(walk) else { return };
-        let Some((old, new)) = before.actors.brokers().zip(after.actors.brokers()).nth(usize::from(*id)) else {
-            return;
-        };
+        let Some((before, action, after)) = last_step(walk) else { return };
+        let mut brokers = before.actors.brokers().zip(after.actors.brokers());
+        let Some((old, new)) = brokers.nth(usize::from(action.actor())) else { return };
+        let is_ahead = |batch: &Batch| batch.base >= old.log.end && batch.stable_ahead != 0;
+        marks.add_if(new.log.batches.iter().any(is_ahead), Event::StableOffsetAhead);
+        let Action::Timeout(_, timer) = action else { return };
+        let stable = old.log.stable();
+        let reaches_stable = |broker: &Broker| broker.log.batches.iter().any(|batch| batch.next() == stable);
+        let is_rewritten = matches!(timer, Timer::Clean { .. } | Timer::CleanGroup | Timer::Crash { .. });
+        let is_removed = is_rewritten && stable < old.log.high && reaches_stable(old) && !reaches_stable(new);
+        marks.add_if(is_removed, Event::LastStableBatchRemoved);
         let has_ended = old.round.is_some() && new.round.is_none();
         marks.add_if(has_ended && *timer != Timer::FinishRound, Event::RoundInterrupted);
         marks.add_if(old.round.is_some() && *timer == Timer::Tick, Event::SlowRound);
@@ -153,6 +166,10 @@ impl Eventful for Compaction {
         let mut producers = old.log.producers.iter().zip(&new.log.producers).zip(new.truth.ended);
         let is_reopened = producers.any(|((was, is), ended)| is.open < ended.min(was.open));
         marks.add_if(is_reopened, Event::CleanedTransactionReopened);
+        let is_ended = |batch: &Batch| {
+            batch.is_control() && !batch.is_empty() && new.log.producer(batch.producer()).open < batch.base
+        };
+        marks.add_if(is_reload && new.log.batches.iter().any(is_ended), Event::TransactionReopened);
         let mut truncated = old.log.batches.iter().filter(|batch| batch.base >= new.log.end);
         marks.add_if(truncated.any(|batch| matches!(batch.kind(), Kind::Abort | Kind::Commit)), Event::MarkerTruncated);
     }

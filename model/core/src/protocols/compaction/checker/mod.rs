@@ -77,6 +77,10 @@ impl Protocol for Compaction {
         }
     }
 
+    fn handle_msg(&self, id: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Actor>) {
+        self.actors[usize::from(id)].deliver(&self.added, state, src, msg, out);
+    }
+
     fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
         self.actors[usize::from(id)].fire(&self.added, state, timer, out);
     }

@@ -93,6 +93,9 @@ pub(super) fn cuts(list: &mut List) {
     list.add(Full, "away-follower-transactions", bounds)
         .about("a follower misses a transaction marker and becomes the leader")
         .under(&[KAFKA, "repaired-replicas", ORACLE]);
+    list.add(Full, "follower-catches-up", Bounds { producers: 2, plain: false, rolls: 0, clock: 1, ..bounds })
+        .about("a follower appends the transactions of two producers from one response, and becomes the leader")
+        .under(&[KAFKA, "kafka-3.9", ORACLE]);
 }
 
 /// Adds the scenarios in which a crash or an abort interrupts a round whose offset map never fills. Each runs under
@@ -151,6 +154,10 @@ pub(super) fn behaviours(list: &mut List) {
     list.add(Smoke, "lagging-high-watermark", lagging)
         .about("the cleaner must keep a batch that preserves the log end offset (KAFKA-17076, KAFKA-20452)")
         .under(&[KAFKA, "kafka-4.1", "kafka-3.9"]);
+    let two = Bounds { producers: 2, plain: false, deletable: 0, reader: READER, ..Bounds::BASE };
+    list.add(Full, "open-transaction-after-a-gap", Bounds { offsets: 3, rolls: 1, clock: 1, ..two })
+        .about("the cleaner removes the last batch before an open transaction (KAFKA-20452)")
+        .under(&[KAFKA, "kafka-4.1", ORACLE]);
     let bounds = Bounds { deletes: true, reader: READER, offsets: 3, rolls: 3, clock: 2, retention: 1, ..Bounds::BASE };
     list.add(Smoke, "compact-and-delete", bounds)
         .about("retention deletes the oldest segment and advances the log start offset")

@@ -12,7 +12,7 @@ use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::log::{Log, is_listed};
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::monitor::{Scanned, write_time};
-use crate::protocols::compaction::properties::{WrongFetch, wrong_fetch};
+use crate::protocols::compaction::properties::{WrongFetch, unlisted_abort, wrong_fetch};
 
 /// Describes how the last step of `walk` violated `property`.
 pub(crate) fn harm(protocol: &Compaction, walk: &Walk<Compaction>, property: &str) -> Option<Harm> {
@@ -46,6 +46,7 @@ pub(crate) fn harm(protocol: &Compaction, walk: &Walk<Compaction>, property: &st
             );
             Harm::new(text).mark_fact(row, "abort index").mark(row, entry.last, "no marker")
         }
+        "S10" if unlisted_abort(protocol, new).is_some() => return hidden_abort(protocol, row, new),
         "S16" | "S16'" => return forgotten_producer(protocol, row, new, property == "S16"),
         "S17" => {
             let end = log.batches.last().map_or(log.start, Batch::next);
@@ -90,6 +91,20 @@ pub(crate) fn harm(protocol: &Compaction, walk: &Walk<Compaction>, property: &st
     })
 }
 
+fn hidden_abort(protocol: &Compaction, row: &str, broker: &Broker) -> Option<Harm> {
+    let (batch, marker) = unlisted_abort(protocol, broker)?;
+    let text = format!(
+        "The index entry of the ABORT at offset {} has the last stable offset {}. A fetch of offset {} therefore searches no further, and a read_committed consumer receives that aborted record.",
+        marker.base, marker.stable_ahead, batch.base
+    );
+    Some(
+        Harm::new(text)
+            .mark(row, batch.base, "visible")
+            .compare(row, marker.base, "search stops")
+            .mark_fact(row, "abort index"),
+    )
+}
+
 /// Describes the violation if a round carries a wrong belief about a transaction into its next step.
 fn mistracked(row: &str, old: &Broker, new: &Broker, property: &str) -> Option<Harm> {
     let (scanned, round) = (Scanned::since(old), new.round.as_ref()?);
@@ -112,7 +127,7 @@ fn broken_promise(
             (new.promise_broken_by(&protocol.setting.bounds, old, timer)?, protocol.describe_action(action))
         }
         Action::Deliver(sent) | Action::Drop(sent) => {
-            let response = old.clone().receive(&protocol.setting, sent.msg).sends;
+            let response = old.clone().receive_with(&protocol.setting, &protocol.added, sent.msg).sends;
             (new.judge_message(old, sent.msg, response).err()?, protocol.describe_message(&sent.msg))
         }
     };
@@ -137,11 +152,14 @@ fn summary(log: &Log) -> String {
 fn wrong_response(protocol: &Compaction, broker: &Broker, action: &ActionOf<Compaction>) -> Option<Harm> {
     let Action::Deliver(fetch) = action else { return None };
     let Msg::Fetch { from } = fetch.msg else { return None };
-    let response = broker.serve_consumer(&protocol.setting, from, &mut Trail::default());
-    let (offset, label, problem) = match wrong_fetch(&protocol.setting, broker, from, response)? {
+    let response = broker.serve_consumer(&protocol.setting, &protocol.added, from, &mut Trail::default());
+    let (offset, label, problem) = match wrong_fetch(protocol, broker, from, response)? {
         WrongFetch::Returned(offset) => (offset, "returned", "returns a record that the consumer must not receive, at"),
         WrongFetch::Skipped(offset) => (offset, "skipped", "skips the record at"),
         WrongFetch::Position(offset) => (offset, "next fetch", "wrongly makes the consumer continue at"),
+        WrongFetch::Stalled(offset) => {
+            (offset, "not reached", "returns no batch, so the consumer stays below the readable end at")
+        }
         WrongFetch::End(offset) => (offset, "readable end", "does not report that the readable log ends at"),
     };
     Some(Harm::new(format!("The fetch from offset {from} {problem} offset {offset}.")).mark(LOGS[0], offset, label))

@@ -131,7 +131,10 @@ fn replica(row: &mut Row, broker: &Broker, bounds: &Bounds) {
     let aborted: Vec<_> = log
         .aborted
         .iter()
-        .map(|entry| format!("{} {}-{}", producer(entry.producer), entry.first, entry.last))
+        .map(|entry| {
+            let ahead = log.stable_ahead(entry).map(|offset| format!(" (last stable offset {offset})"));
+            format!("{} {}-{}{}", producer(entry.producer), entry.first, entry.last, ahead.unwrap_or_default())
+        })
         .collect();
     row.fact("clock", broker.clock)
         .fact("delete.retention.ms", broker.world.retention)
@@ -314,7 +317,9 @@ fn skipped_offsets(
     }
     let is_gone =
         from < after.actors.broker.log.end && entries(&before.actors.broker.log).all(|(offset, ..)| offset != from);
-    scene.note_if(is_gone, format!("offset {from} has no record any more, so the consumer skips it"));
+    let advances = after.network.iter().any(|sent| matches!(sent.msg, Msg::Fetched { next, .. } if next > from));
+    let effect = if advances { "so the consumer skips it" } else { "and no readable batch follows" };
+    scene.note_if(is_gone, format!("offset {from} has no record any more, {effect}"));
 }
 
 fn transactions(scene: &mut Scene, old: &Broker, new: &Broker) {

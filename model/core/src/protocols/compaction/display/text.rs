@@ -187,6 +187,9 @@ pub fn message(msg: &Msg) -> String {
         Msg::Fetch { from } | Msg::Replicate { from } => format!("fetch from offset {from}"),
         Msg::Fetched { batch: Some(one), next, .. } => format!("fetch response [{}], next offset {next}", batch(one)),
         Msg::Fetched { batch: None, next, .. } => format!("empty fetch response, next offset {next}"),
+        Msg::Replicated { batch: Some(one), .. } if one.stable_ahead != 0 => {
+            format!("fetch response [{}], which goes on to offset {}", batch(one), one.stable_ahead)
+        }
         Msg::Replicated { batch: Some(one), .. } => format!("fetch response [{}]", batch(one)),
         Msg::Replicated { batch: None, .. } => "empty fetch response".to_owned(),
         Msg::Elect { .. } => "become leader".to_owned(),

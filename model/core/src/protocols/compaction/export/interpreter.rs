@@ -21,6 +21,7 @@ use crate::protocols::compaction::batch::{Batch, Kind, NONE, Record, UNKEYED};
 use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
 use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::labels::Trail;
+use crate::protocols::compaction::log::Log;
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::mutant::Mutant;
 use crate::protocols::compaction::recovery::Moment;
@@ -449,7 +450,7 @@ impl Interpreter {
     }
 
     fn fetch(&mut self, place: usize) -> Result<Reply, String> {
-        let setting = self.setting;
+        let (setting, added) = (self.setting, self.added);
         let mut replicas = self.replicas.iter_mut();
         let (Some(leader), Some(follower), 1) = (replicas.next(), replicas.next(), place) else {
             return Err("only the second replica can fetch".to_owned());
@@ -468,7 +469,7 @@ impl Interpreter {
         }
         let mut first = None;
         loop {
-            let asked = leader.broker.receive(&setting, Msg::Replicate { from: follower.broker.log.end });
+            let asked = leader.broker.receive_with(&setting, &added, Msg::Replicate { from: follower.broker.log.end });
             let Some(Msg::Replicated { batch: Some(batch), truth, .. }) = asked.sends else { break };
             if batch.kind() == Kind::Abort {
                 let stable = follower.stable_beside(batch.producer(), batch.base);
@@ -480,7 +481,7 @@ impl Interpreter {
             // The batch and its producer keep the leader's timestamp.
             follower.broker.clock = leader.broker.log.written_at(batch.base);
             // Keep the follower's high watermark, because a trace raises it in a separate step.
-            follower.broker.receive(&setting, Msg::Replicated { batch: Some(batch), high, truth });
+            follower.broker.receive_with(&setting, &added, Msg::Replicated { batch: Some(batch), high, truth });
             first = first.or(Some(batch.base));
         }
         if first.is_some()
@@ -508,14 +509,30 @@ impl Interpreter {
         let mut left = read.batches.unwrap_or(u32::MAX);
         while left > 0 {
             left -= 1;
-            let Some((more, after)) = replica.read(isolation, next)? else {
-                break;
+            let trail = &mut Trail::default();
+            // Without `batches`, a response has all readable batches of its segment. An entry then ends the search
+            // too early only if the response stops below that entry's last stable offset.
+            let response = if read.batches.is_some() || self.is_stopped_by_entry(log, next) {
+                replica.broker.read_with(&self.setting, &self.added, isolation, next, trail)
+            } else {
+                replica.broker.read(isolation, next, trail)
             };
+            let (more, after) = replica.received(response)?;
+            if after == next {
+                break;
+            }
             records.extend(more);
             next = after;
         }
         let next = read.batches.map(|_| next.into());
         Ok(Answer { records: Some(records), next, ..Answer::default() }.into())
+    }
+
+    /// True if an index entry below `from` ends the search of a response that has the rest of the readable segment.
+    fn is_stopped_by_entry(&self, log: &Log, from: u8) -> bool {
+        let Some(first) = log.batches.iter().find(|batch| batch.last() >= from) else { return false };
+        let last = log.batches_of(log.segment_of(first.base)).filter(|batch| batch.base < log.stable()).last();
+        last.and_then(|last| log.search_stops_before(&self.setting, &self.added, last)).is_some()
     }
 }
 

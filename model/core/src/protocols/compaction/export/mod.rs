@@ -133,14 +133,15 @@ fn longest(world: &World<Compaction>, walk: &Walk<Compaction>) -> Result<Behaved
 }
 
 /// Returns extra steps that make a violation observable, if the path's last step does not.
-fn harm(setting: &Setting, goal: &Goal, walk: &Walk<Compaction>) -> Vec<Planned> {
+fn harm(model: &Compaction, goal: &Goal, walk: &Walk<Compaction>) -> Vec<Planned> {
     let (Aim::Violation(property), Some((state, _))) = (&goal.aim, walk.last()) else { return Vec::new() };
     match *property {
         // The wrong checkpoint only has a visible effect in the next round.
         "S12" | "S13" if !cleaned_last(walk) => plan::clean_all(state),
-        "S1" | "S2" | "S8" | "S9" | "S10" | "S11" | "S13" => plan::read_all(state),
+        "S10" => plan::read_unlisted(model, state).unwrap_or_else(|| plan::read_all(state)),
+        "S1" | "S2" | "S8" | "S9" | "S11" | "S13" => plan::read_all(state),
         "S16" | "S16'" => plan::replay(state),
-        "L6" if setting.rules.worth == Worth::PassedHorizon => plan::try_round(),
+        "L6" if model.setting.rules.worth == Worth::PassedHorizon => plan::try_round(),
         _ => Vec::new(),
     }
 }
@@ -256,7 +257,7 @@ impl Exporter for Compaction {
         let behaviour = match goal {
             None => longest(world, walk),
             Some(Goal { aim: Aim::Violation("L7"), .. }) => render_uncleaned(world, walk),
-            Some(goal) => render(world, walk, &harm(&world.protocol.setting, goal, walk)),
+            Some(goal) => render(world, walk, &harm(&world.protocol, goal, walk)),
         };
         behaviour.map(Rendered::new)
     }
@@ -267,7 +268,7 @@ impl Exporter for Compaction {
         walk: &Walk<Self>,
         fixed: &World<Self>,
     ) -> Result<Option<Rendered<Self>>, String> {
-        let harm = harm(&world.protocol.setting, goal, walk);
+        let harm = harm(&world.protocol, goal, walk);
         let twin = render(fixed, &repeat(fixed, walk), &harm)?;
         let differs = render(world, walk, &harm)?.steps.iter().map(outcome).ne(twin.steps.iter().map(outcome));
         Ok(differs.then(|| Rendered::new(twin)))

@@ -11,10 +11,11 @@ use crate::engine::protocol::Walk;
 use crate::engine::world::{Action, ActionOf, WorldState};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::Part;
-use crate::protocols::compaction::batch::{NONE, UNKEYED, UNKNOWN};
+use crate::protocols::compaction::batch::{Batch, NONE, UNKEYED, UNKNOWN};
 use crate::protocols::compaction::bounds::{Bounds, Isolation};
 use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::message::{Msg, Timer};
+use crate::protocols::compaction::properties::unlisted_abort;
 use crate::protocols::compaction::recovery::Moment;
 
 /// The trace operations for one or more actions of a path, before their responses are known.
@@ -60,13 +61,20 @@ pub fn plan(protocol: &Compaction, walk: &Walk<Compaction>) -> Result<Vec<Planne
     Ok(whole_rounds(planned))
 }
 
+/// A batch in a response without its ghost state, and what the rest of that response implies for its index entry.
+type Sent = ([u8; 5], u8);
+
+fn sent(batch: &Batch) -> Sent {
+    (visible(batch), batch.stable_ahead)
+}
+
 /// Consecutive batches that a follower fetched one by one. They become one fetch, because a trace's fetch copies
 /// everything.
 struct Copied {
     /// The follower's log end offset before the first batch.
     from: u8,
     /// The fetched batches, without ghost state.
-    batches: Vec<[u8; 5]>,
+    batches: Vec<Sent>,
     /// The index of the action that delivered the last batch.
     ends: usize,
     /// The index of the state in which the leader had exactly these batches from `from` onwards.
@@ -74,11 +82,12 @@ struct Copied {
 }
 
 /// Returns the index of the last state, up to `ends`, in which the leader had exactly `batches` from `from` onwards.
-fn had(walk: &Walk<Compaction>, from: u8, batches: &[[u8; 5]], ends: usize) -> Option<usize> {
+fn had(walk: &Walk<Compaction>, from: u8, batches: &[Sent], ends: usize) -> Option<usize> {
     (0..=ends).rev().find(|at| {
         walk.get(*at).is_some_and(|(state, _)| {
-            let there = state.actors.broker.log.batches.iter().filter(|batch| batch.last() >= from);
-            there.map(visible).eq(batches.iter().copied())
+            let log = &state.actors.broker.log;
+            let there = log.batches.iter().filter(|batch| batch.last() >= from);
+            there.map(|batch| sent(&log.in_response(batch))).eq(batches.iter().copied())
         })
     })
 }
@@ -92,13 +101,16 @@ fn copies(walk: &Walk<Compaction>) -> Vec<Copied> {
                 (Msg::Replicated { batch: Some(batch), .. }, Some(follower)) => {
                     let unfinished = if going_on { copies.last_mut() } else { None };
                     let last = unfinished.and_then(|copy| {
-                        let batches: Vec<_> = copy.batches.iter().copied().chain([visible(&batch)]).collect();
-                        Some((had(walk, copy.from, &batches, number)?, batches, copy))
+                        let batches: Vec<_> = copy.batches.iter().copied().chain([sent(&batch)]).collect();
+                        let at = had(walk, copy.from, &batches, number);
+                        // A marker has announced this batch as part of its response.
+                        let is_announced = copy.batches.iter().any(|(_, ahead)| *ahead != 0 && *ahead >= batch.base);
+                        Some((at.or(is_announced.then_some(number))?, batches, copy))
                     });
                     if let Some((at, batches, copy)) = last {
                         *copy = Copied { from: copy.from, batches, ends: number, at };
                     } else {
-                        let (from, batches) = (follower.log.end, vec![visible(&batch)]);
+                        let (from, batches) = (follower.log.end, vec![sent(&batch)]);
                         let at = had(walk, from, &batches, number).unwrap_or(number);
                         copies.push(Copied { from, batches, ends: number, at });
                     }
@@ -311,6 +323,14 @@ pub fn read_all(state: &WorldState<Compaction>) -> Vec<Planned> {
     let from = state.actors.brokers().nth(at).map_or(0, |broker| broker.log.start.into());
     let read = Read { isolation: SeenIsolation::ReadCommitted, from, batches: None };
     vec![Planned { at, steps: (0, 0), operations: vec![Operation::Read(read)] }]
+}
+
+/// Plans a `read_committed` fetch of the aborted batch that the leader's index search misses, if there is one.
+pub(super) fn read_unlisted(model: &Compaction, state: &WorldState<Compaction>) -> Option<Vec<Planned>> {
+    let (at, leader) = state.actors.brokers().enumerate().find(|(_, broker)| broker.role == Role::Leader)?;
+    let from = unlisted_abort(model, leader)?.0.base.into();
+    let read = Read { isolation: SeenIsolation::ReadCommitted, from, batches: Some(1) };
+    Some(vec![Planned { at, steps: (0, 0), operations: vec![Operation::Read(read)] }])
 }
 
 /// Plans an operation in which the cleaner runs a round if the log is eligible for one.

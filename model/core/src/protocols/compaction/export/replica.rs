@@ -15,7 +15,7 @@ use fencepost_fixtures::variants::{CompactionRules, HorizonRule};
 use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED, UNKNOWN};
 use crate::protocols::compaction::bounds::{Isolation, Setting};
 use crate::protocols::compaction::broker::Broker;
-use crate::protocols::compaction::labels::{Label, Trail};
+use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::log::Log;
 use crate::protocols::compaction::log_selection::Share;
 use crate::protocols::compaction::message::Msg;
@@ -112,7 +112,8 @@ pub struct Replica {
     pub values: BTreeMap<u8, Option<RecordName>>,
     /// The last sequence number of each data batch, keyed by the batch's last offset.
     pub sequences: BTreeMap<u8, i32>,
-    /// The last stable offset for each ABORT marker's index entry, keyed by the marker's offset.
+    /// The last stable offset for each ABORT marker's index entry, keyed by the marker's offset. The model has only
+    /// those that are too high.
     pub stable_at: BTreeMap<u8, u8>,
 }
 
@@ -257,17 +258,18 @@ impl Replica {
 
     /// Returns the records that a consumer receives from the next batch at or after `from`, and its next position.
     ///
-    /// Returns `None` if no further batch is visible at this isolation level.
+    /// Returns `None` if the response leaves the position where it is.
     pub fn read(&self, isolation: Isolation, from: u8) -> Result<Option<(Vec<LogRecord>, u8)>, String> {
-        let mut trail = Trail::default();
-        let response = self.broker.read(isolation, from, &mut trail);
-        // A response without records does not show if the broker has read a batch.
-        let has_read =
-            [Label::ReadRecord, Label::ReadAborted, Label::ReadEmptied].iter().any(|label| trail.has(*label));
-        let (Msg::Fetched { batch, next, .. }, true) = (response, has_read) else { return Ok(None) };
+        let (records, next) = self.received(self.broker.read(isolation, from, &mut Trail::default()))?;
+        Ok((next > from.max(self.broker.log.start)).then_some((records, next)))
+    }
+
+    /// Returns the records of a response to the consumer, and its next position.
+    pub(super) fn received(&self, response: Msg) -> Result<(Vec<LogRecord>, u8), String> {
+        let Msg::Fetched { batch, next, .. } = response else { unreachable!("a fetch gets a fetch response") };
         let records =
             batch.iter().flat_map(|batch| batch.records().map(|(at, record)| self.record(batch.base + at, record.key)));
-        Ok(Some((records.collect::<Result<_, _>>()?, next)))
+        Ok((records.collect::<Result<_, _>>()?, next))
     }
 
     fn seen(&self, setting: &Setting, batch: &Batch) -> Result<SeenBatch, String> {
@@ -301,11 +303,12 @@ impl Replica {
     pub fn observe(&self, setting: &Setting) -> Result<State, String> {
         let log = &self.broker.log;
         let aborted = log.aborted.iter().map(|entry| {
+            let stable = log.stable_ahead(entry).or(self.stable_at.get(&entry.last).copied());
             Ok(AbortedTransaction {
                 producer: producer_name(entry.producer)?,
                 first: entry.first.into(),
                 last: entry.last.into(),
-                last_stable: self.stable_at.get(&entry.last).copied().unwrap_or(entry.last + 1).into(),
+                last_stable: stable.unwrap_or(entry.last + 1).into(),
             })
         });
         let known = (1..).zip(&log.producers).filter(|(_, known)| known.exists).map(|(number, known)| {

@@ -330,7 +330,9 @@ impl<'a> Rendering<'a> {
     fn compare(&self, at: usize, after: &WorldState<Compaction>) -> Result<(), String> {
         let model = Self::path(after, at)?;
         let told = &self.interpreter.replica(at)?.broker;
-        let batches = |broker: &Broker| broker.log.batches.iter().map(visible).collect::<Vec<_>>();
+        let batches = |broker: &Broker| {
+            broker.log.batches.iter().map(|batch| (visible(batch), batch.stable_ahead)).collect::<Vec<_>>()
+        };
         let bases = |broker: &Broker| broker.log.segments.iter().map(|segment| segment.base).collect::<Vec<_>>();
         let producer = |one: &Producer| (one.exists, one.epoch, one.last_data, one.open);
         let first_dirty = |Broker { log, .. }: &Broker| {

@@ -134,7 +134,8 @@ impl Broker {
                 promise(old == log, "a fetch does not change the leader's log")?;
                 promise(high <= old.high, "the leader reports no more than its high watermark")?;
                 let next = old.batches.iter().find(|one| one.next() > from);
-                promise(batch.as_ref() == next, "the leader returns the first batch that reaches the fetch offset")
+                let is_next = batch.map(|sent| sent.with_stable_ahead(0)) == next.map(|own| own.with_stable_ahead(0));
+                promise(is_next, "the leader returns the first batch that reaches the fetch offset")
             }
             (Msg::Replicated { batch, high, .. }, Role::Follower) => {
                 if let Some(sent) = batch.filter(|batch| batch.base >= old.end) {

@@ -9,8 +9,9 @@ use crate::protocols::compaction::batch::NONE;
 use crate::protocols::compaction::broker::Broker;
 
 /// Suspends `follower-reaches-end` after a truncation, because the log can then end in a gap that the cleaner left.
+/// For the same reason, `fetch-returns-next-records` then lets that gap stop a consumer. Its other promises still apply.
 pub(super) const TRUNCATED: Condition<Compaction> =
-    Condition::new("after a truncation or the loss of the log's end", &["S17"], |_, state| {
+    Condition::new("after a truncation or the loss of the log's end", &["S17", "S19"], |_, state| {
         state.actors.brokers().any(|broker| broker.world.cuts > 0)
     });
 

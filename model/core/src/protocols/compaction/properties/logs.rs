@@ -51,8 +51,8 @@ pub(super) fn index_complete(broker: &Broker) -> bool {
 
 /// Returns true if a `read_committed` consumer skips exactly the aborted records, and stops exactly at an open transaction (S10).
 ///
-/// It checks a fetch from every batch to the end of that batch's segment.
-pub(super) fn isolates(broker: &Broker) -> bool {
+/// It checks a fetch from every batch to the end of that batch's segment, and a fetch of that batch alone.
+pub(super) fn isolates(model: &Compaction, broker: &Broker) -> bool {
     let log = &broker.log;
     let stable = log.stable();
     if broker.truth.stable(log) < stable || broker.truth.withheld(log).is_some() {
@@ -62,12 +62,23 @@ pub(super) fn isolates(broker: &Broker) -> bool {
     if broker.truth.aborted == 0 && log.aborted.is_empty() || !log.batches.iter().any(Batch::is_transactional_data) {
         return true;
     }
-    (0..log.segments.len()).all(|at| {
-        let batches = log.segment_batches(at);
-        (0..batches.len())
-            .filter(|from| batches[*from].last() >= log.start)
-            .all(|from| response_is_right(broker, &batches[from..], stable))
-    })
+    unlisted_abort(model, broker).is_none()
+        && (0..log.segments.len()).all(|at| {
+            let batches = log.segment_batches(at);
+            (0..batches.len())
+                .filter(|from| batches[*from].last() >= log.start)
+                .all(|from| response_is_right(broker, &batches[from..], stable))
+        })
+}
+
+/// Returns a readable aborted batch whose index entry a fetch does not reach, and the marker at which its search stops.
+pub(crate) fn unlisted_abort<'a>(
+    model: &Compaction,
+    Broker { log, truth, .. }: &'a Broker,
+) -> Option<(&'a Batch, &'a Batch)> {
+    let is_readable = |batch: &Batch| !batch.is_empty() && (log.start..log.stable()).contains(&batch.base);
+    let mut aborted = log.batches.iter().filter(|batch| truth.is_aborted(batch) && is_readable(batch));
+    aborted.find_map(|batch| Some((batch, log.search_stops_before(&model.setting, &model.added, batch)?)))
 }
 
 fn response_is_right(broker: &Broker, batches: &[Batch], stable: u8) -> bool {
@@ -169,7 +180,7 @@ pub(super) fn idle_round_is_idle(Compaction { setting, added, .. }: &Compaction,
             replicated: NONE,
             pairs: &[],
         };
-        let mut output = Rewrite { pass, bugs: added.bugs(pass.setting) }.clean(&mut tracker, &mut Trail::default());
+        let mut output = Rewrite::new(pass, added).clean(&mut tracker, &mut Trail::default());
         let same = |old: &&Batch, new: &&Batch| {
             let stamped = old.horizon == 0 && (old.is_control() || old.has_tombstone());
             old.has_same_identity(new) && old.has_same_records(new) && (stamped || old.horizon == new.horizon)

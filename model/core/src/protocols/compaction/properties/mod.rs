@@ -15,6 +15,7 @@ pub(super) use self::convergence::has_waited;
 pub use self::convergence::is_quiescent;
 use self::convergence::{outlived, watched};
 pub(super) use self::fetches::{WrongFetch, wrong_fetch};
+pub(super) use self::logs::unlisted_abort;
 use self::logs::{
     clean_is_stable, clean_is_unique, end_is_known, idle_round_is_idle, index_complete, isolates, markers_outlive_data,
     replays, resurrected,
@@ -161,7 +162,7 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
         id: "S10",
         statement: "the transaction index and the last stable offset show a read_committed consumer every committed record, and no aborted or undecided one",
         assumption: "checked on the leader, from every offset",
-        holds: |_, state| state.actors.leaders().all(isolates),
+        holds: |world, state| state.actors.leaders().all(|broker| isolates(&world.protocol, broker)),
         applies: |world, state| {
             antecedents::serves_aborted(world, state)
                 || state.actors.leaders().any(|broker| broker.truth.withheld(&broker.log).is_some())
@@ -327,9 +328,11 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
     Claim {
         id: "S19",
         statement: "a fetch advances the consumer, and returns exactly the records on the way that its isolation level permits",
-        assumption: "read-committed-isolated holds; checked only in configurations with a consumer",
+        assumption: "read-committed-isolated holds; a gap may stop the consumer after a truncation, or on a follower; checked only in configurations with a consumer",
         holds: |_, state| state.violated & bit::S19 == 0,
-        applies: |world, state| antecedents::has_read(world, state) || state.violated & bit::S19 != 0,
+        applies: |world, state| {
+            !TRUNCATED.excuses(world, state) && antecedents::has_read(world, state) || state.violated & bit::S19 != 0
+        },
     },
     Claim {
         id: "S20",

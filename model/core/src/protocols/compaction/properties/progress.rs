@@ -26,6 +26,9 @@ fn unmet(model: &Compaction, actors: &Actors) -> Option<&'static str> {
     // The first leader need not fetch after it has resigned.
     let follower = actors.other.as_deref().filter(|_| !first.world.elected);
     let end = first.log.batches.last().map_or(0, Batch::next);
+    // `fetch-returns-next-records` judges a gap after the last readable batch.
+    let reachable = first.log.batches.iter().rfind(|batch| batch.base < first.log.stable()).map_or(0, Batch::next);
+    let readable = reachable.min(first.log.stable()).max(first.log.start);
     let mut is_busy = actors.brokers().any(|one| one.round.is_some());
     (0..bounds.replicas).for_each(|id| model.timers(actors, id, &mut |timer| is_busy |= is_cleaning(timer)));
     first_unmet(&[
@@ -33,7 +36,7 @@ fn unmet(model: &Compaction, actors: &Actors) -> Option<&'static str> {
         ("the follower reaches the leader's log end", follower.is_none_or(|one| one.log.end >= end)),
         ("the follower learns the high watermark", follower.is_none_or(|one| one.log.high >= end)),
         ("the leader learns the follower's position", follower.is_none() || first.replicated >= end),
-        ("the consumer reaches the end", bounds.reader.is_none() || reader.at >= reader.target.min(first.log.stable())),
+        ("the consumer reaches the end", bounds.reader.is_none() || reader.at >= reader.target.min(readable)),
         ("the cleaner comes to rest", !is_busy),
     ])
 }

@@ -17,9 +17,11 @@ pub fn step_violations(protocol: &Compaction, before: &State, action: &ActionOf<
     let (Msg::Fetch { from }, 0) = (envelope.msg, envelope.dst) else { return 0 };
     let setting = &protocol.setting;
     let Actors { broker, reader, .. } = &before.actors;
-    let response = broker.serve_consumer(setting, from, &mut Trail::default());
-    let mut violated = wrong_fetch(setting, broker, from, response).map_or(0, |_| bit::S19);
-    let Msg::Fetched { batch, next, time, .. } = response else { return violated };
+    let response = broker.serve_consumer(setting, &protocol.added, from, &mut Trail::default());
+    let mut violated = wrong_fetch(protocol, broker, from, response).map_or(0, |_| bit::S19);
+    let Msg::Fetched { batch, next, end, time } = response else { return violated };
+    // A response without a batch has nothing more up to the readable end, although the consumer's position stays.
+    let next = if next == from.max(broker.log.start) { next.max(end) } else { next };
     for (key, view) in (0..setting.bounds.keys).zip(&reader.view) {
         let Some(deleted) = broker.truth.deleted_at(&broker.log, key) else { continue };
         let passed = from.max(view.offset) <= deleted && deleted < next && deleted >= broker.log.start;

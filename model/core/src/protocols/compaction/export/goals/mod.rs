@@ -99,6 +99,18 @@ const FINDINGS: &[Violation] = &[
         "reopened-transaction-deletes-a-committed-record",
         &["UnifiedLog#rebuildProducerState", "ProducerStateManager#truncateAndReload"],
     ),
+    (
+        "kafka-4.4/follower-catches-up",
+        "S10",
+        "aborted-record-returned-after-a-catch-up",
+        &["ProducerStateManager#lastStableOffset", "TransactionIndex#collectAbortedTxns"],
+    ),
+    (
+        "kafka-4.4/open-transaction-after-a-gap",
+        "S19",
+        "consumer-stalls-below-an-open-transaction",
+        &["KAFKA-20452", "Cleaner#cleanSegments"],
+    ),
     ("kafka-3.9/lagging-high-watermark", "S17", "end-of-the-log-is-lost", &["KAFKA-17076"]),
 ];
 
