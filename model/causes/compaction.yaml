@@ -63,4 +63,7 @@ limits:
   report:
     name: offline-follower-revives-keys
     impact: A deleted key comes back, or a transaction loses its outcome, when that follower becomes the leader
-    advice: Keep delete.retention.ms above your longest outage. After a longer one, let the broker copy its compacted partitions again from an empty log.
+    advice: >-
+      Keep the topic's delete.retention.ms above your longest outage, which keeps tombstones that much longer. After a longer outage, let the
+      broker copy its compacted partitions again from an empty log. Remove its log only while the partition has a leader and at least
+      min.insync.replicas other replicas in its ISR, or the empty log can be elected.
