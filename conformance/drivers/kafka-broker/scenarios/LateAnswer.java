@@ -58,7 +58,8 @@ public final class LateAnswer extends Scenario {
         List<Reader> readers = new ArrayList<>();
         for (String protocol : Reader.protocols()) {
             // A paused consumer sends no fetch, so it learns of the election from its periodic metadata request.
-            Reader reader = new Reader(cluster, topic, name, protocol, Map.of("max.poll.records", count, "metadata.max.age.ms", 1000), count);
+            var settings = Map.of("max.poll.records", count, "metadata.max.age.ms", 1000);
+            Reader reader = new Reader(cluster, topic, name, protocol, settings, count);
             reader.consumer.pause(List.of(topic.partition()));
             readers.add(reader);
         }

@@ -15,6 +15,7 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 public final class RecordStopsCleaner extends Scenario {
     private static final String LIMIT = "max.decompressed.message.bytes";
     private static final int LIMIT_BYTES = 100_000;
+    private static final int PATIENT_SECONDS = 60;
     private static final String FAILURE = "exceeds the configured maximum";
 
     @Override
@@ -22,30 +23,35 @@ public final class RecordStopsCleaner extends Scenario {
         cluster.start(1);
         Topic suspect = create("recompressed", "gzip");
         Topic control = create("unchanged", "producer");
-        boolean hasLimit = limit(suspect) && limit(control);
+        if (limit(suspect)) {
+            limit(control);
+        }
         long deleted = writeLargeAndDelete(suspect);
-        control(isCleaned(control, writeLargeAndDelete(control)), describe(control, deleted));
-        boolean isStuck = !isCleaned(suspect, deleted);
+        long ofControl = writeLargeAndDelete(control);
+        control(isCleaned(control, ofControl, PATIENT_SECONDS), describe(control, ofControl));
+        Wait.until("the cleaner", () -> logged(FAILURE).isPresent() || isCleaned(suspect, deleted, 0));
+        boolean isStuck = !isCleaned(suspect, deleted, 5);
         bug(isStuck, describe(suspect, deleted) + logged(FAILURE).map(line -> "; Kafka logs: " + line).orElse(""));
-        if (!isStuck || !hasLimit) {
+        if (!isStuck) {
             return;
         }
 
         suspect.set(LIMIT, suspect.setting("max.message.bytes"));
-        say("with a higher limit but no restart, the cleaner " + (isCleaned(suspect, deleted) ? "continues" : "does not continue"));
+        say("with a higher limit but no restart, the cleaner " + (isCleaned(suspect, deleted, 5) ? "continues" : "does not continue"));
         cluster.stop(1);
         cluster.node(1).forgetCleanShutdown();
         // The topic's value must win over the broker's.
         cluster.node(1).set(LIMIT, LIMIT_BYTES);
         cluster.start(1);
         long later = writeLargeAndDelete(suspect);
-        workaround(isCleaned(suspect, deleted) && isCleaned(suspect, later),
+        workaround(isCleaned(suspect, later, PATIENT_SECONDS) && !serves(suspect, deleted),
                 "after a restart and another large record, " + describe(suspect, later));
     }
 
     private Topic create(String name, String compression) throws Exception {
         Map<String, Object> settings = new HashMap<>(Logs.compacted(1, 0));
-        settings.put("compression.type", compression);
+        // Beside the large record, the small ones would not reach any other ratio.
+        settings.putAll(Map.of("compression.type", compression, "min.cleanable.dirty.ratio", 0));
         return cluster.createTopic(name, settings, 1);
     }
 
@@ -71,8 +77,8 @@ public final class RecordStopsCleaner extends Scenario {
         return offset;
     }
 
-    private static boolean isCleaned(Topic topic, long offset) throws Exception {
-        return Wait.within(10, () -> {
+    private static boolean isCleaned(Topic topic, long offset, int seconds) throws Exception {
+        return Wait.within(seconds, () -> {
             topic.write("other", "new");
             return !serves(topic, offset);
         });
