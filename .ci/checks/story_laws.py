@@ -207,8 +207,8 @@ class Laws:
             self.judge("clients", "ended early" in served.stdout + served.stderr, name, served.stdout, served.stderr)
         # Kafka 4.4.0's classic consumer asks its old leader after this seek, and the newer consumer does not.
         seeks = self.ask("show", Story("consumer/4.4", ["append A", "restart", "seek 0 1"]), "--format=yaml").stdout
-        classic = self.run("conformance", "replay", "-", "--rule=classic_seek=true", given=seeks)
-        self.judge("clients", classic.returncode == 1, classic.stdout, classic.stderr)
+        newer = self.run("conformance", "replay", "-", "--rule=classic_seek=false", given=seeks)
+        self.judge("clients", newer.returncode == 1, newer.stdout, newer.stderr)
 
     def grow(self, model: str, dice: random.Random, length: int) -> None:
         starts = [*built_in(model), *map(Story.of, SAMPLES[model]["stories"])]

@@ -102,11 +102,11 @@ impl Expected {
         Self { design: name.to_owned(), label: name.to_owned() }
     }
 
-    /// A release ships two consumers, which differ in `seek`. Its design has the other one.
-    fn classic_consumer(&self, document: &Document) -> Option<Self> {
+    /// A release ships two consumers, which differ in `seek`. Its design has the classic one.
+    fn newer_consumer(&self, document: &Document) -> Option<Self> {
         (document.header().protocol == Protocol::Consumer).then(|| Self {
-            design: format!("{}{RULE_PREFIX}classic_seek=true", self.design),
-            label: format!("the classic consumer of {}", self.label),
+            design: format!("{}{RULE_PREFIX}classic_seek=false", self.design),
+            label: format!("the newer consumer of {}", self.label),
         })
     }
 
@@ -174,9 +174,9 @@ impl Expected {
         let meets = |document: &Document, design: &Self| {
             design.is_written_in(document) || design.replay(document, hello, settings).agrees()
         };
-        let classic = self.classic_consumer(document);
+        let newer = self.newer_consumer(document);
         let (met, others): (Vec<_>, Vec<_>) =
-            [self, fixed].into_iter().chain(&classic).partition(|design| meets(document, design));
+            [self, fixed].into_iter().chain(&newer).partition(|design| meets(document, design));
         let file_is_allowed = !met.is_empty();
         if file_is_allowed && verdict == Verdict::Passed {
             written.annotation.has_known_bug = others.contains(&fixed);

@@ -157,8 +157,10 @@ impl Client {
         if self.position().is_some_and(|position| self.is_of_another_topic(&position)) {
             return;
         }
-        // Mutant: keeps the preferred replica that the previous leader chose.
-        let keeps_preferred = self.slips(Slip::PreferredReplicaKept);
+        // Kafka forgets the preferred replica only on the path that can validate (`SubscriptionState#maybeValidatePosition`).
+        let checks_version = !self.slips(Slip::OldBrokersAsked) && !self.slips(Slip::OldBrokersAwait);
+        // Mutant: `PreferredReplicaKept` always keeps the one that the previous leader chose.
+        let keeps_preferred = !can_ask && checks_version || self.slips(Slip::PreferredReplicaKept);
         let Some(partition) = &mut self.partition else { return };
         let Some(position) = &mut partition.position else { return };
         let next = match on_leader_with(rules, self.bugs, partition.state, Some(position), can_ask, leader) {

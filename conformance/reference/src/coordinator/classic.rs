@@ -10,7 +10,7 @@ use crate::coordinator::commit_check::Protocol;
 use crate::coordinator::draft::{Context, Draft, TimerAction};
 use crate::coordinator::error::ErrorCode;
 use crate::coordinator::group::Member;
-use crate::coordinator::heartbeat::{session_timeout_ms, steady};
+use crate::coordinator::heartbeat::{before_downgrade, session_timeout_ms, steady};
 use crate::coordinator::leave;
 use crate::coordinator::membership::check_size;
 use crate::coordinator::mutation::Mutation;
@@ -47,6 +47,12 @@ pub(crate) fn join(
         return Err(ErrorCode::InconsistentGroupProtocol);
     }
     let known = request.instance_id.as_ref().map(|id| draft.group().static_members.get(id).cloned());
+    let is_last_consumer = |replaced: &MemberId| {
+        let consumers =
+            draft.group().members.iter().filter(|(_, it)| it.metadata_or_default().classic_member_metadata.is_none());
+        consumers.map(|(id, _)| id).eq([replaced])
+    };
+    let downgrades = context.added.downgrades && known.iter().flatten().any(is_last_consumer);
     match known {
         Some(None) if !is_first => return Err(ErrorCode::UnknownMemberId),
         Some(Some(known)) if is_first => {
@@ -69,7 +75,11 @@ pub(crate) fn join(
         }),
         ..before
     };
-    let current = steady(context, draft, &member_id, metadata, Some(&request.owned))?;
+    let current = if downgrades {
+        before_downgrade(context, draft, &member_id, metadata, &request.owned)?
+    } else {
+        steady(context, draft, &member_id, metadata, Some(&request.owned))?
+    };
     draft.timers.push(TimerAction::Cancel { member_id: member_id.clone(), kind: TimerKind::Join });
     draft.timers.push(TimerAction::Arm {
         member_id: member_id.clone(),

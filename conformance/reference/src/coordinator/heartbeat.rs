@@ -114,11 +114,41 @@ pub(crate) fn steady(
     if is_due && !target::is_delayed(context, group) {
         target::compute(context, draft)?;
     }
+    advance(context, draft, member_id, subscription, owned)
+}
 
-    // Move the member one step towards its target, and write a record only if that changed it.
-    let before = draft
+/// Like [`steady`], for the request after which the group is downgraded. It computes no target assignment, and leaves the
+/// member as it is if the classic group will rebalance (`GroupMetadataManager#classicGroupJoinToConsumerGroup`).
+pub(crate) fn before_downgrade(
+    context: &Context<'_>,
+    draft: &mut Draft<'_>,
+    member_id: &MemberId,
+    metadata: ConsumerGroupMemberMetadataValue,
+    owned: &BTreeSet<TopicPartition>,
+) -> Result<CurrentAssignment, ErrorCode> {
+    let generation = draft.group().group_epoch();
+    let subscription = update_member(context, draft, member_id, metadata)?;
+    if draft.group().rebalances_after_downgrade(context.added, generation) {
+        return Ok(current_of(draft, member_id));
+    }
+    advance(context, draft, member_id, subscription, Some(owned))
+}
+
+fn current_of(draft: &Draft<'_>, member_id: &MemberId) -> CurrentAssignment {
+    draft
         .member(member_id)
-        .map_or_else(CurrentAssignment::joining, crate::coordinator::group::Member::current_or_joining);
+        .map_or_else(CurrentAssignment::joining, crate::coordinator::group::Member::current_or_joining)
+}
+
+/// Moves the member one step towards its target, and writes a record only if that changes it.
+fn advance(
+    context: &Context<'_>,
+    draft: &mut Draft<'_>,
+    member_id: &MemberId,
+    subscription: Subscription,
+    owned: Option<&BTreeSet<TopicPartition>>,
+) -> Result<CurrentAssignment, ErrorCode> {
+    let before = current_of(draft, member_id);
     let after = reconciled(context, draft.group(), member_id, &before, subscription, owned)?;
     if after != before {
         draft.current_assignment(member_id, &after)?;

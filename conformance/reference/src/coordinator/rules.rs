@@ -326,6 +326,11 @@ pub struct AddedRules {
     pub leave_keeps_epochs: bool,
     /// The coordinator neither waits for the assignment interval nor starts one. A later one may, after a fail-over.
     pub ignores_interval: bool,
+    /// A group becomes a classic group when only classic members remain (`group.consumer.migration.policy`).
+    pub downgrades: bool,
+    /// A static member's replacement that downgrades the group starts a rebalance whenever the target assignment is outdated.
+    /// Before Kafka 4.3, only a change by that member does.
+    pub downgrade_checks_target: bool,
     /// The bugs of a release, besides the mutant in [`Rules`].
     pub bugs: Bugs<Mutation>,
 }

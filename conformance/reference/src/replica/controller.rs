@@ -179,7 +179,8 @@ impl Controller {
         if self.brokers.is_active(broker) {
             self.books.lapsed.remove(&broker);
         }
-        let election = self.state.leader.is_none().then(Change::default);
+        // The broker can win this election even if it is shutting down (`ReplicationControlManager#handleBrokerUnfenced`).
+        let election = self.state.leader.is_none().then(|| Change { returning: Some(broker), ..Change::default() });
         Ok(registration.into_iter().chain(self.commit(election.as_slice())?).collect())
     }
 

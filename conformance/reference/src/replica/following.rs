@@ -217,7 +217,7 @@ impl Process {
         let is_deleted = self.log.log_start() < log_start && self.log.end_offset() == log_start;
         if !std::mem::replace(&mut self.is_checked, true) && is_deleted && self.gap_fixes.discards_unchecked_log {
             // The leader has dropped the epochs below its log start offset, so it could not tell whether we diverge there.
-            self.log.truncate_fully(log_start, Self::clock())?;
+            self.restart_log_at(log_start)?;
             self.future.on_truncated(log_start);
         }
         let wanted = self.within_own_epoch(batches);
@@ -294,7 +294,7 @@ impl Process {
                 };
                 // Our log is empty and starts inside this batch, so restart it at the batch's base offset (KAFKA-6975).
                 self.note_truncation(first);
-                self.log.truncate_fully(first, Self::clock())?;
+                self.restart_log_at(first)?;
                 self.log.append_as_follower(batches, Self::clock()).map(|_| ())
             }
             appended => appended.map(|_| ()),
@@ -335,11 +335,17 @@ impl Process {
         self.dropped_history = DroppedHistory::of(&self.log, to);
         let removes_records = to < self.log.end_offset();
         self.log.truncate_to(to, Self::clock())?;
-        // Kafka always does this. It decides which segments a crash recovers, and so which producer snapshots are rewritten.
-        if removes_records && self.log.tier.is_some() {
+        // This decides which segments a crash recovers, and so which epochs and producer snapshots are rebuilt.
+        if removes_records {
             self.setup.checkpoint_recovery_point(&self.log)?;
         }
         Ok(to)
+    }
+
+    /// Empties the log, which then starts at `offset` (`LogManager#truncateFullyAndStartAt`).
+    fn restart_log_at(&mut self, offset: Offset) -> Result<(), LogError> {
+        self.log.truncate_fully(offset, Self::clock())?;
+        self.setup.checkpoint_recovery_point(&self.log)
     }
 
     fn on_listed(&mut self, entry: FetchEntry, asked: Asked, listed: ListedOffset) -> Result<(), LogError> {
@@ -359,7 +365,7 @@ impl Process {
         let next = after_earliest(own_end, listed.offset);
         if let Some(start) = next.restart_at {
             let before = self.log.high_watermark();
-            self.log.truncate_fully(start, Self::clock())?;
+            self.restart_log_at(start)?;
             if self.slips(Slip::FullTruncationKeepsHighWatermark) {
                 // Mutant: leaves the high watermark below the new log start offset (KAFKA-9491).
                 self.log.force_high_watermark(before);

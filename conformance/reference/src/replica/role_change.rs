@@ -72,6 +72,7 @@ impl Process {
         self.fail_produces();
         self.cancel_move()?;
         self.log.truncate_fully(Offset(0), Self::clock())?;
+        self.setup.checkpoint_recovery_point(&self.log)?;
         self.setup.checkpoint_high_watermark(&self.log)?;
         self.setup.checkpoint_log_start(&self.log)?;
         self.checkpointed_start = Offset(0);

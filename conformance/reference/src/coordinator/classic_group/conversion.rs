@@ -4,9 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Group, Member, Phase};
 use crate::coordinator::draft::{Draft, TimerAction};
+use crate::coordinator::group::ConsumerGroup;
 use crate::coordinator::{
-    ClassicGroup, ClassicGroupMember, Coordinator, Epoch, GroupId, MemberId, TopicName, TopicPartition,
+    AddedRules, ClassicGroup, ClassicGroupMember, Coordinator, Epoch, GroupId, MemberId, TopicName, TopicPartition,
 };
+
+impl ConsumerGroup {
+    /// A static member that only replaces another one leaves the assignment valid. `generation` is the group epoch from
+    /// before the request.
+    pub(crate) fn rebalances_after_downgrade(&self, added: AddedRules, generation: Epoch) -> bool {
+        let assigned_at = if added.downgrade_checks_target { self.assignment_epoch() } else { generation };
+        assigned_at < self.group_epoch()
+    }
+}
 
 #[doc(hidden)]
 impl Coordinator {
@@ -77,8 +87,7 @@ impl Coordinator {
             draft.timers.push(TimerAction::CancelAll { member_id: member_id.clone() });
         }
         group.protocol_name = group.select_protocol();
-        // A static member that only replaces another one leaves the assignment valid.
-        if old.group_epoch() != generation {
+        if old.rebalances_after_downgrade(self.added, generation) {
             group.rebalance();
         }
         draft.remove_group().expect("the group has no member left");

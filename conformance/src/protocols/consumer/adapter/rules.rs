@@ -2,30 +2,23 @@
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::consumer::ResetPolicy;
+use fencepost_fixtures::variants::added::{self, AllRules};
 use fencepost_fixtures::variants::{
     Confirmation, ConsumerRules, Detection, EpochMemory, LateFetch, Lookup, ResetEpoch, TopicIdentity, UndefinedAnswer,
     UnknownDivergence,
 };
 use fencepost_reference::client::rules as reference;
 use fencepost_reference::client::slip::Slip;
-use serde::Deserialize;
 
 use crate::protocols::adapter::{Designs, Unavailable, mutant};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "strict";
 
-#[derive(Clone, Copy, Deserialize)]
-struct Table {
-    #[serde(flatten)]
-    released: ConsumerRules,
-    classic_seek: bool,
-}
-
-static DESIGNS: Designs<Table> = Designs::new(Protocol::Consumer);
+static DESIGNS: Designs<AllRules<ConsumerRules, added::ConsumerRules>> = Designs::new(Protocol::Consumer);
 
 pub(super) fn has_classic_seek(variant: Option<&str>) -> Result<bool, Unavailable> {
-    Ok(DESIGNS.rules(variant.unwrap_or(DEFAULT))?.classic_seek)
+    Ok(DESIGNS.rules(variant.unwrap_or(DEFAULT))?.added.classic_seek)
 }
 
 /// The rules of `variant`, with the mutant `slip`.

@@ -45,7 +45,6 @@ pub(crate) struct System {
     waiting: BTreeMap<Ticket, Waiting>,
     /// The members, if the group is a classic group.
     classic: Option<classic::Clients>,
-    downgrades: bool,
 }
 
 /// A request whose response is delayed.
@@ -89,10 +88,10 @@ impl Adapter<Fencing> for System {
             configured: configure.topics.keys().cloned().collect(),
             transactions: transactions::Transactions::new(configure.transaction_protocol),
             classic: (!configure.group_type.is_consumer()).then(classic::Clients::default),
-            downgrades: configure.downgrades,
             ..Self::loaded(Coordinator::new(rules, config), BTreeMap::new())
         };
-        *system.coordinator.added_rules() = rules::added(settings.variant)?;
+        *system.coordinator.added_rules() =
+            reference::AddedRules { downgrades: configure.downgrades, ..rules::added(settings.variant)? };
         system.set_topics(&configure.topics);
         // The trace dictates the assignor's result. Start with an empty assignment, until the trace's first `target`
         // operation.
@@ -131,7 +130,6 @@ impl System {
             transactions: transactions::Transactions::default(),
             waiting: BTreeMap::new(),
             classic: None,
-            downgrades: false,
         }
     }
 
@@ -146,7 +144,8 @@ impl System {
         if joins && self.classic.is_some() && !self.upgrade() {
             return Ok(lacks("the upgrade of a classic group that is empty or rebalancing"));
         }
-        let epoch_before = self.coordinator.consumer_group_epoch(&GROUP.into()).filter(|_| self.downgrades);
+        let downgrades = self.coordinator.added_rules().downgrades;
+        let epoch_before = self.coordinator.consumer_group_epoch(&GROUP.into()).filter(|_| downgrades);
         let classic = self.classic.as_mut().and_then(|clients| clients.perform(&mut self.coordinator, operation));
         let reply = classic.unwrap_or_else(|| self.perform(operation));
         if let Some(generation) = epoch_before
@@ -230,6 +229,7 @@ impl System {
                 if let Some(Ok(added)) = to.variant.as_deref().map(|variant| rules::added(Some(variant))) {
                     self.coordinator.added_rules().repeated_static_join = added.repeated_static_join;
                     self.coordinator.added_rules().ignores_interval = added.ignores_interval;
+                    self.coordinator.added_rules().downgrade_checks_target = added.downgrade_checks_target;
                 }
                 let now = self.coordinator.rules();
                 // The replayer adjusts a trace to the first group epoch only once. So keep that epoch after a

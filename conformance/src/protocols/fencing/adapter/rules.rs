@@ -57,6 +57,8 @@ pub(super) fn added(variant: Option<&str>) -> Result<AddedRules, Unavailable> {
         repeated_static_join: Some(static_rejoin == StaticRejoin::Accepted),
         leave_keeps_epochs: static_leave == StaticLeave::KeepsEpochs,
         ignores_interval: !released.assignment_delay || released.release < Release::V4_3,
+        downgrades: false,
+        downgrade_checks_target: released.release >= Release::V4_3,
         bugs: bugs(variant, None),
     })
 }

@@ -74,8 +74,8 @@ pub use self::checker::labels;
 use self::client::Effect;
 use self::cluster::Answered;
 use self::labels::Trail;
-use self::message::CONSUMER;
-use self::setting::added::AddedBounds;
+use self::message::{CONSUMER, Input};
+use self::setting::added::{AddedBounds, AddedRules};
 pub use self::setting::{bounds, mutant, rules};
 use crate::engine::events::Events;
 use crate::engine::world::{Action, ActionOf, WorldState};
@@ -86,6 +86,7 @@ pub struct Consumer {
     /// The rules, mutant and bounds of this model.
     pub setting: Setting,
     added: AddedBounds,
+    added_rules: AddedRules,
     actors: Arc<[Actor; 2]>,
     unconditional: bool,
     events: Events<Self>,
@@ -108,6 +109,7 @@ impl Consumer {
         Self {
             setting,
             added: AddedBounds::default(),
+            added_rules: AddedRules::default(),
             actors: Arc::new([false, true].map(|reads| Actor { reads, setting })),
             unconditional: false,
             events: Events::new(),
@@ -123,9 +125,9 @@ impl Consumer {
         Self { unconditional: self.unconditional, ..self.with_setting(setting) }
     }
 
-    /// Another configuration with the same added bounds.
+    /// Another configuration with the same added bounds and rules.
     fn with_setting(&self, setting: Setting) -> Self {
-        Self { added: self.added, ..Self::new(setting) }
+        Self { added: self.added, added_rules: self.added_rules, ..Self::new(setting) }
     }
 
     /// Repeats a step on a copy of `before` and returns its result. Returns `None` for a dropped message, which no
@@ -139,7 +141,9 @@ impl Consumer {
                 Done::Consumer(before.actors.client.clone().receive(setting, envelope.msg))
             }
             Action::Deliver(envelope) => Done::Cluster(before.actors.cluster.clone().receive(setting, envelope.msg)),
-            Action::Timeout(CONSUMER, timer) => Done::Consumer(before.actors.client.clone().time_out(setting, *timer)),
+            Action::Timeout(CONSUMER, timer) => {
+                Done::Consumer(before.actors.client.clone().step(setting, self.added_rules, Input::Timer(*timer)))
+            }
             Action::Timeout(_, timer) => Done::Cluster(before.actors.cluster.clone().time_out(setting, *timer)),
         })
     }

@@ -51,8 +51,7 @@ pub(super) fn out_of_range_from(action: &ActionOf<Consumer>) -> Option<u8> {
 }
 
 pub(super) fn step_violations(protocol: &Consumer, before: &State, action: &ActionOf<Consumer>, after: &State) -> u32 {
-    judge(&protocol.setting, &before.actors, action, &after.network).bits()
-        | false_range(protocol, before, action, after)
+    judge(protocol, &before.actors, action, &after.network).bits() | false_range(protocol, before, action, after)
 }
 
 /// Checks `no-false-out-of-range` against the cluster's logs, where the consumer's monitor cannot decide it alone.

@@ -5,7 +5,7 @@ use smallvec::SmallVec;
 
 use super::fixes;
 use super::labels::Labels;
-use super::log::{Batch, Epoch, Key, Kind, Log, Offset, TRANSACTIONAL};
+use super::log::{Batch, Epoch, Key, Kind, Log, Offset, RecoveryPoint, TRANSACTIONAL};
 use super::monitor::{Before, History};
 use super::setting::{Bounds, Budget, Setting};
 use crate::engine::copying::clone_by_field;
@@ -241,6 +241,12 @@ impl Cluster {
         let old = self.clone();
         let (before, mut labels) = (Before::of(self, step), Labels::default());
         self.handle(setting, step, &mut labels);
+        // Only a crash reads the recovery point, so after the last one it would only add states.
+        if self.left.crashes == 0 {
+            for replica in &mut self.replicas {
+                replica.log.recovery = RecoveryPoint::default();
+            }
+        }
         let deleted = &mut self.complete_deletion();
         #[cfg(test)]
         corruption::apply(&old, &step, deleted, self);

@@ -90,15 +90,32 @@ pub(super) struct Log {
     pub(super) end: Offset,
     /// The first offset of the open transaction.
     pub(super) open: Option<Offset>,
+    pub(super) recovery: RecoveryPoint,
 }
 
-clone_by_field!(Log: start, high_watermark, end, open; lists: batches, segments, epochs);
+/// The offset below which the segments are flushed. A start after a crash reads only the others again.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(super) struct RecoveryPoint {
+    /// Each roll raises it to the log end offset.
+    in_memory: Offset,
+    /// A clean shutdown and a truncation write the checkpoint file.
+    checkpointed: Offset,
+}
+
+impl RecoveryPoint {
+    fn written_at(offset: Offset) -> Self {
+        Self { in_memory: offset, checkpointed: offset }
+    }
+}
+
+clone_by_field!(Log: start, high_watermark, end, open, recovery; lists: batches, segments, epochs);
 
 impl Log {
     /// An empty log, as after `truncateFullyAndStartAt`.
     pub(super) fn at(offset: Offset) -> Self {
         let (batches, segments, epochs) = (smallvec![], smallvec![Segment { base: offset, open: None }], smallvec![]);
-        Self { batches, segments, epochs, start: offset, high_watermark: offset, end: offset, open: None }
+        let recovery = RecoveryPoint::written_at(offset);
+        Self { batches, segments, epochs, start: offset, high_watermark: offset, end: offset, open: None, recovery }
     }
 
     /// The records from the log start offset on.
@@ -166,6 +183,7 @@ impl Log {
     fn roll(&mut self) {
         if self.batches.last().is_some_and(|batch| batch.base >= self.active_segment().base) {
             self.segments.push(Segment { base: self.end, open: self.open });
+            self.recovery.in_memory = self.end;
         }
     }
 
@@ -175,7 +193,10 @@ impl Log {
 
     /// A leader looks up the file position of its high watermark before it uses it (`fetchHighWatermarkMetadata`).
     pub(super) fn locate_high_watermark(&mut self, rules: Rules, labels: &mut Labels) {
-        self.high_watermark = self.locate(self.high_watermark);
+        // An offset below the first segment has no file position, and stays as it is.
+        if self.high_watermark >= self.segments[0].base {
+            self.high_watermark = self.locate(self.high_watermark);
+        }
         fixes::clamps_watermark(rules, self);
         labels.add_if(self.high_watermark < self.start, Label::WatermarkBelowStart);
     }
@@ -226,6 +247,7 @@ impl Log {
         self.epochs.retain(|(_, start)| *start < offset);
         (self.start, self.end) = (self.start.min(offset), offset);
         self.high_watermark = self.high_watermark.min(offset);
+        self.recovery = RecoveryPoint::written_at(self.recovery.in_memory.min(offset));
         self.rebuild_producers();
         self.roll();
     }
@@ -246,6 +268,7 @@ impl Log {
             return;
         }
         self.start = offset;
+        self.recovery.in_memory = self.recovery.in_memory.max(offset);
         let has_dropped_epochs = self.truncate_epochs_from_start();
         labels.note_new_start(self, has_dropped_epochs);
     }
@@ -331,19 +354,21 @@ impl Log {
 
     /// Loads the log from its files and checkpoints (`LogLoader#load`). After a crash, the producer state is replayed.
     pub(super) fn load(&mut self, (start, high_watermark): (Offset, Offset), was_clean: bool, labels: &mut Labels) {
+        let checkpointed = if was_clean { self.end } else { self.recovery.checkpointed };
         self.end = self.active_segment().base;
+        self.recovery = RecoveryPoint { in_memory: checkpointed.min(self.end.max(start)), checkpointed };
         // After a truncation, the whole log can be below the checkpointed log start offset.
         if self.end < start {
-            *self = Self::at(start);
+            *self = Self { recovery: self.recovery, ..Self::at(start) };
             return;
+        }
+        if !was_clean {
+            self.recover(start);
         }
         // The checkpoint can be older than the last deletion, but deleted segments do not return.
         let start = start.max(self.segments[0].base);
         labels.add_if(start < self.start, Label::StartForgotten);
         self.start = start;
-        if !was_clean {
-            self.recover();
-        }
         // The epoch cache and the high watermark have their own files, which may not match the segments.
         self.epochs.retain(|(_, start)| *start < self.end);
         self.truncate_epochs_from_start();
@@ -351,17 +376,20 @@ impl Log {
         self.rebuild_producers();
     }
 
-    /// `LogSegment#recover` reads every batch again.
-    fn recover(&mut self) {
-        for batch in self.batches.clone() {
+    /// Reads the segments again, from the one that has the recovery point (`LogLoader#recoverLog`). `start` is the
+    /// checkpointed log start offset.
+    fn recover(&mut self, start: Offset) {
+        let flushed = self.segments.iter().rposition(|one| one.base <= self.recovery.checkpointed).unwrap_or(0);
+        let first = self.segments[flushed];
+        for batch in self.batches.clone().into_iter().filter(|batch| batch.base >= first.base) {
             // It adds only the epochs after the cache's last one.
             if self.latest_epoch() < Some(batch.epoch) {
                 self.assign_epoch(batch.epoch, batch.base);
             }
         }
-        // The new producer snapshots know nothing of the records below the log start offset.
-        let first = Segment { base: self.start, open: None };
-        for index in 0..self.segments.len() {
+        // The later producer snapshots are written again. Kafka deletes those up to the log start offset first.
+        let first = if first.base > start { first } else { Segment { base: start, open: None } };
+        for index in flushed..self.segments.len() {
             self.segments[index].open = self.replay(first, self.segments[index].base);
         }
     }

@@ -185,7 +185,10 @@ impl Controller {
         let mut next = self.now;
         next.fenced &= !bit(broker);
         if next.leader == NOBODY {
+            // This election accepts the broker even if it is shutting down (`brokerToAdd` in `generateLeaderAndIsrUpdates`).
+            next.shutting &= !bit(broker);
             self.change(setting, bugs, &mut next, self.now.isr, None, &mut ruling.trail);
+            next.shutting = self.now.shutting;
         }
         self.publish(setting, next, &mut ruling);
         ruling

@@ -37,6 +37,10 @@ pub(crate) trait Exporter: Catalogue {
         fixed: &World<Self>,
     ) -> Result<Option<Rendered<Self>>, String>;
 
+    /// The number of the last step that every target compares, which is the decisive step of a random path.
+    fn last_compared(behaviour: &Behaviour<Self::Vocabulary>) -> usize {
+        behaviour.steps.len()
+    }
     /// See [`Exported::same_choice`].
     fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
         same_kind(one, other)
@@ -208,6 +212,10 @@ impl<P: Exporter> Exported for P {
         walk: &Walk<Self>,
     ) -> Result<Document, String> {
         let title = format!("Behaviour {number} of seed {seed}");
-        Ok(P::render(None, world, walk)?.document(&world.protocol, configuration, id, title, vec![P::KIP.to_owned()]))
+        let rendered = P::render(None, world, walk)?;
+        let decisive = P::last_compared(&rendered.behaviour);
+        let mut document = rendered.document(&world.protocol, configuration, id, title, vec![P::KIP.to_owned()]);
+        document.header_mut().decisive = Some(decisive);
+        Ok(document)
     }
 }

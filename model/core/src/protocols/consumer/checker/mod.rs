@@ -14,7 +14,7 @@ use stateright::actor::{Actor as _, Id, Out};
 use self::labels::NAMES;
 use super::actors::{Actor, ActorState, Actors};
 use super::enabled::at_consumer;
-use super::message::{CONSUMER, Msg, Timer};
+use super::message::{CLUSTER, CONSUMER, Input, Msg, Timer};
 use super::{Consumer, client, cluster, display, properties};
 use crate::engine::comparison::{Outcome, Role, violates};
 use crate::engine::condition::Condition;
@@ -22,7 +22,7 @@ use crate::engine::events::Events;
 use crate::engine::plot::Verbs;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{ActionOf, World, WorldState};
+use crate::engine::world::{ActionOf, World, WorldState, to};
 
 impl Protocol for Consumer {
     type Msg = Msg;
@@ -89,7 +89,13 @@ impl Protocol for Consumer {
     }
 
     fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
-        self.actors[usize::from(id)].on_timeout(id, state, timer, out);
+        // A released `Actor` cannot hold the added rules, which concern only the client's timers.
+        if let ActorState::Client(client) = state.to_mut() {
+            let effect = client.step(&self.setting, self.added_rules, Input::Timer(*timer));
+            effect.sends.into_iter().for_each(|msg| out.send(to(CLUSTER), msg));
+        } else {
+            self.actors[usize::from(id)].on_timeout(id, state, timer, out);
+        }
         self.added.refund(state.to_mut(), *timer);
     }
 

@@ -8,6 +8,7 @@ use crate::protocols::consumer::labels::Label;
 use crate::protocols::consumer::log::{Epoch, EpochEnd, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Heard, Logs, Msg, NOBODY, Position, Purpose, Refusal, Spec, Target};
 use crate::protocols::consumer::rules::{Detection, History};
+use crate::protocols::consumer::setting::added::AddedRules;
 
 impl Client {
     /// Assigns the partition, and starts from the committed position if there is one.
@@ -19,6 +20,7 @@ impl Client {
             return;
         }
         effect.trail.mark(if epoch == UNDEFINED { Label::CommittedWithoutEpoch } else { Label::CommittedWithEpoch });
+        self.saw(setting, epoch);
         self.go_to(setting, offset, epoch, effect);
     }
 
@@ -27,9 +29,6 @@ impl Client {
     fn go_to(&mut self, setting: &Setting, offset: Offset, epoch: Epoch, effect: &mut Effect) {
         let epoch = if setting.rules.detection == Detection::None { UNDEFINED } else { epoch };
         self.topic = self.known.topic;
-        if setting.fenced() {
-            self.saw(setting, epoch);
-        }
         self.validate(setting, Position { offset, epoch, ..NO_POSITION }, &mut effect.trail);
     }
 
@@ -39,16 +38,12 @@ impl Client {
         initial.unwrap_or((self.committed.0, self.committed.1))
     }
 
-    pub(super) fn seek(&mut self, setting: &Setting, target: Target, effect: &mut Effect) {
+    pub(super) fn seek(&mut self, setting: &Setting, added: AddedRules, target: Target, effect: &mut Effect) {
         self.spend(Budget::Seeks);
         let divergence = match self.thrown.take() {
             Some(Thrown::Truncation(_, _, at)) => at,
             _ => EpochEnd::UNDEFINED,
         };
-        self.seek_to(setting, target, divergence, effect);
-    }
-
-    fn seek_to(&mut self, setting: &Setting, target: Target, divergence: EpochEnd, effect: &mut Effect) {
         let (stored, stored_epoch) = self.stored_position(setting);
         let (offset, epoch) = match target {
             Target::Offset(offset) => (offset, UNDEFINED),
@@ -74,7 +69,14 @@ impl Client {
             History::OnePair => UNDEFINED,
         };
         let epoch = if epoch == UNDEFINED { remembered } else { epoch };
-        self.go_to(setting, offset, epoch, effect);
+        if added.classic_seek {
+            // The position keeps the known leader, even if that has not reached the epoch (`ClassicKafkaConsumer#seek`).
+            self.go_to(setting, offset, epoch, effect);
+            self.saw(setting, epoch);
+        } else {
+            self.saw(setting, epoch);
+            self.go_to(setting, offset, epoch, effect);
+        }
         effect.trail.mark(if self.position.epoch == UNDEFINED { Label::SeeksOffset } else { Label::SeeksPair });
         self.closest = target == Target::Nearest && self.state == State::AwaitValidation;
     }

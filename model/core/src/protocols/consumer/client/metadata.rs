@@ -1,5 +1,6 @@
 //! How the consumer learns of a new leader or a recreated topic (`docs/protocols/consumers.md` 2, 8; `Metadata`).
 
+use super::position::skips_validation;
 use super::{Client, Effect, State, Thrown};
 use crate::protocols::consumer::bounds::Setting;
 use crate::protocols::consumer::decisions::accepts_metadata;
@@ -47,7 +48,7 @@ impl Client {
             }
             // The topic was recreated, so forget the position's leader: even the same broker and epoch now count as a
             // new leader.
-            self.position.leader = NOBODY;
+            (self.position.leader, self.preferred) = (NOBODY, NOBODY);
         }
         self.on_new_leader(setting, effect);
     }
@@ -91,9 +92,11 @@ impl Client {
             return;
         }
         effect.trail.mark(Label::NewLeader);
-        // The new leader may lack records that the consumer has read. The old leader's choice of replica no longer
-        // applies.
-        self.preferred = NOBODY;
+        // The old leader's choice of replica no longer applies, but `updatePositionLeaderNoValidation` leaves it.
+        if !skips_validation(setting) {
+            self.preferred = NOBODY;
+        }
+        // The new leader may lack records that the consumer has read.
         self.validate(setting, self.position, &mut effect.trail);
     }
 }

@@ -22,6 +22,7 @@ use super::message::{Heard, Input, MAX_BROKERS, Msg, NOBODY, Position, Purpose, 
 use super::monitor;
 use super::mutant::Mutant;
 use super::rules::{Detection, History};
+use super::setting::added::AddedRules;
 use crate::protocols::replication::labels::Trail as CacheTrail;
 
 /// The partition's fetch state (`SubscriptionState.FetchStates`).
@@ -230,7 +231,7 @@ impl Client {
     /// Raises the last seen epoch to one from a commit, a seek or `ListOffsets`
     /// (`Metadata#updateLastSeenEpochIfNewer`). The Java client ignores it before the first metadata arrives.
     fn saw(&mut self, setting: &Setting, epoch: Epoch) {
-        if self.last_seen != UNDEFINED || setting.rules.committed_is_seen {
+        if setting.fenced() && (self.last_seen != UNDEFINED || setting.rules.committed_is_seen) {
             self.last_seen = self.last_seen.max(epoch);
         }
     }
@@ -282,21 +283,21 @@ impl Client {
 
     /// Handles a response, and then continues `poll` unless the response caused an exception.
     pub fn receive(&mut self, setting: &Setting, msg: Msg) -> Effect {
-        self.step(setting, Input::Message(msg))
+        self.step(setting, AddedRules::default(), Input::Message(msg))
     }
 
     /// Performs one of the actions of the client or its application.
     pub fn time_out(&mut self, setting: &Setting, timer: Timer) -> Effect {
-        self.step(setting, Input::Timer(timer))
+        self.step(setting, AddedRules::default(), Input::Timer(timer))
     }
 
     /// The consumer's entry point: runs the handler, and then the observer.
-    pub(super) fn step(&mut self, setting: &Setting, input: Input) -> Effect {
+    pub(super) fn step(&mut self, setting: &Setting, added: AddedRules, input: Input) -> Effect {
         let before = self.clone();
         #[cfg_attr(not(test), expect(unused_mut, reason = "only a test corrupts the output"))]
         let mut effect = match input {
             Input::Message(msg) => self.on_message(setting, msg),
-            Input::Timer(timer) => self.on_timer(setting, timer),
+            Input::Timer(timer) => self.on_timer(setting, added, timer),
         };
         #[cfg(test)]
         crate::protocols::shared::corruption::apply(&before, &input, &mut effect, self);
@@ -354,7 +355,7 @@ impl Client {
     }
 
     #[deny(clippy::wildcard_enum_match_arm)]
-    fn on_timer(&mut self, setting: &Setting, timer: Timer) -> Effect {
+    fn on_timer(&mut self, setting: &Setting, added: AddedRules, timer: Timer) -> Effect {
         let mut effect = Effect::default();
         match timer {
             Timer::Metadata(heard) => {
@@ -371,7 +372,7 @@ impl Client {
                 self.waits = false;
             }
             Timer::Fail(broker) => self.fail(broker, &mut effect),
-            Timer::Seek(target) => self.seek(setting, target, &mut effect),
+            Timer::Seek(target) => self.seek(setting, added, target, &mut effect),
             Timer::Find => {
                 self.find(setting, &mut effect);
                 return effect;

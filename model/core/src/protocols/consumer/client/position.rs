@@ -9,6 +9,12 @@ use crate::protocols::consumer::message::{Logs, NOBODY, Position, Refusal, Spec}
 use crate::protocols::consumer::mutant::Mutant;
 use crate::protocols::consumer::rules::Detection;
 
+/// Old brokers lack `OffsetsForLeaderEpoch` version 3, so waiting for them would block the consumer forever.
+pub(super) fn skips_validation(setting: &Setting) -> bool {
+    // Mutant: `VersionIgnored` and `OldBrokersAwait` wait anyway.
+    setting.bounds.old_brokers && !setting.has(Mutant::VersionIgnored) && !setting.has(Mutant::OldBrokersAwait)
+}
+
 impl Client {
     /// Sets the position with the current leader. It then awaits validation if that is possible, and otherwise is ready
     /// for fetching.
@@ -21,15 +27,10 @@ impl Client {
         }
         self.end_search(setting);
         (position.leader, position.leader_epoch) = self.current_leader(setting);
-        // Mutant: `VersionIgnored` and `OldBrokersAwait` wait for a validation that old brokers cannot perform.
-        let slip =
-            setting.bounds.old_brokers && (setting.has(Mutant::VersionIgnored) || setting.has(Mutant::OldBrokersAwait));
         // Validation needs the record's epoch for the lookup, and the leader's epoch to fence a stale broker.
-        let known = position.epoch != UNDEFINED && (position.leader_epoch != UNDEFINED || slip);
+        let known = position.epoch != UNDEFINED && (position.leader_epoch != UNDEFINED || setting.bounds.old_brokers);
         let awaits = setting.rules.detection == Detection::Validation && known;
-        // Old brokers lack `OffsetsForLeaderEpoch` version 3, so waiting for them would block the consumer forever.
-        let usable = !setting.bounds.old_brokers || slip;
-        self.state = if awaits && usable { State::AwaitValidation } else { State::Fetching };
+        self.state = if awaits && !skips_validation(setting) { State::AwaitValidation } else { State::Fetching };
         trail.mark(match (self.state, position.epoch == UNDEFINED) {
             (State::AwaitValidation, _) => Label::Validates,
             (_, true) => Label::NoEpochToValidate,
@@ -175,9 +176,7 @@ impl Client {
         // Read the leader first. If the response has a newer epoch, the leader is unknown once that epoch counts as
         // seen.
         let (leader, leader_epoch) = self.current_leader(setting);
-        if setting.fenced() {
-            self.saw(setting, epoch);
-        }
+        self.saw(setting, epoch);
         // A client from before KIP-320 uses a version of ListOffsets that has no epoch.
         let epoch = if setting.rules.listed_epoch && setting.rules.fenced { epoch } else { UNDEFINED };
         self.state = State::Fetching;

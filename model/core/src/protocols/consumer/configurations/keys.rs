@@ -1,6 +1,7 @@
 //! The consumer bounds that users can change, and their limits.
 
 use fencepost_fixtures::variants::ConsumerRules;
+use fencepost_fixtures::variants::added::AllRules;
 use serde_json::json;
 
 use crate::engine::keys::{Key, only_existing_brokers, require, within};
@@ -9,7 +10,7 @@ use crate::protocols::consumer::bounds::{Bounds, Commits, Setting};
 use crate::protocols::consumer::checker::events::Event;
 use crate::protocols::consumer::message::{NOBODY, Spec, Target};
 use crate::protocols::consumer::mutant::Mutant;
-use crate::protocols::consumer::setting::added::{AddedBounds, ROUTINE_BUDGETS};
+use crate::protocols::consumer::setting::added::{AddedBounds, AddedRules, ROUTINE_BUDGETS};
 use crate::protocols::shared::tunable::{Tunable, mutants};
 
 const BROKERS: &[&str] = &["A", "B", "C"];
@@ -21,7 +22,7 @@ const COMMITS: [(&str, Commits); 2] = [("offset-and-epoch", Commits::Pair), ("of
 impl Tunable for Consumer {
     type Bounds = (Bounds, AddedBounds);
     type Mutant = Mutant;
-    type Rules = ConsumerRules;
+    type Rules = AllRules<ConsumerRules, AddedRules>;
 
     const FIXED: &'static str = super::ORACLE;
 
@@ -116,11 +117,12 @@ impl Tunable for Consumer {
     fn rebuilt(
         &self,
         variant: &'static str,
-        rules: ConsumerRules,
+        rules: Self::Rules,
         mutant: Mutant,
         (bounds, added): Self::Bounds,
     ) -> Self {
-        Self { added, ..Self::new(Setting { variant, rules: rules.into(), mutant, bounds }) }
+        let setting = Setting { variant, rules: rules.released.into(), mutant, bounds };
+        Self { added, added_rules: rules.added, ..Self::new(setting) }
     }
 }
 

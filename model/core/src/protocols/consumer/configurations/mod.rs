@@ -7,6 +7,7 @@ use super::Consumer;
 use super::bounds::{Bounds, Setting, Start};
 use super::mutant::{self, Mutant};
 use super::rules::{KIP_320, rules};
+use super::setting::added::AddedRules;
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
 use crate::protocols::shared::scenario::{Scenario, Scenarios};
 
@@ -15,7 +16,8 @@ pub use super::rules::ORACLE;
 type List = Scenarios<Mutant, Bounds>;
 
 fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Consumer> {
-    Some(Consumer::new(Setting { variant, rules: rules(variant)?, mutant, bounds: scenario.bounds }))
+    let setting = Setting { variant, rules: rules(variant)?, mutant, bounds: scenario.bounds };
+    Some(Consumer { added_rules: AddedRules::of(variant), ..Consumer::new(setting) })
 }
 
 const GENERAL: Bounds = Bounds {

@@ -15,7 +15,7 @@ use crate::protocols::consumer::{Consumer, Done};
 pub(crate) fn harm(protocol: &Consumer, walk: &Walk<Consumer>, property: &str) -> Option<Harm> {
     let (before, action, state) = last_step(walk)?;
     let index = CLAIMS.iter().position(|claim| claim.id == property)?;
-    if let Some(text) = judge(&protocol.setting, &before.actors, action, &state.network).text(index) {
+    if let Some(text) = judge(protocol, &before.actors, action, &state.network).text(index) {
         return Some(Harm::new(text).mark_fact(CONSUMER, "state"));
     }
     let (client, cluster, old) = (&state.actors.client, &state.actors.cluster, before.actors.client.position);

@@ -6,7 +6,7 @@
 pub mod goals;
 pub mod steps;
 
-use fencepost_fixtures::consumer::{Consumer as Vocabulary, State};
+use fencepost_fixtures::consumer::{CONSUMER, Consumer as Vocabulary, State};
 use fencepost_fixtures::trace::{Behaviour, Step, Trace};
 use fencepost_fixtures::variants::{self, Variant};
 use fencepost_fixtures::{Document, KafkaError};
@@ -18,6 +18,7 @@ use super::display::text::place;
 use super::message::{Target, Timer};
 use super::mutant::Mutant;
 use super::rules::{Detection, History, ORACLE, Rules, rules};
+use super::setting::added::AddedRules;
 use crate::engine::protocol::{Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World};
@@ -42,6 +43,11 @@ fn render(world: &World<Consumer>, walk: &Walk<Consumer>) -> Result<(Behaviour<V
 /// The same bounds under another variant, without a mutant.
 fn under(setting: &Setting, variant: &'static str) -> Setting {
     Setting { variant, rules: rules(variant).expect("every variant has rules"), mutant: Mutant::None, ..*setting }
+}
+
+/// A model with the added bounds of `own`, and the added rules of the variant in `setting`.
+fn model_of(setting: Setting, own: &Consumer) -> Consumer {
+    Consumer { added_rules: AddedRules::of(setting.variant), ..own.with_setting(setting) }
 }
 
 /// Returns the state without the consumer's epoch history, so that variants without one can be compared.
@@ -70,7 +76,7 @@ fn meets(
     variant: &'static str,
 ) -> Result<bool, String> {
     let theirs = with_application(under(&own.setting, variant), own.setting.rules);
-    let world = World::new(own.with_setting(theirs));
+    let world = World::new(model_of(theirs, own));
     let (mut rendering, behaviour) = begin(&world)?;
     let remembers = |state: &State| state.consumer.as_ref().is_some_and(|consumer| consumer.history.is_some());
     let told = remembers(&trace.start);
@@ -134,7 +140,7 @@ impl Exporter for Consumer {
     ];
 
     fn has_rules_of(&self, variant: &Variant) -> bool {
-        rules(variant.name) == Some(self.setting.rules)
+        rules(variant.name) == Some(self.setting.rules) && AddedRules::of(variant.name) == self.added_rules
     }
 
     fn mutant_name(&self) -> Option<&'static str> {
@@ -143,7 +149,7 @@ impl Exporter for Consumer {
 
     fn with_fix(&self) -> (&'static str, Self) {
         let variant = fixed_variant(&self.setting);
-        (variant, self.with_setting(under(&self.setting, variant)))
+        (variant, model_of(under(&self.setting, variant), self))
     }
 
     fn render(_: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
@@ -160,6 +166,12 @@ impl Exporter for Consumer {
         let twin = Self::render(None, fixed, &Repetition::of(fixed, walk).walk)?;
         let (broken, _) = render(world, walk)?;
         Ok((broken.steps != twin.behaviour.steps).then_some(twin))
+    }
+
+    /// A client's driver runs no broker, so it compares only the consumer's steps.
+    fn last_compared(behaviour: &Behaviour<Vocabulary>) -> usize {
+        let is_consumers = |step: &Step<Vocabulary>| step.at.as_ref().is_some_and(|at| at.as_str() == CONSUMER);
+        behaviour.steps.iter().rposition(is_consumers).map_or(0, |index| index + 1)
     }
 
     fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {

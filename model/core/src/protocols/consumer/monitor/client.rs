@@ -9,13 +9,14 @@ use crate::protocols::consumer::log::{Epoch, EpochEnd, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Fetched, Input, Msg, NOBODY, Purpose, Refusal, Spec, Target, Timer};
 use crate::protocols::consumer::properties::{EXCEPTION, POLL, POSITION, PROGRESS};
 use crate::protocols::consumer::rules::Detection;
+use crate::protocols::consumer::setting::added::AddedRules;
 use crate::protocols::shared::breaches::{Breaches, require};
 
 impl Step<'_> {
-    pub(super) fn check(&self, found: &mut Breaches) {
+    pub(super) fn check(&self, added: AddedRules, found: &mut Breaches) {
         self.check_poll(found);
         self.check_position(found);
-        self.check_epochs(found);
+        self.check_epochs(added, found);
         self.check_last_seen(found);
         self.check_reset(found);
         self.check_divergence(found);
@@ -117,9 +118,11 @@ impl Step<'_> {
     }
 
     /// A broker can fence only a request that has a leader epoch, and can validate only an epoch that it has reached.
-    fn check_epochs(&self, found: &mut Breaches) {
-        // The Java client forgets a committed epoch, and a recreated topic starts its epochs again.
-        let knows_better = self.setting.rules.committed_is_seen && self.setting.bounds.recreations == 0;
+    fn check_epochs(&self, added: AddedRules, found: &mut Breaches) {
+        // The Java client forgets a committed epoch, its classic seek keeps an older leader, and a recreated topic starts
+        // its epochs again.
+        let knows_better =
+            self.setting.rules.committed_is_seen && !added.classic_seek && self.setting.bounds.recreations == 0;
         for request in self.effect.sends.iter().filter(|_| self.setting.fenced()) {
             let is_current = match *request {
                 Msg::Fetch(_, fetch) => fetch.leader_epoch == self.after.position.leader_epoch,

@@ -103,11 +103,12 @@ fn is_hidden(setting: &Setting, log: Log, offset: Offset, record: Record) -> boo
 
 /// Repeats a step on a copy of its actor, and returns the promises that it breaks. `network` is the one after the step.
 pub(super) fn judge(
-    setting: &Setting,
+    protocol: &Consumer,
     actors: &Actors,
     action: &ActionOf<Consumer>,
     network: &[Envelope<Msg>],
 ) -> Breaches {
+    let (setting, added) = (&protocol.setting, protocol.added_rules);
     let is_sent = |msg: &Msg| network.iter().any(|envelope| envelope.msg == *msg);
     let mut found = Breaches::default();
     let input = match *action {
@@ -117,8 +118,8 @@ pub(super) fn judge(
     };
     if action.actor() == CONSUMER {
         let mut after = actors.client.clone();
-        let effect = after.step(setting, input);
-        Step { setting, before: &actors.client, input, effect: &effect, after: &after }.check(&mut found);
+        let effect = after.step(setting, added, input);
+        Step { setting, before: &actors.client, input, effect: &effect, after: &after }.check(added, &mut found);
         require!(found, PROGRESS, effect.sends.iter().all(is_sent), "The client's request is not sent.");
     } else if let Input::Message(request) = input {
         let answered = actors.cluster.clone().receive(setting, request);

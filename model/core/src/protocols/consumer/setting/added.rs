@@ -1,4 +1,6 @@
-//! The bounds that were added after `Bounds` was released. That struct cannot gain a field.
+//! The bounds and rules that were added after `Bounds` and `Rules` were released. Those structs cannot gain a field.
+
+pub(in crate::protocols::consumer) use fencepost_fixtures::variants::added::ConsumerRules as AddedRules;
 
 use super::bounds::{Bounds, Setting};
 use crate::protocols::consumer::actors::ActorState;

@@ -215,7 +215,12 @@ impl Observed<'_> {
             let complete = if new.isr == 0 { new.elr } else { new.isr };
             return require(complete & active == 0, "elects no leader, although a complete replica is available");
         }
-        require(new.leader == old.leader || active & bit(new.leader) != 0, "elects a fenced or stopping broker")
+        // The heartbeat that unfences a broker does not ask for a shutdown, so that broker can be elected.
+        let has_returned = matches!(self.input, Input::Timer(Timer::Unfence(broker)) if broker == new.leader);
+        require(
+            new.leader == old.leader || has_returned || active & bit(new.leader) != 0,
+            "elects a fenced or stopping broker",
+        )
     }
 }
 
