@@ -41,8 +41,8 @@ rows:
   - G4
   - G9
 - configuration: gaps/kafka-4.4/crash
-  unique: 1748
-  generated: 3113
+  unique: 1750
+  generated: 3115
   fails:
     G1: 7
     G2: 7
@@ -52,8 +52,8 @@ rows:
   - G4
   - G9
 - configuration: gaps/gaps-closed/crash
-  unique: 2102
-  generated: 3740
+  unique: 2090
+  generated: 3731
   fails: {}
   vacuous:
   - G4

@@ -599,8 +599,8 @@ rows:
     seed: 7
     number: 5000
     steps: 100
-  unique: 179214
-  generated: 240935
+  unique: 179401
+  generated: 241310
   fails:
     P1c: 53
     P4b: 55
@@ -609,24 +609,24 @@ rows:
     seed: 7
     number: 5000
     steps: 100
-  unique: 179188
-  generated: 240946
+  unique: 179375
+  generated: 241321
   fails: {}
 - configuration: replication/proposal-kept/three-brokers-lossy
   simulated:
     seed: 7
     number: 5000
     steps: 100
-  unique: 177001
-  generated: 218726
+  unique: 175845
+  generated: 214864
   fails: {}
 - configuration: replication/proposal-kept/three-brokers-unclean
   simulated:
     seed: 7
     number: 5000
     steps: 100
-  unique: 202654
-  generated: 279537
+  unique: 202752
+  generated: 279590
   fails: {}
 - configuration: replication/proposal-kept/three-brokers-move
   simulated:

@@ -63,6 +63,17 @@ impl Image {
         (self.fenced | self.shutting) & bit(broker) == 0
     }
 
+    /// The leader, or [`NOBODY`] if a late heartbeat has elected a broker that is shutting down. That broker's next
+    /// heartbeat asks for the shutdown again, and ends its leadership. The model leaves that heartbeat out.
+    pub(super) fn lasting_leader(&self) -> u8 {
+        if self.shutting & bit(self.leader) == 0 { self.leader } else { NOBODY }
+    }
+
+    /// True if the broker must be fenced before its next process registers.
+    pub(super) fn needs_fencing(&self, broker: u8) -> bool {
+        self.is_active(broker) || self.leader == broker
+    }
+
     /// True if a record has no room for a higher leader epoch.
     pub(super) fn has_last_epoch(&self) -> bool {
         usize::from(self.epoch.cast_unsigned()) + 1 == MAX_EPOCHS
@@ -248,7 +259,7 @@ impl Controller {
         // Kafka rejects the registration until the old session has expired. Fencing first also ensures that a restarted
         // leader, which may have lost records, never writes in its old epoch again.
         // Mutant: `RegistersUnfenced` skips the fencing, so the leader keeps its epoch.
-        if self.now.is_active(broker) && !bugs.has(Mutant::RegistersUnfenced) {
+        if self.now.needs_fencing(broker) && !bugs.has(Mutant::RegistersUnfenced) {
             ruling.trail.mark(Label::RegisterFences);
             let next = self.without(setting, bugs, broker, true, &mut ruling.trail);
             self.publish(setting, next, &mut ruling);

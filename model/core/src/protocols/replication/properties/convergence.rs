@@ -150,7 +150,7 @@ fn observable(mut state: State) -> State {
 
 fn leader(state: &State) -> Option<&Broker> {
     let now = &state.actors.controller.now;
-    let leader = state.actors.brokers().get(usize::from(now.leader))?;
+    let leader = state.actors.brokers().get(usize::from(now.lasting_leader()))?;
     (leader.leads() && leader.leader_epoch == now.epoch).then_some(leader)
 }
 

@@ -49,7 +49,7 @@ fn unmet(model: &Replication, actors: &Actors) -> Option<&'static str> {
     if live().any(|(id, one)| now.broker_epochs[usize::from(id)] != one.broker_epoch || !now.is_active(id)) {
         return Some("every running broker registers and is unfenced");
     }
-    let Some(leader) = brokers.get(usize::from(now.leader)) else {
+    let Some(leader) = brokers.get(usize::from(now.lasting_leader())) else {
         // A broker that stays away may be the only one that can be elected.
         return (live().count() == brokers.len()).then_some("the partition has a leader if all brokers run");
     };

@@ -292,7 +292,7 @@ impl<'a> Rendering<'a> {
         self.steps.push(Step { answer: Some(answer), sends, state: Some(state), ..step });
     }
 
-    /// Appends the steps for a registration. If the broker was still active, a step that fences it comes first.
+    /// Appends the steps for a registration. If the broker was still active or the leader, a step that fences it comes first.
     fn registers(&mut self, before: &WorldState<Replication>, broker: u8, broker_epoch: u8, is_clean: bool) {
         let mut now = before.actors.controller.now;
         let last = self.state.actors.controller.now;
@@ -300,7 +300,7 @@ impl<'a> Rendering<'a> {
             // The broker has restarted again and already registered with a higher epoch, so the trace needs no step.
             return;
         }
-        if now.is_active(broker) && last.index > now.index + 1 {
+        if now.needs_fencing(broker) && last.index > now.index + 1 {
             let mut between = before.actors.controller.clone();
             let model = &self.world.protocol;
             between.step(&model.setting, &model.added, Input::Timer(Timer::Fence(broker)));
