@@ -64,15 +64,15 @@
       <artifactId>kafka-server-common</artifactId>
       <version>${kafka.version}</version>
     </dependency>
-    <!-- For the scenarios that run Kafka Streams. Their stores are in memory. -->
+    <!-- For the scenarios that run Kafka Streams. Their stores are in memory, and its Jackson must not replace ours. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
       <version>${kafka.version}</version>
       <exclusions>
         <exclusion>
-          <groupId>org.rocksdb</groupId>
-          <artifactId>rocksdbjni</artifactId>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
