@@ -158,6 +158,8 @@ def main(releases: list[str]) -> None:
                 formats.stories_and_histories(old, MODEL, CONFORMANCE)
             if release == formats.PROMISES.name:
                 formats.histories_with_a_promise(old, MODEL, CONFORMANCE)
+            if release == formats.EXPORTED_BUGS.name:
+                formats.exported_bugs(old, MODEL, CONFORMANCE)
             if (examples := old / "conformance/bugs/exported.yaml").exists():
                 formats.require_passes(release, old, CONFORMANCE, examples)
             questions(release, old)

@@ -18,6 +18,7 @@ BUG_NAMES = SAMPLES.with_name("cce64f4f")
 EXPORTS = SAMPLES.with_name("91345319")
 STORIES = SAMPLES.with_name("048afba7")
 PROMISES = SAMPLES.with_name("2fd3a43c")
+EXPORTED_BUGS = SAMPLES.with_name("ac1e8b74")
 
 
 def keys(value: object, path: str = "") -> Iterator[str]:
@@ -141,6 +142,18 @@ def histories_with_a_promise(old: Path, model: Path, conformance: Path) -> None:
     options = ["--count=5", "--out=saved", "--json=test.json"]
     run(old, conformance, "test", "--target=python3 wrong.py", *options, codes=(1,))
     require_keys(PROMISES / "test.json", old / "test.json")
+
+
+def exported_bugs(old: Path, model: Path, conformance: Path) -> None:
+    """The regression tests that `export BUG` wrote still match the model, and still tell each bug from its fix."""
+    run(old, model, "check", "model/stories")
+    folder = Path(shutil.copytree(EXPORTED_BUGS / "exported", old / "exported"))
+    bugs = ["KIP-1251", "stale-abort-entry", "lost-ack"]
+    run(old, model, "export", *bugs, f"--directory={folder}", "--check")
+    require_passes(EXPORTED_BUGS.name, old, conformance, folder)
+    for bug in bugs:
+        [twin] = folder.glob(f"*/bugs/{bug.lower()}-twin.yaml")
+        run(old, conformance, "replay", twin, f"--rule={bug}=undone", codes=(1,))
 
 
 def require_passes(release: str, old: Path, conformance: Path, file: Path) -> None:
