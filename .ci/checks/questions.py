@@ -5,10 +5,14 @@ bounds. The keys come from `check --print-schema`, so a new key is covered witho
 are each finding's configuration with its fix alone. The gate fails on a panic, a hang, an invalid trace, a trace that
 fails or is inconclusive on the reference, engines that differ, or a violation of a fixed variant that is neither a
 finding nor explained in model/causes.
+
+With --target, it instead replays random paths of a release's models on that driver, and on the reference. Half of the
+keys, or all of them, get a uniform value of their range. Every path must be exported, and must pass on both.
 """
 
 import argparse
 import json
+import math
 import os
 import random
 import re
@@ -17,6 +21,7 @@ import subprocess
 import sys
 import tempfile
 from collections import Counter
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
@@ -32,17 +37,34 @@ HANG_SECONDS = 120
 MUTANT_PERIOD = 5
 # About one in this many of the budgets that accept `any` gets it.
 UNLIMITED_PERIOD = 8
-FINDINGS = Path(__file__).resolve().parents[2] / "model/core/findings"
+# Failures come in groups, so many mixes of bounds with few paths each find the most.
+PATHS_PER_MIX = 2
+# One start of the driver replays the paths of this many mixes.
+MIXES_PER_REPLAY = 100
+REPLAY_SECONDS = 1800
+# A refusal takes back one in this many of the keys that may have caused it.
+TAKEN_BACK_PERIOD = 5
+# The most values that a uniform draw puts into a list.
+LONGEST_LIST = 4
+# A driver runs one release, and a trace delivers a fetch in one step. So paths on a driver keep these keys off.
+KEPT_OFF = {"replication": {"split_fetches": "false", "old_formats": "none"}, "fencing": {"other": "none"}}
+# These named bounds give one broker the rules of an older release, which no key changes.
+MIXED_RELEASES = ("protocol-raised-", "old-broker-")
+ROOT = Path(__file__).resolve().parents[2]
+FINDINGS = ROOT / "model/core/findings"
 Json = dict[str, Any]
+Choose = Callable[[list[str]], list[str]]
 
 
 class WrongAnswerError(Exception):
     """The arguments are the kind of failure and the evidence."""
 
 
-def run(*command: str, text: str | None = None, codes: tuple[int, ...] = (0, 1, 2)) -> subprocess.CompletedProcess[str]:
+def run(
+    *command: str, text: str | None = None, codes: tuple[int, ...] = (0, 1, 2), seconds: int = HANG_SECONDS
+) -> subprocess.CompletedProcess[str]:
     try:
-        done = subprocess.run(command, input=text, capture_output=True, text=True, check=False, timeout=HANG_SECONDS)
+        done = subprocess.run(command, input=text, capture_output=True, text=True, check=False, timeout=seconds)
     except subprocess.TimeoutExpired:
         raise WrongAnswerError("HANG", " ".join(command)) from None
     if done.returncode not in codes or "panicked" in done.stderr:
@@ -65,6 +87,19 @@ def value(schema: Json, rng: random.Random, *, small: bool) -> str:
     low, high = schema["minimum"], schema["maximum"]
     wide = [low + 1, rng.randint(low, min(high, 8))] if small else [high, rng.randint(low, high)]
     return str(min(high, rng.choice([low, low + 1, low + 2, *wide])))
+
+
+def uniform(schema: Json, rng: random.Random) -> str:
+    """Draws any value of the range. `value` prefers the smallest ones, because a check must visit every state."""
+    if "anyOf" in schema:
+        return uniform(rng.choice(schema["anyOf"]), rng)
+    if schema.get("type") == "array":
+        length = rng.randint(schema.get("minItems", 0), min(LONGEST_LIST, schema.get("maxItems", LONGEST_LIST)))
+        return ",".join(uniform(schema["items"], rng) for _ in range(length)) or "none"
+    if "enum" in schema:
+        return value(schema, rng, small=False)
+    unlimited = ["any"] if schema.get("pattern") == "^any$" else []
+    return str(rng.choice([*range(schema["minimum"], schema["maximum"] + 1), *unlimited]))
 
 
 @dataclass
@@ -94,7 +129,7 @@ class Protocol:
         return Protocol(name, configurations, variants, fixed, keys, rules)
 
     def draw(self, model: str, rng: random.Random, *, mutant: bool) -> str:
-        """Returns a question that the checker accepts. After a refusal it takes back one change, and tries again."""
+        """Returns a question that the checker accepts."""
         _, own, bounds = rng.choice([parts for parts in self.configurations if "+" in parts[1] or not mutant])
         variant = rng.choice([self.fixed, self.fixed, own.split("+")[0], rng.choice(self.variants)])
         if mutant:
@@ -104,15 +139,42 @@ class Protocol:
         changes = {key: value(self.keys[key], rng, small=many) for key in keys}
         for rule in rng.sample(list(self.rules), rng.choice([0, 0, 0, 0, 0, 0, 1, 2])):
             changes[f"rule.{rule}"] = value(self.rules[rule], rng, small=False)
-        while True:
-            question = ":".join([f"{self.name}/{variant}/{bounds}", *(f"{key}={new}" for key, new in changes.items())])
-            refusal = run(model, "check", "--list", question, codes=(0, 2)).stderr
-            if not refusal:
-                return question
-            if not changes:
-                return self.draw(model, rng, mutant=mutant)
-            named = [key for key in changes if key.removeprefix("rule.") in re.findall(r"[\w.]*\w", refusal)]
-            del changes[rng.choice(named or list(changes))]
+        question = accepted(model, f"{self.name}/{variant}/{bounds}", changes, lambda keys: [rng.choice(keys)])
+        return question or self.draw(model, rng, mutant=mutant)
+
+    def mix(self, model: str, release: str, rng: random.Random) -> str:
+        """Returns a question about the release that the checker accepts, with uniform values."""
+        bounds = rng.choice([parts[2] for parts in self.configurations if not parts[2].startswith(MIXED_RELEASES)])
+        off = KEPT_OFF.get(self.name, {})
+        free = [key for key in self.keys if key not in off]
+        keys = rng.sample(free, len(free) // rng.choice([1, 2]))
+        changes = {key: uniform(self.keys[key], rng) for key in keys}
+
+        def largest(suspects: list[str]) -> list[str]:
+            """Most refusals are about a sum. Each attempt starts the checker, so several keys go at once."""
+            ranked = sorted(suspects, key=lambda key: -max(map(int, re.findall(r"\d+", changes[key])), default=0))
+            return ranked[: math.ceil(len(ranked) / TAKEN_BACK_PERIOD)]
+
+        base = changed(f"{self.name}/{release}/{bounds}", off)
+        question = accepted(model, base, changes, largest)
+        if question is None:
+            raise WrongAnswerError("REFUSED", base)
+        return question
+
+
+def changed(configuration: str, changes: dict[str, str]) -> str:
+    return ":".join([configuration, *(f"{key}={new}" for key, new in changes.items())])
+
+
+def accepted(model: str, configuration: str, changes: dict[str, str], choose: Choose) -> str | None:
+    """Returns the configuration with the changes that the checker accepts. Each refusal takes back chosen ones."""
+    while refusal := run(model, "check", "--list", changed(configuration, changes), codes=(0, 2)).stderr:
+        if not changes:
+            return None
+        named = [key for key in changes if key.removeprefix("rule.") in re.findall(r"[\w.]*\w", refusal)]
+        for key in choose(named or list(changes)):
+            del changes[key]
+    return changed(configuration, changes)
 
 
 def check(model: str, *arguments: str) -> list[Json]:
@@ -216,8 +278,65 @@ def ask(number: int, protocols: list[Protocol], args: argparse.Namespace) -> str
     except WrongAnswerError as error:
         kind, detail = error.args
     if kind.isupper() or (args.verbose and detail):
-        print(f"{kind}: {question}\n    " + detail.strip().replace("\n", "\n    ") + "\n", end="", flush=True)
+        report(kind, question, detail)
     return kind
+
+
+def report(kind: str, subject: str, detail: str) -> str:
+    print(f"{kind}: {subject}\n    " + detail.strip().replace("\n", "\n    ") + "\n", end="", flush=True)
+    return kind
+
+
+def failures(traces: str, args: argparse.Namespace, target: str) -> dict[str, tuple[str, str] | None]:
+    """Replays traces, and returns for each id the kind of failure and the evidence, or None after a pass."""
+    options = [f"--target={target}", "--step-timeout=60", "--format=json"]
+    replayed = run(args.conformance, "replay", *options, "-", text=traces, seconds=REPLAY_SECONDS)
+    results = json.loads(replayed.stdout or "{}").get("traces")
+    if not results:
+        raise WrongAnswerError("NO REPLAY", f"{replayed.stdout[:1500]}{replayed.stderr[-600:]}")
+    place = "THE REFERENCE" if target == "reference" else "THE TARGET"
+
+    def failure(verdict: str, why: Json) -> tuple[str, str] | None:
+        evidence = f"step {why['at'][0]}, {why['doing']}: {why['message']}" if verdict == "failed" else json.dumps(why)
+        return None if verdict == "passed" else (f"{verdict.upper()} ON {place}", evidence)
+
+    return {one["id"]: failure(one["verdict"], one.get("why", {})) for one in results}
+
+
+def walk(mixes: range, protocols: list[Protocol], args: argparse.Namespace) -> Counter[tuple[str, str]]:
+    """Replays the random paths of these mixes, and counts the results by model and kind."""
+    totals: Counter[tuple[str, str]] = Counter()
+    traces: list[str] = []
+    sources: dict[str, tuple[str, list[str]]] = {}
+    for number in mixes:
+        rng, protocol = random.Random(f"{args.seed}/mix/{number}"), protocols[number % len(protocols)]
+        # Each mix has its own seed, so that the ids of the traces differ even if the bounds are the same.
+        options = [f"--seed={args.seed + number}", f"--count={PATHS_PER_MIX}", f"--depth={args.depth}"]
+        try:
+            export = ["simulate", protocol.mix(args.model, args.release, rng), *options]
+            traces.append(run(args.model, *export, codes=(0,)).stdout)
+        except WrongAnswerError as error:
+            totals[protocol.name, report("NO TRACE", f"mix {number}", "\n".join(error.args))] += PATHS_PER_MIX
+            continue
+        sources |= dict.fromkeys(re.findall(r"^id: (\S+)", traces[-1], re.MULTILINE), (protocol.name, export))
+    replays = [failures("---\n".join(traces), args, target) for target in (args.target, "reference") if traces]
+    for trace, (name, export) in sources.items():
+        found = [replay.get(trace, ("NOT RUN", "")) for replay in replays]
+        kinds = [report(one[0], f"{trace}\n    {' '.join(export)}", one[1]) for one in found if one]
+        totals[name, kinds[0] if kinds else "passed"] += 1
+    return totals
+
+
+def walk_all(protocols: list[Protocol], args: argparse.Namespace) -> int:
+    print(f"seed {args.seed}, {args.paths} paths of Kafka {args.release}", flush=True)
+    mixes = range(math.ceil(args.paths / PATHS_PER_MIX))
+    parts = [mixes[first : first + MIXES_PER_REPLAY] for first in mixes[::MIXES_PER_REPLAY]]
+    with ThreadPoolExecutor(args.jobs) as pool:
+        totals = sum(pool.map(lambda part: walk(part, protocols, args), parts), Counter())
+    for (name, kind), count in sorted(totals.items()):
+        print(f"{name}: {count} {kind}")
+    passed = sum(count for (_, kind), count in totals.items() if kind == "passed")
+    return 0 if mixes and passed == len(mixes) * PATHS_PER_MIX else 1
 
 
 def main() -> int:
@@ -232,10 +351,17 @@ def main() -> int:
     parser.add_argument("--mutants", action="store_true", help="ask only about mutants")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--verbose", action="store_true", help="also print why a question has no trace or no verdict")
+    paths = parser.add_argument_group("random paths on a driver")
+    paths.add_argument("--target", metavar="COMMAND", help="the driver of the release")
+    paths.add_argument("--release", help="default: the newest Kafka")
+    paths.add_argument("--paths", type=int, default=5000, help="shared evenly among the models")
+    paths.add_argument("--depth", type=int, default=50, help="steps of the model per path")
     args = parser.parse_args()
-    args.protocols = args.protocols or model_names(args.model)
+    protocols = [Protocol.read(args.model, name) for name in args.protocols or model_names(args.model)]
+    if args.target:
+        args.release = args.release or run(str(ROOT / "conformance/drivers/newest-kafka"), codes=(0,)).stdout.strip()
+        return walk_all(protocols, args)
     print(f"seed {args.seed}, {args.count} questions", flush=True)
-    protocols = [Protocol.read(args.model, name) for name in args.protocols]
     numbers = range(-len(fixes(protocols)), args.count)
     with ThreadPoolExecutor(args.jobs) as pool:
         totals = Counter(pool.map(lambda number: ask(number, protocols, args), numbers))
