@@ -183,6 +183,17 @@
       guards: Kafka's classes and the reference agree on 30 seeded sequences.
       needs: [java, programs]
       run: bash .ci/checks/fuzz-kafka.sh 30
+    kafka-paths-sample:
+      guards: Kafka's classes and the reference pass a few seeded random paths of each model.
+      needs: [classes, programs]
+      run: |
+        python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" \
+          --target "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $drivers/kafka/target-$($drivers/newest-kafka)/fencepost-kafka-driver.jar" \
+          --seed 1 --paths 32
+    routes-sample:
+      guards: Kafka's log still shows each known difference between its routes, and no other in those histories.
+      needs: [java]
+      run: $drivers/kafka/routes --count 0
     clients:
       guards: librdkafka gives its documented results under `serve`.
       needs: [programs]

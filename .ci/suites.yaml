@@ -398,6 +398,13 @@ seeds:
     rotates: true
     needs: [programs]
     run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed "$SEED" {}
+  kafka-paths-fresh:
+    guards: Kafka's classes and the reference pass 5,000 fresh random paths of the models, in bounds that are drawn uniformly.
+    needs: [classes, programs]
+    run: |
+      python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" \
+        --target "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $drivers/kafka/target-$($drivers/newest-kafka)/fencepost-kafka-driver.jar" \
+        --seed "$SEED" --paths 5000 --depth 50
   links-fresh:
     guards: The proofs match the models on fresh walks and questions.
     was: [all-links]
@@ -413,6 +420,11 @@ seeds:
     guards: Fresh histories on Kafka's group coordinator show no new bug.
     needs: [classes]
     run: $drivers/kafka/histories --seed "$SEED" --count 3000
+  routes-fresh:
+    guards: Kafka's log gives the same responses by every route in fresh histories, apart from the known differences.
+    rotates: true
+    needs: [classes]
+    run: $drivers/kafka/routes --seed "$SEED" --count 150
   fuzz-kafka-long:
     guards: Kafka's classes and the reference agree on 2,000 sequences from this seed on.
     was: [more-fuzz-kafka]

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Where this process keeps its logs: a directory of its own, in memory where the system has a file system in memory. It goes
  * when the process ends; what a process left that was killed goes when the next one starts.
  */
-final class LogDirectory {
+public final class LogDirectory {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final String PREFIX = "fencepost-kafka-";
 
@@ -19,7 +19,7 @@ final class LogDirectory {
     }
 
     /** A new one, below {@code parent}; null leaves the choice to the driver. */
-    static Path create(String parent) {
+    public static Path create(String parent) {
         Path chosen = parent != null ? Path.of(parent)
             : Files.isWritable(MEMORY) ? MEMORY : Path.of(System.getProperty("java.io.tmpdir"));
         try {

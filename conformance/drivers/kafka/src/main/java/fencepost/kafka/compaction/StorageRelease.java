@@ -55,7 +55,7 @@ public final class StorageRelease {
     }
 
     /** Appends a client's batches, or a marker of the transaction coordinator. */
-    static LogAppendInfo appendAsLeader(UnifiedLog log, MemoryRecords batches, int leaderEpoch, AppendOrigin origin,
+    public static LogAppendInfo appendAsLeader(UnifiedLog log, MemoryRecords batches, int leaderEpoch, AppendOrigin origin,
         VerificationGuard guard, int transactionProtocol) {
         Object[] arguments = {batches, leaderEpoch, origin, RequestLocal.noCaching(), guard, (short) transactionProtocol};
         return (LogAppendInfo) KafkaRelease.call(
@@ -68,7 +68,7 @@ public final class StorageRelease {
     }
 
     /** Closes the log in good order. */
-    static void close(UnifiedLog log) {
+    public static void close(UnifiedLog log) {
         if (BEFORE_CLOSE != null) {
             KafkaRelease.call(BEFORE_CLOSE, log);
         }
@@ -83,7 +83,7 @@ public final class StorageRelease {
     }
 
     /** Index entries have public fields in older releases, and are records in newer ones. */
-    static long indexField(Object entry, String name) {
+    public static long indexField(Object entry, String name) {
         return (long) KafkaRelease.peek(KafkaRelease.field(entry.getClass(), name), entry);
     }
 
