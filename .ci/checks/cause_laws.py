@@ -4,6 +4,7 @@ causes   Every command and format names the same cause for the same path.
 printed  A file and its printed form give the same `check` and the same `hunt`.
 saved    A file from `hunt --save` fails with its bug, and passes with the fix that its first line names. A file for
          which that does not hold says so.
+mutants  No finding or known limit explains a violation that a mutant adds to the design. It runs only if it is named.
 
 A design is a model and a variant, such as consumer/2.2. A model alone stands for its latest release.
 """
@@ -11,13 +12,14 @@ A design is a model and a variant, such as consumer/2.2. A model alone stands fo
 import argparse
 import html
 import json
+import os
 import random
 import re
 import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -26,6 +28,7 @@ from questions import Protocol, value
 
 Json = dict[str, Any]
 KNOWN = ("finding", "kafka_bug", "known_limit", "permitted")
+USUAL = ["causes", "printed", "saved"]
 WALKS = ":walks=300,1,60"
 BUGS = yaml.safe_load(Path("fixtures/history.yaml").read_text())["bugs"]
 # Values for the keys that have Kafka's names. The checker refuses those that a key does not have.
@@ -52,12 +55,14 @@ class Laws:
     dice: random.Random
     count: int
     folder: Path
+    variables: dict[str, str] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         self.protocol = Protocol.read(self.model, self.design.split("/")[0])
 
     def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
-        done = subprocess.run([self.model, *arguments], cwd=self.folder, capture_output=True, text=True, check=False)
+        command, variables = [self.model, *arguments], os.environ | self.variables
+        done = subprocess.run(command, cwd=self.folder, env=variables, capture_output=True, text=True, check=False)
         if "panicked" in done.stderr:
             raise RuntimeError(f"{' '.join(arguments)}\n{done.stderr}")
         return done
@@ -178,19 +183,28 @@ class Laws:
                 found = self.run("check", str(file), "--threads=1", *flags).returncode
                 yield "" if found == code else f"{self.design}: {file.name} {' '.join(flags)} exits with {found}"
 
+    def mutants(self) -> Iterator[str]:
+        # A real mistake has no switch, so the mutant's own name must not be available as a cause.
+        self.variables["FENCEPOST_KEEP_MUTANT"] = "1"
+        names = self.run("variants", "--mutants", self.protocol.name).stdout
+        for mutant in re.findall(r"(?m)^  (\S+)", names):
+            added = [one for one in self.hunted(f"{self.design}+{mutant}")["verdicts"] if one["regression"]]
+            named = [one for one in added if one["finding"] or one["known_limit"]]
+            yield "\n".join(f"{one['configuration']}, {one['name']}, {one['path']}: {one['cause']}" for one in named)
+
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("designs", nargs="+")
     parser.add_argument("--model", type=Path, default="target/release/fencepost-model")
-    parser.add_argument("--law", action="append", choices=["causes", "printed", "saved"], help="default: all")
+    parser.add_argument("--law", action="append", choices=[*USUAL, "mutants"], help=f"default: {', '.join(USUAL)}")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--count", type=int, default=10, help="questions and files per design")
     args = parser.parse_args()
     cases = problems = 0
     for name in args.designs:
         design = name if "/" in name else f"{name}/latest"
-        for law in args.law or ["causes", "printed", "saved"]:
+        for law in args.law or USUAL:
             with tempfile.TemporaryDirectory() as folder:
                 dice = random.Random(f"{args.seed} {design} {law}")
                 results = list(getattr(Laws(str(args.model.resolve()), design, dice, args.count, Path(folder)), law)())

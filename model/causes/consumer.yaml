@@ -13,6 +13,9 @@ unrelated:
   # Validation notices a recreated topic only by accident, when the new topic's epoch is lower.
   KAFKA-7747: [Recreation]
 
+# Kafka's client ignores the validation of a position that it has left (KAFKA-8429), so no limit begins with that.
+except: [LateValidation + ValidationUndefined|ValidationHolds|ValidationBelow|ValidationOtherEpoch]
+
 limits:
 - cause: A late ListOffsets response from the deleted topic raises the last seen epoch, so the new topic's metadata looks stale.
   harm: stale read
@@ -65,11 +68,11 @@ limits:
 
 - cause: The position has no leader epoch, or brokers cannot be asked about it, so it is not validated.
   harm: missed truncation
-  trigger: [UncleanElection < NoEpochToValidate|NotValidated]
+  trigger: ["UncleanElection < NoEpochToValidate|NotValidated, LogsDiverge"]
 
 - cause: A reset gives a position without a leader epoch, so the records that the application read earlier are not validated.
   harm: missed truncation
-  trigger: ["UncleanElection, ResetDone + PositionWithoutEpoch"]
+  trigger: ["UncleanElection, LogsDiverge, ResetDone + PositionWithoutEpoch"]
 
 - cause: A pending seek to the log's start or end hides that the topic was recreated.
   harm: missed truncation
@@ -83,13 +86,17 @@ limits:
   harm: false alarm
   trigger: [CleanElection < OldBroker + OutOfRange]
 
+- cause: An old preferred replica reports a position as out of range, and leads when that error arrives.
+  harm: false alarm
+  trigger: [PrefersReplica < OldBroker + OutOfRange < CleanElection|UncleanElection < FetchRange]
+
 - cause: Without a leader epoch in its requests, the consumer reads records that a replica is about to truncate.
   harm: missed truncation
   trigger: [UncleanElection < OldBroker]
 
 - cause: After several elections, one epoch and offset cannot locate the divergence. The consumer resumes at a guess.
   harm: missed truncation
-  trigger: ["UncleanElection, OtherEpoch + ValidationBelow|ValidationOtherEpoch"]
+  trigger: ["UncleanElection, LogsDiverge, OtherEpoch + ValidationBelow|ValidationOtherEpoch"]
 
 - cause: A guessed divergence offset is committed, and the application resumes there without having read the record before it.
   harm: false alarm
@@ -97,11 +104,11 @@ limits:
 
 - cause: A seek replaces a position before its validation has found the truncation.
   harm: missed truncation
-  trigger: ["UncleanElection, SeekDuringValidation"]
+  trigger: ["UncleanElection, LogsDiverge, SeekDuringValidation"]
 
 - cause: An unclean election loses a transaction marker (KAFKA-20716).
   harm: loss
-  trigger: ["Marker, UncleanElection"]
+  trigger: ["Marker, UncleanElection, LogsDiverge"]
 
 - cause: The application starts from a record that was not yet replicated.
   harm: loss

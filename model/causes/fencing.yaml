@@ -12,6 +12,13 @@ harms:
     response-fits-request, outsider-commit-fenced]
   client: [client-follows-responses]
 
+deleted:
+  limit-a-commit-with-the-current-member:
+  - limit-a-member-rejoins-during-the-assignment
+  - limit-a-heartbeat-fails-and-its-retry
+  - limit-with-all-fields-in-every-heartbeat
+  - rule-commit_check
+
 limits:
 - cause: The group is full, which is fatal for the client.
   harm: stall
@@ -50,9 +57,10 @@ limits:
   fix: commit_check=assignment-epoch-owned
   finding: commit-after-rejoin
 
-- cause: A commit with the current member epoch is accepted for a partition that the member does not own, as after a rejoin.
+- cause: With all fields in every heartbeat, one during onPartitionsAssigned releases a partition that the client then commits.
   harm: zombie commit
-  trigger: [UnownedCommit]
+  trigger: [OutdatedRelease < UnownedCommit]
+  with: heartbeat_fields=all
   fix: commit_check=assignment-epoch-owned
 
 # After a fail-over to a Kafka release, the coordinator has the bugs of that release.

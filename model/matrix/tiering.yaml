@@ -166,6 +166,26 @@ rows:
   - T4
   - T7
   - T10
+- configuration: tiering/kafka-4.4/size-after-upload
+  unique: 476
+  generated: 1317
+  fails:
+    T1: 10
+    T2: 8
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
+- configuration: tiering/tier-checked/size-after-upload
+  unique: 392
+  generated: 1045
+  fails: {}
+  vacuous:
+  - T4
+  - T5
+  - T7
+  - T10
 - configuration: tiering/kafka-4.4/last-tiered
   unique: 644
   generated: 1664
@@ -618,6 +638,8 @@ labels_beyond_smoke:
 - deletion-lands-late
 - expires-by-start
 - expires-by-size
+- surplus-counted
+- outdated-upload-trusted
 - foreign-segment-skipped
 - deletion-retried
 - local-retention-moves-start

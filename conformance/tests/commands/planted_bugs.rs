@@ -60,7 +60,8 @@ fn only_the_planted_bug_is_present(model: &str) {
         let is_right = |other: &&PlantedBug| {
             let pair = [bug.name, other.name];
             // The fixed variant has a few bugs before any is planted.
-            let is_in_base = !other.design.contains(':') || (miscounts && other.name == "size-counted-twice");
+            let is_miscount = ["size-counted-twice", "counted-in-both-tiers"].contains(&other.name);
+            let is_in_base = !other.design.contains(':') || (miscounts && is_miscount);
             other.name == bug.name
                 || is_in_base
                 || IMPLIED.contains(&pair)

@@ -242,10 +242,10 @@
   configuration: fencing/kafka-4.4/general:partitions=2:targets=2:commits=1:give_ups=1:outside=1:assign_step=true
   property: S3
   path: 0/0/7/1/0/0/1/1/1/5/0/1/1/3/5/0/3/2/2/4/2/0/0/6
-- about: limit-a-commit-with-the-current-member
-  configuration: fencing/kafka-4.4/general:targets=1:commits=1:leaves=1:returns=1:interval=true
+- about: limit-with-all-fields-in-every-heartbeat
+  configuration: fencing/kafka-4.4/general:targets=1:commits=1:assign_step=true:outside=2:rule.heartbeat_fields=all
   property: S3
-  path: 0/2/3/1/2/2/0/2/2/3/3/2
+  path: 0/0/0/0/0/1/2/3/2/0/0/0/3
 - about: limit-the-older-release-after-a-fail
   configuration: fencing/fixed/general:partitions=2:targets=2:commits=1:fail_overs=1:other=4.2
   property: S3

@@ -49,7 +49,7 @@ impl Known {
     /// Accepts every name that a report, a page or a script prints, in any letter case. A demo or a fix that several
     /// findings share stands for the most harmful one.
     pub(crate) fn named(name: &str) -> Option<Self> {
-        let wanted = normalized(name);
+        let wanted = normalized(Limit::successors(name).first().map_or(name, String::as_str));
         let is_own = |known: &Self| [known.name(), known.cause_name()].iter().any(|own| normalized(own) == wanted);
         let own = Self::all().find(is_own).map(|known| match known {
             Self::Limit(limit, _) => limit.finding().map_or(known, Self::Finding),

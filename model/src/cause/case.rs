@@ -119,6 +119,13 @@ impl<'a> Lab<'a> {
         self.case(question, case.property, &case.script)
     }
 
+    /// The violations of other properties that the path has before its last step.
+    pub(super) fn earlier_violations(&self, case: &Case) -> Vec<Case> {
+        let others = (0..case.custom.subject.properties().len()).filter(|property| *property != case.property);
+        let cases = others.filter_map(|property| self.case(case.question.clone(), property, &case.script));
+        cases.filter(|other| other.path.steps() < case.path.steps()).collect()
+    }
+
     /// True if the same steps still violate the property after the repairs.
     pub(crate) fn survives<'r>(&self, case: &Case, repairs: impl IntoIterator<Item = &'r Repair>) -> bool {
         self.moved(case, repaired(&case.question, repairs)).is_some()

@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
 use serde::Deserialize;
@@ -23,6 +24,12 @@ pub(super) struct Limits {
     /// The triggers of the violations that a Kafka bug does not explain, by its id.
     #[serde(default)]
     pub(super) unrelated: IndexMap<String, Vec<String>>,
+    /// The trigger of the violations that no limit explains.
+    #[serde(default)]
+    pub(super) except: Vec<String>,
+    /// The released name of each deleted limit, with the causes that its violations have now. The first is a limit.
+    #[serde(default)]
+    pub(super) deleted: IndexMap<String, Vec<String>>,
     pub(super) limits: Vec<Limit>,
 }
 
@@ -86,8 +93,15 @@ impl Limit {
         let has = |wanted: &Repair| {
             case.custom.rules.iter().any(|rule| *wanted == Repair::rule(&rule.name, &text(&rule.value)))
         };
-        let limits = Limits::of(case.custom.protocol).into_iter().flat_map(|file| file.violating(property));
+        let file = Limits::of(case.custom.protocol).filter(|file| !Trigger(&file.except).is_on(&path));
+        let limits = file.into_iter().flat_map(|file| file.violating(property));
         limits.filter(move |limit| limit.with.as_ref().is_none_or(has) && limit.trigger().is_on(&path))
+    }
+
+    /// The causes that have replaced the deleted limit with this name. Empty for any other name.
+    pub(crate) fn successors(name: &str) -> &'static [String] {
+        let mut deleted = MODELS.iter().filter_map(|model| Limits::of(model.name())).flat_map(|file| &file.deleted);
+        deleted.find(|(own, _)| normalized(own) == normalized(name)).map_or(&[], |(_, causes)| causes)
     }
 
     pub(crate) fn trigger(&self) -> Trigger<'_, String> {

@@ -284,6 +284,10 @@ impl Lab<'_> {
                 (Some(_), false) => {}
             }
         }
+        // A fix can soften the later harm of an unknown mistake, which makes that harm no case of its bug.
+        if accidental.iter().any(|cause| !cause.is_new()) && self.follows_a_new_cause(case) {
+            accidental.retain(Cause::is_new);
+        }
         let limit = Cause::without_repair(self, case).limit().map(Cause::Limit);
         let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
         // The repair has removed this violation if the one that remains has a cause of its own. That is a known one, or a
@@ -310,6 +314,11 @@ impl Lab<'_> {
             .or_else(beside_another);
         let by_accident = || accidental.first().map(|cause| earlier_bug(cause, &unconfirmed).unwrap_or(cause.clone()));
         known.or_else(by_accident).unwrap_or_else(several)
+    }
+
+    /// True if an earlier step of the path violates another property, and has no known cause.
+    fn follows_a_new_cause(&self, case: &Case) -> bool {
+        self.earlier_violations(case).iter().any(|earlier| self.cause_within_bounds(earlier).is_new())
     }
 
     /// True for a bug that Kafka has fixed, if the same steps still fail with today's rules. Its fix then only delays them.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use fencepost_fixtures::variants::design::is_part_of;
+use fencepost_fixtures::variants::design::{harm_of, is_part_of};
 use indexmap::IndexMap;
 use serde::Deserialize;
 
@@ -153,6 +153,17 @@ impl Repair {
     pub(super) fn skips_a_fix(&self, custom: &Custom) -> bool {
         let Self::Rule { key, .. } = self else { return false };
         Self::all(custom).iter().any(|fix| fix != self && fix.changes(key) && !fix.kafka_bugs(custom).is_empty())
+    }
+
+    /// True if this change also sets that rule, which was once a part of it.
+    pub(crate) fn implies(&self, rule: &str) -> bool {
+        matches!(self, Self::Rule { key, .. } if is_part_of(rule, key))
+    }
+
+    /// A sentence that starts with a space if the change does harm of its own, and otherwise nothing.
+    pub(crate) fn warning(&self) -> String {
+        let harm = if let Self::Rule { key, value, .. } = self { harm_of(key, value) } else { None };
+        harm.map(|harm| format!(" But {harm}.")).unwrap_or_default()
     }
 
     pub(crate) fn changes(&self, rule: &str) -> bool {

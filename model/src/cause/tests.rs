@@ -22,7 +22,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         let refusal = registry.customize(&super::repaired(&question, rules.iter().flatten().copied())).err();
         assert_eq!(refusal.map(|error| error.to_string()), None, "{owner}");
     };
-    let Limits { harms, unrelated, limits } = Limits::of(protocol).expect("a file");
+    let Limits { harms, unrelated, except, deleted, limits } = Limits::of(protocol).expect("a file");
     // Only some configurations have an optional property.
     let own = registry.subjects().filter(|subject| subject.name().starts_with(&format!("{protocol}/")));
     let fullest = own.chain([&model]).max_by_key(|subject| subject.properties().len()).expect("a configuration");
@@ -35,6 +35,14 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
     for (id, trigger) in unrelated {
         assert!(history().bugs.iter().any(|bug| bug.id == *id && bug.protocol == protocol), "{id}");
         check(id, Trigger(trigger).names().collect(), &[]);
+    }
+    if !except.is_empty() {
+        check("except", Trigger(except).names().collect(), &[]);
+    }
+    for (name, causes) in deleted {
+        let is_limit = |name: &String| limits.iter().any(|limit| limit.name() == *name);
+        assert!(!is_limit(name) && is_limit(&causes[0]), "{name}");
+        assert!(causes.iter().all(|cause| is_limit(cause) || cause.starts_with("rule-")), "{name}");
     }
     for limit in limits {
         let rules = [&limit.fix, &limit.with, &limit.remains_with].map(Option::as_ref);

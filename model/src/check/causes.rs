@@ -8,7 +8,7 @@
 use fencepost_fixtures::variants::design::{Fix, is_part_of};
 
 use crate::bugs::Known;
-use crate::cause::{Case, Cause, Diagnosis, Lab, Repair, repaired};
+use crate::cause::{Case, Cause, Diagnosis, Lab, Limit, Repair, repaired};
 use crate::engine::limits::Cut;
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
@@ -31,7 +31,8 @@ pub(crate) fn bugs_of_model(given: &str, custom: &Custom) -> Vec<String> {
 
 /// Checks a name that a user has written, and returns the causes that it selects. The design need not have them.
 pub(crate) fn resolve(given: &str, custom: &Custom, registry: &Registry) -> Result<Vec<String>, UnknownName> {
-    let own = bugs_of_model(given, custom);
+    let successors = Limit::successors(given);
+    let own = if successors.is_empty() { bugs_of_model(given, custom) } else { successors.to_vec() };
     if !own.is_empty() {
         return Ok(own);
     }

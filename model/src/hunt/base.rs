@@ -12,7 +12,6 @@ use super::stored::Stored;
 use super::triage::name;
 use crate::cause::{Case, Cause, Repair, repaired};
 use crate::findings::Finding;
-use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
 use crate::registry::shipped::Shipped;
@@ -34,25 +33,18 @@ pub(super) struct Base {
     has_no_mutant: bool,
     /// The rules in which the design differs, with the design's values.
     changes: Vec<(String, String)>,
-    /// Those of `changes` that fix a known cause of the base.
-    fixes: Vec<(String, String)>,
     pub(super) is_fixed_variant: bool,
 }
 
 impl Base {
     /// `design` has the rules of `question`.
-    pub(super) fn new(registry: &Registry, question: &Question, design: &Custom) -> Self {
+    pub(super) fn new(question: &Question, design: &Custom) -> Self {
         let own = Name::of(&question.base);
         let name = Name { mutant: None, ..own }.to_string();
-        let plain = Question { base: name.clone(), ..Question::default() };
-        // A protocol of another crate may have a mutant without its control.
-        let base = registry.customize(&plain).unwrap_or_else(|_| design.clone());
         let changes = design.changed_rules.clone();
-        let mut fixes = repaired(&plain, &Repair::all(&base)).rules;
-        fixes.retain(|fix| changes.contains(fix));
         let is_fixed_variant =
             Shipped::named(design.protocol).is_some_and(|shipped| ["fixed", shipped.fixed].contains(&own.variant));
-        Self { has_no_mutant: name == question.base, name, changes, fixes, is_fixed_variant }
+        Self { has_no_mutant: name == question.base, name, changes, is_fixed_variant }
     }
 
     pub(super) fn has_changed(&self, rule: &str) -> bool {
@@ -101,12 +93,6 @@ impl Hunt<'_> {
             return self.base_has_stored(cause, case);
         }
         let mut question = self.base.within(&case.question);
-        // A fix changes the steps and the bounds that other causes need, so the base may have them in any bounds.
-        if self.lab.moved(case, Question { rules: self.base.fixes.clone(), ..question.clone() }).is_some()
-            && self.base_has_stored(cause, case)
-        {
-            return true;
-        }
         let mut applied = Vec::new();
         loop {
             let other = match self.lab.shortest(&question, case.property, &self.lab.limits) {

@@ -131,11 +131,15 @@ pub(crate) struct Outcome {
 
 /// Each hunt needs evidence of its own.
 pub(crate) fn conclusion(outcomes: &[Outcome]) -> Conclusion {
+    ledger_of(outcomes).close()
+}
+
+pub(crate) fn ledger_of(outcomes: &[Outcome]) -> Ledger {
     let mut ledger = Ledger::default();
     for outcome in outcomes {
         outcome.enter(&mut ledger);
     }
-    ledger.close()
+    ledger
 }
 
 impl Outcome {
@@ -235,7 +239,7 @@ impl<'a> Hunt<'a> {
             failed_assertion: None,
         };
         Ok(Self {
-            base: Base::new(registry, &question, &custom),
+            base: Base::new(&question, &custom),
             stored: Stored::all(registry, custom.protocol),
             general: least,
             limits: Limits { interrupted: Arc::default(), ..limits.clone() },

@@ -179,7 +179,7 @@ fn description(entry: &Entry, with_harm: bool) -> String {
     sentences.extend(match cause {
         Cause::Several => Some("It disappears only if several rules change.".to_owned()),
         Cause::Permitted(_) => Some("The protocol does not promise the property there.".to_owned()),
-        _ => cause.repair().map(|repair| format!("It disappears {repair}.")),
+        _ => cause.repair().map(|repair| format!("It disappears {repair}.{}", repair.warning())),
     });
     sentences.extend(regression.map(|regression| match regression {
         Regression::NotInBase if cause.limit().is_some() && cause.reported_finding().is_none() => {

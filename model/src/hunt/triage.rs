@@ -116,6 +116,9 @@ pub(super) fn name(cause: &Cause, case: &Case) -> String {
 
 /// Checks the argument of `--until`, and returns the own names of the bugs, the other cause or the property that it means.
 pub(super) fn causes_named(name: &str, custom: &Custom) -> Result<Vec<String>, UnknownName> {
+    if let successors @ [_, ..] = Limit::successors(name) {
+        return Ok(successors.to_vec());
+    }
     cause_named(name, custom).map(|own| vec![own]).or_else(|unknown| {
         let (subject, mut names) = (&custom.subject, bugs_of_model(name, custom));
         names.extend(
@@ -215,7 +218,9 @@ impl Found {
     /// True if the repair also fixes a finding or a known limit that was not found yet, and that these bounds allow.
     /// The repair of a new cause may also remove the code that a mutant is planted in.
     pub(super) fn hides_cause(&self, repair: &Repair, custom: &Custom) -> bool {
-        let mut missing = repair.findings(custom.protocol).filter(|finding| self.entry(finding.name).is_none());
+        let parts = FINDINGS.iter().filter(|finding| finding.notes.rule.is_some_and(|(key, _)| repair.implies(key)));
+        let fixed = repair.findings(custom.protocol).chain(parts.filter(|one| one.notes.protocol == custom.protocol));
+        let mut missing = fixed.filter(|finding| self.entry(finding.name).is_none());
         let is_new = || repair.findings(custom.protocol).next().is_none();
         let mutant = Name::of(custom.subject.name().split(':').next().unwrap_or_default()).mutant;
         let Observed { faults, .. } = custom.subject.observed().unwrap_or_default();

@@ -171,3 +171,82 @@ fn a_tombstone_that_an_undecided_or_aborted_record_replaces_is_missed_only_above
         &["delete-retention-honoured (S7) fails", "truncated-marker"],
     );
 }
+
+#[test]
+fn each_way_to_miscount_a_tiered_log_has_its_own_finding() {
+    let folder = Folder::new();
+    for (bounds, finding) in [
+        ("size", "size-counted-twice"),
+        ("size-after-upload", "counted-in-both-tiers"),
+        (
+            "general:uploaded=1:writes=1:rolls=1:retention_size=2:store_failures=1:late_records=1",
+            "counted-in-both-tiers",
+        ),
+    ] {
+        let name = format!("tiering/4.4.0/{bounds}:rule.waits_for_log_start=true");
+        assert_eq!(cause(&folder, &name, "log-start-justified"), finding, "{bounds}");
+    }
+    let name = "tiering/4.4.0/size-after-upload";
+    expect(&folder, &format!("check {name} --rule counted-in-both-tiers=applied"), 0, &[]);
+    expect(&folder, &format!("check {name} --rule size-counted-twice=applied"), 1, &["counted-in-both-tiers"]);
+    // This value was released as the fix of both.
+    expect(&folder, &format!("check {name} --rule counts_offsets_once=true"), 0, &[]);
+    expect(&folder, "check tiering/fixed/size-after-upload --rule counts_offsets_once=false", 1, &["both-tiers"]);
+}
+
+/// A sample of the law `mutants` in `.ci/checks/cause_laws.py`. Kafka 4.4 has no such violation in these bounds.
+#[test]
+fn no_known_cause_explains_a_mutant() {
+    let late = "start.ends=1,0,0:start.read=1:appends=0,1,0:metadata=1:seeks=1:targets=offset-1";
+    for (design, bounds, property) in [
+        ("fencing/4.4+member-epoch-before-revocation", "targets=1:commits=1", "no-zombie-commit"),
+        ("fencing/4.4+commit-without-ownership", "commits=1", "no-zombie-commit"),
+        ("tiering/4.4+last-upload-counted-twice", "uploaded=1:retention_size=1", "log-start-justified"),
+        (
+            "tiering/4.4+failed-copy-counted",
+            "writes=1:rolls=1:retention_size=1:store_failures=1",
+            "log-start-justified",
+        ),
+        (
+            "tiering/4.4+segment-counted-per-epoch",
+            "writes=2:rolls=1:retention_size=2:epoch_bumps=1",
+            "log-start-justified",
+        ),
+        ("tiering/4.4+both-tiers-counted", "uploaded=2:retention_size=2:shrinks=1:restarts=1", "log-start-justified"),
+        ("consumer/4.4+reply-after-seek", &format!("{late}:unclean=1"), "no-false-truncation"),
+        ("consumer/4.4+reply-after-seek", &format!("{late}:start.epoch=1:recreations=1"), "no-false-truncation"),
+    ] {
+        let (folder, check) = (Folder::new(), format!("fencepost-model check {design}/general:{bounds} --json r.json"));
+        folder.shell(&check).env("FENCEPOST_KEEP_MUTANT", "1").output().expect("it starts");
+        let report = folder.report();
+        let found = report["verdicts"].as_array().expect("a list").iter().find(|one| one["name"] == property);
+        let found = found.unwrap_or_else(|| panic!("{design} does not violate {property}"));
+        assert!(found["finding"].is_null() && found["known_limit"].is_null(), "{design}: {}", found["cause"]);
+    }
+}
+
+const ALL_FIELDS: &str =
+    "fencing/kafka-4.4/general:targets=1:commits=1:assign_step=true:outside=2:rule.heartbeat_fields=all";
+
+#[test]
+fn a_fix_that_adds_a_zombie_commit_gets_a_warning_and_fails_a_hunt() {
+    let folder = Folder::new();
+    expect(&folder, &format!("check {ALL_FIELDS}"), 1, &["no safe fix", "With all fields"]);
+    let hunt = "hunt fencing/kafka-4.4 --rule heartbeat_fields=all --set interval=false --effort 1 --fail-on new";
+    expect(&folder, &format!("{hunt} --until limit-with-all-fields-in-every-heartbeat"), 1, &["NEW in this design"]);
+}
+
+#[test]
+fn the_name_of_a_deleted_limit_is_still_accepted() {
+    let (folder, name) = (Folder::new(), "limit-a-commit-with-the-current-member");
+    let rejoin = "fencing/kafka-4.4/general:targets=1:commits=1:leaves=1:returns=1:interval=true";
+    for design in [ALL_FIELDS, rejoin] {
+        let file = format!("configuration: {design}\nexpect:\n  no-zombie-commit: fails because {name}\n");
+        fs::write(folder.0.path().join("q.yaml"), file).expect("written");
+        folder.run("check q.yaml --json r.json");
+        assert_eq!(folder.report()["verdicts"][0]["differences"], serde_json::json!([]), "{design}");
+    }
+    for command in ["show", "findings"] {
+        expect(&folder, &format!("{command} {name}"), 0, &["commit-after-rejoin"]);
+    }
+}

@@ -73,6 +73,22 @@ impl Context<'_> {
         }
         size
     }
+
+    /// The bytes of the local segments that are uploaded, although the log's highest remote offset is still below them.
+    fn bytes_in_both_tiers(&self) -> u64 {
+        let (known, highest) = (self.log.highest_remote(), self.find_highest_remote());
+        self.log.segments().filter(|one| known < one.base() && one.base() <= highest).map(LocalSegment::size).sum()
+    }
+
+    /// True if a fix keeps a segment that fits into Kafka's `excess` over `limit`.
+    fn spares(&self, segment: &Segment, excess: u64, limit: u64) -> bool {
+        match (self.fixes.counts_offsets_once, self.fixes.counts_tiers_once) {
+            (false, false) => false,
+            (false, true) => excess < segment.size + self.bytes_in_both_tiers(),
+            (true, false) => self.size_after(segment.last) + self.bytes_in_both_tiers() < limit,
+            (true, true) => self.size_after(segment.last) < limit,
+        }
+    }
 }
 
 impl ExpirationTask {
@@ -105,7 +121,7 @@ impl ExpirationTask {
                 doomed.push_back(id);
             } else if context.is_ours(segment) {
                 // Retention removes only a prefix of the log.
-                let is_needed = |limit| context.fixes.counts_offsets_once && context.size_after(segment.last) < limit;
+                let is_needed = |limit| context.spares(segment, excess, limit);
                 if segment.last >= retention.too_old
                     && (segment.size > excess || retention.bytes.is_some_and(is_needed))
                 {

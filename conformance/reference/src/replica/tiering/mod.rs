@@ -70,6 +70,8 @@ pub struct TierFixes {
     pub waits_for_log_start: bool,
     /// Retention by size keeps a segment unless later ones without overlaps fill the limit.
     pub counts_offsets_once: bool,
+    /// Retention by size leaves out the local segments that the remote metadata shows as uploaded.
+    pub counts_tiers_once: bool,
     /// With KIP-1023, a follower handles a range error as usual if there is no upload to skip.
     pub skips_empty_tier: bool,
     /// With KIP-1023, a follower also learns a first pending upload that is the leader's log end offset.

@@ -93,6 +93,7 @@ pub(super) fn of_tier(variant: Option<&str>, slip: Option<&str>) -> Result<TierF
         followers_drop_remote_range: rules.followers_drop_remote_range,
         waits_for_log_start: rules.waits_for_log_start,
         counts_offsets_once: rules.counts_offsets_once,
+        counts_tiers_once: rules.counts_tiers_once,
         skips_empty_tier: rules.skips_empty_tier,
         reports_full_tier: rules.reports_full_tier,
         keeps_local_records: rules.keeps_local_records,

@@ -86,6 +86,11 @@ fn designs(list: &mut List) {
         "retention by size follows DeleteRecords",
     );
     add(
+        "size-after-upload",
+        sized(2, Bounds { uploaded: 1, ..two(Budget { writes: 1, rolls: 1, elections: 1, ..NONE }) }),
+        "a new leader applies retention by size before it has learnt of the last upload",
+    );
+    add(
         "last-tiered",
         Bounds { last_tiered: true, ..with_new_replica(1, Budget { writes: 1, deletions: 1, ..NONE }) },
         "a new replica starts after the last upload (KIP-1023)",

@@ -3,6 +3,7 @@
 //! A run chooses segments by the log start offset, by time and by size. It moves the log start offset past them, and then deletes
 //! them one by one. Last, it deletes the segments whose epochs all precede the leader's earliest one.
 
+use fencepost_fixtures::variants::tiering::TieringRules;
 use serde::{Deserialize, Serialize};
 
 use super::cluster::Cluster;
@@ -11,7 +12,7 @@ use super::epochs::Offset;
 use super::labels::Label;
 use super::log::Log;
 use super::remote::{Segment, SegmentId, SegmentIds, State, Update, View};
-use super::setting::{Context, Mutant};
+use super::setting::{Context, Mutant, Setting};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(super) struct ExpirationTask {
@@ -75,6 +76,11 @@ fn is_below_start(segment: &Segment, log: &Log) -> bool {
     segment.epochs.latest() <= log.epochs.earliest() && segment.next() <= log.start
 }
 
+/// The size of the local segments that begin at or after `offset`.
+fn local_size(log: &Log, offset: Offset) -> u8 {
+    log.ranges().filter(|(base, _)| *base >= offset).map(|(base, next)| next - base).sum()
+}
+
 /// The size of the partition, as `buildRetentionSizeData` adds it up: the local segments that are not uploaded, and the remote ones.
 /// `upload` is the segment that the leader is copying.
 fn total_size(
@@ -86,7 +92,7 @@ fn total_size(
     context: &Context<'_>,
 ) -> u8 {
     let uploaded = log.uploaded.saturating_sub(context.has(Mutant::LastUploadCountedTwice).into());
-    let local: u8 = log.ranges().filter(|(base, _)| *base >= uploaded).map(|(base, next)| next - base).sum();
+    let local = local_size(log, uploaded);
     let finished: u8 = view.finished().map(|id| view.segment(id).size()).sum();
     let counts_more = context.has(Mutant::FailedCopyCounted) || context.has(Mutant::SegmentCountedPerEpoch);
     if !counts_more && (local + finished <= limit || *trusts_segments) {
@@ -120,10 +126,37 @@ fn size_from(offset: Offset, log: &Log, view: &View<'_>, context: &Context<'_>) 
     }
 }
 
-/// True if retention by size takes the segment. Kafka's `excess` also counts overlaps, and records below the log start offset.
-fn is_beyond_size(segment: &Segment, excess: u8, log: &Log, view: &View<'_>, context: &Context<'_>) -> bool {
-    let leaves_enough = || Some(size_from(segment.next(), log, view, context)) >= context.setting.bounds.retention_size;
-    segment.size() <= excess && (!context.rules().counts_offsets_once || leaves_enough())
+/// The size of the local segments that [`total_size`] counts beside their remote copies. The log's highest uploaded offset
+/// is outdated if this broker has not yet learnt of its predecessor's upload, or has stopped waiting for its own.
+fn size_in_both_tiers(log: &Log, view: &View<'_>, setting: &Setting) -> u8 {
+    let uploaded = find_uploaded(log, view, &mut Context::new(setting));
+    local_size(log, log.uploaded).saturating_sub(local_size(log, uploaded))
+}
+
+/// The size by which the finished segments exceed the log's offsets that they have.
+fn remote_surplus(log: &Log, view: &View<'_>) -> u8 {
+    let segments = || view.finished().map(|id| view.segment(id));
+    let stored: u8 = (log.start..log.end()).map(|offset| u8::from(segments().any(|one| one.has(offset)))).sum();
+    segments().map(Segment::size).sum::<u8>() - stored
+}
+
+/// True if retention by size takes the segment. Kafka's `excess` can be too large in two ways, and each has its own fix.
+fn is_beyond_size(segment: &Segment, excess: u8, log: &Log, view: &View<'_>, context: &mut Context<'_>) -> bool {
+    let Some(spare) = excess.checked_sub(segment.size()) else { return false };
+    let TieringRules { counts_offsets_once, counts_tiers_once, .. } = *context.rules();
+    let (doubled, surplus) = (size_in_both_tiers(log, view, context.setting), remote_surplus(log, view));
+    let is_taken = if counts_offsets_once {
+        let left = size_from(segment.next(), log, view, context) + if counts_tiers_once { 0 } else { doubled };
+        Some(left) >= context.setting.bounds.retention_size
+    } else {
+        !counts_tiers_once || doubled <= spare
+    };
+    if is_taken && spare < doubled + surplus {
+        context.mark_if(!counts_offsets_once && surplus > 0, Label::SurplusCounted);
+        // A log without any such offset is another bug (KAFKA-20732).
+        context.mark_if(!counts_tiers_once && doubled > 0 && log.uploaded > 0, Label::OutdatedUploadTrusted);
+    }
+    is_taken
 }
 
 /// The copy task may not have run yet, and then every local segment would count beside its remote copy.

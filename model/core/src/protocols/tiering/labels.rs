@@ -54,6 +54,10 @@ pub(crate) enum Label {
     ExpiresByStart,
     ExpiresByTime,
     ExpiresBySize,
+    /// Retention by size takes a segment only because its sum has remote records that are deleted, or that two segments share.
+    SurplusCounted,
+    /// It does so because the log's highest uploaded offset is outdated, so that a segment counts in both tiers.
+    OutdatedUploadTrusted,
     ExpiresByEpoch,
     ForeignSegmentSkipped,
     DeletionRetried,

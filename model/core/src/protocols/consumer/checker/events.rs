@@ -49,6 +49,10 @@ pub enum Event {
     OtherEpoch,
     /// The client handles a response that was sent before the topic was recreated.
     FromDeletedTopic,
+    /// The client handles an `OffsetsForLeaderEpoch` response for a position that no longer awaits it.
+    LateValidation,
+    /// A broker has a record that the elected leader lacks.
+    LogsDiverge,
 }
 
 impl Eventful for Consumer {
@@ -104,6 +108,12 @@ impl Eventful for Consumer {
         let Client { state, position, .. } = actors.client;
         let has_no_epoch = state == State::Fetching && position.offset > 0 && position.epoch == UNDEFINED;
         marks.add_if(has_no_epoch, Event::PositionWithoutEpoch);
+        let leader = actors.cluster.broker(actors.cluster.elected().leader).log;
+        let has_other_record = |id| {
+            let log = actors.cluster.broker(id).log;
+            log.common_end(leader) < log.end()
+        };
+        marks.add_if((0..self.setting.bounds.brokers).any(has_other_record), Event::LogsDiverge);
         let Some((before, action, _)) = last_step(walk) else {
             let mut stored = start.stored.into_iter().chain(start.committed);
             marks.add_if(stored.any(|(offset, _)| offset > actors.cluster.broker(0).high), Event::UnreplicatedStart);
@@ -133,6 +143,9 @@ impl Eventful for Consumer {
             }
             Action::Deliver(Envelope { msg: Msg::EpochEndReply(_, _, sent, Ok((end, _))), .. }) => {
                 marks.add_if(end.epoch != sent.epoch, Event::OtherEpoch);
+                let is_awaited =
+                    client.state == State::AwaitValidation && client.validated_position(&self.setting) == sent;
+                marks.add_if(!is_awaited, Event::LateValidation);
             }
             _ => {}
         }

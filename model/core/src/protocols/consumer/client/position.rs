@@ -52,7 +52,7 @@ impl Client {
     /// Without a reset policy, a client must not move its position while it searches its past epochs for the divergence
     /// (`docs/protocols/consumers.md` 7c). It keeps the offset that the search has reached in [`Client::strategy`],
     /// which is otherwise unused meanwhile.
-    pub(super) fn validated_position(&self, setting: &Setting) -> Position {
+    pub(in crate::protocols::consumer) fn validated_position(&self, setting: &Setting) -> Position {
         match self.strategy {
             Spec::At(offset) if setting.bounds.reset.is_none() => {
                 Position { offset, epoch: epoch_at(&self.history, offset - 1).unwrap_or(UNDEFINED), ..self.position }

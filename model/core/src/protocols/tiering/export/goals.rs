@@ -31,6 +31,7 @@ const BUGS: &[(&str, &str, &str, &str)] = &[
     ("follower-keeps-remote-range", "off-and-on", "T5", "a follower's log starts in the deleted tier"),
     ("unreplicated-log-start", "expiry", "T5", "a follower's log starts in a deleted segment"),
     ("size-counted-twice", "size", "T2", "retention by size deletes too much"),
+    ("counted-in-both-tiers", "size-after-upload", "T2", "retention by size counts a segment in both tiers"),
     ("empty-tier-stalls-follower", "empty-tier", "T8", "a follower cannot start from an empty tier"),
     ("full-tier-stalls-follower", "all-uploaded", "T8", "a follower cannot start after a wholly uploaded log"),
     ("unclean-remote-read", "unclean-cut", "T3", "a remote read returns a truncated record"),
