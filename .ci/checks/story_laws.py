@@ -5,6 +5,7 @@ room      The largest bounds remove no violation, and allow no step that cannot 
 growth    A step at the end removes no violation, unless the manual says that it changes the start or a routine step.
 detour    A beginning that restores the leader and the ISR turns no violation into a pass or an impossible step.
 prefix    An impossible step is also impossible without the later steps, unless one of those is its missing cause.
+failover  A fail-over loses no violation that the story has with its `elect` written out.
 delays    With `timing: any`, a further hold changes no verdict, unless the result named that hold.
 export    The trace of a violation passes on its release. It fails with the fix, or the export says why it cannot.
 clients   `serve` plays the built-in consumer stories of a release, and the classic consumer's seek survives a restart.
@@ -170,6 +171,25 @@ class Laws:
         ends = (self.check(replace(story, steps=[*shorter.steps, one])) for one in later)
         self.judge("prefix", not is_told or any(one and one.impossible for one in ends), story, own, other)
 
+    def fail_over(self, dice: random.Random) -> None:
+        """A loses its leadership, B writes, and A is elected again. Holds and late routine steps surround that."""
+
+        def some(*steps: Step) -> list[Step]:
+            return dice.sample(steps, dice.randint(0, len(steps)))
+
+        loss, back = dice.choice([("crash A", "start A"), ("stop A", "start A"), ("fence A", "unfence A")])
+        hold = dice.choice(["hold A B", "hold A B", "hold A C", "hold B C", "hold A"])
+        before: list[Step] = [*some("produce A"), hold, *some("produce A"), loss]
+        late = some("metadata C", dice.choice(["checkpoint B", "checkpoint C", "poll C"]))
+        after: list[Step] = ["produce B", *some("produce B"), "release", back, "elect A", *some("produce A"), *late]
+        rules = dice.choice([{}, {"KIP-207": "applied"}])
+        story = Story(f"replication/{dice.choice(SAMPLES['replication']['releases'])}", before + after, {}, rules)
+        written = self.check(replace(story, steps=[*before, "elect B", *after]))
+        if written and written.violated and written.is_whole and not written.impossible:
+            own = self.check(story)
+            is_kept = own is not None and (written.violated.keys() <= own.violated.keys() or not own.is_whole)
+            self.judge("failover", is_kept, story, own, written)
+
     def delays(self, story: Story, dice: random.Random) -> None:
         """The search must be whole, so this shortens the story until it is."""
         while not ((own := self.check(story, "--timing=any")) and own.is_whole) and len(story.steps) > 1:
@@ -269,6 +289,8 @@ def main() -> int:
             if model == "consumer":
                 laws.clients()
             for number in range(args.count):
+                if model == "replication":
+                    laws.fail_over(random.Random(f"{args.seed} fail-over {number}"))
                 laws.grow(model, random.Random(f"{args.seed} {model} {number}"), 24 if number % 3 == 1 else 12)
     print(", ".join(f"{law}: {count} cases" for law, count in laws.judged.items()) + f"; {laws.problems} problems")
     return 1 if laws.problems else 0

@@ -6,7 +6,7 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use fencepost_fixtures::program::ledger::Conclusion;
+use fencepost_fixtures::program::ledger::{Cause, Conclusion};
 use fencepost_fixtures::program::{OutputFolder, Outputs};
 
 use super::hunted::Hunted;
@@ -15,14 +15,16 @@ use super::overrides::warn_of_conflicts;
 use super::reports::Reports;
 use super::saving::{Checker, save};
 use super::{CliError, print, question_files, warn};
-use crate::engine::limits::Limits;
-use crate::hunt::{FailOn, Hunt, Label, Options, Outcome, conclusion, report};
+use crate::engine::limits::{Cut, Limits};
+use crate::hunt::{FailOn, Hunt, Label, Options, Outcome, conclusion, ledger_of, report};
 use crate::registry::Registry;
 use crate::registry::custom::key_and_value;
 use crate::route::with_meant_keys;
 
 /// The time after the limit in which the last violation may still be shrunk.
 const SHRINKING: Duration = Duration::from_secs(60);
+/// Without an effort, the search leaves half of the time limit for the checks of `--save`, and at most this.
+const SAVING: Duration = Duration::from_secs(60);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 
 #[derive(Debug, Args)]
@@ -80,7 +82,7 @@ pub(super) struct Arguments {
     /// Stop after about N CPU-seconds of counted work; one seed then gives the same report on any machine
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..), help_heading = "Limits")]
     effort: Option<u32>,
-    /// Stop after this many seconds; with --effort, that exits with 4 [default: 60, or 600 plus 20 times the effort]
+    /// Stop after this many seconds, also in --save; with --effort, that exits with 4 [default: 60, 120 with --save, or 600 plus 20 times the effort]
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..), help_heading = "Limits")]
     time_limit: Option<u64>,
     /// Stop as soon as this cause is found: `new` for any new one, or the name of a bug, a mutant or a property
@@ -105,27 +107,35 @@ impl Arguments {
         let hunted = self.hunt_all(registry, &reports, &mut |text| {
             printed = std::mem::replace(&mut printed, Ok(())).and(print(text));
         });
-        let (outcomes, folder) = hunted.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
+        let (outcomes, times, folder) =
+            hunted.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?;
         let written = reports.write([&|| report::json(&outcomes), &|| report::junit(&outcomes, registry), &|| {
             report::markdown(&outcomes, registry)
         }]);
+        let mut cut = None;
         if let Some(folder) = folder.zip(self.save.as_deref()) {
             let limits = LimitArgs { memory_limit: self.memory_limit, ..LimitArgs::DEFAULT }.limits();
-            save(&outcomes, folder, &Checker::new(registry, threads(self.threads), limits))?;
+            cut = save(&outcomes, &times, folder, &Checker::new(registry, threads(self.threads), limits))?;
         }
         written?;
         printed?;
         print(report::result(&outcomes))?;
-        Ok(conclusion(&outcomes))
+        let mut ledger = ledger_of(&outcomes);
+        // Without an effort, the time limit is the hunt's normal end.
+        if let Some(cut) = cut.filter(|cut| *cut != Cut::Time || self.effort.is_some()) {
+            warn(&format!("the checks of --save were cut short ({cut})"));
+            ledger.mark(Cause::Lost);
+        }
+        Ok(ledger.close())
     }
 
-    /// Prints each hunt's result as soon as it ends.
+    /// Prints each hunt's result as soon as it ends. Also returns what each has left of its time limit.
     fn hunt_all(
         &self,
         registry: &Registry,
         reports: &Reports,
         print: &mut dyn FnMut(String),
-    ) -> Result<(Vec<Outcome>, Option<OutputFolder<'_>>), CliError> {
+    ) -> Result<(Vec<Outcome>, Vec<Duration>, Option<OutputFolder<'_>>), CliError> {
         let (mut hunts, effort) = (Vec::new(), self.effort.map(u64::from));
         for hunted in Hunted::all(&self.designs, &self.files, [&self.set, &self.rule], registry)? {
             let more = if self.more_events { hunted.with_more_events(registry)? } else { None };
@@ -137,7 +147,9 @@ impl Arguments {
         // A wrong key must not cost the hunts before it.
         hunts.iter().try_for_each(|(hunted, effort)| self.prepare(hunted, *effort, registry).map(drop))?;
         let (mut outcomes, folder) = (Vec::new(), self.save.as_deref().map(OutputFolder::open).transpose()?);
+        let mut times = Vec::new();
         for (hunted, effort) in hunts {
+            let start = Instant::now();
             let (hunt, limits) = self.prepare(&hunted, effort, registry)?;
             warn_of_conflicts(&self.set, &hunt.design);
             let outcome = watch(hunt, hunted.label, limits.clone(), reports);
@@ -150,11 +162,19 @@ impl Arguments {
             let has_failed = conclusion(std::slice::from_ref(&outcome)).exit_code() != 0;
             let is_over = has_failed && (outcome.has_found_wanted || limits.interrupted.load(Ordering::Relaxed));
             outcomes.push(outcome);
+            times.push(self.time_limit(effort).saturating_sub(start.elapsed()));
             if is_over {
                 break;
             }
         }
-        Ok((outcomes, folder))
+        Ok((outcomes, times, folder))
+    }
+
+    /// The time for one hunt and the checks of its files.
+    fn time_limit(&self, effort: Option<u64>) -> Duration {
+        let default =
+            effort.map_or(60 + self.save.as_ref().map_or(0, |_| SAVING.as_secs()), |effort| 600 + 20 * effort);
+        Duration::from_secs(self.time_limit.unwrap_or(default))
     }
 
     /// The time limit starts now.
@@ -166,9 +186,10 @@ impl Arguments {
     ) -> Result<(Hunt<'a>, Limits), CliError> {
         let mut question = hunted.question.clone();
         question.unconditional |= self.unconditional;
-        let time_limit = self.time_limit.unwrap_or(effort.map_or(60, |effort| 600 + 20 * effort));
-        let limits =
-            LimitArgs { time_limit: Some(time_limit), state_limit: None, memory_limit: self.memory_limit }.limits();
+        let time = self.time_limit(effort);
+        let reserved = if self.save.is_some() && effort.is_none() { SAVING.min(time / 2) } else { Duration::ZERO };
+        let limits = LimitArgs { memory_limit: self.memory_limit, ..LimitArgs::DEFAULT }.limits();
+        let limits = Limits { deadline: Instant::now().checked_add(time.saturating_sub(reserved)), ..limits };
         let options = Options {
             seed: self.seed,
             threads: threads(self.threads),

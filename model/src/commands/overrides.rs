@@ -101,7 +101,7 @@ impl Overrides {
         for path in self.files.iter().map(|path| files_in(path)).collect::<Result<Vec<_>, _>>()?.iter().flatten() {
             let file = question_files::read(path)?;
             let check = self.applied_to_file(&file, path, walks, registry)?;
-            for warning in file.warnings(&check.custom) {
+            for warning in file.warnings(&check.custom, registry) {
                 warn(&format!("{}: {warning}", path.display()));
             }
             warn_of_conflicts(&self.set, &check.custom);

@@ -4,6 +4,7 @@
 //! too, so it is checked before it is written, and gets the fixes and the expectations that it needs. It does not get all
 //! other fixes, because one of them could remove its own bug.
 
+use std::cell::Cell;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
@@ -16,45 +17,70 @@ use crate::check::outcome::Outcome;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::check::plan::Method;
 use crate::check::progress::Nothing;
+use crate::check::verdict::Answer;
 use crate::check::{self, Options};
-use crate::engine::limits::Limits;
+use crate::engine::limits::{Cut, Limits};
 use crate::hunt::{self, Entry};
 use crate::matrix::Matrix;
 use crate::question_file;
 use crate::registry::Registry;
 use crate::registry::custom::Question;
 
-/// The limit of each check. Most take a fraction of a second.
-const MOST_TIME: Duration = Duration::from_secs(30);
+/// The limit of each check. Most need a small part of it.
+const MOST_STATES: u64 = 20_000_000;
 
-/// Several hunts can find the same cause, so each then has a numbered folder.
+/// Several hunts can find the same cause, so each then has a numbered folder. `times` has the time that each has left.
+/// Returns the limit that has kept a file from being checked, unless it is the same on every machine.
 pub(super) fn save(
     outcomes: &[hunt::Outcome],
+    times: &[Duration],
     (mut folder, root): (OutputFolder<'_>, &Path),
     checker: &Checker<'_>,
-) -> Result<(), CliError> {
-    let mut entries =
-        outcomes.iter().zip(1..).flat_map(|(one, number)| one.entries.iter().map(move |entry| (entry, number)));
-    let written = entries.try_for_each(|(entry, number): (_, usize)| {
-        if entry.case.is_stall() {
-            return Ok(print(format!("Not saved: {}, because only a hunt looks for endless work\n", entry.name()))?);
-        }
+) -> Result<Option<Cut>, CliError> {
+    let mut cut = None;
+    let written = outcomes.iter().zip(times).zip(1..).try_for_each(|((outcome, time), number): (_, usize)| {
         let root = if outcomes.len() > 1 { root.join(number.to_string()) } else { root.to_owned() };
-        let file = root.join(format!("{}.yaml", entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-")));
-        let (text, flaw) = checker.file_for(entry)?;
+        let checker = checker.within(*time);
+        outcome.entries.iter().try_for_each(|entry| {
+            cut = cut.or(save_entry(entry, &mut folder, &root, &checker)?.filter(|cut| *cut != Cut::States));
+            Ok(())
+        })
+    });
+    folder.save_manifest()?;
+    written.map(|()| cut)
+}
+
+/// Returns the limit that has cut the file's checks short.
+fn save_entry(
+    entry: &Entry,
+    folder: &mut OutputFolder<'_>,
+    root: &Path,
+    checker: &Checker<'_>,
+) -> Result<Option<Cut>, CliError> {
+    if entry.case.is_stall() {
+        print(format!("Not saved: {}, because only a hunt looks for endless work\n", entry.name()))?;
+        return Ok(None);
+    }
+    let file = root.join(format!("{}.yaml", entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-")));
+    let (text, flaw) = checker.file_for(entry)?;
+    let cut = checker.cut.take();
+    if let Some(cut) = cut.filter(|_| file.exists()) {
+        print(format!("Kept {}, because the check of the new file was cut short ({cut})\n", file.display()))?;
+    } else {
         let change = folder.write(&file, &text)?;
         change.iter().filter(|change| change.contains(".orig")).for_each(|change| warn(change));
         let caveat = flaw.map(|flaw| format!(". {flaw}")).unwrap_or_default();
-        Ok(print(format!("Saved {}{caveat}\n", file.display()))?)
-    });
-    folder.save_manifest()?;
-    written
+        print(format!("Saved {}{caveat}\n", file.display()))?;
+    }
+    Ok(cut)
 }
 
 /// Runs a file as `check` does.
 pub(super) struct Checker<'a> {
     registry: &'a Registry,
     options: Options,
+    /// The limit that has ended a check of the current file.
+    cut: Cell<Option<Cut>>,
 }
 
 #[derive(Clone)]
@@ -69,7 +95,15 @@ struct Draft {
 impl<'a> Checker<'a> {
     pub(super) fn new(registry: &'a Registry, threads: usize, limits: Limits) -> Self {
         let (globs, matrix) = (Vec::new(), Path::new("").to_owned());
-        Self { registry, options: Options { globs, all: false, threads, bless: false, matrix, limits, spread: None } }
+        let limits = Limits { states: Some(MOST_STATES), ..limits };
+        let options = Options { globs, all: false, threads, bless: false, matrix, limits, spread: None };
+        Self { registry, options, cut: Cell::default() }
+    }
+
+    /// A checker whose checks together end after `time`.
+    fn within(&self, time: Duration) -> Self {
+        let limits = Limits { deadline: Instant::now().checked_add(time), ..self.options.limits.clone() };
+        Self::new(self.registry, self.options.threads, limits)
     }
 
     /// Returns the file, and why it is no regression test although its cause has a fix.
@@ -95,6 +129,10 @@ impl<'a> Checker<'a> {
                 self.failing(entry, plain.clone()),
             ),
         };
+        // A search that has ended early can have misled any of those steps.
+        let cut = self.options.limits.stopped().or(self.cut.get().filter(|cut| draft.is_err() || *cut != Cut::States));
+        self.cut.set(cut);
+        let draft = cut.map_or(draft, |cut| Err(format!("its check was cut short ({cut})")));
         let flaw = draft.as_ref().err().map(|reason| match &fix {
             Some(fix) => {
                 format!("It shows {name}, whose steps stop {fix}. It is no regression test, because {reason}.")
@@ -106,6 +144,7 @@ impl<'a> Checker<'a> {
         let lines = [
             Some(flaw.clone().unwrap_or(claim)),
             entry.diagnosis.words(Length::Long),
+            fix.as_ref().map(|fix| fix.warning().trim().to_owned()).filter(|warning| !warning.is_empty()),
             (!others.is_empty())
                 .then(|| format!("Unlike the hunted design, it runs {}, for other causes.", others.join(" and "))),
         ];
@@ -204,26 +243,36 @@ impl<'a> Checker<'a> {
     /// True if the entry's own steps still fail, or if the property's shortest violation has its cause.
     fn has_bug(&self, entry: &Entry, draft: &Draft) -> bool {
         let (lab, question) = (Lab::quick(self.registry), repaired(&draft.question, &draft.fixes));
-        let searched = || lab.searched(question.clone(), entry.case.property, &self.timed().limits);
+        let searched = || lab.searched(question.clone(), entry.case.property, &self.options.limits);
         let is_own = |case| lab.diagnose(&case).name() == entry.name();
         lab.moved(&entry.case, question.clone()).is_some_and(is_own) || searched().is_some_and(is_own)
     }
 
     /// Checks the draft's text, with `fix` as a flag would apply it. An error says why there is no result.
     fn check(&self, draft: &Draft, fix: Option<&Repair>, names_causes: bool) -> Result<Outcome, String> {
+        let options = &self.options;
+        if let Some(cut) = options.limits.stopped() {
+            return Err(self.cut_short(cut));
+        }
         let own = self.read(draft, fix).map_err(|error| error.to_string())?;
         let (own, matrix) = (std::slice::from_ref(&own), |protocol: &str| Ok(Matrix::embedded(protocol)));
-        let options = self.timed();
-        let outcome = check::against(self.registry, &options, Method::default(), own, &Nothing, &matrix);
+        let outcome = check::against(self.registry, options, Method::default(), own, &Nothing, &matrix);
         let mut outcome = outcome.map_err(|error| error.to_string())?;
-        outcome.attribute(self.registry, &|_, _| names_causes);
-        own[0].judge_causes(&mut outcome, self.registry, &options.limits);
-        if outcome.report.cut { Err("its check was cut short".to_owned()) } else { Ok(outcome) }
+        if !outcome.report.cut {
+            outcome.attribute(self.registry, &|_, _| names_causes);
+            own[0].judge_causes(&mut outcome, self.registry, &options.limits);
+        }
+        if !outcome.report.cut {
+            return Ok(outcome);
+        }
+        let mut answers = outcome.report.verdicts.iter().map(|verdict| &verdict.found);
+        let cut = answers.find_map(|found| if let Answer::Cut(cut) = found { Some(*cut) } else { None });
+        Err(self.cut_short(cut.unwrap_or(Cut::States)))
     }
 
-    fn timed(&self) -> Options {
-        let limits = Limits { deadline: Some(Instant::now() + MOST_TIME), ..self.options.limits.clone() };
-        Options { limits, ..self.options.clone() }
+    fn cut_short(&self, cut: Cut) -> String {
+        self.cut.set(Some(cut));
+        cut.to_string()
     }
 
     fn read(&self, draft: &Draft, fix: Option<&Repair>) -> Result<OwnCheck, CliError> {

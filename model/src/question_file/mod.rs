@@ -1,5 +1,6 @@
 //! The format of question files: their keys, their meaning, their printed form and their schema.
 
+mod copies;
 mod printing;
 mod schema;
 mod starter;
@@ -13,6 +14,7 @@ use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::{Value, json};
 
+use self::copies::{Version, is_outdated, repeats_a_bug};
 pub(crate) use self::printing::{last_values, print, print_story};
 pub(crate) use self::schema::{schema, with_all_properties};
 use crate::check::causes;
@@ -26,6 +28,7 @@ use crate::route::question_named;
 use crate::story::{Storyline, Timing, Written};
 
 const VERDICTS: &str = "holds, holds unconditionally, not violated, not exercised, fails, or fails in N";
+const VERSION: &str = env!("CARGO_PKG_VERSION");
 const BECAUSE: &str = " because ";
 
 /// The Kafka settings that can change during a run, each with the bound that lets it change, and the value that does not.
@@ -38,12 +41,16 @@ pub(crate) const CHANGES: [(&str, &str, &str); 6] = [
     ("remote.storage.enable", "switches", "0"),
 ];
 
+type Pairs = Vec<(String, String)>;
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, expecting = "a mapping with the key `configuration`")]
 pub(crate) struct ConfigFile {
     pub(crate) configuration: String,
     /// The configuration whose values `--print-config` wrote into `set` and `rules`.
     printed_from: Option<String>,
+    /// The version that did so.
+    printed_by: Option<Version>,
     set: Option<Entries>,
     rules: Option<Entries>,
     walks: Option<Walks>,
@@ -62,7 +69,7 @@ fn even_if_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Wr
 /// A mapping in the file's order. A repeated key is an error, so that no line is silently ignored.
 #[derive(Clone, Default)]
 struct Entries {
-    pairs: Vec<(String, String)>,
+    pairs: Pairs,
     /// The keys that have no value.
     empty: Vec<String>,
 }
@@ -106,10 +113,8 @@ impl ConfigFile {
                  Delete `printed_from` and the keys that you have not changed, or start again with `check {name} --print-config`."
             )));
         }
-        let mut question = question_named(name, registry)?;
-        if self.steps.is_some() && question.base.matches('/').count() == 1 {
-            question.base = format!("{}/{GENERAL}", question.base);
-        }
+        let mut question = self.named(registry)?;
+        let (rules, _) = self.own_rules(registry);
         let mut bounds = self.set.clone().unwrap_or_default().pairs;
         if self.printed_from.is_some() {
             let start = registry.customize(&question)?;
@@ -121,10 +126,31 @@ impl ConfigFile {
             bounds.retain(|(key, value)| self.steps.is_none() || !is_default(key, value));
         }
         question.bounds.extend(bounds);
-        question.rules.extend(self.rules.clone().unwrap_or_default().pairs);
+        question.rules.extend(rules);
         question.walks = self.walks.or(question.walks);
         question.unconditional = self.unconditional.unwrap_or(question.unconditional);
         Ok(question)
+    }
+
+    /// The question that `configuration` names.
+    fn named(&self, registry: &Registry) -> Result<Question, QuestionError> {
+        let mut question = question_named(&self.configuration, registry)?;
+        if self.steps.is_some() && question.base.matches('/').count() == 1 {
+            question.base = format!("{}/{GENERAL}", question.base);
+        }
+        Ok(question)
+    }
+
+    /// The entries of `rules` that count, and the outdated copies. A printed list of bugs is in neither.
+    fn own_rules(&self, registry: &Registry) -> (Pairs, Pairs) {
+        let mut rules = self.rules.clone().unwrap_or_default().pairs;
+        // The name's own bounds may be valid only together with those under `set`.
+        let Ok(start) = self.named(registry).and_then(|question| registry.customize(&question)) else {
+            return (rules, Vec::new());
+        };
+        let has_list = rules.extract_if(.., |rule| repeats_a_bug(rule, &start)).count() > 0;
+        let is_printed = has_list || self.printed_from.is_some();
+        rules.into_iter().partition(|rule| !(is_printed && is_outdated(rule, &start, self.printed_by.as_ref())))
     }
 
     /// Builds the file's question after the flags have changed it. `timing` replaces the file's.
@@ -141,17 +167,25 @@ impl ConfigFile {
         let timing = timing.or(self.timing).unwrap_or_default();
         let (mut story, custom) = Storyline::new(steps, question, timing, registry)?;
         story.title = self.title.as_deref().map(|title| printable(title.trim()));
+        let impossible = self.expect.iter().flat_map(|entries| &entries.pairs).find(|(key, _)| key == "impossible");
+        story.impossible = impossible.and_then(|(_, step)| step.parse().ok());
         Ok((Some(story), custom))
     }
 
     /// Returns warnings for suspicious lines of the configuration file. Earlier releases accepted such lines, so they
     /// are not errors.
-    pub(crate) fn warnings(&self, custom: &Custom) -> Vec<String> {
+    pub(crate) fn warnings(&self, custom: &Custom, registry: &Registry) -> Vec<String> {
         let sections = || self.set.iter().chain(&self.rules);
         let empty = sections().flat_map(|entries| &entries.empty);
         let mut warnings: Vec<_> = empty
             .map(|key| format!("`{key}` has no value, so it is `none`; write `none`, or delete the line"))
             .collect();
+        warnings.extend(self.own_rules(registry).1.iter().map(|(key, value)| {
+            format!(
+                "`{key}: {value}` is ignored, because an earlier version copied it from the configuration, which no longer has it; \
+                 delete the line, or add `printed_by: {VERSION}` if you mean it"
+            )
+        }));
         let set = || self.set.iter().flat_map(|entries| &entries.pairs).map(|(name, _)| name.as_str());
         let rules = || self.rules.iter().flat_map(|entries| &entries.pairs).map(|(name, _)| name.as_str());
         let bound_names = |key: &About| {

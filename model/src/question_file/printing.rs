@@ -2,11 +2,11 @@
 
 use std::fmt::Write;
 
-use fencepost_fixtures::variants::design::is_part_of;
+use fencepost_fixtures::variants::design::{PRESENT, is_part_of};
 use fencepost_fixtures::yaml;
 use serde_json::{Value, json};
 
-use super::{BECAUSE, CHANGES, VERDICTS, as_given, brings_a_bug_back};
+use super::{BECAUSE, CHANGES, VERDICTS, VERSION, as_given, brings_a_bug_back};
 use crate::check::own::Expected;
 use crate::embedded::Starter;
 use crate::engine::keys::{About, text};
@@ -31,7 +31,7 @@ pub(crate) fn print(given: &Question, expected: &Expected, registry: &Registry) 
     }
     let _ = writeln!(out, "configuration: {base}");
     out.push_str("# The values below come from this configuration. To check another one, print the file again.\n");
-    let _ = writeln!(out, "printed_from: {base}");
+    let _ = writeln!(out, "printed_from: {base}\nprinted_by: {VERSION}");
     for (section, lines) in [("set", bounds(given, &custom)), ("rules", rules(given, &custom, &start))] {
         out.extend((!lines.is_empty()).then(|| format!("\n{section}:\n{lines}")));
     }
@@ -82,6 +82,8 @@ fn rules(given: &Question, custom: &Custom, start: &Custom) -> String {
         let is_default = start.rules.iter().any(|own| own.name == *name && own.value == key.value);
         let whole = custom.rules.iter().find(|whole| is_part_of(name, &whole.name));
         let source = whole.map(|whole| format!("`{}`", whole.name)).or((!is_default).then(|| "your other keys".into()));
+        // A later version may correct which bugs a release has.
+        let source = source.or((key.value == PRESENT).then(|| "`configuration`".into()));
         out += &help(key);
         let _ = match source {
             Some(source) => writeln!(out, "  # It follows {source}, unless you set it.\n  # {name}: {value}"),

@@ -57,6 +57,7 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
         "additionalProperties": false,
         "properties": {
             "configuration": {"type": "string", "description": "PROTOCOL/VARIANT[+MUTANT]/BOUNDS, or a bug's name"},
+            "printed_by": {"type": "string", "description": "The version that printed the keys"},
             "printed_from": {"type": "string", "description": "The configuration that the keys were printed from"},
             "set": {"description": "Changed bounds"},
             "rules": {"description": "Changed rules"},

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use indexmap::IndexSet;
 
+use super::schedule::Play;
 use super::syntax::{Kind, Step};
 use super::{Storyline, Timing};
 use crate::engine::limits::Limits;
@@ -36,12 +37,12 @@ pub(crate) struct Impossible {
 
 impl Storyline {
     pub(crate) fn tell(&self, subject: &dyn Subject, limits: &Limits) -> Told {
-        let (played, used_holds) = self.search(subject, limits);
+        let (Play { played, used_holds, .. }, waits) = self.search(subject, limits);
         let limit = played.blocked.as_ref().map(|blocked| self.at_limit(blocked));
         let limit = limit.or_else(|| self.at_users_bound(played.stuck?, limits));
         let limit = limit.or_else(|| self.at_replica_order(played.stuck?, subject, &played));
         let impossible = played.stuck.filter(|_| limit.is_none()).map(|index| self.forbidden(index, subject, &played));
-        let mut warnings = self.warnings.clone();
+        let mut warnings = [self.warnings.clone(), waits].concat();
         if played.counted.cut.is_none() && limit.is_none() {
             warnings.extend(self.idle_holds(&played, &used_holds));
             warnings.extend(self.idle_events(subject, &played));

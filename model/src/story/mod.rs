@@ -7,6 +7,7 @@
 //! | `bounds` | the bounds that the steps need |
 //! | `room` | the steps that compete for a limit of the model |
 //! | `schedule` | which routine steps wait before each of the story's steps |
+//! | `waits` | which wait a stuck story goes without |
 //! | `coverage` | the delays that `timing: any` leaves out, and the features that a release lacks |
 //! | `ending` | why a story stops early, and the input that had no effect |
 //! | `shipped` | the stories of the KIPs |
@@ -21,6 +22,7 @@ mod syntax;
 #[cfg(test)]
 mod tests;
 mod vocabulary;
+mod waits;
 
 use std::sync::Arc;
 
@@ -55,6 +57,8 @@ pub(crate) enum Timing {
 pub(crate) struct Storyline {
     pub(crate) title: Option<String>,
     pub(crate) timing: Timing,
+    /// The number of the step that the file expects to be impossible.
+    pub(crate) impossible: Option<usize>,
     /// The question without the derived bounds.
     pub(crate) given: Question,
     pub(crate) protocol: &'static str,
@@ -149,8 +153,20 @@ impl Storyline {
         });
         warnings.extend(coverage::missing_features(needs, &given, &custom, vocabulary));
         let (title, protocol, left_out) = (None, custom.protocol, coverage::left_out(needs, vocabulary));
-        let story =
-            Self { title, timing, given, protocol, bounds, vocabulary, steps, beyond, replaced, warnings, left_out };
+        let story = Self {
+            title,
+            timing,
+            impossible: None,
+            given,
+            protocol,
+            bounds,
+            vocabulary,
+            steps,
+            beyond,
+            replaced,
+            warnings,
+            left_out,
+        };
         Ok((story, custom))
     }
 
@@ -170,7 +186,7 @@ impl Storyline {
     }
 
     pub(crate) fn play(&self, subject: &dyn Subject, limits: &Limits) -> Played {
-        self.search(subject, limits).0
+        self.search(subject, limits).0.played
     }
 
     /// The experiments that name a cause. For a story, they confirm every fix on the story itself.

@@ -1,11 +1,11 @@
-//! Decides which of a model's steps happen before each step of a story, and runs the search.
+//! Decides which of a model's steps happen before each step of a story, and plays the story once.
 //!
 //! A routine step waits for the story's last mention of it, and the controller replaces a leader by itself only if no
-//! `elect` follows. Kafka knows nothing of later steps, though. If such a wait leaves the story stuck, it is played again,
-//! and the steps after the stuck one then keep nothing waiting before it.
+//! `elect` follows. The module `waits` decides which of those waits a play leaves out.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use super::coverage::oldest_release;
 use super::syntax::{Kind, Pattern, Step};
@@ -17,57 +17,56 @@ use crate::registry::Subject;
 
 /// A routine step that has waited for a line of the story.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Wait {
+pub(super) struct Wait {
     /// The index of the line before which the step was due.
-    position: usize,
-    line: usize,
+    pub(super) position: usize,
+    pub(super) line: usize,
     /// True if it waited because it would have brought about an election.
-    is_election: bool,
+    pub(super) is_election: bool,
     /// True if the line names that very step or election.
-    is_named: bool,
+    pub(super) is_named: bool,
+}
+
+/// A wait that a play leaves out. It covers every later line with the same routine step, or else every later `elect`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Ended {
+    /// The line that the wait had stopped. After it, the step waits again.
+    pub(super) stuck: usize,
+    /// The first line that the step would wait for.
+    pub(super) line: usize,
+    pub(super) is_election: bool,
+}
+
+/// One search of a story.
+pub(super) struct Play {
+    pub(super) played: Played,
+    /// The index of each hold that has stopped a step.
+    pub(super) used_holds: BTreeSet<usize>,
+    pub(super) waits: BTreeSet<Wait>,
+    pub(super) ended: Vec<Ended>,
 }
 
 /// One search's decisions.
 struct Schedule<'a> {
     story: &'a Storyline,
-    /// The lines at which earlier searches were stuck, in ascending order.
-    horizons: &'a [usize],
+    ended: &'a [Ended],
+    /// The lines whose events are left out.
+    skipped: &'a Range<usize>,
     used_holds: RefCell<BTreeSet<usize>>,
     waits: RefCell<BTreeSet<Wait>>,
 }
 
 impl Storyline {
-    /// Also returns the index of each hold that has stopped a step.
-    pub(super) fn search(&self, subject: &dyn Subject, limits: &Limits) -> (Played, BTreeSet<usize>) {
-        let mut horizons = Vec::new();
-        let (mut played, mut used_holds, mut waits) = self.search_once(subject, limits, &horizons);
-        while let Some(stuck) = played.stuck {
-            waits.retain(|wait| wait.position <= stuck && stuck < wait.line + usize::from(wait.is_election));
-            if waits.is_empty() {
-                break;
-            }
-            horizons.push(stuck);
-            let other = self.search_once(subject, limits, &horizons);
-            let is_better = match other.0.stuck {
-                None => true,
-                Some(again) if again == stuck => waits.iter().any(|wait| wait.is_election),
-                // If the line that a step had waited for now finds nothing to do, the story did mean that wait.
-                Some(again) => again > stuck && !waits.iter().any(|wait| wait.is_named && wait.line == again),
-            };
-            if !is_better {
-                break;
-            }
-            (played, used_holds, waits) = other;
-        }
-        (played, used_holds)
-    }
-
-    fn search_once(
+    /// Plays the story without the waits in `ended`, and without the events of the lines in `skipped`.
+    pub(super) fn play_once(
         &self,
         subject: &dyn Subject,
         limits: &Limits,
-        horizons: &[usize],
-    ) -> (Played, BTreeSet<usize>, BTreeSet<Wait>) {
+        ended: Vec<Ended>,
+        skipped: &Range<usize>,
+    ) -> Play {
+        let (used_holds, waits) = Default::default();
+        let schedule = Schedule { story: self, ended: &ended, skipped, used_holds, waits };
         let line = |index: usize| Line {
             waits: match self.steps[index].kind {
                 Kind::Settle => true,
@@ -77,17 +76,23 @@ impl Storyline {
             event: if self.is_beyond(index) {
                 Some(("", &[][..]))
             } else {
-                self.steps[index].event().map(|event| (event.verb, &event.arguments[..]))
+                schedule.event(index).map(|event| (event.verb, &event.arguments[..]))
             },
         };
-        let schedule = Schedule { story: self, horizons, used_holds: RefCell::default(), waits: RefCell::default() };
         let plot = Plot {
             lines: (0..self.steps.len()).map(line).collect(),
             turn: &|index, step| schedule.turn(index, step),
             release: oldest_release(&self.given),
         };
         let played = subject.internal().and_then(|model| model.play(&plot, limits));
-        (played.expect("a model with verbs plays stories"), schedule.used_holds.take(), schedule.waits.take())
+        let (used_holds, waits) = (schedule.used_holds.take(), schedule.waits.take());
+        Play { played: played.expect("a model with verbs plays stories"), used_holds, waits, ended }
+    }
+
+    /// True if a step that is due before the line `position` does not wait for `line`, because of `ended`.
+    pub(super) fn ends(&self, ended: Ended, Wait { position, line, is_election, .. }: Wait) -> bool {
+        let is_same = is_election || self.steps[line].event() == self.steps[ended.line].event();
+        is_same && is_election == ended.is_election && is_across(ended.stuck, position, line, is_election)
     }
 
     fn is_leading_hold(&self, index: usize) -> bool {
@@ -99,7 +104,17 @@ impl Storyline {
     }
 }
 
-impl Schedule<'_> {
+/// True if a step that is due before `position` still waits for `line` at the line `stuck`. A fail-over can be what an
+/// `elect` itself needs first.
+pub(super) fn is_across(stuck: usize, position: usize, line: usize, is_election: bool) -> bool {
+    position <= stuck && stuck < line + usize::from(is_election)
+}
+
+impl<'a> Schedule<'a> {
+    fn event(&self, index: usize) -> Option<&'a Pattern> {
+        self.story.steps.get(index).and_then(Step::event).filter(|_| !self.skipped.contains(&index))
+    }
+
     /// What a step of the model does before the story's step with this index.
     fn turn(&self, index: usize, step: &Move) -> Turn {
         let story @ Storyline { steps, timing, .. } = self.story;
@@ -108,7 +123,7 @@ impl Schedule<'_> {
         let Some(next) = steps.get(index) else {
             return if is_due || when == When::Last { Turn::Routine } else { Turn::Waits };
         };
-        let event = |index: usize| steps.get(index).and_then(Step::event).filter(|_| !story.is_beyond(index));
+        let event = |index: usize| self.event(index).filter(|_| !story.is_beyond(index));
         let brings_about =
             |index| event(index).zip(step.effect.as_deref()).is_some_and(|(event, effect)| event.fits(effect));
         if event(index).is_some_and(|event| event.fits(step)) {
@@ -120,19 +135,23 @@ impl Schedule<'_> {
         if !holds.is_empty() || !is_due {
             return Turn::Waits;
         }
-        let horizon = self.horizons.iter().copied().find(|line| *line >= index).unwrap_or(steps.len() - 1);
-        let events = |lines: std::ops::Range<usize>| lines.filter_map(|line| Some((line, steps[line].event()?)));
+        let events = |first: usize| (first..steps.len()).filter_map(|line| Some((line, self.event(line)?)));
+        let lasts = |wait: &Wait| !self.ended.iter().any(|ended| story.ends(*ended, *wait));
         let first = if when == When::Unnamed { 0 } else { index };
-        if let Some((line, _)) = events(first..horizon + 1).find(|(_, event)| event.fits(step)) {
-            return self.waits(Wait { position: index, line, is_election: false, is_named: true });
+        let mentions = events(first).filter(|(_, event)| event.fits(step));
+        let named = |(line, _)| Wait { position: index, line, is_election: false, is_named: true };
+        if let Some(wait) = mentions.map(named).find(lasts) {
+            return self.waits(wait);
         }
         if brings_about(index) {
             return Turn::Tells(1);
         }
-        if let Some(effect) = step.effect.as_deref()
-            && let Some((line, event)) = events(index..horizon).find(|(_, event)| event.verb == effect.verb)
-        {
-            return self.waits(Wait { position: index, line, is_election: true, is_named: event.fits(effect) });
+        let election = |(line, event): (usize, &Pattern)| {
+            let effect = step.effect.as_deref().filter(|effect| effect.verb == event.verb)?;
+            Some(Wait { position: index, line, is_election: true, is_named: event.fits(effect) })
+        };
+        if let Some(wait) = events(index).filter_map(election).find(lasts) {
+            return self.waits(wait);
         }
         // With `timing: any`, the routine steps before a hold can as well come after it.
         let is_mark = *timing == Timing::Any && matches!(next.kind, Kind::Hold(_) | Kind::Release(_));

@@ -108,3 +108,55 @@ fn junit_has_both_the_violation_and_the_limit_of_a_file() {
     let message = xml.split("<error message=\"").nth(1).and_then(|rest| rest.split('"').next()).expect("an error");
     assert!(message.contains("fails in") && message.to_lowercase().contains("cut short"), "{message}");
 }
+
+/// The files have the form that version 0.1.3 printed, without the comments and the keys that are still right.
+#[test]
+fn a_copied_rule_that_the_release_no_longer_has_is_ignored() {
+    for (name, copy) in [
+        ("replication/1.1.0/general", "kafka_7152: present"),
+        ("replication/3.6.0/general", "kafka_15510: present"),
+        ("replication/2.1.0/general", "moved_epoch: lost"),
+        ("compaction/1.1.0/general", "kafka_7385: present"),
+        ("compaction/2.1.0/general", "kafka_8335: present"),
+        ("consumer/2.4.0/general", "kafka_9724: present"),
+        ("consumer/2.5.1/general", "kafka_10113: present"),
+        ("fencing/4.2.2/general", "kafka_20634: present"),
+    ] {
+        let has_rule = |head: &str| {
+            let folder = with_file("q.yaml", &format!("configuration: {name}\n{head}rules: {{{copy}}}\n"));
+            let (_, text) = folder.run("check q.yaml --json r.json");
+            let has_rule = folder.report()["verdicts"][0]["configuration"] != name;
+            assert_ne!(text.contains("is ignored"), has_rule, "{text}");
+            has_rule
+        };
+        let printed = format!("printed_from: {name}\n");
+        assert!(!has_rule(&printed), "{copy}");
+        // Their authors have chosen it.
+        assert!(has_rule("") && has_rule(&format!("{printed}printed_by: 0.1.5\n")), "{copy}");
+    }
+}
+
+#[test]
+fn a_list_of_bugs_marks_a_file_as_printed_and_is_printed_again_as_comments() {
+    let file =
+        "configuration: replication/1.1/controlled-shutdown\nrules: {kafka_7128: present, kafka_7152: present}\n";
+    let folder = with_file("q.yaml", file);
+    expect(&folder, "check q.yaml", 0, &["`kafka_7152: present` is ignored"]);
+    let printed = expect(&folder, "check q.yaml --print-config", 0, &["\n  # kafka_7128: present\n"]);
+    assert!(!printed.contains("\n  kafka_"), "{printed}");
+    let chosen = "check replication/1.1/controlled-shutdown --rule kafka_7152=present --print-config";
+    fs::write(folder.0.path().join("q.yaml"), expect(&folder, chosen, 0, &[])).expect("written");
+    expect(&folder, "check q.yaml", 1, &["replicas-catch-up"]);
+}
+
+#[test]
+fn a_hunt_whose_time_is_over_checks_no_file_and_replaces_none() {
+    let folder = Folder::new();
+    expect(&folder, "hunt consumer/kafka-4.4 --effort 1 --threads 1 --until replaced-record --save s", 1, &[]);
+    let checked = read(&folder, "s/replaced-record.yaml");
+    assert!(checked.contains("and passes with"), "{checked}");
+    // The search cannot spend this effort, so it leaves no time.
+    let hunt = "hunt consumer/kafka-4.4 --effort 1000 --time-limit 5 --threads 1 --save s";
+    let text = expect(&folder, hunt, 4, &["Kept s/replaced-record.yaml", "cut short (time limit)"]);
+    assert_eq!(read(&folder, "s/replaced-record.yaml"), checked, "{text}");
+}

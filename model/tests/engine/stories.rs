@@ -292,3 +292,59 @@ fn a_printed_story_names_the_causes_of_its_failures() {
     assert!(read(&folder, "printed.yaml").contains("owner-commit-accepted: fails because KIP-1251"));
     expect(&folder, "check printed.yaml", 0, &[]);
 }
+
+#[test]
+fn a_fail_over_ends_no_other_wait() {
+    let steps = "[produce A, hold A B, produce A, crash A, produce B, release, start A, elect A, metadata C]";
+    let folder = with_file(&format!("configuration: replication/2.0.1\nrules: {{KIP-207: applied}}\nsteps: {steps}\n"));
+    let text = expect(&folder, "check s.yaml", 1, &["isr-has-committed", "stuck at step 5", "step 8"]);
+    assert!(!text.contains("step 9"), "{text}");
+}
+
+#[test]
+fn a_step_can_need_two_waits_to_end() {
+    let steps = "[produce A, crash A, produce B, start A, elect A, metadata B]";
+    let folder = with_file(&format!("configuration: replication/fixed\nsteps: {steps}\n"));
+    expect(&folder, "check s.yaml", 0, &["the fail-over did", "the routine step did"]);
+}
+
+#[test]
+fn a_file_may_expect_that_a_late_routine_step_makes_a_step_impossible() {
+    let story = "configuration: consumer/4.4\nsteps: [append A, high_watermark A, follow B]\n";
+    expect(&with_file(story), "check s.yaml", 0, &["stuck at step 2", "`follow B`"]);
+    expect(
+        &with_file(&format!("{story}expect: {{impossible: 2}}")),
+        "check s.yaml",
+        0,
+        &["As expected", "only because"],
+    );
+    // Kafka's controller replaces the leader, whatever the file expects.
+    let story =
+        "configuration: replication/fixed\nsteps: [crash A, produce B, start A, elect A]\nexpect: {impossible: 2}";
+    expect(&with_file(story), "check s.yaml", 1, &["every step happens"]);
+}
+
+#[test]
+fn the_impossible_step_is_blamed() {
+    for (model, steps, blamed) in [
+        ("compaction", "append k, append l, lose_checkpoint, alter cleanup_policy, clean", 5),
+        ("replication", "crash A, produce B, start A, crash B, elect B", 5),
+        // The later step names the very step that this one needs.
+        ("replication", "elect B, produce B, metadata B", 2),
+        ("replication", "crash A, produce B, elect B", 2),
+    ] {
+        let folder = with_file(&format!("configuration: {model}/4.4\nsteps: [{steps}]\n"));
+        expect(&folder, "check s.yaml --json r.json", 1, &["cannot happen"]);
+        assert_eq!(folder.report()["verdicts"][0]["story"]["impossible"]["step"], blamed, "{steps}");
+    }
+}
+
+/// Before 2.1, a leader also removed a follower that had every record (KAFKA-7152).
+#[test]
+fn a_shrink_without_effect_makes_no_later_step_impossible_in_an_old_release() {
+    let steps = "[produce A, hold A B, shrink_isr A, crash A, elect B unclean]";
+    for (release, code, words) in [("2.0", 4, "meets a limit"), ("2.1", 1, "cannot happen")] {
+        let folder = with_file(&format!("configuration: replication/{release}\nsteps: {steps}\n"));
+        expect(&folder, "check s.yaml", code, &[words]);
+    }
+}

@@ -76,8 +76,8 @@ impl Obstacle {
     }
 
     pub(super) fn in_release(self, release: Option<KafkaRelease>, deviation: Option<Since>) -> Self {
-        let since = if self.depends_on_deviation { deviation } else { self.since };
-        let Some(Since { release: first, before }) = since.filter(|since| since.is_after(release)) else { return self };
+        let mut reasons = self.since.into_iter().chain(deviation.filter(|_| self.depends_on_deviation));
+        let Some(Since { release: first, before }) = reasons.find(|since| since.is_after(release)) else { return self };
         let reason = self.reason.split_once("; see ").map_or(&*self.reason, |(reason, _)| reason);
         Self::new(By::Limit, &format!("{reason} in the model, but before Kafka {first}, {before}"))
     }

@@ -237,10 +237,17 @@ fn at_broker(cluster: &Cluster, verb: &str, id: u8, is_unclean: bool) -> Option<
             let is_open = one.log.last_stable(one.log.end()) < one.log.end();
             // Kafka's broker leads the deleted topic until it applies the deletion.
             let may_lead_deleted = cluster.topic > 0 && one.leader_epoch == 0 && cluster.leaders[0].contains(&id);
+            let mut others = (0..).zip(&cluster.all).filter(|(other, _)| *other != id);
+            let is_unreplicated = !one.alone && others.all(|(_, other)| other.log.common_end(one.log) <= one.high);
             Obstacle::first(&[
                 (!one.leads && may_lead_deleted, Limit, "stops leading a deleted topic at once in the model"),
                 (!one.leads, Check("Partition#leaderLogIfLocal"), "is not the leader"),
                 (verb == "high_watermark" && one.high == one.log.end(), Story, "has no uncommitted record"),
+                (
+                    verb == "high_watermark" && is_unreplicated,
+                    Check("Partition#maybeIncrementLeaderHW"),
+                    "has a follower in its ISR, and no follower has its next record",
+                ),
                 (verb == "high_watermark", Limit, "commits in the model only when a follower has its whole log"),
                 (
                     verb == "end_transaction" && !is_open,

@@ -1,7 +1,7 @@
 //! The names of the replication model's steps in stories, and the reasons why one cannot happen.
 
 use crate::engine::plot::By::{self, Check, Limit, Story};
-use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
+use crate::engine::plot::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
 use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use crate::protocols::replication::Replication;
@@ -24,6 +24,9 @@ const CANDIDATE: By = Check("PartitionChangeBuilder#isValidNewLeader");
 const CLEAN_FIRST: By = Check("PartitionChangeBuilder#electAnyLeader");
 const REJOINED: &str = "a leader could add a follower to the ISR that was shutting down or had no ZooKeeper session";
 const UNCLEAN_BY_DEFAULT: &str = "unclean elections were on by default";
+/// KAFKA-7152.
+const LATE_FETCHES: Since =
+    Since { release: "2.1", before: "a leader also removed a follower that had every record if its fetches were late" };
 
 fn node(state: &State, id: u8) -> &'static str {
     if id == state.actors.count { CONTROLLER } else { BROKERS[usize::from(id)] }
@@ -56,8 +59,10 @@ pub(in crate::protocols::replication) fn name_with(
         Action::Timeout(id, timer) if id == state.actors.count => {
             controller.leader_after(|trial| trial.handle_timer(&model.setting, model.bugs(), timer))
         }
-        Action::Timeout(_, Timer::ShrinkIsr) if model.trail(state, action).has(Label::ShrinkNobody) => {
-            return Move { idle: Some("no ISR member is behind the log end, or another proposal is pending"), ..step };
+        Action::Timeout(id, Timer::ShrinkIsr) if model.trail(state, action).has(Label::ShrinkNobody) => {
+            let has_follower = state.actors.all[usize::from(id)].isr & !bit(id) != 0;
+            let idle = Some("no ISR member is behind the log end, or another proposal is pending");
+            return Move { idle, deviation: has_follower.then_some(Deviation::Begins(LATE_FETCHES)), ..step };
         }
         _ => return step,
     };
@@ -216,6 +221,10 @@ fn obstacle(model: &Replication, state: &State, verb: &str, arguments: &[&str]) 
         }
         _ => at_broker(broker, verb),
     };
+    // The ISR decides who leads, and so who follows.
+    let reads_isr =
+        broker.up && matches!(verb, "elect" | "produce" | "shrink_isr" | "metadata" | "poll" | "finish_fetch");
+    let obstacle = obstacle.map(|one| if reads_isr && one.by != Limit { one.unless_deviated() } else { one });
     let needs_epoch = matches!(verb, "elect" | "fence" | "unfence" | "shut_down");
     obstacle.map(|obstacle| obstacle.of(node(state, id))).or_else(|| limit().filter(|_| needs_epoch))
 }
