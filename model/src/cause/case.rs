@@ -119,11 +119,14 @@ impl<'a> Lab<'a> {
         self.case(question, case.property, &case.script)
     }
 
-    /// The violations of other properties that the path has before its last step.
-    pub(super) fn earlier_violations(&self, case: &Case) -> Vec<Case> {
-        let others = (0..case.custom.subject.properties().len()).filter(|property| *property != case.property);
-        let cases = others.filter_map(|property| self.case(case.question.clone(), property, &case.script));
-        cases.filter(|other| other.path.steps() < case.path.steps()).collect()
+    /// The violations that the path has before its last step, of the properties whose ids pass `is_wanted`.
+    pub(super) fn earlier_violations(&self, case: &Case, is_wanted: &dyn Fn(&'static str) -> bool) -> Vec<Case> {
+        let Some(model) = case.custom.subject.internal() else { return Vec::new() };
+        let is_earlier =
+            |property| model.follow(&case.script, property).is_some_and(|path| path.steps() < case.path.steps());
+        let properties = case.custom.subject.properties();
+        let violated = (0..properties.len()).filter(|index| is_wanted(properties[*index].id) && is_earlier(*index));
+        violated.filter_map(|property| self.case(case.question.clone(), property, &case.script)).collect()
     }
 
     /// True if the same steps still violate the property after the repairs.

@@ -2,6 +2,7 @@
 
 use fencepost_fixtures::variants::history::{Bug, history};
 
+use super::limits::Limits;
 use super::repair::fixed_bugs;
 use super::{Case, Cause, Lab, Repair};
 use crate::engine::path::Indices;
@@ -44,7 +45,13 @@ impl Lab<'_> {
     pub(crate) fn diagnose(&self, case: &Case) -> Diagnosis {
         let cause = self.recorded(case).filter(|_| self.uses_record).unwrap_or_else(|| {
             let cause = self.single_cause(case);
-            if cause.is_new() { self.quickened().overlapping_bugs(case).unwrap_or(cause) } else { cause }
+            if cause.is_new() {
+                return self.quickened().overlapping_bugs(case).unwrap_or(cause);
+            }
+            // A handler's unknown mistake can open a way to a known bug that Kafka does not have.
+            let is_ours = matches!(cause, Cause::Finding(_) | Cause::Limit(_));
+            let of_handlers = |id| Limits::is_beyond_known_harm(&case.custom, id);
+            if is_ours && self.quickened().follows_a_new_cause(case, &of_handlers) { Cause::Unknown } else { cause }
         });
         let undone = self.undone(&cause, case);
         // The name has only the rules that differ from its design, however the question has spelled them.

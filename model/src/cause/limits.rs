@@ -11,7 +11,8 @@ use super::trigger::Trigger;
 use super::{Case, Repair};
 use crate::embedded::{MODELS, Model, Record, records};
 use crate::engine::keys::text;
-use crate::findings::Finding;
+use crate::findings::{FINDINGS, Finding};
+use crate::registry::custom::Custom;
 
 /// One protocol's file. `model/causes/README.md` describes the fields.
 #[derive(Debug, Deserialize)]
@@ -72,6 +73,21 @@ impl Limits {
             MODELS.iter().map(read).collect()
         });
         MODELS.iter().position(|model| model.name() == protocol).map(|index| &FILES[index])
+    }
+
+    /// True if the property's kind of harm is worse than that of every limit, and no finding lists a property of that
+    /// kind. Such properties judge a single response, so a violation is a handler's own mistake.
+    pub(super) fn is_beyond_known_harm(custom: &Custom, id: &'static str) -> bool {
+        let Some(file) = Self::of(custom.protocol) else { return false };
+        let kind = |id: &'static str| {
+            let name = custom.subject.property_name(id);
+            file.harms.values().position(|properties| properties.iter().any(|own| own == name))
+        };
+        let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == custom.protocol);
+        let own = kind(id);
+        own.is_some()
+            && file.violating(custom.subject.property_name(id)).next().is_none()
+            && findings.flat_map(|finding| finding.properties).all(|listed| kind(listed) != own)
     }
 
     /// The limits that can violate the property with this name. Those whose worst harm is closest to it come first.

@@ -32,6 +32,7 @@ mod words;
 pub(crate) use case::{Case, Lab, Retelling};
 pub(crate) use diagnosis::Diagnosis;
 pub(crate) use limits::Limit;
+use limits::Limits;
 pub(crate) use mistake::{Mistake, Told};
 pub(crate) use rejected::rejected_in;
 pub(crate) use repair::{Repair, repaired};
@@ -164,7 +165,7 @@ impl Cause {
 
     /// True for a Kafka bug that is not about the case's events, even if its fix stops the steps.
     pub(crate) fn is_unrelated(&self, case: &Case) -> bool {
-        let trigger = self.kafka_bug().and_then(|bug| limits::Limits::of(case.custom.protocol)?.unrelated.get(&bug.id));
+        let trigger = self.kafka_bug().and_then(|bug| Limits::of(case.custom.protocol)?.unrelated.get(&bug.id));
         trigger.is_some_and(|trigger| Trigger(trigger).is_on(&case.events()))
     }
 
@@ -285,7 +286,10 @@ impl Lab<'_> {
             }
         }
         // A fix can soften the later harm of an unknown mistake, which makes that harm no case of its bug.
-        if accidental.iter().any(|cause| !cause.is_new()) && self.follows_a_new_cause(case) {
+        if accidental.iter().any(|cause| !cause.is_new())
+            && (Limits::is_beyond_known_harm(&case.custom, case.property_id())
+                || self.follows_a_new_cause(case, &|_| true))
+        {
             accidental.retain(Cause::is_new);
         }
         let limit = Cause::without_repair(self, case).limit().map(Cause::Limit);
@@ -316,9 +320,9 @@ impl Lab<'_> {
         known.or_else(by_accident).unwrap_or_else(several)
     }
 
-    /// True if an earlier step of the path violates another property, and has no known cause.
-    fn follows_a_new_cause(&self, case: &Case) -> bool {
-        self.earlier_violations(case).iter().any(|earlier| self.cause_within_bounds(earlier).is_new())
+    /// True if an earlier step of the path violates one of these properties, and has no known cause.
+    fn follows_a_new_cause(&self, case: &Case, properties: &dyn Fn(&'static str) -> bool) -> bool {
+        self.earlier_violations(case, properties).iter().any(|earlier| self.cause_within_bounds(earlier).is_new())
     }
 
     /// True for a bug that Kafka has fixed, if the same steps still fail with today's rules. Its fix then only delays them.

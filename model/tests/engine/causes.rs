@@ -197,6 +197,7 @@ fn each_way_to_miscount_a_tiered_log_has_its_own_finding() {
 /// A sample of the law `mutants` in `.ci/checks/cause_laws.py`. Kafka 4.4 has no such violation in these bounds.
 #[test]
 fn no_known_cause_explains_a_mutant() {
+    let stale = "start.ends=1,0,0:start.read=1:unclean=1:appends=0,1,0:metadata=2:stale=1:commits=1:restarts=1";
     let late = "start.ends=1,0,0:start.read=1:appends=0,1,0:metadata=1:seeks=1:targets=offset-1";
     for (design, bounds, property) in [
         ("fencing/4.4+member-epoch-before-revocation", "targets=1:commits=1", "no-zombie-commit"),
@@ -215,6 +216,12 @@ fn no_known_cause_explains_a_mutant() {
         ("tiering/4.4+both-tiers-counted", "uploaded=2:retention_size=2:shrinks=1:restarts=1", "log-start-justified"),
         ("consumer/4.4+reply-after-seek", &format!("{late}:unclean=1"), "no-false-truncation"),
         ("consumer/4.4+reply-after-seek", &format!("{late}:start.epoch=1:recreations=1"), "no-false-truncation"),
+        (
+            "consumer/4.4+undefined-ignored",
+            "start.epoch=1:start.ends=2,0,0:start.read=1:recreations=1:metadata=1",
+            "no-zombie-read",
+        ),
+        ("consumer/4.4+future-epoch-ends-at-log-end", stale, "response-matches-log"),
     ] {
         let (folder, check) = (Folder::new(), format!("fencepost-model check {design}/general:{bounds} --json r.json"));
         folder.shell(&check).env("FENCEPOST_KEEP_MUTANT", "1").output().expect("it starts");
