@@ -119,6 +119,16 @@ impl<'a> Lab<'a> {
         self.case(question, case.property, &case.script)
     }
 
+    /// The violations that the path has before its last step, of the properties whose ids pass `is_wanted`.
+    pub(super) fn earlier_violations(&self, case: &Case, is_wanted: &dyn Fn(&'static str) -> bool) -> Vec<Case> {
+        let Some(model) = case.custom.subject.internal() else { return Vec::new() };
+        let is_earlier =
+            |property| model.follow(&case.script, property).is_some_and(|path| path.steps() < case.path.steps());
+        let properties = case.custom.subject.properties();
+        let violated = (0..properties.len()).filter(|index| is_wanted(properties[*index].id) && is_earlier(*index));
+        violated.filter_map(|property| self.case(case.question.clone(), property, &case.script)).collect()
+    }
+
     /// True if the same steps still violate the property after the repairs.
     pub(crate) fn survives<'r>(&self, case: &Case, repairs: impl IntoIterator<Item = &'r Repair>) -> bool {
         self.moved(case, repaired(&case.question, repairs)).is_some()

@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
 use serde::Deserialize;
@@ -10,7 +11,8 @@ use super::trigger::Trigger;
 use super::{Case, Repair};
 use crate::embedded::{MODELS, Model, Record, records};
 use crate::engine::keys::text;
-use crate::findings::Finding;
+use crate::findings::{FINDINGS, Finding};
+use crate::registry::custom::Custom;
 
 /// One protocol's file. `model/causes/README.md` describes the fields.
 #[derive(Debug, Deserialize)]
@@ -23,6 +25,12 @@ pub(super) struct Limits {
     /// The triggers of the violations that a Kafka bug does not explain, by its id.
     #[serde(default)]
     pub(super) unrelated: IndexMap<String, Vec<String>>,
+    /// The trigger of the violations that no limit explains.
+    #[serde(default)]
+    pub(super) except: Vec<String>,
+    /// The released name of each deleted limit, with the causes that its violations have now. The first is a limit.
+    #[serde(default)]
+    pub(super) deleted: IndexMap<String, Vec<String>>,
     pub(super) limits: Vec<Limit>,
 }
 
@@ -67,6 +75,21 @@ impl Limits {
         MODELS.iter().position(|model| model.name() == protocol).map(|index| &FILES[index])
     }
 
+    /// True if the property's kind of harm is worse than that of every limit, and no finding lists a property of that
+    /// kind. Such properties judge a single response, so a violation is a handler's own mistake.
+    pub(super) fn is_beyond_known_harm(custom: &Custom, id: &'static str) -> bool {
+        let Some(file) = Self::of(custom.protocol) else { return false };
+        let kind = |id: &'static str| {
+            let name = custom.subject.property_name(id);
+            file.harms.values().position(|properties| properties.iter().any(|own| own == name))
+        };
+        let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == custom.protocol);
+        let own = kind(id);
+        own.is_some()
+            && file.violating(custom.subject.property_name(id)).next().is_none()
+            && findings.flat_map(|finding| finding.properties).all(|listed| kind(listed) != own)
+    }
+
     /// The limits that can violate the property with this name. Those whose worst harm is closest to it come first.
     pub(super) fn violating<'a>(&'a self, property: &str) -> impl Iterator<Item = &'a Limit> + use<'a> {
         let own = self.harms.values().position(|properties| properties.iter().any(|name| name == property));
@@ -86,8 +109,15 @@ impl Limit {
         let has = |wanted: &Repair| {
             case.custom.rules.iter().any(|rule| *wanted == Repair::rule(&rule.name, &text(&rule.value)))
         };
-        let limits = Limits::of(case.custom.protocol).into_iter().flat_map(|file| file.violating(property));
+        let file = Limits::of(case.custom.protocol).filter(|file| !Trigger(&file.except).is_on(&path));
+        let limits = file.into_iter().flat_map(|file| file.violating(property));
         limits.filter(move |limit| limit.with.as_ref().is_none_or(has) && limit.trigger().is_on(&path))
+    }
+
+    /// The causes that have replaced the deleted limit with this name. Empty for any other name.
+    pub(crate) fn successors(name: &str) -> &'static [String] {
+        let mut deleted = MODELS.iter().filter_map(|model| Limits::of(model.name())).flat_map(|file| &file.deleted);
+        deleted.find(|(own, _)| normalized(own) == normalized(name)).map_or(&[], |(_, causes)| causes)
     }
 
     pub(crate) fn trigger(&self) -> Trigger<'_, String> {
