@@ -22,11 +22,13 @@ public final class CompletionDropsCopy extends Scenario {
         Topic bug = cluster.createTopic("bug", MINIMUM, 1, 2, 5);
         Topic control = cluster.createTopic("control", MINIMUM, 1, 2, 5);
         Topic workaround = cluster.createTopic("workaround", MINIMUM, 1, 2, 5);
-        cluster.stop(4, 5);
+        cluster.stop(4);
+        // The workaround only adds replicas at first. A replica of its target then crashes.
+        workaround.reassign(1, 2, 5, 3, 4);
+        cluster.crash(5);
         bug.reassign(3, 4, 5);
         // A reassignment that lowers the replication factor waits for broker 5.
         control.reassign(3, 5);
-        workaround.reassign(2, 3, 4);
         for (Topic topic : List.of(bug, control, workaround)) {
             topic.awaitIsr(1, 2, 3);
             topic.write(1000);
@@ -35,7 +37,8 @@ public final class CompletionDropsCopy extends Scenario {
 
         cluster.start(4);
         bug.await("broker 4 in the ISR", state -> state.isr().contains(4));
-        workaround.awaitIsr(2, 3, 4);
+        workaround.awaitIsr(1, 2, 3, 4);
+        workaround.reassign(3, 4, 5);
         if (!bug.state().replicas().contains(1)) {
             Wait.until("the deletion of the removed replicas", () -> bug.log(1).isEmpty() && bug.log(2).isEmpty());
         }
@@ -55,6 +58,7 @@ public final class CompletionDropsCopy extends Scenario {
         }
         int lost = control.lost();
         control(lost == 0, "topic control has lost " + lost + " of 1000 acknowledged records");
+        workaround.await("the second reassignment", state -> state.replicas().equals(List.of(3, 4, 5)));
         reportWorkaround(workaround);
     }
 }

@@ -32,12 +32,11 @@ public final class DeletedReplicaElected extends Scenario {
             topic.cancelReassignment();
             Wait.until("broker 4 to delete its log", () -> topic.log(4).isEmpty());
         }
-        workaround.set(MINIMUM, 3);
-        workaround.set(MINIMUM, 2);
         say("a reassignment was cancelled after broker 4 had joined the ISR; the control had none", all);
 
+        // The workaround does not add broker 4 while that is in the ELR.
         Hold slowFour = cluster.holdFetches(4);
-        for (Topic topic : all) {
+        for (Topic topic : List.of(bug, control)) {
             topic.reassign(1, 4, 5);
         }
         cluster.stop(1);
@@ -46,10 +45,19 @@ public final class DeletedReplicaElected extends Scenario {
         slowFour.drop();
         slowFive.drop();
         cluster.start(1);
-        for (Topic topic : all) {
+        for (Topic topic : List.of(bug, control)) {
             topic.awaitIsr(1, 4, 5);
             topic.lead(1, 4, 5);
         }
-        reportLosses(bug, control, workaround);
+        reportLosses(bug, control);
+
+        cluster.crash(1);
+        cluster.start(1);
+        say("broker 1 has crashed, and is back", workaround);
+        workaround.electUncleanly();
+        cluster.start(2);
+        workaround.awaitIsr(1, 2);
+        workaround.lead(4, 1, 5);
+        reportWorkaround(workaround);
     }
 }

@@ -27,7 +27,11 @@ public final class FollowerKeepsRemoteRange extends TieringScenario {
         bug.lead(1, 2);
         bug(readFirst(bug));
         control(readFirst(control));
-        bug.deleteRecords(10);
-        workaround(readFirst(bug));
+
+        bug.lead(2, 1);
+        bug.lead(2, 3);
+        cluster.crash(2);
+        say("the former leader was elected, broker 3 has replaced broker 1, and the leader has crashed", bug);
+        workaround(read(bug));
     }
 }

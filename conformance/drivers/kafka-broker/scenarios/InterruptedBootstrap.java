@@ -29,6 +29,8 @@ public final class InterruptedBootstrap extends TieringScenario {
         }
         say("broker 3 is being added, and its downloads have failed", election, restart, control, workaround);
 
+        workaround.cancelReassignment();
+        Wait.until("the removal of the replica", () -> workaround.log(3).isEmpty());
         Store.recover(control.name());
         control.awaitIsr(1, 2, 3);
         for (Topic topic : List.of(election, control)) {
@@ -42,17 +44,19 @@ public final class InterruptedBootstrap extends TieringScenario {
         topics.forEach(topic -> Store.recover(topic.name()));
         cluster.start(3);
 
-        workaround.awaitIsr(1, 2, 3);
-        workaround.lead(2, 1);
-        Wait.until("the removal of the replica", () -> workaround.log(3).isEmpty());
-        workaround.lead(2, 1, 3);
-        for (Topic topic : topics) {
+        for (Topic topic : List.of(election, restart, control)) {
             topic.awaitIsr(1, 2, 3);
             say("broker 3 is in the ISR of " + topic.name() + " with the epochs " + epochs(topic, 3));
             topic.lead(3, 1, 2);
         }
         Wait.within(15, () -> List.of(election, restart).stream().noneMatch(topic -> Store.segments(topic.name()).contains("20-29")));
         judge(control, election, restart);
+
+        workaround.lead(2, 3, 1);
+        workaround.awaitIsr(1, 2, 3);
+        cluster.crash(2);
+        say("the workaround's replica was added again, and its leader has crashed", workaround);
+        Wait.within(5, () -> !Store.segments(workaround.name()).contains("20-29"));
         workaround(read(workaround));
     }
 

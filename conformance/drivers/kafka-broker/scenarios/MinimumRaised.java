@@ -23,12 +23,31 @@ public final class MinimumRaised extends Scenario {
         Topic control = create("control");
         raiseWhileFollowersLag(bug, control);
         reportLosses(bug, control);
+        reportWorkaround(raiseWithPausedProducers());
 
         cluster.setFeature(Cluster.ELR, 0);
-        Topic workaround = create("elr-off");
-        raiseWhileFollowersLag(workaround, control);
-        reportWorkaround(workaround);
-        ruledOut(Cluster.ELR + " is 0", workaround.lost() == 0, "the same run");
+        Topic withoutElr = create("elr-off");
+        raiseWhileFollowersLag(withoutElr, control);
+        int lost = withoutElr.lost();
+        ruledOut(Cluster.ELR + " is 0", lost == 0, "topic elr-off has lost " + lost + " records");
+    }
+
+    /** The faults are the same, and the leader crashes. The producer resumes when the leader has applied the minimum. */
+    private Topic raiseWithPausedProducers() throws Exception {
+        Topic topic = create("workaround");
+        cluster.holdMetadata(1);
+        topic.set(MINIMUM, 2);
+        cluster.network.cutOff(1);
+        cluster.releaseMetadata(1);
+        cluster.awaitMetadata();
+        Future<?> write = topic.startWrite(1000);
+        topic.awaitIsr(1);
+        cluster.crash(1);
+        say("the producer has resumed, the followers have lagged, and broker 1 has crashed", topic);
+        cluster.start(1);
+        write.get();
+        topic.awaitIsr(1, 2, 3);
+        return topic;
     }
 
     private Topic create(String name) throws Exception {

@@ -16,8 +16,7 @@ public final class TieringEnabledAgain extends TieringScenario {
     protected void steps() throws Exception {
         Topic bug = tiered("bug", 1, 2);
         Topic control = tiered("control", 1, 2);
-        Topic workaround = tiered("workaround", 1, 2);
-        List<Topic> topics = List.of(bug, control, workaround);
+        List<Topic> topics = List.of(bug, control);
         for (Topic topic : topics) {
             write(topic, 35);
         }
@@ -26,13 +25,11 @@ public final class TieringEnabledAgain extends TieringScenario {
         }
 
         set(bug, Map.of(TIERING, false, "remote.log.delete.on.disable", true));
-        workaround.set(PAUSE, true);
         Wait.until("the deletion of the remote segments", () -> Store.segments(bug.name()).isEmpty());
         say("tiering is off");
         control(read(bug));
 
         bug.set(TIERING, true);
-        workaround.set(PAUSE, false);
         for (Topic topic : topics) {
             write(topic, 10);
         }
@@ -41,6 +38,23 @@ public final class TieringEnabledAgain extends TieringScenario {
         }
         say("tiering is on again, and local retention has passed");
         judge(control, bug);
-        workaround(read(workaround));
+        workaround(read(pausedThroughCrash()));
+    }
+
+    /** The first records are only in the remote tier, and the leader crashes during the pause. */
+    private Topic pausedThroughCrash() throws Exception {
+        Topic topic = tiered("workaround", 1, 2);
+        write(topic, 35);
+        expireLocally(topic, 30, 1, 2);
+        set(topic, Map.of(PAUSE, true, "local.retention.bytes", -2));
+        write(topic, 10);
+        cluster.crash(1);
+        write(topic, 10);
+        cluster.start(1);
+        topic.lead(1, 2);
+        say("uploads are paused, and broker 1 leads again after a crash", topic);
+        topic.set(PAUSE, false);
+        expireLocally(topic, 50, 1, 2);
+        return topic;
     }
 }
