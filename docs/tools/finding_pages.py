@@ -134,12 +134,12 @@ def workaround_line(finding: Finding, catalogue: Catalogue) -> str:
     if "workaround" not in finding.keys:
         return "**Workaround:** None known."
     if failed := finding.releases_with("workaround", False):
-        status = f"fails on {in_order(failed)}"
+        status = f"failed in the demo on {in_order(failed)}"
     else:
-        status = "tested" if finding.releases_with("workaround", True) else "not tested"
+        status = "worked in the demo" if finding.releases_with("workaround", True) else "not tested"
     line = f"**Workaround ({status}):** {finding.keys['workaround']}"
     risks = finding.keys.get("workaround_sets_up", [])
-    # A bug that Kafka has fixed has no page.
+    # A known limit and a bug that Kafka has fixed have no page.
     if others := [catalogue[name].link() if name in catalogue else f"the bug of {name}" for name in risks]:
         line += f" This can set up {', '.join(others)}."
     return line
