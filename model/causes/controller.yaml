@@ -56,3 +56,7 @@ limits:
   report:
     name: last-leader-lacks-records
     impact: Acknowledged records are lost after every eligible replica has crashed
+    advice: >-
+      Start a broker that has lost a disk only when all replicated partitions of that disk have a leader, or every
+      record can be lost. If one has none although its other replicas run, hold an unclean election first. That elects
+      the first running replica and loses what it lacks, so reorder the replicas to put the most complete log first.

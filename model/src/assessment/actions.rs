@@ -1,4 +1,4 @@
-//! What to do, in about fifteen lines: the default output of `findings` in a terminal.
+//! What to do, on about one screen: the default output of `findings` in a terminal.
 
 use std::borrow::Borrow;
 use std::fmt::Write;
@@ -6,29 +6,44 @@ use std::fmt::Write;
 use indexmap::IndexMap;
 
 use super::advice;
-use super::text::{by_feature, undecided};
-use super::{Assessment, Entry, Given, Group, ReleaseSource, assumption};
+use super::text::{COLUMNS, by_feature, undecided};
+use super::{Assessment, Entry, Given, ReleaseSource, assumption};
 use crate::bugs::Known;
+use crate::drawing::canvas::wrap;
+use crate::render::check::{hanging, paragraph};
 
-/// The number of pieces of advice under each heading, and of names in a line.
-pub(crate) const MOST: usize = 3;
+/// The number of names in a line.
+const MOST: usize = 3;
 
 pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
     let target = assessments.last().expect("there is a release");
-    let mut out = losses(target, given);
-    let mut occasions = advice::OCCASIONS.as_slice();
+    let mut out = losses(target, given, false);
     if let [old, new] = assessments {
         out += &upgrade(old, new);
-        occasions = &occasions[..1];
     }
     out += &later_fixes(target);
-    out += &advice::report(target, occasions);
-    let limits = causes(target.entries.iter().filter(|entry| entry.applies() && entry.group() == Group::Limits));
-    out.extend((!limits.is_empty()).then(|| format!("Known limits: {}.\n", some(&limits))));
-    let mut entries = assessments.iter().flat_map(|assessment| &assessment.entries);
-    if out.contains(advice::IMPOSSIBLE) || entries.any(Entry::is_ruled_out_by_a_setting) {
+    out += &advice::report(target);
+    out.push('\n');
+    if assessments.iter().flat_map(|assessment| &assessment.entries).any(Entry::is_ruled_out_by_a_setting) {
         out += &assumption();
     }
+    out + &totals(target)
+}
+
+/// Wraps the text. Each command in it, which backticks enclose, gets one line of its own.
+fn indented(text: &str, depth: usize) -> String {
+    let mut out = String::new();
+    for (at, part) in text.split('`').enumerate() {
+        let lines = if at % 2 == 1 { vec![format!("  {part}")] } else { wrap(part, COLUMNS - depth) };
+        for line in lines {
+            let _ = writeln!(out, "{:depth$}{line}", "");
+        }
+    }
+    out
+}
+
+/// Counts the bugs, and what has no line.
+fn totals(target: &Assessment) -> String {
     let is_bug =
         |entry: &&Entry| entry.fixed().is_some() || entry.finding().is_some_and(|one| one.lead().counts_as_bug());
     let bugs = || target.entries.iter().filter(is_bug);
@@ -39,11 +54,14 @@ pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
         1 => " One more is only partly fixed.".to_owned(),
         count => format!(" {count} more are only partly fixed."),
     };
-    let _ = writeln!(
-        out,
-        "In all, {applying} known bugs apply, and {possible} may.{partial} `--format full` lists them. `findings WORD` looks up a name or a log line."
-    );
-    out
+    let (losses, limits) = advice::omitted(target);
+    format!(
+        "In all, {applying} known bugs apply, and {possible} may.{partial}\n\
+         Not shown above: {}, {}, and the lesser bugs.\n\
+         `--format full` lists them. `findings WORD` looks up a name or a log line.\n",
+        if losses == 1 { "1 very rare loss".to_owned() } else { format!("{losses} very rare losses") },
+        if limits == 1 { "1 known limit".to_owned() } else { format!("{limits} known limits") },
+    )
 }
 
 /// The release, and where it comes from unless the user has named it.
@@ -60,7 +78,10 @@ fn unread(given: &Given) -> String {
     match &given.settings.unread[..] {
         [] => String::new(),
         parts => {
-            format!("  Not read: {}. That can override what was read, which therefore rules out no bug.\n", some(parts))
+            format!(
+                "  Not read: {}.\n  That can override what was read, which therefore rules out no bug.\n",
+                some(parts)
+            )
         }
     }
 }
@@ -73,12 +94,14 @@ pub(crate) fn basis(assessments: &[Assessment], given: &Given) -> String {
 }
 
 /// The bugs that need a backport, and the losses that the settings permit. Every format starts with them.
-pub(crate) fn losses(assessment: &Assessment, given: &Given) -> String {
-    let Assessment { losses, unknown_settings, .. } = assessment;
+/// A brief text leaves out the advice on settings, which is not safe to shorten.
+pub(crate) fn losses(assessment: &Assessment, given: &Given, is_brief: bool) -> String {
+    let losses = &assessment.losses;
     let returned = returned(assessment);
-    let verdict = match (losses.is_empty(), given.is_empty) {
+    let verdict = match (losses.permitted.is_empty(), given.is_empty) {
         (true, _) if !returned.is_empty() => "your settings switch off some of Kafka's fixes",
         (true, _) if !given.settings.unread.is_empty() => "your files were only partly read",
+        (true, _) if losses.doubt.is_some() => "your files do not show which min.insync.replicas applies",
         (true, _) => "no setting that you gave permits the loss of acknowledged records",
         (false, true) => "its defaults permit the loss of acknowledged records",
         (false, false) => "your settings permit the loss of acknowledged records",
@@ -88,41 +111,58 @@ pub(crate) fn losses(assessment: &Assessment, given: &Given) -> String {
     for bug in fixed.filter(|bug| !bug.backport_request.is_empty()) {
         let Some(target) = assessment.upgrade_for(&[Known::Fixed(bug)]) else { continue };
         let (id, advice) = (&bug.id, bug.advice.as_deref().unwrap_or_default());
-        let _ = writeln!(out, "{subject}: upgrade to {target}, which fixes {id}.\n  {}.\n  {advice}", bug.title);
+        let _ = writeln!(out, "{subject}: upgrade to {target}, which fixes {id}.");
+        out += &indented(&format!("{}. {advice}", bug.title), 2);
         subject = format!("Kafka {}", assessment.release);
     }
     let _ = writeln!(out, "{subject}: {verdict}.");
-    for loss in losses {
-        let _ = writeln!(out, "  {}. With {}, {}.", loss.action, loss.values.join(" and "), loss.harm);
+    for loss in &losses.permitted {
+        out += &paragraph(&format!("With {}, {}.", loss.values.join(" and "), loss.harm));
+        out.extend((!is_brief).then(|| indented(&loss.action, 4)));
+    }
+    if !is_brief {
+        out.extend(losses.doubt.iter().map(|advice| indented(advice, 2)));
+    } else if losses.doubt.is_some() || !losses.permitted.is_empty() {
+        out += "  `--format actions` says what to do.\n";
     }
     out += &returned;
-    if !unknown_settings.is_empty() {
-        let reason = if given.settings.unread.is_empty() { "Not given" } else { "Not certain" };
-        let _ = writeln!(out, "  {reason}, so not checked: {}.", unknown_settings.join(", "));
+    let unknown = if is_brief { losses.unknown.clone() } else { losses.not_given() };
+    if !unknown.is_empty() {
+        let is_certain = given.settings.unread.is_empty() && unknown == losses.not_given();
+        let reason = if is_certain { "Not given" } else { "Not certain" };
+        out += &paragraph(&format!("{reason}, so not checked: {}.", unknown.join(", ")));
     }
     out + &unread(given)
 }
 
 /// The fixes that the settings switch off, unless a loss already names the setting.
 fn returned(assessment: &Assessment) -> String {
-    let is_new = |condition: &&str| assessment.losses.iter().all(|loss| !condition.starts_with(loss.setting));
+    let is_new = |condition: &&str| assessment.losses.permitted.iter().all(|loss| !condition.starts_with(loss.setting));
     let mut by_values = IndexMap::<_, Vec<_>>::new();
     for entry in assessment.entries.iter().filter(|entry| entry.applies() && entry.returns.met.iter().any(is_new)) {
         by_values.entry(entry.returns.values.join(" and ")).or_default().push(entry.name);
     }
     let mut out = String::new();
     for (values, names) in by_values {
-        let _ = writeln!(out, "  With {values}, these fixes have no effect: {}.", names.join(", "));
+        out += &paragraph(&format!("With {values}, these fixes have no effect: {}.", names.join(", ")));
     }
     out
 }
 
+/// The release with the fixes that this one lacks, and a line for each loss that the report has not described.
 fn later_fixes(assessment: &Assessment) -> String {
     let waiting = || assessment.entries.iter().filter(|entry| assessment.awaits_fix(entry));
     let bugs: Vec<_> = waiting().map(|entry| entry.bug).collect();
     let Some(target) = assessment.upgrade_for(&bugs).filter(|_| !bugs.is_empty()) else { return String::new() };
     let names: Vec<_> = waiting().map(|entry| qualified(entry.name, entry.is_partly_fixed_in(target), false)).collect();
-    format!("Kafka has fixed these bugs by {target}: {}.\n", some(&names))
+    let mut out = format!("Kafka has fixed these bugs by {target}: {}.\n", some(&names));
+    for bug in waiting().filter_map(Entry::fixed) {
+        if bug.impact.starts_with("Data loss") && bug.backport_request.is_empty() {
+            let name = qualified(&bug.id, bug.uncovered_in(target).is_some(), false);
+            out += &hanging("  - ", &format!("{}. [{name}]", bug.title));
+        }
+    }
+    out
 }
 
 /// A fixed bug's name, with the limits of its fix.
@@ -171,7 +211,7 @@ pub(crate) fn causes<'a>(entries: impl Iterator<Item = &'a Entry>) -> Vec<&'stat
 
 /// The bugs whose fix in `new` needs a feature that an upgrade leaves off.
 pub(super) fn fixed_by_a_feature(old: &Assessment, new: &Assessment) -> Vec<&'static str> {
-    let is_off = |returns: &String| new.losses.iter().any(|loss| returns.starts_with(loss.setting));
+    let is_off = |returns: &String| new.losses.permitted.iter().any(|loss| returns.starts_with(loss.setting));
     let fixed = old.only_here(new).filter_map(Entry::fixed);
     fixed.filter(|bug| bug.returns_if.as_ref().is_some_and(is_off)).map(|bug| bug.id.as_str()).collect()
 }

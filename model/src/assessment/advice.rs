@@ -1,140 +1,159 @@
-//! What an operator can do about the findings that apply. All of it comes from their data.
+//! The bugs that get a line in the short report: those that are common, and the losses that are not very rare. Each
+//! line says what to do or what happens, and comes from the bug's data.
 
 use std::fmt::Write;
-use std::mem::discriminant;
 
+use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::IndexMap;
 
-use super::actions::{MOST, some};
-use super::{Assessment, Entry, is_switch};
+use super::{Assessment, Entry};
+use crate::bugs::{Known, runs};
 use crate::findings::{Finding, Notes};
-use crate::settings::{Effect, Loss};
+use crate::render::check::hanging;
+use crate::settings::Effect;
 
-/// A heading, and a finding's sentence of advice under it.
-type Occasion = (&'static str, fn(&Notes) -> Option<&'static str>);
-
-pub(super) const OCCASIONS: [Occasion; 2] =
-    [("During an outage", |notes| notes.in_outage), ("At any time", |notes| notes.at_any_time)];
-
-pub(super) const IMPOSSIBLE: &str = "Impossible if";
-
-/// What avoids a loss that no printed sentence names. The more specific ones come first.
+/// In the order of the report.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum Remedy {
-    Setting(&'static str),
-    CleanElections,
+enum Heading {
+    AnyTime,
+    Outage,
     Workaround,
-    Sentence(&'static str),
-    FeatureOff(&'static str),
-    Unknown,
+    Unavoidable,
 }
 
-impl Remedy {
-    fn of(notes: &Notes) -> Self {
-        let safe = notes.ruled_out_by.iter().filter(|condition| !Loss::is_permitted_by(condition));
-        let settings = safe.map(|one| if is_switch(one) { Self::FeatureOff(one) } else { Self::Setting(one) });
-        let clean = notes.takes.contains(&"an unclean election").then_some(Self::CleanElections);
-        let others = [
-            clean,
-            notes.workaround.map(|_| Self::Workaround),
-            notes.in_outage.or(notes.at_any_time).map(Self::Sentence),
-        ];
-        settings.chain(others.into_iter().flatten()).min().unwrap_or(Self::Unknown)
-    }
-
-    fn heading(self) -> String {
+impl Heading {
+    fn text(self) -> &'static str {
         match self {
-            Self::Setting(condition) | Self::FeatureOff(condition) => format!("{IMPOSSIBLE} {condition}"),
-            Self::CleanElections => "Only after an unclean election".to_owned(),
-            Self::Workaround => "`findings NAME` has a workaround for".to_owned(),
-            Self::Sentence(text) => text.trim_end_matches('.').to_owned(),
-            Self::Unknown => "We know no way to avoid".to_owned(),
+            Self::AnyTime => "At any time",
+            Self::Outage => "During an outage",
+            Self::Workaround => "Other bugs with a workaround",
+            Self::Unavoidable => "No complete workaround",
         }
     }
 }
 
-/// The advice of the worst findings for each occasion, and then every loss that it does not name.
-pub(super) fn report(assessment: &Assessment, occasions: &[Occasion]) -> String {
-    let (findings, mut advised, mut out) = (likely(assessment), Vec::new(), String::new());
-    for (heading, sentence_of) in occasions {
-        let mut sentences = IndexMap::<_, Vec<_>>::new();
-        for Finding { name, notes, .. } in &findings {
-            let Some(text) = sentence_of(notes) else { continue };
-            let names = sentences.entry(text).or_default();
-            if names.is_empty() || notes.harm == "loss" {
-                names.push(*name);
-            }
-        }
-        out.extend((!sentences.is_empty()).then(|| format!("{heading}:\n")));
-        for (text, names) in sentences.into_iter().take(MOST) {
-            let _ = writeln!(out, "  {text} [{}]", names.join(", "));
-            advised.extend(names);
+/// The advice for the bugs that the user may meet. Bugs with the same sentence share it.
+pub(super) fn report(assessment: &Assessment) -> String {
+    let mut sections = IndexMap::<Heading, IndexMap<String, Vec<String>>>::new();
+    for entry in likely(assessment) {
+        let doubt = if entry.is_unknown() { " (unconfirmed in this release)" } else { "" };
+        for (heading, text) in lines(entry.bug, assessment.release) {
+            sections.entry(heading).or_default().entry(text).or_default().push(format!("{}{doubt}", entry.name));
         }
     }
-    out + &other_losses(findings.into_iter().filter(|one| one.notes.harm == "loss" && !advised.contains(&one.name)))
-}
-
-/// These losses, by what avoids them.
-fn other_losses(losses: impl Iterator<Item = &'static Finding>) -> String {
-    let mut groups = IndexMap::<_, Vec<_>>::new();
-    for Finding { name, notes, .. } in losses {
-        groups.entry(Remedy::of(notes)).or_default().push(*name);
-    }
-    groups.sort_keys();
-    let sentence = |(remedy, names): &(Remedy, Vec<&str>)| format!("{}: {}.", remedy.heading(), some(names));
-    let groups = Vec::from_iter(groups);
-    let mut out = String::from(if groups.is_empty() { "" } else { "Other bugs that lose acknowledged records:\n" });
-    for alike in groups.chunk_by(|(one, _), (other, _)| discriminant(one) == discriminant(other)) {
-        let _ = writeln!(out, "  {}", alike.iter().map(sentence).collect::<Vec<_>>().join(" "));
+    sections.sort_keys();
+    let mut out = String::new();
+    for (heading, sentences) in sections {
+        let _ = writeln!(out, "\n{}:", heading.text());
+        out.extend(sentences.iter().map(|(text, names)| hanging("  - ", &format!("{text} [{}]", names.join(", ")))));
     }
     out
 }
 
-/// The findings that are not ruled out, by rank. Those that the user is not known to be exposed to come last.
-fn likely(assessment: &Assessment) -> Vec<&'static Finding> {
+/// The numbers of losses and of known limits that the user may meet, and that have no line.
+pub(super) fn omitted(assessment: &Assessment) -> (usize, usize) {
+    let mut rest = likely(assessment);
+    rest.retain(|entry| lines(entry.bug, assessment.release).is_empty());
+    let losses = rest.iter().filter(|entry| entry.finding().is_some_and(|finding| finding.notes.harm == "loss"));
+    let limits = rest.iter().filter(|entry| entry.applies() && matches!(entry.bug, Known::Limit(..)));
+    (losses.count(), limits.count())
+}
+
+/// The bugs that are not ruled out, by rank. The known limits come first, because no upgrade ends them. The bugs that
+/// the user is not known to be exposed to come last.
+fn likely(assessment: &Assessment) -> Vec<&Entry> {
     let mut entries: Vec<_> = assessment.entries.iter().filter(|entry| entry.applies() || entry.is_unknown()).collect();
     entries.sort_by_key(|entry| {
         let is_off = entry.checks.iter().any(|check| check.effect == Effect::RulesOut && check.is_met_by_default);
-        (entry.is_unknown(), is_off)
+        (!matches!(entry.bug, Known::Limit(..)), entry.is_unknown(), is_off)
     });
-    entries.into_iter().filter_map(Entry::finding).collect()
+    entries
+}
+
+fn lines(bug: Known, release: KafkaRelease) -> Vec<(Heading, String)> {
+    match bug {
+        Known::Finding(finding) if gets_a_line(&finding.notes) => of_finding(finding, release),
+        // A listed limit needs only ordinary faults, so it is not very rare.
+        Known::Limit(limit, _) => {
+            let loss = limit.report.iter().filter(|report| report.impact.starts_with("Acknowledged records are lost"));
+            loss.map(|report| match &report.advice {
+                Some(advice) => (Heading::Outage, advice.clone()),
+                None => (Heading::Unavoidable, format!("{}.", report.impact)),
+            })
+            .collect()
+        }
+        // The advice to upgrade names the bugs of Kafka's history.
+        Known::Finding(_) | Known::Fixed(_) => Vec::new(),
+    }
+}
+
+fn gets_a_line(notes: &Notes) -> bool {
+    notes.likelihood == "common" || (notes.harm == "loss" && notes.likelihood != "very rare")
+}
+
+/// Its sentences of advice, or else what happens, with its workaround unless that has failed on this line of Kafka.
+fn of_finding(finding: &Finding, release: KafkaRelease) -> Vec<(Heading, String)> {
+    let Finding { name, title, impact, notes, .. } = finding;
+    let sentences = [(Heading::AnyTime, notes.at_any_time), (Heading::Outage, notes.in_outage)];
+    let sentences: Vec<_> =
+        sentences.into_iter().filter_map(|(heading, text)| Some((heading, text?.to_owned()))).collect();
+    if !sentences.is_empty() {
+        return sentences;
+    }
+    let mut text = format!("{title}. Impact: {impact}.");
+    if notes.client && !title.contains("Java") {
+        text += " It is in the Java client.";
+    }
+    if notes.takes.contains(&"an unclean election") && !title.contains("unclean election") {
+        text += " It takes an unclean election.";
+    }
+    let has_failed = runs(name).any(|(ran, run)| ran.shares_branch(release) && run.workaround == Some(false));
+    vec![match notes.workaround.filter(|_| !has_failed) {
+        Some(workaround) => (Heading::Workaround, format!("{text} {workaround}")),
+        None => (Heading::Unavoidable, text),
+    }]
 }
 
 #[cfg(test)]
 mod tests {
-    use fencepost_fixtures::variants::KafkaRelease;
-
     use super::*;
     use crate::assessment::Given;
-    use crate::bugs::Known;
     use crate::settings::Setting;
 
-    /// All advice, if this were the only finding.
-    fn advice(finding: &Finding, release: &str, given: &Given) -> String {
-        let release = KafkaRelease::named(release).expect("a release");
-        let own = Assessment::new([release; 2], given, &|bug: Known| bug.name() == finding.name);
-        report(&own, &OCCASIONS)
+    fn release(name: &str) -> KafkaRelease {
+        KafkaRelease::named(name).expect("a release")
     }
 
     #[test]
-    fn every_loss_gets_advice_and_is_unavoidable_only_if_its_data_knows_no_way() {
-        for finding @ Finding { name, notes, .. } in Finding::all().filter(|finding| finding.notes.harm == "loss") {
-            let text = advice(finding, "latest", &Given::default());
-            assert!(text.contains(name) && !text.contains("replication.factor is 1"), "{name}: {text}");
-            let has_setting = notes.ruled_out_by.iter().any(|one| !one.starts_with("replication.factor"));
-            let is_avoidable = has_setting || notes.workaround.is_some() || notes.needs.ends_with(" unclean");
-            assert!(!(is_avoidable && text.contains("no way")), "{text}");
+    fn any_finding_can_have_a_line_that_says_what_to_do_or_what_happens() {
+        for finding @ Finding { name, title, notes, .. } in Finding::all() {
+            let all = of_finding(finding, KafkaRelease::latest());
+            assert!(!all.is_empty(), "{name}");
+            for (heading, text) in all {
+                let is_advice = [notes.at_any_time, notes.in_outage].contains(&Some(text.as_str()));
+                assert!(text.ends_with('.') && (is_advice || text.starts_with(title)), "{name}: {text}");
+                assert!(heading != Heading::Workaround || notes.workaround.is_some(), "{name}");
+            }
+            assert!(notes.workaround.is_none_or(|text| !text.starts_with("None")), "{name} has no workaround");
         }
+    }
+
+    #[test]
+    fn a_workaround_is_not_offered_on_a_line_where_it_failed() {
+        let finding = Finding::all().find(|finding| finding.name == "empty-pattern").expect("a finding");
+        let heading = |name| of_finding(finding, release(name))[0].0.text();
+        assert_eq!(heading("4.2.0"), Heading::Unavoidable.text());
+        assert_eq!(heading("4.3.0"), Heading::Workaround.text());
     }
 
     #[test]
     fn tiered_storage_that_is_off_gets_no_advice_in_any_release() {
         let mut given = Given::default();
         given.settings.set(Setting::named("remote.log.storage.system.enable").expect("a setting"), "false".to_owned());
-        let findings: Vec<_> = Finding::all().filter(|one| one.notes.protocol == "tiering").collect();
-        assert!(!findings.is_empty());
-        for (finding, release) in findings.iter().flat_map(|one| ["3.7.1", "4.0", "4.4"].map(|name| (one, name))) {
-            assert_eq!(advice(finding, release, &given), "", "{} in {release}", finding.name);
+        let is_tiered = |bug: Known| matches!(bug, Known::Finding(finding) if finding.notes.protocol == "tiering");
+        for name in ["3.7.1", "4.0", "4.4"] {
+            assert_ne!(report(&Assessment::new([release(name); 2], &Given::default(), &is_tiered)), "", "{name}");
+            assert_eq!(report(&Assessment::new([release(name); 2], &given, &is_tiered)), "", "{name}");
         }
     }
 }

@@ -146,7 +146,7 @@ fn workaround(finding: &Finding) -> String {
     let risks = finding.notes.workaround_sets_up.iter().filter_map(|name| Known::named(name));
     let risks: Vec<_> = risks.map(|other| format!("\n- {}", other.title())).collect();
     let heading = if risks.is_empty() { "" } else { " It can lead to these other problems:" };
-    format!("{workaround} {}{heading}{}", tested(finding), risks.concat())
+    format!("{workaround} {}{heading}{}", tested(finding, "a test"), risks.concat())
 }
 
 fn test(Finding { notes, .. }: &Finding) -> String {

@@ -52,8 +52,8 @@ fn release(assessment: &Assessment) -> Value {
         assessment.assumptions().iter().map(|(protocol, text)| format!("{protocol}: {text}")).collect();
     json!({
         "release": assessment.release.to_string(),
-        "permitted_losses": assessment.losses,
-        "unknown_settings": assessment.unknown_settings,
+        "permitted_losses": assessment.losses.permitted,
+        "unknown_settings": assessment.losses.unknown,
         "findings": entries(Group::Findings),
         "fixed_later": entries(Group::FixedLater),
         "unfixed": entries(Group::Unfixed),

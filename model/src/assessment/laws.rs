@@ -2,6 +2,7 @@
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
+use proptest::prelude::*;
 use serde_json::Value;
 
 use super::upgrade::KNOWN;
@@ -58,42 +59,99 @@ fn cases() -> Vec<(Vec<KafkaRelease>, Settings)> {
     all
 }
 
-/// The sum of each "and N more".
-fn counted(text: &str) -> usize {
-    let words: Vec<_> = text.split_whitespace().collect();
-    let counts = words.windows(3).filter(|three| three[0] == "and" && three[2].starts_with("more"));
-    counts.filter_map(|three| three[1].parse::<usize>().ok()).sum()
+/// The short report on one line, and the JSON of its last release.
+fn reports(releases: &[KafkaRelease], given: &Given) -> (String, Value) {
+    let assessments = assess(releases, given);
+    let short = actions::report(&assessments, given).split_whitespace().collect::<Vec<_>>().join(" ");
+    let mut full: Value = serde_json::from_str(&json::report(&assessments, given)).expect("JSON");
+    (short, full["releases"][releases.len() - 1].take())
+}
+
+/// Compares the short report with the JSON, and returns the number of bugs that have a line.
+fn assert_lines_follow_the_rule(releases: &[KafkaRelease], given: &Given) -> usize {
+    let (short, full) = reports(releases, given);
+    let brackets = short.split('[').skip(1).filter_map(|rest| rest.split_once(']')).map(|(names, _)| names);
+    let named: Vec<_> = brackets.flat_map(|names| names.split(", ")).filter_map(|one| one.split(" (").next()).collect();
+    let has_line = |bug: &Value| named.iter().any(|name| bug["name"] == *name);
+    let list = |key: &str| full[key].as_array().expect("a list").iter();
+    let mut omitted = 0;
+    for finding in list("findings") {
+        let is_loss = finding["harm"] == "loss";
+        let is_wanted = finding["likelihood"] == "common" || (is_loss && finding["likelihood"] != "very rare");
+        let is_possible = finding["status"] != "ruled-out";
+        assert_eq!(has_line(finding), is_wanted && is_possible, "{}: {short}", finding["name"]);
+        omitted += usize::from(is_loss && is_possible && !is_wanted);
+    }
+    let limits = list("known_limits").filter(|limit| limit["status"] == "applies" && !has_line(limit)).count();
+    assert!(short.contains(&format!("above: {omitted} very rare loss")), "{omitted}: {short}");
+    assert!(short.contains(&format!(", {limits} known limit")), "{limits}: {short}");
+    for bug in list("fixed_later").chain(list("unfixed")).filter(|bug| bug["status"] == "applies") {
+        let [name, impact] = ["name", "impact"].map(|key| bug[key].as_str().expect("text"));
+        assert!(!impact.starts_with("Data loss") || short.contains(name), "{name}: {short}");
+    }
+    assert!(short.contains("that has lost a disk only when all replicated partitions"), "{short}");
+    named.len()
 }
 
 #[test]
-fn the_short_report_names_or_counts_every_loss_of_the_full_report() {
-    let mut losses = 0;
-    for (releases, values) in cases() {
-        let given = given(values);
-        let assessments = assess(&releases, &given);
-        let short = actions::report(&assessments, &given);
-        let full: Value =
-            serde_json::from_str(&json::report(&assessments[releases.len() - 1..], &given)).expect("JSON");
-        let words: Vec<_> = short.split(|letter: char| !letter.is_alphanumeric() && letter != '-').collect();
-        // Only findings have a harm, so every past bug and known limit is taken for a loss.
-        for (list, start) in [
-            ("findings", "Other bugs that lose"),
-            ("fixed_later", "Kafka has fixed these"),
-            ("known_limits", "Known limits"),
-        ] {
-            let listed = full["releases"][0][list].as_array().expect("a list").iter().filter(|one| match list {
-                "findings" => one["harm"] == "loss" && one["status"] != "ruled-out",
-                _ => one["status"] == "applies",
-            });
-            let names = listed.map(|one| one["name"].as_str().expect("a name")).inspect(|_| losses += 1);
-            let unnamed: Vec<_> = names.filter(|name| !name.split(' ').all(|part| words.contains(&part))).collect();
-            let mut section = short.lines().skip_while(|line| !line.starts_with(start));
-            let head = section.next().map_or(0, counted);
-            let count = head + section.take_while(|line| line.starts_with(' ')).map(counted).sum::<usize>();
-            assert!(unnamed.len() <= count, "{releases:?} with {values:?} omits some of {unnamed:?}:\n{short}");
-        }
+fn the_short_report_has_a_line_for_each_common_bug_and_likely_loss_and_counts_the_other_losses() {
+    let lines: usize =
+        cases().iter().map(|(releases, values)| assert_lines_follow_the_rule(releases, &given(values))).sum();
+    assert!(lines > 1000, "{lines}");
+}
+
+/// Half of the releases have ELR.
+fn any_release() -> impl Strategy<Value = KafkaRelease> {
+    let (with, without): (Vec<_>, Vec<_>) = KNOWN.iter().copied().partition(|release| release.has("KIP-966"));
+    prop_oneof![prop::sample::select(with), prop::sample::select(without)]
+}
+
+/// The files of two brokers and a controller, each with this minimum or without one, and perhaps the level of ELR.
+fn nodes(minimums: [Option<u8>; 3], elr: Option<bool>) -> Given {
+    let mut given = given(&Vec::from_iter(elr.map(|is_on| (VALUES[0].0, if is_on { "1" } else { "0" }))));
+    given.is_empty = false;
+    for (id, (role, minimum)) in ["broker", "broker", "controller"].into_iter().zip(minimums).enumerate() {
+        let line = minimum.map(|value| format!("min.insync.replicas={value}")).unwrap_or_default();
+        let text = format!("node.id={id}\nprocess.roles={role}\n{line}");
+        given.settings.read("file", text.as_bytes()).expect("a valid file");
     }
-    assert!(losses > 1000, "{losses}");
+    given
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(96))]
+
+    #[test]
+    fn the_rule_of_the_short_report_holds_for_any_settings(
+        release in any_release(),
+        values in prop::sample::subsequence(VALUES.to_vec(), 0..=VALUES.len()),
+    ) {
+        assert_lines_follow_the_rule(&[release], &given(&values));
+    }
+
+    #[test]
+    fn files_clear_the_minimum_only_without_elr_and_no_advice_lowers_it(
+        release in any_release(),
+        minimums in prop::array::uniform3(prop::option::weighted(0.8, 1..4u8)),
+        elr in prop::option::of(any::<bool>()),
+    ) {
+        let (short, full) = reports(&[release], &nodes(minimums, elr));
+        let is_named = |key: &str, field: &str| {
+            let mut items = full[key].as_array().expect("a list").iter();
+            items.any(|item| item.get(field).unwrap_or(item) == "min.insync.replicas")
+        };
+        let command = short.split_once("--entity-default --alter --add-config min.insync.replicas=");
+        if release.has("KIP-966") && elr != Some(false) {
+            prop_assert!(is_named("permitted_losses", "setting") || is_named("unknown_settings", ""), "{short}");
+            prop_assert!(command.is_some() && !short.contains("no setting that you gave"), "{short}");
+        } else {
+            prop_assert!(!is_named("unknown_settings", ""), "{short}");
+            let (before, _) = short.split_once("eligible.leader.replicas.version=1").expect("advice on ELR");
+            prop_assert!(before.contains("--add-config"), "{short}");
+        }
+        let stored: u8 = command.and_then(|(_, rest)| rest.split(' ').next()?.parse().ok()).expect("a value");
+        prop_assert!(stored >= 2 && minimums[..2].iter().flatten().all(|own| *own <= stored), "{short}");
+    }
 }
 
 /// The releases to which a text sends its reader.

@@ -16,7 +16,7 @@ use fencepost_fixtures::variants::history::{Bug, history};
 use crate::bugs::{Evidence, Known, Outcome, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;
 use crate::findings::{Finding, terms};
-use crate::settings::{ASSUMPTION, Check, Effect, Loss, Mode, Returns, Settings};
+use crate::settings::{ASSUMPTION, Check, Effect, Losses, Mode, Returns, Settings};
 
 /// What the user has said, apart from the release.
 #[derive(Default)]
@@ -135,9 +135,7 @@ pub(crate) struct Assessment {
     installed: KafkaRelease,
     /// The findings by rank, then Kafka's history and the known limits. Every assessment has the same, in the same order.
     pub(crate) entries: Vec<Entry>,
-    pub(crate) losses: Vec<Loss>,
-    /// The settings that could permit other losses.
-    pub(crate) unknown_settings: Vec<&'static str>,
+    pub(crate) losses: Losses,
 }
 
 impl Assessment {
@@ -184,13 +182,13 @@ impl Assessment {
             let ruled_out = reason(&checks).or_else(|| by_bounds.then(|| "the bounds of --set".to_owned()));
             entries.push(Entry { bug, name, impact, presence, checks, ruled_out, returns });
         }
-        let (mut losses, unknown_settings) = given.settings.losses(release, installed);
-        if let Some(loss) = losses.iter_mut().find(|loss| loss.needs_elr())
-            && let Some(action) = upgrade::for_elr([release, installed], &given.settings.mode)
+        let mut losses = given.settings.losses(release, installed);
+        if let Some(loss) = losses.permitted.iter_mut().find(|loss| loss.needs_elr())
+            && let Some(action) = upgrade::for_elr([release, installed], &given.settings.mode, &loss.action)
         {
             loss.action = action;
         }
-        Self { release, installed, entries, losses, unknown_settings }
+        Self { release, installed, entries, losses }
     }
 
     /// Each bug in this release and in the other.

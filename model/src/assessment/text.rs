@@ -19,7 +19,7 @@ use crate::settings::{Check, Effect};
 
 /// The size of a summary.
 const LINES: usize = 40;
-const COLUMNS: usize = 100;
+pub(super) const COLUMNS: usize = 100;
 const BRIEF_NAMES: usize = 4;
 
 /// A heading, and the bugs under it with the release that has them.
@@ -67,11 +67,9 @@ pub(crate) fn report(assessments: &[Assessment], given: &Given, is_brief: bool) 
 /// The losses that the settings permit, and for an upgrade the features that bring its bugs.
 fn losses(assessments: &[Assessment], given: &Given, is_brief: bool) -> String {
     let target = assessments.last().expect("there is a release");
-    let text = actions::losses(target, given);
-    let mut out: String =
-        text.lines().map(|line| if line.starts_with(' ') { paragraph(line) } else { format!("{line}\n") }).collect();
+    let mut out = actions::losses(target, given, is_brief);
     if !is_brief {
-        for arguments in target.losses.iter().filter_map(|loss| loss.check) {
+        for arguments in target.losses.permitted.iter().filter_map(|loss| loss.check) {
             let _ = writeln!(out, "  {} check {arguments}", program());
         }
     }

@@ -41,13 +41,17 @@ pub(super) fn target(
     later.find(|one| is_wanted(*one) && is_advisable(*one) && present.iter().all(|fixed| one.has_fix(fixed)))
 }
 
-/// The advice for a cluster without ELR, if it needs another release for that.
-pub(super) fn for_elr(releases @ [release, installed]: [KafkaRelease; 2], mode: &Mode) -> Option<String> {
+/// The advice for a cluster without ELR, if it needs another release before the advice `switch`.
+pub(super) fn for_elr(releases @ [release, installed]: [KafkaRelease; 2], mode: &Mode, switch: &str) -> Option<String> {
     let has_elr = |one: KafkaRelease| one.has("KIP-966");
     if has_elr(release) && is_advisable(release) {
         return None;
     }
     let uses_zookeeper = mode.zookeeper().is_some() || !installed.has("KIP-500");
     let start = if uses_zookeeper { "Migrate to KRaft, upgrade" } else { "Upgrade" };
-    target(releases, has_elr).map(|target| format!("{start} to {target}, and switch ELR on"))
+    let target = target(releases, has_elr)?;
+    Some(format!(
+        "{start} to {target}, and switch ELR on as follows. {switch} \
+         Both add bugs of their own, which --release {installed} --release {target} lists."
+    ))
 }

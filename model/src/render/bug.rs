@@ -97,7 +97,7 @@ pub(crate) fn of_limit(limit: &Limit, protocol: &str) -> Vec<String> {
     let mut shown = lines();
     shown.retain(|line| matches!(Presence::of_limit(&report.name, &report.features, *line), Presence::Present(_)));
     let evidence = format!("It is a known limit of Kafka, which the {protocol} model shows in {}.", in_words(&shown));
-    let advice = report.advice.iter().map(|advice| format!("Workaround: {advice} It was not tested."));
+    let advice = report.advice.iter().map(|advice| format!("Workaround: {advice} No recorded run has tested it."));
     [format!("Impact: {}. {evidence}", report.impact)].into_iter().chain(advice).collect()
 }
 
@@ -194,25 +194,32 @@ pub(crate) fn seen(symptom: &str) -> String {
     if symptom.contains(",name=") { format!("{symptom} is above 0") } else { symptom.to_owned() }
 }
 
-/// The workaround, where it was tested, and what it can lead to.
+/// The workaround, where it was tested, what it can lead to, and how to avoid the trigger.
 pub(crate) fn workaround(finding: &Finding) -> String {
-    let Some(workaround) = finding.notes.workaround else {
-        let has_setting = finding.notes.ruled_out_by.iter().any(|condition| !Loss::is_permitted_by(condition));
-        return format!("Workaround: {}", if has_setting { "Only the settings below." } else { "We know of none." });
+    let notes = &finding.notes;
+    let mut text = if let Some(workaround) = notes.workaround {
+        format!("Workaround: {workaround} {}", tested(finding, "the demo"))
+    } else if notes.ruled_out_by.iter().any(|condition| !Loss::is_permitted_by(condition)) {
+        "Workaround: Only the settings below.".to_owned()
+    } else {
+        "Workaround: We know of none.".to_owned()
     };
-    let mut text = format!("Workaround: {workaround} {}", tested(finding));
-    if !finding.notes.workaround_sets_up.is_empty() {
-        let _ = write!(text, " It can lead to {}.", finding.notes.workaround_sets_up.join(", "));
+    if !notes.workaround_sets_up.is_empty() {
+        let _ = write!(text, " It can lead to {}.", notes.workaround_sets_up.join(", "));
+    }
+    if let Some(sentence) = notes.in_outage.or(notes.at_any_time) {
+        let _ = write!(text, " As a precaution: {sentence}");
     }
     text
 }
 
-/// On which releases the workaround worked, and on which it failed.
-pub(crate) fn tested(finding: &Finding) -> String {
+/// On which releases the workaround worked, and on which it failed. `run` is the reader's name for the demo, which
+/// has only one order of faults.
+pub(crate) fn tested(finding: &Finding, run: &str) -> String {
     let sentence = |works: bool, words: &str| {
-        let ran = runs(finding.name).filter(|(_, run)| run.workaround == Some(works));
+        let ran = runs(finding.name).filter(|(_, result)| result.workaround == Some(works));
         let releases: Vec<_> = ran.map(|(release, _)| release).collect();
-        (!releases.is_empty()).then(|| format!("It {words} on {}.", in_words(&releases)))
+        (!releases.is_empty()).then(|| format!("It {words} in {run} on {}.", in_words(&releases)))
     };
     let results: Vec<_> = [sentence(true, "worked"), sentence(false, "FAILED")].into_iter().flatten().collect();
     if results.is_empty() { "It was not tested.".to_owned() } else { results.join(" ") }

@@ -5,12 +5,14 @@
 use fencepost_fixtures::variants::KafkaRelease;
 use serde::Serialize;
 
+use super::minimum::{MINIMUM, WITHOUT_ELR};
 use super::{Effect, Settings};
 
 const ELR: &str = "eligible.leader.replicas.version";
 
 struct Kind {
     condition: &'static str,
+    /// What to do, and what that costs. With ELR, `minimum` has the advice instead.
     action: &'static str,
     /// Completes "With this value, ...".
     harm: &'static str,
@@ -21,32 +23,34 @@ struct Kind {
 const KINDS: [Kind; 5] = [
     Kind {
         condition: "acks is below all",
-        action: "Set acks=all",
+        action: "Set acks=all. Each write then waits for the whole ISR.",
         harm: "any change of leader can lose records",
         // The models acknowledge only committed records.
         example: None,
     },
     Kind {
         condition: "replication.factor is 1",
-        action: "Give each topic 3 replicas",
+        action: "Give each topic 3 replicas.",
         harm: "one crash can lose records",
         example: Some("controller/kafka-4.4/starter --set replication.factor=1"),
     },
     Kind {
         condition: "unclean.leader.election.enable is true",
-        action: "Set unclean.leader.election.enable=false",
+        action: "Set unclean.leader.election.enable=false, also where a topic or a dynamic value overrides the \
+                 controllers' files. A partition then has no leader until a complete replica returns.",
         harm: "a stale replica can lead",
         example: Some("replication/kafka-4.4/starter --set unclean.leader.election.enable=true"),
     },
     Kind {
         condition: "min.insync.replicas is 1",
-        action: "Set min.insync.replicas=2",
+        action: "Set min.insync.replicas=2, also where a topic or a dynamic value overrides the brokers' files. \
+                 Below the minimum, writes with acks=all fail.",
         harm: "a record can have one copy",
         example: Some("controller/kafka-4.4/starter --set min.insync.replicas=1"),
     },
     Kind {
-        condition: "eligible.leader.replicas.version is 0",
-        action: "Set eligible.leader.replicas.version=1",
+        condition: WITHOUT_ELR,
+        action: "",
         harm: "one crash can lose records (KIP-966)",
         example: Some("replication/latest/last-replica-standing --set eligible.leader.replicas.version=0"),
     },
@@ -55,6 +59,7 @@ const KINDS: [Kind; 5] = [
 #[derive(Debug, Serialize)]
 pub(crate) struct Loss {
     pub(crate) setting: &'static str,
+    /// Whole sentences. Backticks enclose a command.
     pub(crate) action: String,
     pub(crate) harm: &'static str,
     /// The values that permit it, each with where it is set.
@@ -62,6 +67,23 @@ pub(crate) struct Loss {
     /// True if the user's value is unknown, and Kafka's default permits it.
     pub(crate) assumed: bool,
     pub(crate) check: Option<&'static str>,
+}
+
+/// What the settings mean for acknowledged records.
+#[derive(Default)]
+pub(crate) struct Losses {
+    pub(crate) permitted: Vec<Loss>,
+    /// The settings that are unknown, and may permit others.
+    pub(crate) unknown: Vec<&'static str>,
+    /// The advice for a minimum that is safe in the user's files, but that ELR can override.
+    pub(crate) doubt: Option<String>,
+}
+
+impl Losses {
+    /// The unknown settings that `doubt` does not explain.
+    pub(crate) fn not_given(&self) -> Vec<&'static str> {
+        self.unknown.iter().copied().filter(|setting| *setting != MINIMUM || self.doubt.is_none()).collect()
+    }
 }
 
 impl Loss {
@@ -76,14 +98,20 @@ impl Loss {
 }
 
 impl Settings {
-    /// The losses that the settings permit in `release`, and the settings that are unknown and may permit others.
-    /// `installed` is the release that the cluster comes from, because an upgrade keeps the levels of features.
-    pub(crate) fn losses(&self, release: KafkaRelease, installed: KafkaRelease) -> (Vec<Loss>, Vec<&'static str>) {
-        let (mut losses, mut unknown) = (Vec::new(), Vec::new());
+    /// The losses that the settings permit in `release`. `installed` is the release that the cluster comes from,
+    /// because an upgrade keeps the levels of features.
+    pub(crate) fn losses(&self, release: KafkaRelease, installed: KafkaRelease) -> Losses {
+        let (mut losses, mut unknown, mut doubt) = (Vec::new(), Vec::new(), None);
         for Kind { condition, action, harm, example } in KINDS {
+            let is_cluster_wide = condition.starts_with(MINIMUM) && self.may_have_elr(release, installed);
+            let action = match condition {
+                WITHOUT_ELR => self.switch_elr_on(release),
+                _ if is_cluster_wide => self.raise_minimum(release),
+                _ => action.to_owned(),
+            };
             let loss = |setting, values, assumed| Loss {
                 setting,
-                action: action.to_owned(),
+                action: action.clone(),
                 harm,
                 values,
                 assumed,
@@ -107,11 +135,14 @@ impl Settings {
                 losses.push(loss(check.setting, vec![default], true));
             } else if stays_off {
                 losses.push(loss(ELR, vec![format!("{ELR}=0 (an upgrade leaves it off)")], true));
+            } else if is_cluster_wide && !self.settles_minimum() {
+                unknown.push(MINIMUM);
+                doubt = Some(self.check_minimum(release));
             } else if check.is_partly_unknown {
                 unknown.push(check.setting);
             }
         }
-        (losses, unknown)
+        Losses { permitted: losses, unknown, doubt }
     }
 }
 
@@ -135,7 +166,7 @@ mod tests {
         let lines = LINES.iter().zip(levels).map(|(lines, level)| lines[level]);
         let text = format!("{head}\nnum.io.threads=8\n{}", lines.collect::<Vec<_>>().join("\n"));
         settings.read("file", text.as_bytes()).expect("a valid file");
-        settings.losses(release, release).0.iter().map(|loss| loss.setting).collect()
+        settings.losses(release, release).permitted.iter().map(|loss| loss.setting).collect()
     }
 
     proptest! {

@@ -8,6 +8,7 @@
 //! | `reading` | whose settings a file has |
 //! | `condition` | whether the settings rule a bug out |
 //! | `losses` | the losses that they permit |
+//! | `minimum` | which `min.insync.replicas` applies with ELR |
 //! | `returns` | the fixes that they switch off |
 //! | `mode` | whether the cluster uses `ZooKeeper` |
 
@@ -15,6 +16,7 @@ mod compose;
 mod condition;
 mod losses;
 mod manifests;
+mod minimum;
 mod mode;
 mod reading;
 mod returns;
@@ -26,7 +28,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::IndexMap;
 
 pub(crate) use self::condition::{ASSUMPTION, Check, Effect, exception};
-pub(crate) use self::losses::Loss;
+pub(crate) use self::losses::{Loss, Losses};
 pub(crate) use self::mode::Mode;
 pub(crate) use self::returns::Returns;
 pub(crate) use self::table::Setting;

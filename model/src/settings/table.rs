@@ -83,7 +83,7 @@ pub(super) static SETTINGS: &[Setting] = {
             per_topic: true,
             ..setting("replication.factor", Topic("default.replication.factor"), Number, &[("0.8", "1")])
         },
-        // When ELR is switched on, the controller makes its own value the cluster's default, which overrides the brokers'.
+        // The controller's value counts only with ELR; see `minimum`.
         Setting {
             reader: Reader::Both,
             ..setting("min.insync.replicas", Topic("min.insync.replicas"), Number, &[("0.8.2", "1")])

@@ -48,8 +48,10 @@ fn no_advice_leads_into_a_release_that_its_own_report_says_to_leave() {
         let text = report(&release)
             + &if release.starts_with('4') { report(&format!("{release} {off}")) } else { String::new() };
         targets.extend(["pgrade to ", "fixed these bugs by "].iter().flat_map(|start| releases_after(&text, start)));
-        // Switching a feature on is advice to stay.
-        targets.extend(text.contains("Set eligible.leader.replicas.version=1").then_some(release));
+        // Switching a feature on without an upgrade is advice to stay.
+        let count = |part: &str| words(&text).matches(part).count();
+        let stays = count("set eligible.leader.replicas.version=1") > count(", and switch ELR on");
+        targets.extend(stays.then_some(release));
     }
     targets.sort();
     targets.dedup();

@@ -20,6 +20,8 @@ mod evidence;
 mod export;
 mod faults;
 mod findings;
+mod findings_config;
+mod findings_formats;
 mod gallery;
 mod guard;
 mod history;

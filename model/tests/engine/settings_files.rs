@@ -44,7 +44,7 @@ fn an_unread_part_is_named_and_nothing_is_ruled_out() {
         let (report, release) = (folder.report(), &folder.report()["releases"][0]);
         assert_eq!(report["unread"][0].as_str().unwrap_or_default(), unread, "{addition}");
         assert_eq!(release["findings"][0]["status"] == "ruled-out", unread.is_empty(), "{addition}");
-        assert!(!release["permitted_losses"].to_string().contains("min.insync.replicas"), "{addition}");
+        assert!(!release["permitted_losses"].to_string().contains("\"min.insync.replicas\""), "{addition}");
     }
 }
 
