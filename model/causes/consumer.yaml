@@ -41,7 +41,9 @@ limits:
   report:
     name: stored-offset-outlives-topic
     impact: A consumer that resumes on a recreated topic silently skips records
-    advice: Discard the stored offsets of a topic before you create it again.
+    advice: >-
+      Stop a topic's consumers and discard their stored offsets before you create it again. They then need auto.offset.reset=earliest, because
+      the default skips the records that the new topic already has.
 
 - cause: An offset that the application seeks to has no topic id.
   harm: missed truncation
