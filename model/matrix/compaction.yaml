@@ -587,8 +587,8 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired/emptied-marker
-  unique: 40023
-  generated: 103082
+  unique: 40022
+  generated: 103081
   fails: {}
   vacuous:
   - S2
@@ -1962,8 +1962,8 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired/expiry
-  unique: 137546
-  generated: 263821
+  unique: 137541
+  generated: 263820
   fails:
     L6: 11
   vacuous:
@@ -3634,7 +3634,7 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired+emptied-marker-fails/many-passes
-  unique: 37205
+  unique: 37204
   generated: 58991
   fails:
     L5: 12
