@@ -49,7 +49,7 @@ LONGEST_LIST = 4
 # A driver runs one release, and a trace delivers a fetch in one step. So paths on a driver keep these keys off.
 KEPT_OFF = {"replication": {"split_fetches": "false", "old_formats": "none"}, "fencing": {"other": "none"}}
 # These named bounds give one broker the rules of an older release, which no key changes.
-MIXED_RELEASES = ("protocol-raised-", "old-broker-")
+MIXED_RELEASES = ("protocol-raised-", "old-broker-", "old-leader-")
 ROOT = Path(__file__).resolve().parents[2]
 FINDINGS = ROOT / "model/core/findings"
 Json = dict[str, Any]
