@@ -187,6 +187,11 @@ models:
     each: [replication, gaps, controller, tiering, compaction, consumer, fencing, classic, replication/1.1, consumer/2.2]
     needs: [programs]
     run: python3 .ci/checks/cause_laws.py --model "$FENCEPOST_MODEL" --count 5 {}
+  mutant-causes:
+    guards: No finding or known limit explains a violation that a mutant adds to Kafka 4.4.
+    each: [replication, gaps, controller, tiering, compaction, consumer, fencing, classic]
+    needs: [programs]
+    run: python3 .ci/checks/cause_laws.py --model "$FENCEPOST_MODEL" --law mutants {}
   story-laws:
     guards: Random stories, short and long, keep the laws of the manual.
     each: [replication, consumer, compaction, fencing]
