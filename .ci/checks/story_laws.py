@@ -183,8 +183,12 @@ class Laws:
         late = some("metadata C", dice.choice(["checkpoint B", "checkpoint C", "poll C"]))
         after: list[Step] = ["produce B", *some("produce B"), "release", back, "elect A", *some("produce A"), *late]
         rules = dice.choice([{}, {"KIP-207": "applied"}])
-        story = Story(f"replication/{dice.choice(SAMPLES['replication']['releases'])}", before + after, {}, rules)
-        written = self.check(replace(story, steps=[*before, "elect B", *after]))
+        # Before KIP-320, a replica that misses an election does harm.
+        release = dice.choice(["0.11.0", "1.1", "2.0.1", dice.choice(SAMPLES["replication"]["releases"])])
+        story = Story(f"replication/{release}", before + after, {}, rules)
+        # An `elect` alone could also come before the controller has noticed the crash, which is no fail-over.
+        election = ["elect B"] if loss == "fence A" else ["fence A", "elect B"]
+        written = self.check(replace(story, steps=[*before, *election, *after]))
         if written and written.violated and written.is_whole and not written.impossible:
             own = self.check(story)
             is_kept = own is not None and (written.violated.keys() <= own.violated.keys() or not own.is_whole)

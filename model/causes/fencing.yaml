@@ -2,8 +2,8 @@
 
 harms:
   reused epoch: [group-epochs-monotonic]
-  stall: [group-converges, revocation-ends, release-wait-ends, owner-can-commit, fenced-client-rejoins,
-    crashed-client-removed, work-ends]
+  fatal error: [fenced-client-rejoins]
+  stall: [group-converges, revocation-ends, release-wait-ends, owner-can-commit, crashed-client-removed, work-ends]
   rejected commit: [owner-commit-accepted, held-partition-commit-accepted]
   zombie commit: [no-zombie-commit, new-owner-sees-commits, retried-commit-owned]
   coordinator: [one-owner-per-partition, release-before-handover, no-old-epoch-zombie-commit, group-epochs-ordered,
@@ -41,7 +41,7 @@ limits:
   trigger: [Return < StaticLeftForNow|StaticLeftUnrevoked]
 
 - cause: "H5: a static member that repeats its own join gets UNRELEASED_INSTANCE_ID."
-  harm: stall
+  harm: fatal error
   trigger: [RepeatedJoin + StaticUnreleased]
   fix: static_rejoin=accepted
 

@@ -119,11 +119,12 @@ impl<'a> Lab<'a> {
         self.case(question, case.property, &case.script)
     }
 
-    /// The violations that the path has before its last step, of the properties whose ids pass `is_wanted`.
+    /// The violations that the path has of the properties whose ids pass `is_wanted`. If its own passes too, they must
+    /// come before its last step.
     pub(super) fn earlier_violations(&self, case: &Case, is_wanted: &dyn Fn(&'static str) -> bool) -> Vec<Case> {
         let Some(model) = case.custom.subject.internal() else { return Vec::new() };
-        let is_earlier =
-            |property| model.follow(&case.script, property).is_some_and(|path| path.steps() < case.path.steps());
+        let steps = case.path.steps() + usize::from(!is_wanted(case.property_id()));
+        let is_earlier = |property| model.follow(&case.script, property).is_some_and(|path| path.steps() < steps);
         let properties = case.custom.subject.properties();
         let violated = (0..properties.len()).filter(|index| is_wanted(properties[*index].id) && is_earlier(*index));
         violated.filter_map(|property| self.case(case.question.clone(), property, &case.script)).collect()

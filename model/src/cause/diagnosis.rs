@@ -50,7 +50,7 @@ impl Lab<'_> {
             }
             // A handler's unknown mistake can open a way to a known bug that Kafka does not have.
             let is_ours = matches!(cause, Cause::Finding(_) | Cause::Limit(_));
-            let of_handlers = |id| Limits::is_beyond_known_harm(&case.custom, id);
+            let of_handlers = |id| Limits::judges_a_handler(&case.custom, id);
             if is_ours && self.quickened().follows_a_new_cause(case, &of_handlers) { Cause::Unknown } else { cause }
         });
         let undone = self.undone(&cause, case);

@@ -75,8 +75,13 @@ impl Limits {
         MODELS.iter().position(|model| model.name() == protocol).map(|index| &FILES[index])
     }
 
-    /// True if the property's kind of harm is worse than that of every limit, and no finding lists a property of that
-    /// kind. Such properties judge a single response, so a violation is a handler's own mistake.
+    /// True if the property's kind of harm is worse than that of every limit. Such properties judge a single handler.
+    pub(super) fn judges_a_handler(custom: &Custom, id: &'static str) -> bool {
+        let name = custom.subject.property_name(id);
+        Self::of(custom.protocol).is_some_and(|file| !file.limits.is_empty() && file.violating(name).next().is_none())
+    }
+
+    /// True if the property judges a handler, and no finding lists a property of its kind.
     pub(super) fn is_beyond_known_harm(custom: &Custom, id: &'static str) -> bool {
         let Some(file) = Self::of(custom.protocol) else { return false };
         let kind = |id: &'static str| {
@@ -85,8 +90,7 @@ impl Limits {
         };
         let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == custom.protocol);
         let own = kind(id);
-        own.is_some()
-            && file.violating(custom.subject.property_name(id)).next().is_none()
+        Self::judges_a_handler(custom, id)
             && findings.flat_map(|finding| finding.properties).all(|listed| kind(listed) != own)
     }
 

@@ -322,7 +322,7 @@ impl Lab<'_> {
 
     /// True if an earlier step of the path violates one of these properties, and has no known cause.
     fn follows_a_new_cause(&self, case: &Case, properties: &dyn Fn(&'static str) -> bool) -> bool {
-        self.earlier_violations(case, properties).iter().any(|earlier| self.cause_within_bounds(earlier).is_new())
+        self.earlier_violations(case, properties).iter().any(|earlier| self.diagnose(earlier).cause.is_new())
     }
 
     /// True for a bug that Kafka has fixed, if the same steps still fail with today's rules. Its fix then only delays them.

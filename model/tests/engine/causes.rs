@@ -202,6 +202,7 @@ fn no_known_cause_explains_a_mutant() {
     for (design, bounds, property) in [
         ("fencing/4.4+member-epoch-before-revocation", "targets=1:commits=1", "no-zombie-commit"),
         ("fencing/4.4+commit-without-ownership", "commits=1", "no-zombie-commit"),
+        ("fencing/4.4+revoked-at-once", "targets=1:commits=1:grip=true", "held-partition-commit-accepted"),
         ("tiering/4.4+last-upload-counted-twice", "uploaded=1:retention_size=1", "log-start-justified"),
         (
             "tiering/4.4+failed-copy-counted",
