@@ -19,6 +19,6 @@ limits:
 - cause: A follower joins the ISR before it has the leader's log start offset.
   name: limit-deleted-records-rejoin-a-follower-joins
   harm: wrong values
-  trigger: [JoinsBelowLogStart]
+  trigger: [JoinsBelowLogStart + LostResponse, JoinsBelowLogStart < Crash|Restart]
   fix: isr_needs_log_start=true
   finding: deleted-records-rejoin
