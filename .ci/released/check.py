@@ -12,6 +12,7 @@ import tempfile
 from pathlib import Path
 
 import formats
+import printed
 import rules
 from corrected import require_corrected
 from sources import compiler, documents, run, type_check
@@ -163,6 +164,8 @@ def main(releases: list[str]) -> None:
             if (examples := old / "conformance/bugs/exported.yaml").exists():
                 formats.require_passes(release, old, CONFORMANCE, examples)
             questions(release, old)
+            if (files := HERE / release / "printed.yaml.xz").exists():
+                require_corrected(release, printed.changes(MODEL, files), "these printed files have other rules")
             pins = HERE / release / "rules.txt"
             if release == NEWEST or pins.exists():
                 require_corrected(release, rules.changes(MODEL, pins, old), "the meaning of these rules changed")

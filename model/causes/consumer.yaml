@@ -88,10 +88,6 @@ limits:
   harm: false alarm
   trigger: [CleanElection < OldBroker + OutOfRange]
 
-- cause: An old preferred replica reports a position as out of range, and leads when that error arrives.
-  harm: false alarm
-  trigger: [PrefersReplica < OldBroker + OutOfRange < CleanElection|UncleanElection < FetchRange]
-
 - cause: Without a leader epoch in its requests, the consumer reads records that a replica is about to truncate.
   harm: missed truncation
   trigger: [UncleanElection < OldBroker]

@@ -162,7 +162,3 @@
   configuration: consumer/kafka-4.4/general:brokers=3:start.ends=1,0,0:start.alone=false:start.high=1:start.read=1:old_brokers=true:clean=2:follows=1,1,1:transactions=1:metadata=1
   property: P5-range
   path: 0/0/0/0/4/4/1/2/3/2/3/1/0/0/0/0
-- about: limit-an-old-preferred-replica-reports-a
-  configuration: consumer/kafka-4.4/general:start.ends=1,0,0:start.read=1:old_brokers=true:preferred=B:unclean=1:follows=0,1,0:metadata=1
-  property: P5-range
-  path: 0/2/0/0/0/2/1/1/0

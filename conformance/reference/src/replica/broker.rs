@@ -125,7 +125,7 @@ impl BrokerSetup {
 
     pub(super) fn checkpoint_log_start(&self, log: &Log) -> Result<(), LogError> {
         // Kafka leaves the offset out if tiering is off and the first segment implies it. Switching tiering on reveals that.
-        let may_omit = log.tier.is_some_and(|tier| !tier.topic.enabled || tier.omits_log_start);
+        let may_omit = log.tier.is_none_or(|tier| !tier.topic.enabled || tier.omits_log_start);
         let is_omitted = may_omit && log.log_start() <= log.first_base();
         let offset = if is_omitted { Offset(0) } else { log.log_start() };
         self.write_checkpoint(&**log.fs(), CheckpointKind::LogStart, offset)

@@ -111,6 +111,12 @@ const FINDINGS: &[Violation] = &[
         "consumer-stalls-below-an-open-transaction",
         &["KAFKA-20452", "Cleaner#cleanSegments"],
     ),
+    (
+        "kafka-4.4/abort-truncated-during-a-round",
+        "S1",
+        "aborted-record-supersedes-after-a-truncation-during-a-round",
+        &["LogManager#truncateTo", "Cleaner#buildOffsetMap"],
+    ),
     ("kafka-3.9/lagging-high-watermark", "S17", "end-of-the-log-is-lost", &["KAFKA-17076"]),
 ];
 
@@ -146,17 +152,15 @@ const REPAIRS: &[Violation] = &[
     ("repaired-n2/stale-abort-entry", "S6", "stale-entries-repaired-and-stamped-early", &["KIP-534"]),
     ("repaired-n5/emptied-marker", "S13", "epoch-repaired-and-value-stays", &["KIP-534"]),
     ("delete-horizon-repaired/another-replica", "L2", "another-replica-waits-for-a-follower", &["KIP-534"]),
-    (
-        "delete-horizon-repaired/abort-truncated-during-a-round",
-        "S1",
-        "aborted-record-supersedes-after-a-truncation-during-a-round",
-        &["LogManager#truncateTo", "Cleaner#buildOffsetMap"],
-    ),
 ];
 
 /// The counterexamples that get no twin (a trace with the same inputs and the fixed variant's responses). The fixed
-/// variant has the first violation too, and its replicas' clocks differ in the second.
-const SHARED: &[&str] = &["nothing-goes-from-an-idle-log", "checkpoint-list-another-replica-begins-anew"];
+/// variant has the first two violations too, and its replicas' clocks differ in the third.
+const SHARED: &[&str] = &[
+    "nothing-goes-from-an-idle-log",
+    "aborted-record-supersedes-after-a-truncation-during-a-round",
+    "checkpoint-list-another-replica-begins-anew",
+];
 
 /// Returns the property violations and labelled branches for which `export` writes a compaction trace.
 #[must_use]

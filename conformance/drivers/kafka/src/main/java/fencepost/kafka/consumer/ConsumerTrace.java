@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.clients.consumer.internals.ConsumerUtils;
 import org.apache.kafka.common.Node;
 
 /**
@@ -265,6 +266,12 @@ public final class ConsumerTrace implements Trace {
         // What is committed came with the assignment; Kafka asks for it when it is polled, which sends nothing else as long as
         // no leader is known.
         ReaderProcess.Polled before = hasHeard ? ReaderProcess.Polled.NOTHING : process.poll();
+        if (hasHeard && process.subscriptions().initializingPartitions().contains(ReaderProcess.PARTITION)) {
+            // A poll would already send requests to the known leader. So this runs only its step that loads the committed offset.
+            coordinator.committed().ifPresent(committed -> ConsumerUtils.refreshCommittedOffsets(
+                Map.of(ReaderProcess.PARTITION, new OffsetAndMetadata(committed.offset(), committed.epoch(), "")),
+                process.metadata(), process.subscriptions()));
+        }
         hasHeard = true;
         process.hear(messages.metadata(body, metadataVersion()));
         return before.thrown() == null ? process.poll() : before;
