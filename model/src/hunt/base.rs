@@ -11,6 +11,7 @@ use super::searches::internal;
 use super::stored::Stored;
 use super::triage::name;
 use crate::cause::{Case, Cause, Repair, repaired};
+use crate::engine::script::Script;
 use crate::findings::Finding;
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
@@ -93,6 +94,11 @@ impl Hunt<'_> {
             return self.base_has_stored(cause, case);
         }
         let mut question = self.base.within(&case.question);
+        // Without a later fix, the same mistake on the same steps can do a milder harm.
+        let model = internal(&case.custom);
+        if cause.finding().is_some_and(|finding| self.does_harm(finding, &model.script(&case.path), &question)) {
+            return true;
+        }
         let mut applied = Vec::new();
         loop {
             let other = match self.lab.shortest(&question, case.property, &self.lab.limits) {
@@ -129,6 +135,11 @@ impl Hunt<'_> {
     /// the same mistake can need more steps for its worst harm.
     fn does_other_harm(&self, stored: &Stored, question: &Question) -> bool {
         let (Some(finding), Some(script)) = (Finding::named(&stored.about), &stored.script) else { return false };
+        self.does_harm(finding, script, question)
+    }
+
+    /// True if the steps violate one of the finding's properties, and its fix removes that violation.
+    fn does_harm(&self, finding: &Finding, script: &Script, question: &Question) -> bool {
         let properties = finding.properties.iter().filter_map(|id| self.design.subject.find_property(id).ok());
         let mut cases = properties.filter_map(|property| self.lab.case(question.clone(), property, script));
         cases.any(|case| !self.lab.survives(&case, &Repair::of(finding)))
