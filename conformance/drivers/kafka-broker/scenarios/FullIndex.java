@@ -26,6 +26,10 @@ public final class FullIndex extends Scenario {
         cluster.start(1);
         var writer = new Transactions(cluster, "p");
         cluster.start(2);
+        // This comes first, because any topic with a small index can keep the broker from starting.
+        addReplica("new-default-index", Map.of());
+        workaround(restartsUncleanly(), "with a new replica of a topic with the default index, broker 2 starts after a crash");
+
         Topic small = cluster.createTopic("small-index", SMALL_INDEX, 2, 1);
         Topic usual = cluster.createTopic("default-index", Map.of(), 2, 1);
         // The shutdown adds an entry for this transaction to broker 2's time index, which is then one ahead of the leader's.
@@ -52,8 +56,6 @@ public final class FullIndex extends Scenario {
         aborted = aborted(usual);
         workaround(aborted == 0, describe(usual, aborted));
 
-        addReplica("new-default-index", Map.of());
-        workaround(restartsUncleanly(), "with a new replica of a topic with the default index, broker 2 starts after a crash");
         addReplica("new-small-index", SMALL_INDEX);
         boolean starts = restartsUncleanly();
         bug(!starts, "with a new replica of a topic with a small index, broker 2 " + (starts ? "starts" : "exits") + " after a crash");
