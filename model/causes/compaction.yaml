@@ -8,9 +8,11 @@ harms:
     marker-outlives-data, aborted-records-indexed, read-committed-isolated, index-entry-has-marker, cleaner-below-lso,
     clean-keys-unique, superseded-before-horizon, idle-round-changes-nothing, superseded-records-removed,
     aborted-records-removed]
-  cleaner: [records-unaltered, horizon-never-changes, no-early-horizon, delete-retention-honoured, swap-survives-crash,
-    producer-sequence-kept, producer-epoch-kept, follower-reaches-end, cleaner-advances, work-ends]
-  wrong response: [fetch-returns-next-records, write-takes-effect, log-changes-as-requested, minimum-lag-honoured]
+  cleaner: [no-early-horizon, delete-retention-honoured, producer-epoch-kept, work-ends]
+  wrong fetch: [fetch-returns-next-records]
+  broken cleaner: [records-unaltered, horizon-never-changes, swap-survives-crash, producer-sequence-kept, follower-reaches-end,
+    cleaner-advances]
+  wrong response: [write-takes-effect, log-changes-as-requested, minimum-lag-honoured]
 
 limits:
 - cause: No cleaning round runs without new writes, so an expired tombstone or marker stays.

@@ -8,6 +8,8 @@ harms:
   exception: [no-controller-exception]
   wrong response: [responses-match-effects]
 
+except: [EligibleNotElected]
+
 limits:
 - cause: The controller accepts a late copy of a proposal that it has rejected.
   harm: loss

@@ -6,6 +6,8 @@ harms:
   wrong values: [committed-value-kept, replicas-serve-same-values, only-committed-records-served, no-phantom-transaction]
   wrong response: [log-follows-requests, open-transaction-hidden]
 
+except: [KeepsOldLogStart]
+
 limits:
 - cause: An unclean election truncates the record for which the cleaner has already removed an older value.
   harm: wrong values

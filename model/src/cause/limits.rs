@@ -7,7 +7,7 @@ use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
 use serde::Deserialize;
 
-use super::trigger::Trigger;
+use super::trigger::{Steps, Trigger};
 use super::{Case, Repair};
 use crate::embedded::{MODELS, Model, Record, records};
 use crate::engine::keys::text;
@@ -25,7 +25,7 @@ pub(super) struct Limits {
     /// The triggers of the violations that a Kafka bug does not explain, by its id.
     #[serde(default)]
     pub(super) unrelated: IndexMap<String, Vec<String>>,
-    /// The trigger of the violations that no limit explains.
+    /// The trigger of the violations that no finding or limit explains.
     #[serde(default)]
     pub(super) except: Vec<String>,
     /// The released name of each deleted limit, with the causes that its violations have now. The first is a limit.
@@ -75,6 +75,11 @@ impl Limits {
         MODELS.iter().position(|model| model.name() == protocol).map(|index| &FILES[index])
     }
 
+    /// True if the path has a step that Kafka never takes.
+    pub(super) fn excepts(&self, events: &Steps) -> bool {
+        Trigger(&self.except).is_on(events)
+    }
+
     /// True if the property's kind of harm is worse than that of every limit. Such properties judge a single handler.
     pub(super) fn judges_a_handler(custom: &Custom, id: &'static str) -> bool {
         let name = custom.subject.property_name(id);
@@ -113,7 +118,7 @@ impl Limit {
         let has = |wanted: &Repair| {
             case.custom.rules.iter().any(|rule| *wanted == Repair::rule(&rule.name, &text(&rule.value)))
         };
-        let file = Limits::of(case.custom.protocol).filter(|file| !Trigger(&file.except).is_on(&path));
+        let file = Limits::of(case.custom.protocol).filter(|file| !file.excepts(&path));
         let limits = file.into_iter().flat_map(|file| file.violating(property));
         limits.filter(move |limit| limit.with.as_ref().is_none_or(has) && limit.trigger().is_on(&path))
     }

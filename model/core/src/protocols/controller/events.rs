@@ -35,6 +35,8 @@ pub(crate) enum Event {
     AbandonedCopy,
     /// In a trigger: the step makes the controller use a higher minimum.
     MinimumRaised,
+    /// A partition stays without a leader, although an eligible replica has just been unfenced. Kafka elects that replica.
+    EligibleNotElected,
 }
 
 impl Eventful for Controller {
@@ -59,6 +61,14 @@ impl Eventful for Controller {
     fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
         if let [.., (before, _), (after, _)] = walk {
             marks.add_if(after.actors.0.image.min_isr > before.actors.0.image.min_isr, Event::MinimumRaised);
+            let (old, new) = (&before.actors.0.image, &after.actors.0.image);
+            let is_back =
+                |broker| old.broker(broker).fenced && !new.broker(broker).fenced && !new.is_on_offline_disk(broker);
+            let is_passed_over = new.partition.is_some_and(|partition| {
+                let eligible = partition.elr & partition.replicas.set();
+                partition.leader.is_none() && partition.isr.is_empty() && eligible.iter().any(is_back)
+            });
+            marks.add_if(is_passed_over, Event::EligibleNotElected);
         }
     }
 }

@@ -2,8 +2,11 @@
 
 use super::Gaps;
 use super::cluster::{Cluster, Step};
-use super::labels::Label;
+use super::fetch::Response;
+use super::labels::{Label, Labels};
 use crate::engine::events::{Eventful, Fault, Marks};
+use crate::engine::protocol::Walk;
+use crate::engine::scene::last_step;
 use crate::engine::world::ActionOf;
 use crate::protocols::shared::one_actor::step_of;
 use crate::protocols::shared::tunable::faults_of;
@@ -21,6 +24,8 @@ pub(crate) enum Event {
     Restart,
     Crash,
     LostResponse,
+    /// A follower accepts a response, and keeps a lower log start offset than the one in it. Kafka never does that.
+    KeepsOldLogStart,
 }
 
 impl Eventful for Gaps {
@@ -49,5 +54,14 @@ impl Eventful for Gaps {
             Step::LostFetch(_) => Event::LostResponse,
             Step::Write(_) | Step::WritePair | Step::WriteInTransaction | Step::Abort | Step::Fetch(_) => return,
         });
+    }
+
+    fn on_path(&self, walk: &Walk<Self>, marks: &mut Marks<Event>) {
+        let Some((before, action, after)) = last_step(walk) else { return };
+        let Step::Fetch(follower) = step_of(action) else { return };
+        let response = before.actors.clone().serve(self.setting(), follower, &mut Labels::default());
+        let replica = after.actors.replica(follower);
+        let is_below = matches!(response, Response::Records { start, .. } if replica.log.start < start);
+        marks.add_if(is_below && !replica.failed, Event::KeepsOldLogStart);
     }
 }

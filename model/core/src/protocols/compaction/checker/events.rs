@@ -1,5 +1,7 @@
 //! The faults of the compaction model, and the events that triggers name.
 
+use fencepost_fixtures::variants::HorizonRule;
+
 use super::labels::{Label, Trail};
 use crate::engine::events::{Eventful, Fault, Marks};
 use crate::engine::protocol::Walk;
@@ -42,8 +44,10 @@ pub enum Event {
     SlowRound,
     /// A batch above the offset map gets its delete horizon. Unlike the label, this includes a swap that recovery completes.
     StampedAboveMap,
-    /// A log has a marker of which only the header is left.
-    EmptiedMarker,
+    /// The cleaner empties a marker whose retention has passed.
+    ExpiredMarkerEmptied,
+    /// The cleaner removes a tombstone, and keeps an older record of its key. No delete horizon can cause that.
+    OlderRecordKept,
     /// A log without producers is truncated, so Kafka does not replay it.
     ReplaySkipped,
     /// A truncation removes a COMMIT or ABORT marker.
@@ -147,6 +151,13 @@ impl Eventful for Compaction {
         let is_ahead = |batch: &Batch| batch.base >= old.log.end && batch.stable_ahead != 0;
         marks.add_if(new.log.batches.iter().any(is_ahead), Event::StableOffsetAhead);
         let Action::Timeout(_, timer) = action else { return };
+        // Before KIP-534, a marker has no horizon, and expires with its segment.
+        let may_expire = |marker: &Batch| marker.horizon != 0 || self.setting.rules.markers != HorizonRule::BatchHeader;
+        let is_emptied = |was: &Batch| new.log.batches.iter().any(|is| is.base == was.base && is.is_empty());
+        let mut markers = old.log.batches.iter().filter(|batch| batch.is_control() && !batch.is_empty());
+        marks.add_if(markers.any(|was| may_expire(was) && is_emptied(was)), Event::ExpiredMarkerEmptied);
+        let is_revived = |key| new.truth.is_resurrected(&new.log, key) && !old.truth.is_resurrected(&old.log, key);
+        marks.add_if((0..self.setting.bounds.keys).any(is_revived), Event::OlderRecordKept);
         let stable = old.log.stable();
         let reaches_stable = |broker: &Broker| broker.log.batches.iter().any(|batch| batch.next() == stable);
         let is_rewritten = matches!(timer, Timer::Clean { .. } | Timer::CleanGroup | Timer::Crash { .. });
@@ -189,7 +200,6 @@ impl Compaction {
         let may_wait = !share.is_above(setting.bounds.dirty_percent) && !is_late;
         marks.add_if(!is_eligible && share.dirty > 0 && may_wait, Event::NotDirtyEnough);
         marks.add_if(is_eligible && turn.other && !turn.this, Event::Outranked);
-        marks.add_if(log.batches.iter().any(|batch| batch.is_control() && batch.is_empty()), Event::EmptiedMarker);
         marks.add_if(log_selection::is_overdue(setting, log, from, clock), Event::Overdue);
     }
 }

@@ -122,7 +122,7 @@ pub fn swapped(truth: &Truth, before: &Log, after: &Log, output: &Output, round:
                 && (producer.last_data == header.last()
                     || producer.last_data == NONE && header.is_control() && producer.epoch == header.epoch)
         });
-        of_producer || header.next() == round.bound || header.next() == before.high
+        of_producer || [round.bound, before.high, before.stable()].contains(&header.next())
     };
     if output.batches.iter().any(|batch| batch.is_empty() && !needed(batch)) {
         wrong |= bit::L1;

@@ -258,7 +258,7 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
     Claim {
         id: "L1",
         statement: "a cleaning round removes every record that its offset map supersedes, and every empty batch that is not needed",
-        assumption: "the round completes; the last batch of a producer or of the log is needed",
+        assumption: "the round completes; the last batch of a producer, or of the part of the log that a consumer may read, is needed",
         holds: |_, state| right(state, bit::L1),
         applies: antecedents::copies_removable,
     },
