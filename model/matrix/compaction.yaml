@@ -1026,6 +1026,103 @@ rows:
   - L7
   - S19
   - S22
+- configuration: compaction/kafka-4.4/follower-catches-up
+  unique: 211347
+  generated: 463208
+  fails:
+    S10: 16
+  vacuous:
+  - S1
+  - S2
+  - S3
+  - S3'
+  - S4
+  - S5
+  - S6
+  - S7
+  - S8
+  - S11
+  - S12
+  - S13
+  - S14
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L1
+  - L2
+  - L3
+  - L4
+  - L5
+  - L6
+  - L7
+  - S19
+  - S22
+- configuration: compaction/kafka-3.9/follower-catches-up
+  unique: 211347
+  generated: 463208
+  fails: {}
+  vacuous:
+  - S1
+  - S2
+  - S3
+  - S3'
+  - S4
+  - S5
+  - S6
+  - S7
+  - S8
+  - S11
+  - S12
+  - S13
+  - S14
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L1
+  - L2
+  - L3
+  - L4
+  - L5
+  - L6
+  - L7
+  - S19
+  - S22
+- configuration: compaction/delete-horizon-repaired/follower-catches-up
+  unique: 208843
+  generated: 458464
+  fails: {}
+  vacuous:
+  - S1
+  - S2
+  - S3
+  - S3'
+  - S4
+  - S5
+  - S6
+  - S7
+  - S8
+  - S11
+  - S12
+  - S13
+  - S14
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L1
+  - L2
+  - L3
+  - L4
+  - L5
+  - L6
+  - L7
+  - S19
+  - S22
 - configuration: compaction/kafka-4.4/abort-protocol-1
   unique: 971430
   generated: 2479932
@@ -1043,8 +1140,8 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired/abort-protocol-1
-  unique: 752316
-  generated: 1922604
+  unique: 752968
+  generated: 1924230
   fails: {}
   vacuous:
   - S3
@@ -1075,8 +1172,8 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired/crash-protocol-1
-  unique: 774052
-  generated: 5444219
+  unique: 774704
+  generated: 5449357
   fails: {}
   vacuous:
   - S3
@@ -1106,8 +1203,8 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired/crash-merged-protocol-1
-  unique: 687500
-  generated: 4633880
+  unique: 688114
+  generated: 4638422
   fails: {}
   vacuous:
   - S3
@@ -1139,8 +1236,8 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired/abort-protocol-2
-  unique: 785288
-  generated: 2010090
+  unique: 785622
+  generated: 2011374
   fails: {}
   vacuous:
   - S3
@@ -1171,8 +1268,8 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired/crash-protocol-2
-  unique: 832986
-  generated: 5880287
+  unique: 833320
+  generated: 5884985
   fails: {}
   vacuous:
   - S3
@@ -1202,8 +1299,8 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired/crash-merged-protocol-2
-  unique: 709958
-  generated: 4772288
+  unique: 710318
+  generated: 4776158
   fails: {}
   vacuous:
   - S3
@@ -1589,6 +1686,76 @@ rows:
   - L6
   - L7
   - S19
+  - S22
+- configuration: compaction/kafka-4.4/open-transaction-after-a-gap
+  unique: 1055
+  generated: 1771
+  fails:
+    S19: 6
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S14
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
+  - S22
+- configuration: compaction/kafka-4.1/open-transaction-after-a-gap
+  unique: 1039
+  generated: 1751
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S14
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
+  - S22
+- configuration: compaction/delete-horizon-repaired/open-transaction-after-a-gap
+  unique: 1049
+  generated: 1765
+  fails: {}
+  vacuous:
+  - S2
+  - S3
+  - S3'
+  - S5
+  - S6
+  - S7
+  - S8
+  - S14
+  - S15
+  - S16
+  - S16'
+  - S17
+  - S18
+  - L2
+  - L4
+  - L6
+  - L7
   - S22
 - configuration: compaction/kafka-4.4/compact-and-delete
   unique: 34593
@@ -3261,10 +3428,11 @@ rows:
   - S19
   - S22
 - configuration: compaction/kafka-4.4/reader-and-crash
-  unique: 471249
-  generated: 2136641
+  unique: 473718
+  generated: 2143896
   fails:
     S16': 13
+    S19: 11
     S3': 13
   vacuous:
   - S16
@@ -3275,8 +3443,8 @@ rows:
   - L7
   - S22
 - configuration: compaction/delete-horizon-repaired/reader-and-crash
-  unique: 367218
-  generated: 1676299
+  unique: 367198
+  generated: 1677103
   fails: {}
   vacuous:
   - S16
@@ -3287,8 +3455,8 @@ rows:
   - L7
   - S22
 - configuration: compaction/delete-horizon-repaired/reader-crash-two-producers
-  unique: 13682319
-  generated: 65131634
+  unique: 13722475
+  generated: 65400106
   fails: {}
   vacuous:
   - S16
@@ -3299,10 +3467,11 @@ rows:
   - L7
   - S22
 - configuration: compaction/kafka-4.4/reader-two-producers-map-of-one
-  unique: 2742814
-  generated: 5990813
+  unique: 2750522
+  generated: 6004219
   fails:
     S16': 10
+    S19: 6
     S3: 9
     S3': 9
     S6: 4
@@ -3316,8 +3485,8 @@ rows:
   - L7
   - S22
 - configuration: compaction/delete-horizon-repaired/reader-two-producers-map-of-one
-  unique: 2394139
-  generated: 5300801
+  unique: 2394623
+  generated: 5302633
   fails: {}
   vacuous:
   - S2
@@ -3352,7 +3521,7 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired/any-map
-  unique: 2395320
+  unique: 2395299
   generated: 5449732
   fails: {}
   vacuous:
@@ -4474,7 +4643,7 @@ rows:
   - S19
   - S22
 - configuration: compaction/delete-horizon-repaired/many-passes
-  unique: 37200
+  unique: 37199
   generated: 58991
   fails: {}
   vacuous:
