@@ -64,7 +64,7 @@ def known_bugs() -> Iterator[Bug]:
             path.stem,
             is_finding=True,
             aliases=aliases,
-            properties=keys.get("properties", []),
+            properties=keys["properties"] if "configuration" in keys else [],
             rule=keys.get("rule", []),
             traces=traces,
             facts={key: keys.get(key) for key in ("protocol", "rule", "features", "since", "fixed_in")},
