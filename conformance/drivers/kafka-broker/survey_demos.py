@@ -201,7 +201,7 @@ def main() -> int:
     findings = subjects()
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="FINDING", help="default: all that have a demo")
-    parser.add_argument("--release", action="append", choices=RELEASES, help="repeatable; default: all")
+    parser.add_argument("--release", action="append", help=f"repeatable; default: {', '.join(RELEASES)}")
     parser.add_argument("--again", action="store_true", help="replace recorded results")
     parser.add_argument("--check", action="store_true", help="repeat the runs, and compare their results")
     parser.add_argument("--sample", type=int, metavar="N", help="repeat N recorded runs, and compare their results")
@@ -210,6 +210,8 @@ def main() -> int:
     options = parser.parse_args()
     if unknown := [name for name in options.names if name not in findings]:
         parser.error(f"no finding with a demo is called {', '.join(unknown)}")
+    if malformed := [one for one in options.release or [] if not re.fullmatch(r"\d+\.\d+\.\d+", one)]:
+        parser.error(f"--release needs a version such as {RELEASES[-1]}, but got {', '.join(malformed)}")
     if options.jobs < 1 or (options.sample is not None and options.sample < 1):
         parser.error("--jobs and --sample must be at least 1")
 

@@ -51,9 +51,9 @@ fn the_fixed_reference_keeps_every_promise() {
 fn a_cleaning_must_not_lower_the_offset_that_a_consumer_reaches() {
     let stalls = |variant| failures_of_reference(variant, None).filter(|it| it.contains("as before the cleaning"));
     let has = |variant, trace| stalls(variant).any(|failure| failure.contains(trace));
-    assert!(has("4.4.0", "consumer-stalls-below-an-open-transaction"), "KAFKA-20452 leaves a gap");
-    assert!(has("3.9.1", "end-of-the-log-is-lost"), "KAFKA-17076 leaves a gap");
-    assert_eq!(stalls("4.3.1").collect::<Vec<_>>(), [""; 0]);
+    assert!(has("kafka-4.4", "consumer-stalls-below-an-open-transaction"), "KAFKA-20452 leaves a gap");
+    assert!(has("kafka-3.9", "end-of-the-log-is-lost"), "KAFKA-17076 leaves a gap");
+    assert_eq!(stalls("kafka-4.1").collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]

@@ -52,6 +52,7 @@ fn distinct_releases(protocol: &str) -> BTreeSet<KafkaRelease> {
     let bugs = history().bugs.iter().filter(|bug| bug.protocol == protocol);
     let mut all: BTreeSet<_> = bugs.flat_map(|bug| bug.fixed.iter().copied().chain([bug.since])).collect();
     all.extend(history().features.iter().map(|feature| feature.since));
+    all.extend(history().changes.iter().filter(|change| change.protocol == protocol).map(|change| change.since));
     all.extend(lines());
     all
 }

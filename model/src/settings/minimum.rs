@@ -47,7 +47,8 @@ impl Settings {
         format!(
             "Set {MINIMUM}={value} cluster-wide, unless it is higher there, because that overrides every file: \
              `{TOOL} --alter --add-config {MINIMUM}={value}` \
-             Do this only while every ISR is full, because it clears every ELR, and pause the producers if you can. \
+             Do this only while every ISR is full, because it clears every ELR. Pause the producers until every broker \
+             has applied it, or the change can lose records. \
              Then raise the topics that have a lower value of their own. Below the minimum, writes with acks=all fail."
         )
     }
@@ -66,7 +67,8 @@ impl Settings {
         format!(
             "While every ISR is full, store your minimum cluster-wide, or ELR can replace it with the controller's \
              value. Use a higher one if your brokers have it: `{TOOL} --alter --add-config {MINIMUM}={}` \
-             Then set eligible.leader.replicas.version=1 with kafka-features.sh.",
+             Then set eligible.leader.replicas.version=1 with kafka-features.sh. ELR has bugs of its own, which \
+             --set eligible.leader.replicas.version=1 lists.",
             self.wanted_minimum(release)
         )
     }

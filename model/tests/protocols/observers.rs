@@ -30,13 +30,11 @@ const NEITHER: &str =
 const NAMESAKES: [&str; 4] = ["bounds", "effect", "elected", "Elected"];
 
 /// The only functions in a handler's file that may name such a field, with that field.
-const EXCEPTIONS: [&str; 17] = [
+const EXCEPTIONS: [&str; 15] = [
     // Accessors for the properties and the hashes.
     "replication/broker.rs committed_end committed",
     "compaction/batch.rs image due",
     "compaction/batch.rs image late",
-    "compaction/batch.rs to_bytes due",
-    "compaction/batch.rs to_bytes late",
     "compaction/cleaner.rs pass truth",
     // These create a message or a batch with an empty history.
     "compaction/batch.rs emptied due",

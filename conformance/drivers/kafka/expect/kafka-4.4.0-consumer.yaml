@@ -137,7 +137,7 @@
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2'
   reason: 'a position outlives its topic (docs/consumers.md 8)'
 - pinned:
-    count: 437
+    count: 439
     subjects_shown: true
     compared:
     - consumer/*
@@ -165,7 +165,7 @@
       050aba2d 0558f471 05ca6a16 069a7822 069d11b0 06f0e03f
       088a397c 093f0d07 0985d430 0a64fb91 0a719437 0a9ad270 0be7ae8e
       0c483333 0cc2e1d5 0e53d24f 0e7693eb 0eef2d49 0f89a668
-      1066f6ce 1136df69 124a8229 129557fa 12be803d 12ce45a5 132de664 138cea02 13b8b115
+      1066f6ce 1136df69 116af600 124a8229 129557fa 12be803d 12ce45a5 132de664 138cea02 13b8b115
       14d3460a 15b85e1e 16660cb7 16b3f8cb 16d4ae5f 179f6799
       18528b7e 18d2576a 18f95fc7 1a0ab122 1b2151bb
       1c25ea6e 1c7f0916 1ce1265c 1db3c81f 1e407b13 1f4a12df
@@ -195,7 +195,7 @@
       7c5c4643 7c6f64b8 7c83bfb4 7ddbdddb 7e3840ce 7e5d9b38 7e8c4d20 7f9e587f
       802a7587 815acf12 81748474 81fa729e 82079268 821753e0 8229b21f 822a987f 82a6fe71 83bf7647 83c65c90
       8463d2b6 84b48ead 855ac9de 855ca4bb 8595f389 85bed283 85ce63e2
-      8abbeafc 8bae8706
+      887141d0 8abbeafc 8bae8706
       8c22efeb 8d11e285 8d676893 8d9f5ff1 8ded8df0 8ee2b48d 8f5b739b
       901ca494 905b9212 90f74fb4 92244adf 938352a7
       940ff8e7 94428f60 94e98dde 9516ad04 95939c71 9791d3db

@@ -195,6 +195,11 @@ fn caveats(outcome: &Outcome, run: &Run) -> Vec<(Caveat, String)> {
             all.push((Caveat::Unchecked, format!("Not checked {}: {}.{advice}", left.when, names.join(", "))));
         }
     }
+    let broken = run.broken_elsewhere().into_iter();
+    let broken: Vec<_> = broken.map(|(id, findings)| format!("{} ({})", run.property_name(id), findings[0])).collect();
+    if !broken.is_empty() {
+        all.push((Caveat::Note, format!("Outside these bounds, our findings break {}.", broken.join(", "))));
+    }
     all.extend(run.warnings.iter().map(|warning| (Caveat::Warning, warning.clone())));
     let assumed = run.assumed.iter().cloned();
     let kind = |note: &String| if Some(note) == measured { Caveat::Unchecked } else { Caveat::Note };

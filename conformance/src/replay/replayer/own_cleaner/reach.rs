@@ -47,8 +47,10 @@ impl Play<'_, '_> {
 
     /// The consumer's position after the fetch, if the driver reports it.
     fn next_after(&mut self, fetch: &Read) -> Result<Option<i64>, End> {
-        let read = Operation::Read(fetch.clone());
+        let (read, skipped) = (Operation::Read(fetch.clone()), self.run.skipped.len());
         let answered: Answered<Compaction> = self.run.ask(self.at, None, Action::Operation(&read), false)?.answered;
+        // A driver that skips this fetch has still run the trace's step.
+        self.run.skipped.truncate(skipped);
         Ok(if let Answered::Answer(answer) = answered { answer.next } else { None })
     }
 }
