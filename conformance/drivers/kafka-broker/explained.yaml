@@ -20,3 +20,9 @@
   because: >-
     Kafka 3.9 still counts a segment whose deletion has failed towards retention.bytes, so each round expires another one,
     also in the control. The bug needs the retry of that deletion, which came with 4.0.
+
+- finding: follower-hides-abort
+  releases: [4.0.0]
+  result: the bug is absent
+  because: >-
+    KAFKA-806 exposes the bug, and it reached the 4.0 branch only in 4.0.1. Before it, a fetch never ends inside one append.
