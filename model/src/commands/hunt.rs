@@ -96,6 +96,9 @@ pub(super) struct Arguments {
     memory_limit: u64,
 }
 
+/// Each hunt's outcome, what each has left of its time limit, and the folder of `--save`.
+type Finished<'a> = (Vec<Outcome>, Vec<Duration>, Option<OutputFolder<'a>>);
+
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<Conclusion, CliError> {
         let files: Vec<_> = self.designs.extract_if(.., |one| question_files::is_question(one, registry)).collect();
@@ -135,7 +138,7 @@ impl Arguments {
         registry: &Registry,
         reports: &Reports,
         print: &mut dyn FnMut(String),
-    ) -> Result<(Vec<Outcome>, Vec<Duration>, Option<OutputFolder<'_>>), CliError> {
+    ) -> Result<Finished<'_>, CliError> {
         let (mut hunts, effort) = (Vec::new(), self.effort.map(u64::from));
         for hunted in Hunted::all(&self.designs, &self.files, [&self.set, &self.rule], registry)? {
             let more = if self.more_events { hunted.with_more_events(registry)? } else { None };

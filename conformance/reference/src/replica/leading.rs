@@ -93,11 +93,12 @@ impl Process {
         if stale && !self.slips(Slip::BrokerEpochIgnored) {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
-        // Kafka records the base offset of the batch that it read. Like the model of replication, we keep the fetch offset of
-        // a follower whose records have no epochs. A diverging fetch reads no batch, so Kafka 2.8.0 kept its offset too.
+        // Kafka records the base offset of the batch that it read. Like the model of replication, we never lower the fetch offset
+        // of a follower whose records have no epochs. A diverging fetch reads no batch, so Kafka 2.8.0 kept its offset too.
         let has_epochs = request.last_fetched_epoch.is_some() || request.offset == request.log_start;
-        let is_located = has_read && has_epochs && request.offset <= leader_end;
-        let (now, offset) = (self.now, if is_located { self.position_of(request.offset) } else { request.offset });
+        let located = (has_read && request.offset <= leader_end).then(|| self.position_of(request.offset));
+        let offset = located.filter(|base| has_epochs || *base > request.offset).unwrap_or(request.offset);
+        let now = self.now;
         let Role::Leader(leading) = &mut self.role else { return Ok(()) };
         let Some(remote) = leading.remotes.get_mut(&follower) else { return Ok(()) };
         let before = remote.end;
