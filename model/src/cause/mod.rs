@@ -292,6 +292,7 @@ impl Lab<'_> {
         {
             accidental.retain(Cause::is_new);
         }
+        accidental.retain(|cause| cause.finding().is_none_or(|finding| !self.is_foreign_stall(case, finding)));
         let limit = Cause::without_repair(self, case).limit().map(Cause::Limit);
         let unusual_finding = || accidental.iter().find(|cause| !cause.is_new()).cloned();
         // The repair has removed this violation if the one that remains has a cause of its own. That is a known one, or a

@@ -3,6 +3,7 @@
 use super::limits;
 use super::{Case, Lab, Repair, repaired};
 use crate::engine::limits::Limits;
+use crate::findings::Finding;
 use crate::registry::release::FIXED;
 
 /// The limit of each search for a stall.
@@ -30,16 +31,25 @@ impl Lab<'_> {
 
     /// The ids of the properties about progress that fail after the repairs.
     fn stalls(&self, case: &Case, repairs: &[Repair]) -> Vec<&'static str> {
-        let listed = limits::Limits::of(case.custom.protocol).and_then(|file| file.harms.get("stall"));
-        let is_about_progress = |id: &&'static str| {
-            PROGRESS_IDS.iter().any(|start| id.starts_with(start))
-                || listed.into_iter().flatten().any(|name| name == case.custom.subject.property_name(id))
-        };
         let limits = Limits { states: Some(STATES), ..self.limits.clone() };
         // A release's planted bugs can stall by themselves, which would hide a repair's stall.
         let mut planted = Repair::all(&case.custom);
         planted.retain(|fix| matches!(fix, Repair::Rule { value, .. } if value == FIXED));
         let violations = self.violations(&repaired(&case.question, planted.iter().chain(repairs)), &limits);
-        violations.iter().map(Case::property_id).filter(is_about_progress).collect()
+        violations.iter().map(Case::property_id).filter(|id| is_about_progress(case, id)).collect()
     }
+
+    /// True if the case is a stall, and the finding neither stalls by itself nor has done its own harm on the path.
+    /// Its fix then only avoids the state in which something else stalls.
+    pub(super) fn is_foreign_stall(&self, case: &Case, finding: &Finding) -> bool {
+        is_about_progress(case, case.property_id())
+            && !finding.properties.iter().any(|id| is_about_progress(case, id))
+            && self.earlier_violations(case, &|id| finding.properties.contains(&id)).is_empty()
+    }
+}
+
+fn is_about_progress(case: &Case, id: &'static str) -> bool {
+    let listed = limits::Limits::of(case.custom.protocol).and_then(|file| file.harms.get("stall"));
+    PROGRESS_IDS.iter().any(|start| id.starts_with(start))
+        || listed.into_iter().flatten().any(|name| name == case.custom.subject.property_name(id))
 }

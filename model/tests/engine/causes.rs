@@ -223,6 +223,7 @@ fn no_known_cause_explains_a_mutant() {
             "no-zombie-read",
         ),
         ("consumer/4.4+future-epoch-ends-at-log-end", stale, "response-matches-log"),
+        ("controller/4.4+elr-not-elected", "replicas=1:disk_failures=1", "leader-elected"),
     ] {
         let (folder, check) = (Folder::new(), format!("fencepost-model check {design}/general:{bounds} --json r.json"));
         folder.shell(&check).env("FENCEPOST_KEEP_MUTANT", "1").output().expect("it starts");
