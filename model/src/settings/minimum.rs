@@ -67,8 +67,8 @@ impl Settings {
         format!(
             "While every ISR is full, store your minimum cluster-wide, or ELR can replace it with the controller's \
              value. Use a higher one if your brokers have it: `{TOOL} --alter --add-config {MINIMUM}={}` \
-             Then set eligible.leader.replicas.version=1 with kafka-features.sh. ELR has bugs of its own, which \
-             --set eligible.leader.replicas.version=1 lists.",
+             Then set eligible.leader.replicas.version=1 with kafka-features.sh. ELR has bugs of its own, so \
+             first read this report for that value.",
             self.wanted_minimum(release)
         )
     }
