@@ -75,7 +75,8 @@ CAUSES = [
         ("busy-*", "buffered-*"),
         (REPEAT, READ),
         "Without a rebalance listener, a fenced KIP-848 Java client rejoins while the application still has a batch. "
-        "The application then processes records that another member has committed.",
+        "The application then processes records that another member has committed, "
+        "and its own commit is accepted ([finding](findings/rejoined-client-commits.md)).",
         source="ConsumerMembershipManager#signalPartitionsLost",
     ),
     Cause(
