@@ -132,8 +132,8 @@ def releases_line(finding: Finding) -> str:
 
 def workaround_line(finding: Finding, catalogue: Catalogue) -> str:
     if "workaround" not in finding.keys:
-        settings = ", or if ".join(f"`{condition}`" for condition in finding.keys.get("ruled_out_by", []))
-        return "**Workaround:** None known." + (f" The bug cannot occur if {settings}." if settings else "")
+        settings = " `fencepost-model findings` names the settings that the bug depends on."
+        return "**Workaround:** None known." + (settings if finding.keys.get("ruled_out_by") else "")
     if failed := finding.releases_with("workaround", False):
         status = f"failed in the demo on {in_order(failed)}"
     else:
