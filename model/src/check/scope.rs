@@ -15,9 +15,8 @@ use crate::registry::names::Name;
 use crate::registry::{Registry, Subject};
 
 const LEAN: &str = "by the lean search";
-/// The bounds in which a group rebalances and no member is meant to commit, or a follower copies a log that is never cleaned.
-const WITHOUT_WORK: [(&str, &str); 3] = [
-    ("compaction", "!rolls replicas>1"),
+/// The bounds in which a group rebalances, and no member is meant to commit.
+const MEMBERSHIP: [(&str, &str); 2] = [
     ("fencing", "!commits !transactions targets|subscriptions|leaves|outside"),
     ("classic", "!commits !transactions joins"),
 ];
@@ -31,13 +30,13 @@ pub(crate) fn idleness(subject: &dyn Subject, counted: &Counted) -> Option<&'sta
     seen.missing_work()
 }
 
-/// True if a fault occurred in bounds in which the model has no work to do. Either they are about membership or replication, or
+/// True if a fault occurred in bounds in which the model has no work to do. Either they are about a group's membership, or
 /// the question starts from built-in bounds in which a search of the fixed variant has faults but no work.
 pub(crate) fn has_only_faults_to_test(custom: &Custom, registry: &Registry) -> bool {
     let (subject, value_of) = (custom.subject.as_ref(), |key: &str| custom.bound(key).as_ref().map(text));
     let has_fault =
         |one: &dyn Subject| one.observed().is_some_and(|seen| seen.faults.iter().any(|fault| seen.has(fault)));
-    if WITHOUT_WORK.iter().any(|(model, bounds)| *model == custom.protocol && terms::meet(bounds, &value_of)) {
+    if MEMBERSHIP.iter().any(|(model, bounds)| *model == custom.protocol && terms::meet(bounds, &value_of)) {
         return has_fault(subject);
     }
     let name = Name::of(subject.name().split(':').next().unwrap_or_default());
