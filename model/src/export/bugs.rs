@@ -1,6 +1,6 @@
 //! The traces that a bug's name exports: its counterexample, and the same steps with only that bug's fix.
 //!
-//! That twin is the regression test. The model confirms that the design with the bug fails it, and `.ci/checks/route.py`
+//! That twin is the regression test. If its steps end before a client could see the fix work, it runs on. The model confirms that the design with the bug fails it, and `.ci/checks/route.py`
 //! confirms that on the reference.
 
 use std::fmt::Write as _;
@@ -47,10 +47,28 @@ struct Violation {
 struct Pair {
     name: String,
     traces: [Document; 2],
+    /// The twin without the steps that follow the counterexample's. Release 0.1.4 exported that.
+    short_twin: Document,
     /// The arguments of `--rule` that give the twin's design the bug.
     undo: Vec<String>,
     /// The reason not to require this fix of an implementation.
     warning: Option<String>,
+}
+
+/// Why a bug has no pair. The text is indented.
+enum Gap {
+    /// No model or no trace can test the bug.
+    NoTest(String),
+    /// The model should have the counterexample, and lacks it.
+    Lost,
+    /// A limit ended the search for the counterexample.
+    Cut,
+}
+
+impl From<String> for Gap {
+    fn from(why: String) -> Self {
+        Self::NoTest(why)
+    }
 }
 
 /// Writes the traces of the bugs that each name selects, or only compares them with the files. Also returns the text that
@@ -71,8 +89,16 @@ pub(crate) fn run(
                     has_test = true;
                     pairs.push(pair);
                 }
-                Err(why) => {
+                Err(Gap::Cut) => return Ok(cut_short()),
+                Err(Gap::Lost) => {
+                    has_test = true;
+                    report.broken.push(format!("The model no longer has the counterexample of {}.", bug.name()));
+                }
+                Err(Gap::NoTest(why)) => {
                     let _ = writeln!(reasons, "{} has no regression test:\n{}", bug.name(), why.trim_end());
+                    report
+                        .faults
+                        .extend(only_checks.then(|| left_over(*bug, &options.directory)).into_iter().flatten());
                 }
             }
         }
@@ -83,15 +109,16 @@ pub(crate) fn run(
         }
     }
     if options.limits.reached(0).is_some() {
-        return Ok((Report { cut: true, ..Report::default() }, String::new()));
+        return Ok(cut_short());
     }
     let traces: Vec<_> = pairs.iter().flat_map(|pair| &pair.traces).collect();
     report.traces = traces.len();
     if only_checks {
-        for trace in traces {
-            compare(&options.directory, trace, &mut report);
+        for Pair { traces: [counterexample, twin], short_twin, .. } in &pairs {
+            compare(&options.directory, &[counterexample], &mut report);
+            compare(&options.directory, &[twin, short_twin], &mut report);
         }
-        return Ok((report, String::new()));
+        return Ok((report, usage));
     }
     if !traces.is_empty() {
         report.changes = write(&options.directory, &traces)?;
@@ -99,11 +126,27 @@ pub(crate) fn run(
     Ok((report, pairs.iter().map(|pair| pair.usage(&options.directory)).chain([usage]).collect()))
 }
 
-/// Only the data count, and not the comments or the layout.
-fn compare(root: &Path, trace: &Document, report: &mut Report) {
-    let path = file(root, &trace.header().id);
+fn cut_short() -> (Report, String) {
+    (Report { cut: true, ..Report::default() }, String::new())
+}
+
+/// A problem for each stored trace of a bug that has no regression test now.
+fn left_over(bug: Known, root: &Path) -> Vec<String> {
+    let name = normalized(&bug.name());
+    let ids = Protocol::ALL
+        .into_iter()
+        .flat_map(|protocol| ["", "-twin"].map(|end| format!("{protocol}/{FOLDER}/{name}{end}")));
+    let stored = ids.filter_map(|id| Some(file(root, &id.parse().ok()?))).filter(|path| path.exists());
+    stored
+        .map(|path| format!("{}: the model no longer has this trace, so it was not compared", path.display()))
+        .collect()
+}
+
+/// The file must have one of the `forms` of a trace. Only the data count, and not the comments or the layout.
+fn compare(root: &Path, forms: &[&Document], report: &mut Report) {
+    let path = file(root, &forms[0].header().id);
     let problem = match show::read_any(&path) {
-        Ok(stored) if stored == *trace => return,
+        Ok(stored) if forms.contains(&&stored) => return,
         Ok(_) => "it differs from the model's trace",
         Err(_) if !path.exists() => "the file is missing",
         Err(error) => return report.broken.push(error.to_string()),
@@ -126,8 +169,7 @@ fn write(root: &Path, traces: &[&Document]) -> Result<Vec<String>, ExportError> 
 }
 
 impl Violation {
-    /// The error says why the bug has none.
-    fn of(bug: Known, registry: &Registry, limits: &Limits) -> Result<Self, String> {
+    fn of(bug: Known, registry: &Registry, limits: &Limits) -> Result<Self, Gap> {
         let resolve = |name: &str| registry.resolve(name).map_err(|error| paragraph(&error.to_string()));
         let stored = |configuration: &str, property: &str, path: &str| {
             let path = path.parse().expect("a stored path is valid");
@@ -135,7 +177,7 @@ impl Violation {
         };
         let missing = || format!("  {}", without_steps(bug));
         let example = match bug {
-            Known::Finding(finding) if finding.path.is_empty() => return Err(missing()),
+            Known::Finding(finding) if finding.path.is_empty() => return Err(missing().into()),
             Known::Finding(finding) => return stored(finding.configuration, finding.properties[0], finding.path),
             Known::Limit(limit, protocol) => {
                 let steps = limit.steps(protocol).ok_or_else(missing)?;
@@ -144,23 +186,24 @@ impl Violation {
             Known::Fixed(bug) => Example::of(bug).ok_or_else(missing)?,
         };
         let (subject, property) = (resolve(&example.configuration)?, example.property.to_owned());
-        let shortest = || subject.shortest(subject.find_property(&property).ok()?, limits, &Silent).path;
-        let lost = || paragraph("The model no longer has its counterexample.");
-        let path = example.path.clone().or_else(shortest).ok_or_else(lost)?;
+        let shortest = || {
+            let found = subject.shortest(subject.find_property(&property).map_err(|_| Gap::Lost)?, limits, &Silent);
+            found.path.ok_or(if found.cut.is_some() { Gap::Cut } else { Gap::Lost })
+        };
+        let path = example.path.clone().map_or_else(shortest, Ok)?;
         let Some(release) = example.release() else { return Ok(Self { subject, path, property }) };
-        let case = example.moved_to(release, &path, registry).ok_or_else(lost)?;
+        let case = example.moved_to(release, &path, registry).ok_or(Gap::Lost)?;
         Ok(Self { subject: case.custom.subject, path: case.path, property })
     }
 }
 
 impl Pair {
-    /// The error has indented lines that say why the bug has no regression test.
-    fn of(bug: Known, registry: &Registry, limits: &Limits) -> Result<Self, String> {
+    fn of(bug: Known, registry: &Registry, limits: &Limits) -> Result<Self, Gap> {
         let name = bug.name().replace(' ', "-");
         let Violation { subject, path, property } = Violation::of(bug, registry, limits)?;
         let refuse = |why: &str| format!("{}  To see its steps: {} show {name}\n", paragraph(why), program());
         if let Some(why) = why_untraced(&bug.name()) {
-            return Err(refuse(&why));
+            return Err(refuse(&why).into());
         }
         let (fixed, undo) = with_fix(bug, subject.as_ref(), registry).map_err(|why| refuse(&why))?;
         let property = subject.properties().into_iter().find(|one| one.id == property);
@@ -177,19 +220,29 @@ impl Pair {
         let twin = twin.filter(|twin| fails(subject.as_ref(), twin, &counterexample));
         let twin = twin.ok_or_else(|| refuse("Its fix changes no response or state that a trace of its steps has."))?;
         let warning = if let Known::Finding(finding) = bug { withdrawal(finding) } else { None };
-        Ok(Self { name, traces: [counterexample, twin], undo, warning })
+        let models = subject.internal().zip(fixed.internal());
+        let longer = models.and_then(|(buggy, fixed)| buggy.continued_twin(fixed, &twin, &path));
+        Ok(Self {
+            name,
+            traces: [counterexample, longer.unwrap_or_else(|| twin.clone())],
+            short_twin: twin,
+            undo,
+            warning,
+        })
     }
 
     fn usage(&self, directory: &Path) -> String {
         let [bug, test] = self.traces.each_ref().map(|trace| file(directory, &trace.header().id).display().to_string());
         let mut out = format!("\n{}", hanging("", &self.traces[0].header().title));
         let _ = writeln!(out, "  {bug} records the bug.");
-        let _ = writeln!(out, "  {test} is the regression test: the same steps with only its fix.");
+        let _ = writeln!(out, "  {test} is the regression test, which has only this bug's fix.");
         out.extend(self.warning.as_deref().map(paragraph));
         let test = quoted(&test);
         let undo: String = self.undo.iter().flat_map(|rule| [" --rule ", rule]).collect();
         let _ = writeln!(out, "  It passes with the fix:\n    fencepost-conformance replay {test}");
         let _ = writeln!(out, "  It fails with the bug:\n    fencepost-conformance replay {test}{undo}");
+        let _ =
+            writeln!(out, "  It tests your own code:\n    fencepost-conformance replay {test} --target 'YOUR DRIVER'");
         out
     }
 }

@@ -428,6 +428,17 @@ pub trait Exported: Catalogue {
         let _ = (goal, world);
         Ok(Self::open_trace(header, fixed, walk))
     }
+    /// The result of [`Self::twin_in`] with further steps, if it ends before a client could see the fix work.
+    #[doc(hidden)]
+    fn continued_twin(
+        fixed: &World<Self>,
+        twin: &open::Document,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Option<open::Document> {
+        let _ = (fixed, twin, world, walk);
+        None
+    }
     /// Returns the name of the fixed variant, and this configuration with that variant's rules.
     fn fixed(&self) -> Option<(&'static str, Self)> {
         None

@@ -5,9 +5,13 @@ use std::mem::discriminant;
 
 use stateright::Model;
 
+use super::comparison::Role;
 use super::path::States;
 use super::protocol::{Exported, Walk};
 use super::world::{Action, ActionOf, World, WorldState};
+
+/// A system that is still changing after this many rounds of due steps has endless work.
+const MOST_ROUNDS: usize = 16;
 
 /// A path that is being repeated.
 pub(crate) struct Repetition<'a, P: Exported> {
@@ -47,6 +51,25 @@ impl<'a, P: Exported> Repetition<'a, P> {
     /// Takes `action`, or else the equivalent action of this variant. Returns false if neither is enabled.
     pub(crate) fn repeat(&mut self, action: &ActionOf<P>) -> bool {
         self.take_first(&|other| other == action) || self.take_first(&|other| P::same_choice(action, other))
+    }
+
+    /// Delivers every message and fires every due timer, in rounds, until a round ends in an earlier state. The actions
+    /// that are `held` wait.
+    pub(crate) fn settle(&mut self, held: &dyn Fn(&ActionOf<P>) -> bool) {
+        let is_due = |action: &ActionOf<P>| match action {
+            Action::Deliver(_) => true,
+            Action::Timeout(_, timer) => P::role(timer) == Role::Due,
+            Action::Drop(_) => false,
+        };
+        let mut seen = Vec::new();
+        while seen.len() < MOST_ROUNDS && !seen.contains(self.state()) {
+            seen.push(self.state().clone());
+            let mut enabled = Vec::new();
+            self.world.actions(self.state(), &mut enabled);
+            for action in enabled.into_iter().filter(|action| is_due(action) && !held(action)) {
+                self.take_first(&|other| *other == action);
+            }
+        }
     }
 
     /// Takes the first enabled action that is `wanted`. Returns false if there is none.

@@ -104,6 +104,8 @@ pub trait Internal {
         goal: &Goal,
         path: &Indices,
     ) -> Result<Option<Document>, RenderError>;
+    /// See [`Exported::continued_twin`].
+    fn continued_twin(&self, fixed: &dyn Internal, twin: &Document, path: &Indices) -> Option<Document>;
     /// The model with its rules and bounds.
     fn protocol(&self) -> &dyn Any;
     /// All states, for a comparison with other rules. `None` if there are more than `most`.
@@ -286,6 +288,11 @@ impl<P: Exported> Internal for Typed<P> {
         let fixed = World::new(fixed.protocol().downcast_ref::<P>().ok_or_else(other_model)?.clone());
         let world = self.world();
         P::twin_in(&fixed, header, goal, &world, &walk(&world, path)?).map_err(RenderError::Trace)
+    }
+
+    fn continued_twin(&self, fixed: &dyn Internal, twin: &Document, path: &Indices) -> Option<Document> {
+        let (fixed, world) = (World::new(fixed.protocol().downcast_ref::<P>()?.clone()), self.world());
+        P::continued_twin(&fixed, twin, &world, &walk(&world, path).ok()?)
     }
 
     fn protocol(&self) -> &dyn Any {

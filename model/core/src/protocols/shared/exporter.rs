@@ -7,7 +7,7 @@ use fencepost_fixtures::{Document, KafkaError};
 
 use super::goal_list;
 use crate::engine::protocol::{Catalogue, Exported, Goal, Walk};
-use crate::engine::repeat::same_kind;
+use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{ActionOf, World};
 
 /// The part of the export that differs between protocols.
@@ -37,6 +37,16 @@ pub(crate) trait Exporter: Catalogue {
         fixed: &World<Self>,
     ) -> Result<Option<Rendered<Self>>, String>;
 
+    /// The steps of `twin` and further ones, if it ends before a client could see the fix work. An implementation that has
+    /// only the fields of the fix fails these.
+    fn run_on(
+        _twin: &Document,
+        _world: &World<Self>,
+        _walk: &Walk<Self>,
+        _fixed: &World<Self>,
+    ) -> Option<Rendered<Self>> {
+        None
+    }
     /// The number of the last step that every target compares, which is the decisive step of a random path.
     fn last_compared(behaviour: &Behaviour<Self::Vocabulary>) -> usize {
         behaviour.steps.len()
@@ -120,6 +130,27 @@ impl<P: Exporter> Rendered<P> {
     }
 }
 
+/// True if the first difference between the two, apart from their states, is in a message. No client has then seen the fix.
+pub(crate) fn differ_in_a_message<P: Exporter>(world: &World<P>, walk: &Walk<P>, fixed: &World<P>) -> bool {
+    let (Ok(broken), Ok(twin)) =
+        (P::render(None, world, walk), P::render(None, fixed, &Repetition::of(fixed, walk).walk))
+    else {
+        return false;
+    };
+    let mut differences = broken.behaviour.steps.iter().zip(&twin.behaviour.steps).filter_map(|(one, other)| {
+        let is_seen = (&one.answer, one.error, &one.completes) != (&other.answer, other.error, &other.completes);
+        (is_seen || one.sends != other.sends).then_some(is_seen)
+    });
+    differences.next() == Some(false)
+}
+
+/// The steps of `walk` in `fixed`, and then those that bring it to rest.
+pub(crate) fn until_rest<'a, P: Exporter>(fixed: &'a World<P>, walk: &Walk<P>) -> Repetition<'a, P> {
+    let mut repetition = Repetition::of(fixed, walk);
+    repetition.settle(&|_| false);
+    repetition
+}
+
 /// The variant in the configuration's name, unless changed rules have turned it into another one. A release stands for its
 /// closest variant.
 fn variant_name<'a, P: Exporter>(protocol: &P, configuration: &'a str) -> &'a str {
@@ -192,6 +223,21 @@ impl<P: Exporter> Exported for P {
             twin = answered.map(|behaviour| Some(document(Rendered::new(behaviour))));
         }
         Ok(twin?.map(|twin| twin.widen()))
+    }
+
+    fn continued_twin(
+        fixed: &World<Self>,
+        twin: &open::Document,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Option<open::Document> {
+        let twin = Document::narrow(twin)?;
+        let Rendered { behaviour, holds_for } = P::run_on(&twin, world, walk, fixed)?;
+        // The decisive step stays, so a target that cannot play the further steps still gets a result.
+        let header = Header { holds_for, ..twin.header().clone() };
+        let mut longer = P::DOCUMENT(Trace { header, body: Body::Behaviour(behaviour) });
+        longer.header_mut().holds_for = P::holds_for(&longer);
+        Some(longer.widen())
     }
 
     fn holds_for(document: &Document) -> Vec<String> {

@@ -7,6 +7,7 @@ pub mod goals;
 pub mod interpreter;
 pub mod plan;
 pub mod replica;
+mod retention;
 pub mod steps;
 
 use std::collections::BTreeSet;
@@ -272,6 +273,13 @@ impl Exporter for Compaction {
         let twin = render(fixed, &repeat(fixed, walk), &harm)?;
         let differs = render(world, walk, &harm)?.steps.iter().map(outcome).ne(twin.steps.iter().map(outcome));
         Ok(differs.then(|| Rendered::new(twin)))
+    }
+
+    fn run_on(twin: &Document, world: &World<Self>, _: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Self>> {
+        let Document::Compaction(Trace { body: Body::Behaviour(twin), .. }) = twin else { return None };
+        let horizons = |model: &Self| (model.setting.rules.tombstones, model.setting.rules.markers);
+        let is_about_horizons = horizons(&world.protocol) != horizons(&fixed.protocol);
+        is_about_horizons.then(|| retention::after(twin, &fixed.protocol).ok().map(Rendered::new))?
     }
 
     fn passes(variant: &Variant, document: &Document) -> bool {

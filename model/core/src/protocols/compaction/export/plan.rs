@@ -184,7 +184,7 @@ fn step(
 }
 
 /// Creates the record for `offset`. Its value is derived from the offset, so that all values differ.
-fn record(key: u8, tombstone: bool, offset: u8) -> Result<NewRecord, String> {
+pub(super) fn record(key: u8, tombstone: bool, offset: u8) -> Result<NewRecord, String> {
     let value = match (tombstone, key) {
         (true, _) => None,
         (false, 0) if offset == 0 => Some("v".parse()?),

@@ -110,6 +110,11 @@ impl<'a> Rendering<'a> {
         self.followed
     }
 
+    /// The first replica after the steps so far.
+    pub(super) fn broker(&self) -> Result<&Broker, String> {
+        Ok(&self.interpreter.replica(0)?.broker)
+    }
+
     fn name(&self, at: usize) -> Option<BrokerName> {
         if at > 0 { self.names.get(at).cloned() } else { None }
     }

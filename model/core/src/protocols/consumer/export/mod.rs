@@ -22,7 +22,7 @@ use super::setting::added::AddedRules;
 use crate::engine::protocol::{Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World};
-use crate::protocols::shared::exporter::{Exporter, Rendered};
+use crate::protocols::shared::exporter::{Exporter, Rendered, differ_in_a_message, until_rest};
 
 fn begin(world: &World<Consumer>) -> Result<(Rendering<'_>, Behaviour<Vocabulary>), String> {
     let mut rendering = Rendering::new(world)?;
@@ -125,6 +125,28 @@ fn fixed_variant(setting: &Setting) -> &'static str {
     names.find(|name| rules(name) == Some(repaired)).unwrap_or(ORACLE)
 }
 
+/// Adds a clean election of which the consumer learns last, so that the former leader must fence its fetch.
+fn with_late_consumer(model: &Consumer, walk: &Walk<Consumer>) -> Option<Rendered<Consumer>> {
+    let mut setting = model.setting;
+    let bounds = &mut setting.bounds;
+    (bounds.clean, bounds.metadata, bounds.elapses) = (bounds.clean + 1, bounds.metadata + 1, bounds.elapses + 1);
+    bounds.follows = bounds.follows.map(|follows| follows + 2);
+    let world = World::new(model.with_setting(setting));
+    let mut run = Repetition::of(&world, walk);
+    let mut fire = |wanted: &dyn Fn(&Timer) -> bool| {
+        run.take_first(&|action| matches!(action, Action::Timeout(_, timer) if wanted(timer)))
+    };
+    fire(&|timer| matches!(timer, Timer::Follow(_)));
+    fire(&|timer| matches!(timer, Timer::Elect(_)));
+    fire(&|timer| matches!(timer, Timer::Lead(_)));
+    fire(&|timer| matches!(timer, Timer::Follow(_)));
+    run.settle(&|action| matches!(action, Action::Timeout(_, Timer::Elapse)));
+    let epoch = run.state().actors.cluster.elected().epoch;
+    run.take_first(&|action| matches!(action, Action::Timeout(_, Timer::Metadata(heard)) if heard.epoch == epoch));
+    run.settle(&|_| false);
+    Consumer::render(None, &world, &run.walk).ok()
+}
+
 impl Exporter for Consumer {
     type Vocabulary = Vocabulary;
     const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Consumer;
@@ -166,6 +188,14 @@ impl Exporter for Consumer {
         let twin = Self::render(None, fixed, &Repetition::of(fixed, walk).walk)?;
         let (broken, _) = render(world, walk)?;
         Ok((broken.steps != twin.behaviour.steps).then_some(twin))
+    }
+
+    fn run_on(_: &Document, world: &World<Self>, walk: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Self>> {
+        let rested = differ_in_a_message(world, walk, fixed).then(|| until_rest(fixed, walk).walk)?;
+        if world.protocol.setting.rules.detection == fixed.protocol.setting.rules.detection {
+            return Self::render(None, fixed, &rested).ok();
+        }
+        with_late_consumer(&fixed.protocol, &rested)
     }
 
     /// A client's driver runs no broker, so it compares only the consumer's steps.

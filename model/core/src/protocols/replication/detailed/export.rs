@@ -12,7 +12,7 @@ use crate::engine::repeat::Repetition;
 use crate::engine::world::{ActionOf, World};
 use crate::protocols::replication::export::{self, goals};
 use crate::protocols::replication::{Replication, configurations};
-use crate::protocols::shared::exporter::{Exporter, Rendered};
+use crate::protocols::shared::exporter::{Exporter, Rendered, differ_in_a_message, until_rest};
 
 impl Catalogue for Detailed {
     fn configurations() -> Vec<Configuration<Self>> {
@@ -60,6 +60,11 @@ impl Exporter for Detailed {
         let twin = Self::render(None, fixed, &Repetition::of(fixed, walk).walk)?;
         let broken = Self::render(None, world, walk)?;
         Ok(export::differ(&broken.behaviour, &twin.behaviour).then_some(twin))
+    }
+
+    fn run_on(_: &Document, world: &World<Self>, walk: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Self>> {
+        differ_in_a_message(world, walk, fixed)
+            .then(|| Self::render(None, fixed, &until_rest(fixed, walk).walk).ok())?
     }
 
     fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {

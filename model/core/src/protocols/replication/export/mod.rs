@@ -20,13 +20,13 @@ use super::Replication;
 use super::added::{Added, AddedMutant};
 use super::bounds::{Bounds, Setting};
 use super::log::MAX_BROKERS;
-use super::message::Timer;
+use super::message::{Election, Timer};
 use super::mutant::Mutant;
 use super::rules::{ORACLE, rules};
 use crate::engine::protocol::{Aim, Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World};
-use crate::protocols::shared::exporter::{Exporter, Rendered};
+use crate::protocols::shared::exporter::{Exporter, Rendered, differ_in_a_message, until_rest};
 
 /// Returns a mutant's name in traces and in the reference implementation. Some released names differ from the model's.
 /// A new mutant has one name and needs no entry.
@@ -118,6 +118,19 @@ pub(super) fn differ(broken: &Behaviour<Vocabulary>, twin: &Behaviour<Vocabulary
     broken.steps.iter().map(outcome).ne(twin.steps.iter().map(outcome))
 }
 
+/// Adds an election of which the new leader learns last, so that it must fence requests with a newer epoch.
+fn with_late_leader(model: &Replication, walk: &Walk<Replication>) -> Option<Rendered<Replication>> {
+    let mut setting = model.setting;
+    (setting.bounds.chosen, setting.bounds.epochs) = (setting.bounds.chosen + 1, setting.bounds.epochs + 1);
+    let world = World::new(Replication::with_added(setting, model.added));
+    let mut run = Repetition::of(&world, walk);
+    run.take_first(&|action| matches!(action, Action::Timeout(_, Timer::Elect(Election::Chosen(_)))));
+    let leader = run.state().actors.controller.now.leader;
+    run.settle(&|action| matches!(action, Action::Timeout(id, Timer::Apply(_)) if *id == leader));
+    run.settle(&|_| false);
+    Replication::render(None, &world, &run.walk).ok()
+}
+
 impl Exporter for Replication {
     type Vocabulary = Vocabulary;
     const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Replication;
@@ -183,6 +196,14 @@ impl Exporter for Replication {
         }
         let broken = Self::render(None, world, walk)?;
         Ok(differ(&broken.behaviour, &twin.behaviour).then_some(twin))
+    }
+
+    fn run_on(_: &Document, world: &World<Self>, walk: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Self>> {
+        if world.protocol.setting.rules[0].fence != fixed.protocol.setting.rules[0].fence {
+            return with_late_leader(&fixed.protocol, &until_rest(fixed, walk).walk);
+        }
+        differ_in_a_message(world, walk, fixed)
+            .then(|| Self::render(None, fixed, &until_rest(fixed, walk).walk).ok())?
     }
 
     fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
