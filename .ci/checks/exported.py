@@ -14,13 +14,13 @@ from pathlib import Path
 import yaml
 
 
-def limit_names() -> Iterator[str]:
-    """The known limits that no finding stands for."""
+def limits() -> Iterator[tuple[str, str, str]]:
+    """The name, the model and the fix of each known limit that no finding stands for. The fix may be empty."""
     for path in sorted(Path("model/causes").glob("*.yaml")):
         for limit in yaml.safe_load(path.read_text())["limits"]:
             if "finding" not in limit:
                 words = re.findall(r"[^\W_]+", limit["cause"].lower())[:6]
-                yield limit.get("name", "-".join(["limit", *words]))
+                yield limit.get("name", "-".join(["limit", *words])), path.stem, limit.get("fix", "")
 
 
 def problems(bin_dir: Path, name: str, *, needs_test: bool) -> Iterator[str]:

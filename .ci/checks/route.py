@@ -21,6 +21,7 @@ import yaml
 from designs import is_withdrawn
 
 INDEX = Path("conformance/bugs/index.json")
+LIMITS = Path("conformance/bugs/limits.json")
 EXPORTED = Path("conformance/bugs/exported.yaml")
 UNTRACED = Path("model/untraced.txt")
 # A name can select hundreds of traces, so without --search only these bugs are exported and replayed by name.
@@ -167,7 +168,9 @@ class Route:
     def files(self) -> dict[Path, str]:
         entries = ((name, {key: value for key, value in entry.items() if value}) for name, entry in self.index.items())
         lines = ",\n".join(f'  "{name}": {json.dumps(entry)}' for name, entry in entries)
-        return {INDEX: f"{{\n{lines}\n}}\n", EXPORTED: "---\n".join(self.exported)}
+        fixes = ((name, [model, *fix.split("=")]) for name, model, fix in exported.limits() if fix.count("=") == 1)
+        limits = ",\n".join(f'  "{name}": {json.dumps(fix)}' for name, fix in fixes)
+        return {INDEX: f"{{\n{lines}\n}}\n", LIMITS: f"{{\n{limits}\n}}\n", EXPORTED: "---\n".join(self.exported)}
 
     def problems_of_releases(self, bug: Bug) -> Iterator[str]:
         """`replay NAME` must fail on a release with the bug, and pass with its fix, whatever other bugs remain."""
@@ -215,7 +218,7 @@ def main() -> int:
             problems += route.problems_of_commands([bug.name for bug in bugs], searches=args.search)
             replayed = bugs if args.search else bugs[SAMPLE]
             problems += [problem for bug in replayed for problem in route.problems_of_releases(bug)]
-            limits = [Bug(name) for name in exported.limit_names()]
+            limits = [Bug(name) for name, _, _ in exported.limits()]
             replayed = replayed + (limits if args.search else limits[SAMPLE])
             problems += [problem for bug in replayed for problem in route.problems_of_export(bug)]
     for path, text in route.files().items():

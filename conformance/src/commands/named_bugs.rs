@@ -16,7 +16,12 @@ use crate::replay::standard::{Demand, Standard, records_a_bug};
 use crate::report::diagnosis::{BugResult, Diagnosis, KipStatus};
 use crate::report::kips::Request;
 
-pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], request: &Request<'_>) {
+/// The way forward for a driver that cannot play a bug's traces.
+pub(super) const HISTORIES: &str =
+    "`fencepost-conformance test` also judges the target by random histories, which need fewer features";
+
+/// `of_twins` has the results of the exported regression tests.
+pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], request: &Request<'_>, of_twins: Vec<BugResult>) {
     let Outcome { assessment, annotations, subjects, notes, .. } = outcome;
     let observed = Observed::all(traces, &assessment.run.results, annotations);
     let mut bugs = Vec::new();
@@ -26,6 +31,11 @@ pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], request: &Req
             Err(why) => notes.push(format!("{} was not tested, because {why}.", fix.name)),
         }
     }
+    let has_names = !bugs.is_empty();
+    if bugs.iter().any(|bug| bug.result == Presence::Undecided && bug.traces.is_empty()) && !request.view.is_broker {
+        notes.push(format!("{HISTORIES}."));
+    }
+    bugs.extend(of_twins);
     let kips = request.judge_kips(&bugs, &observed, subjects.tested.as_ref().map_or(&[], |tested| &tested.judged));
     let diagnosis = Diagnosis { bugs, kips, has_bugs_first: false };
     // The responses in a streamed trace cannot be compared again.
@@ -42,7 +52,7 @@ pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], request: &Req
     for argument in subjects.arguments.keys() {
         subjects.undecided.extend(undecided(argument, &diagnosis));
     }
-    if !diagnosis.bugs.is_empty() && assessment.totals().failed == 0 && subjects.undecided.is_empty() {
+    if has_names && assessment.totals().failed == 0 && subjects.undecided.is_empty() {
         notes.push("A name tests only for its own bugs. To find other mistakes, replay without it.".to_owned());
     }
     let all = diagnosis.bugs.iter().chain(diagnosis.kips.iter().flat_map(|kip| &kip.bugs));

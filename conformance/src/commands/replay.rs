@@ -2,6 +2,7 @@
 
 mod arguments;
 mod judge;
+mod twins;
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -18,6 +19,7 @@ pub(super) use self::arguments::protocol;
 use self::arguments::{Demands, HoldAgainst};
 pub(super) use self::judge::judge_plainly;
 use self::judge::run_target;
+use self::twins::RegressionTests;
 use super::input::Input;
 use super::named_bugs;
 use super::reporting::{IDS_SHOWN, Outcome, run_and_report};
@@ -68,8 +70,11 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
         connected => connected.map_err(|error| [error])?,
     };
     let target = OnceLock::new();
-    let (run, annotations) = run_target(arguments, &*driver, cluster.as_ref(), &traces, &demands, &target, &mut input)
-        .map_err(|error| [error])?;
+    let tests = RegressionTests::among(&traces, arguments);
+    let (mut run, mut annotations) =
+        run_target(arguments, &*driver, cluster.as_ref(), &traces, &demands, &tests, &target, &mut input)
+            .map_err(|error| [error])?;
+    tests.set_counterexamples_apart(&mut run, &mut annotations, &mut input.subjects);
     input.errors.extend(cluster.iter().flat_map(Cluster::errors));
     notes.extend(cluster.and_then(Cluster::close));
 
@@ -81,8 +86,8 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     };
     notes.extend(input_notes(arguments, &input, &run));
     let of_bugs = demands.values().flatten().filter_map(|demand| demand.standard.release());
-    let releases: BTreeSet<_> =
-        of_bugs.chain(arguments.release()).map(|release| format!("Compared with {release}.")).collect();
+    let release = if tests.are_all_of(&run) { arguments.compatible_with } else { arguments.release() };
+    let releases: BTreeSet<_> = of_bugs.chain(release).map(|release| format!("Compared with {release}.")).collect();
     let mut assessment =
         if releases.is_empty() { Assessment::new(run, apart) } else { Assessment::of_compatibility(run, &annotations) };
     notes.splice(..0, releases.iter().cloned().chain(arguments.compatible_with.and_then(Release::untried)));
@@ -107,13 +112,17 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     };
     let subjects = Subjects { named: arguments.protocol.iter().copied().collect(), claimed, ..input.subjects };
     let mut outcome = Outcome { assessment, annotations, subjects, target_noun, filtered, errors: input.errors, notes };
+    let of_twins = target.get().map(|hello| tests.conclude(&mut outcome, arguments, hello)).unwrap_or_default();
     if let Some(hello) = target.get().filter(|_| !arguments.is_reference()) {
-        named_bugs::conclude(&mut outcome, &traces, &arguments.request(hello, &demands));
+        named_bugs::conclude(&mut outcome, &traces, &arguments.request(hello, &demands), of_twins);
         for kip in &mut outcome.subjects.diagnosis.kips {
             kip.lack_judges();
         }
-    } else if arguments.is_reference() && arguments.standard().is_none() {
-        named_bugs::conclude_on_reference(&mut outcome, &traces, &demands, &arguments.choice());
+    } else {
+        if arguments.is_reference() && arguments.standard().is_none() {
+            named_bugs::conclude_on_reference(&mut outcome, &traces, &demands, &arguments.choice());
+        }
+        outcome.subjects.diagnosis.bugs.extend(of_twins);
     }
     Ok(outcome)
 }

@@ -200,7 +200,7 @@ fn judge(
     let mut outcome = Outcome { errors: runner.output.errors, notes, ..arguments.outcome(run, annotations, subjects) };
     if !arguments.saved_only {
         spinner.phase("Weighing the evidence for each KIP");
-        named_bugs::conclude(&mut outcome, &traces, &plan.request());
+        named_bugs::conclude(&mut outcome, &traces, &plan.request(), Vec::new());
     }
     Ok(outcome)
 }

@@ -5,11 +5,11 @@
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::Document;
-use fencepost_fixtures::variants::design::Fix;
+use fencepost_fixtures::variants::design::{Design, Fix};
 use fencepost_fixtures::variants::history::Amount;
 
 use super::annotation::{Annotated, Annotation};
-use super::bugs::{failing_with, fixes, is_own_trace};
+use super::bugs::{failing_with, fixes, is_own_trace, tested_by};
 use super::cause::{Cause, Mismatch};
 use super::design::TargetDesign;
 use super::forms::{Form, Source, forms, play, with_fix};
@@ -44,6 +44,21 @@ impl<'a> Controls<'a> {
     pub(crate) fn new(fix: &'a Fix, view: View<'a>) -> Self {
         let forms = Protocol::ALL.into_iter().flat_map(|protocol| forms(protocol, fix, view.bases(protocol))).collect();
         Self { fix, forms, view }
+    }
+
+    /// The forms of the bug in the `bases`, which belong to one protocol.
+    pub(super) fn in_designs(fix: &'a Fix, view: View<'a>, protocol: Protocol, bases: &[&Design]) -> Self {
+        Self { fix, forms: forms(protocol, fix, bases.iter().copied().cloned()), view }
+    }
+
+    /// True if a form passes this trace until the target's failure, and then fails as the target did.
+    pub(super) fn explains(&self, trace: &Document, played: &Annotated) -> bool {
+        played.failure().is_some_and(|failure| {
+            let mut splits = self.forms.iter().filter_map(|form| self.split(form, trace, self.view));
+            splits.any(|it| {
+                !it.expects_bug && Prediction::Fails(it.at, it.failed).is_failure(failure.at, &played.annotation)
+            })
+        })
     }
 
     /// Returns what the target's results in the bug's traces prove, and the traces that prove it.
@@ -202,7 +217,8 @@ impl<'a> Controls<'a> {
     fn exercises(&self, form: &Form, split: &Split, trace: &Document, view: View<'_>) -> bool {
         if self.fix.bug.is_some_and(|bug| bug.adds_an_epoch) {
             let is_function = trace.header().decisive.is_none();
-            return form.source == Source::Mutant || is_function || is_own_trace(self.fix, trace.header().id.as_str());
+            let is_own = is_own_trace(self.fix, trace.header().id.as_str()) || tested_by(trace.header()).is_some();
+            return form.source == Source::Mutant || is_function || is_own;
         }
         if form.source == Source::Mutant {
             // A mutant is easier to catch than the bug itself, so it counts only where the old design cannot run.

@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::LazyLock;
 
-use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::{Fixture, OPEN_SCHEMA_VERSION, corpus};
 use fencepost_fixtures::reader::Reader;
 use fencepost_fixtures::trace::{Header, Origin, Trace};
 use fencepost_fixtures::variants::KafkaRelease;
-use fencepost_fixtures::variants::bug_names::{cites, is_id, traces_citing};
+use fencepost_fixtures::variants::bug_names::{cites, is_id, normalized, traces_citing};
 use fencepost_fixtures::variants::design::Fix;
+use fencepost_fixtures::{Protocol, TraceId};
 use serde::Deserialize;
 
 use super::design::family;
@@ -62,6 +62,33 @@ pub(crate) fn fixes() -> &'static [Fix] {
         findings.chain(Fix::of_history()).collect()
     });
     &FIXES
+}
+
+/// The fixes of the known limits that no finding stands for. Only their exported twins name them.
+fn limits() -> &'static [Fix] {
+    static LIMITS: LazyLock<BTreeMap<String, [String; 3]>> =
+        LazyLock::new(|| serde_json::from_str(include_str!("../../bugs/limits.json")).expect("the list is valid"));
+    static FIXES: LazyLock<Vec<Fix>> = LazyLock::new(|| {
+        let fix = |(name, [model, key, value]): (&'static String, &'static [String; 3])| Fix {
+            name,
+            aliases: Vec::new(),
+            model,
+            rules: vec![(key, value)],
+            since: None,
+            fixed: Vec::new(),
+            bug: None,
+        };
+        LIMITS.iter().map(fix).collect()
+    });
+    &FIXES
+}
+
+/// The bug for which `fencepost-model export BUG` wrote this twin, and the id of its counterexample.
+pub(crate) fn tested_by(header: &Header) -> Option<(&'static Fix, &TraceId)> {
+    let Origin::Twin { of, .. } = &header.origin else { return None };
+    let name = of.as_str().strip_prefix(header.protocol.name())?.strip_prefix("/bugs/")?;
+    let fix = fixes().iter().chain(limits()).find(|fix| normalized(fix.name) == name)?;
+    family(header.protocol).can_change(fix).then_some((fix, of))
 }
 
 fn bugs_named(name: &str) -> Vec<&'static str> {
@@ -220,5 +247,8 @@ pub(crate) fn without_counterexample(name: &str) -> Option<String> {
 /// The mutant of the trace, or of the counterexample whose twin it is.
 pub(super) fn mutant_of(header: &Header) -> Option<String> {
     let Origin::Twin { of, .. } = &header.origin else { return header.mutant.clone() };
+    if let Some((fix, _)) = tested_by(header) {
+        return fix.planted()?.traced_mutant().map(str::to_owned);
+    }
     corpus::find(of.as_str()).or_else(|| Some(exported(of.as_str(), of.as_str())?.document))?.header().mutant.clone()
 }

@@ -17,6 +17,7 @@ use super::annotation::{Annotated, Expected};
 use super::design::{TargetDesign, as_observed, design_for, design_named};
 use super::document::{is_judged_by_contract, replay_on_reference};
 use super::fingerprint::oracle;
+use super::observed::View;
 use super::reason::Reason;
 use super::recording::record;
 use super::replayer::{Replay, Verdict};
@@ -116,6 +117,14 @@ impl Expected {
 
     fn replay(&self, document: &Document, hello: &Hello, settings: Settings<'_>) -> Annotated {
         replay_on_reference(document, hello, Settings { variant: Some(&self.design), slip: None, ..settings })
+    }
+
+    /// True if this design breaks the same promise in the trace as the target has in `played`.
+    pub(super) fn fails_alike(&self, document: &Document, view: View<'_>, played: &Annotated) -> bool {
+        let own = record(document, &self.design).map(|trace| self.replay(&trace, view.hello, view.settings));
+        own.is_some_and(|own| {
+            own.annotation.promise().is_some() && own.annotation.promise() == played.annotation.promise()
+        })
     }
 
     pub(super) fn does_not_apply(&self) -> Annotated {

@@ -16,6 +16,7 @@ pub(crate) mod planted;
 pub(crate) mod presence;
 pub(crate) mod reason;
 pub(crate) mod recording;
+pub(crate) mod regression;
 pub(crate) mod relay;
 pub mod replayer;
 pub mod runner;

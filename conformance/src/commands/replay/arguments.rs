@@ -106,6 +106,11 @@ impl ReplayArgs {
         self.target.is_reference() && !self.broker.is_set()
     }
 
+    /// True if the reference runs each trace under the design that made it.
+    pub(super) fn plays_own_designs(&self) -> bool {
+        self.is_reference() && self.choice().is_empty() && self.release().is_none()
+    }
+
     /// False if `--variant`, `--rule` or `--compatible-with` names something that this protocol lacks, and so deselects it.
     pub(super) fn applies_to(&self, protocol: Protocol) -> bool {
         self.choice().notes(protocol, self.is_reference()).is_ok()
@@ -134,8 +139,7 @@ impl ReplayArgs {
             if matches!(standard, Standard::Fixed(_) | Standard::Patched(_)) {
                 notes.push(choice.comparison(argument));
             }
-            // Without a choice, the reference runs each trace's own design.
-            if self.is_reference() && choice.is_empty() && self.release().is_none() {
+            if self.plays_own_designs() {
                 standard = Standard::Written;
             }
             let demand = Demand { standard, bugs: if self.is_reference() { Vec::new() } else { bugs_of(argument) } };
@@ -146,17 +150,17 @@ impl ReplayArgs {
         demands
     }
 
-    pub(super) fn request<'a>(&'a self, hello: &'a Hello, demands: &'a Demands) -> Request<'a> {
+    /// Only a release that the user has named excuses the bug of an exported twin.
+    pub(super) fn view_of_twins<'a>(&'a self, hello: &'a Hello) -> View<'a> {
         let settings = Settings { only: self.at.as_ref(), ..Settings::default() };
+        let (release, variant) = (self.compatible_with, self.choice().variant);
+        View { hello, settings, release, variant, is_broker: self.broker.is_set() }
+    }
+
+    pub(super) fn request<'a>(&'a self, hello: &'a Hello, demands: &'a Demands) -> Request<'a> {
         let demands = demands.values().flatten();
         Request {
-            view: View {
-                hello,
-                settings,
-                release: self.release(),
-                variant: self.choice().variant,
-                is_broker: self.broker.is_set(),
-            },
+            view: View { release: self.release(), ..self.view_of_twins(hello) },
             protocols: &self.protocol,
             bugs: demands.flat_map(|it| it.bugs.iter().map(|fix| (fix.name, &it.standard))).collect(),
             names_traces: !self.traces.is_empty(),

@@ -6,11 +6,13 @@ use fencepost_fixtures::open::Document;
 use fencepost_fixtures::program::interruption_flag;
 
 use super::arguments::{Demands, ReplayArgs};
+use super::twins::RegressionTests;
 use crate::bootstrap::Cluster;
 use crate::commands::input::Input;
 use crate::replay::annotation::{Annotated, Annotations};
 use crate::replay::compatibility::Release;
 use crate::replay::document::replay_annotated;
+use crate::replay::regression::Regression;
 use crate::replay::replayer::{Replay, Verdict};
 use crate::replay::runner::{self, Options, Run};
 use crate::replay::standard::{Demand, Standard};
@@ -20,12 +22,14 @@ use crate::targets::{FaultKind, Hello, Settings};
 /// The default `--jobs` with `--bootstrap`. A trace spends most of its time waiting for the broker.
 const BOOTSTRAP_JOBS: usize = 8;
 
+#[expect(clippy::too_many_arguments, reason = "each is a different part of the command")]
 pub(super) fn run_target(
     arguments: &ReplayArgs,
     driver: &dyn Launcher,
     cluster: Option<&Cluster>,
     traces: &[Document],
     demands: &Demands,
+    tests: &RegressionTests,
     target: &OnceLock<Hello>,
     input: &mut Input,
 ) -> Result<(Run, Annotations), String> {
@@ -43,6 +47,12 @@ pub(super) fn run_target(
     let judge =
         |document: &Document, hello: &Hello, implementation: &mut dyn Implementation, settings: Settings<'_>| {
             target.get_or_init(|| hello.clone());
+            if let Some(skipped) = tests.skip(document) {
+                return skipped;
+            }
+            if let Some(test) = tests.note(document).filter(|_| !arguments.plays_own_designs()) {
+                return judge_twin(arguments, &test, cluster, hello, implementation, settings);
+            }
             let mut results = Vec::new();
             for Demand { standard, .. } in demands.get(&document.header().id).unwrap_or(&unnamed) {
                 let result = match cluster {
@@ -74,6 +84,28 @@ pub(super) fn run_target(
         input.errors.push(format!("none of the traces has a step at {broker}"));
     }
     Ok((run, annotations))
+}
+
+/// Judges the twin that `export BUG` wrote.
+fn judge_twin(
+    arguments: &ReplayArgs,
+    test: &Regression<'_>,
+    cluster: Option<&Cluster>,
+    hello: &Hello,
+    implementation: &mut dyn Implementation,
+    settings: Settings<'_>,
+) -> Annotated {
+    let (choice, view) = (arguments.choice(), arguments.view_of_twins(hello));
+    if let Some(cluster) = cluster {
+        return test.judge(view, None, &mut |trace| cluster.judge(trace, None));
+    }
+    let chosen = match (!choice.is_empty()).then(|| choice.played(test.twin)).transpose() {
+        Ok(chosen) => chosen,
+        Err(why) => return Replay::inconclusive(why).into(),
+    };
+    let default = test.default_design(view);
+    let settings = chosen.as_ref().unwrap_or(&default).settings(arguments.is_reference(), settings);
+    test.judge(view, chosen.as_ref(), &mut |trace| replay_annotated(trace, hello, implementation, settings))
 }
 
 /// Judges one trace on a driver or on the reference.

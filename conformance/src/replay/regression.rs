@@ -1,0 +1,206 @@
+//! Judges a target by a twin that `fencepost-model export BUG` wrote, as a test of that bug alone.
+//!
+//! The file has the responses of one old design with the fix. A target may follow any other design with that fix, so the
+//! reference records the same inputs for each of them. Only a release that the user has named excuses the bug.
+
+use fencepost_fixtures::TraceId;
+use fencepost_fixtures::open::Document;
+use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_fixtures::variants::design::{Design, Fix};
+
+use super::annotation::{Annotated, Expected};
+use super::attribution::Controls;
+use super::bugs::tested_by;
+use super::compatibility::Release;
+use super::design::{Choice, TargetDesign, as_observed, design_for, family};
+use super::forms::with_fix;
+use super::observed::{Observed, View};
+use super::presence::Presence;
+use super::reason::Reason;
+use super::recording::record;
+use super::replayer::{Replay, Verdict};
+use crate::protocols::with_trace;
+
+pub(crate) struct Regression<'a> {
+    pub(crate) twin: &'a Document,
+    pub(crate) fix: &'static Fix,
+    pub(crate) counterexample: &'a TraceId,
+}
+
+/// A design with the fix, whose responses the target may give.
+struct Allowed {
+    design: Design,
+    /// `None` for the design of the file.
+    expected: Option<Expected>,
+    /// False for an old release that nobody has named. It counts only if it can rule the bug out.
+    is_likely: bool,
+}
+
+impl<'a> Regression<'a> {
+    pub(crate) fn of(twin: &'a Document) -> Option<Self> {
+        tested_by(twin.header()).map(|(fix, counterexample)| Self { twin, fix, counterexample })
+    }
+
+    fn design_of(&self, name: &str) -> Option<Design> {
+        Some(as_observed(design_for(self.twin, name)?, self.fix.planted().and_then(|bug| bug.traced_mutant())))
+    }
+
+    fn fixed_variant(&self) -> Design {
+        let family = family(self.twin.header().protocol);
+        family.design(family.fixed).expect("every protocol has a fixed variant")
+    }
+
+    fn own_design(&self) -> Option<Design> {
+        Choice::new(None, &[]).played(self.twin).ok().map(|played| played.design)
+    }
+
+    /// What a target with variants runs if the user chose none: the same as for the bug's name, or else the file's variant.
+    pub(crate) fn default_design(&self, view: View<'_>) -> TargetDesign {
+        let release = view.release.or_else(|| (!self.fix.fixed.is_empty()).then(Release::baseline));
+        let named = release.and_then(|release| self.design_of(&release.0.to_string()));
+        let named = named.unwrap_or_else(|| self.fixed_variant());
+        let is_offered = view.hello.variants.iter().any(|variant| variant == named.variant);
+        let design = if is_offered { named } else { self.own_design().unwrap_or(named) };
+        TargetDesign::new(self.twin.header().protocol, design, None)
+    }
+
+    /// The most likely come first. `chosen` is the design of `--variant` and `--rule`.
+    fn allowed(&self, view: View<'_>, chosen: Option<&TargetDesign>) -> Vec<Allowed> {
+        let protocol = self.twin.header().protocol;
+        let of_release =
+            |release: KafkaRelease| Some((Release(release).to_string(), self.design_of(&release.to_string())?));
+        let (fixed, named) = (self.fixed_variant(), view.release.unwrap_or_else(Release::baseline));
+        let likely = chosen.map(|chosen| (chosen.design.variant.to_owned(), chosen.design.clone())).into_iter();
+        let likely = likely.chain(of_release(named.0)).chain([(fixed.variant.to_owned(), fixed)]);
+        let mut older: Vec<_> = KafkaRelease::lines().filter(|_| view.release.is_none()).collect();
+        older.sort_by(|one, other| other.cmp(one));
+        let bases = likely.map(|it| (it, true)).chain(older.into_iter().filter_map(of_release).map(|it| (it, false)));
+
+        let mut allowed =
+            Vec::from_iter(self.own_design().map(|design| Allowed { design, expected: None, is_likely: true }));
+        for ((label, base), is_likely) in bases {
+            let label = if base.has(self.fix) { label } else { format!("{label} with the fix") };
+            // A release ships two consumers, which differ in `seek`.
+            let mut newer = base.clone();
+            newer.rules.entry("classic_seek".to_owned()).and_modify(|value| "false".clone_into(value));
+            for base in [base, newer] {
+                let Some(TargetDesign { design, name, .. }) = with_fix(protocol, &base, self.fix, true) else {
+                    continue;
+                };
+                if allowed.iter().filter_map(|known| known.expected.as_ref()).all(|known| known.design != name) {
+                    let expected = Some(Expected { design: name, label: label.clone() });
+                    allowed.push(Allowed { design, expected, is_likely });
+                }
+            }
+        }
+        allowed
+    }
+
+    fn controls<'v>(&self, view: View<'v>, designs: &[&Design]) -> Controls<'v> {
+        Controls::in_designs(self.fix, view, self.twin.header().protocol, designs)
+    }
+
+    /// `play` replays a trace on the target. The result is the first pass that rules the bug out, or else the attempt
+    /// that says most about the target.
+    pub(crate) fn judge(
+        &self,
+        view: View<'_>,
+        chosen: Option<&TargetDesign>,
+        play: &mut dyn FnMut(&Document) -> Annotated,
+    ) -> Annotated {
+        let (mut played, mut attempts) = (Vec::<(Document, bool)>::new(), Vec::new());
+        for Allowed { design, expected, is_likely } in self.allowed(view, chosen) {
+            let recorded =
+                expected.as_ref().map_or_else(|| Some(self.twin.clone()), |it| record(self.twin, &it.design));
+            let Some(trace) = recorded else { continue };
+            let controls = self.controls(view, &[&design]);
+            let is_deciding = controls.can_rule_out(&trace, view.hello);
+            let is_known = played
+                .iter()
+                .any(|(other, was_deciding)| *was_deciding >= is_deciding && has_same_steps(other, &trace));
+            if is_known || !(is_likely || is_deciding) {
+                continue;
+            }
+            let mut attempt = play(&trace);
+            attempt.annotation.expected_from = expected;
+            let worth = match (&attempt.replay.verdict, &attempt.annotation.reason) {
+                (Verdict::Broken(_), _) | (_, Some(Reason::Lost(_))) => return attempt,
+                (Verdict::Passed, _) if is_deciding => return attempt,
+                (Verdict::Failed(_), _) if controls.explains(&trace, &attempt) => Worth::Bug,
+                (Verdict::Failed(_), _) => Worth::OtherFailure,
+                (Verdict::Passed | Verdict::Inconclusive(_), _) if is_likely => Worth::Agreement,
+                (Verdict::Passed | Verdict::Inconclusive(_), _) => Worth::Nothing,
+            };
+            attempts.push((worth, attempt));
+            played.push((trace, is_deciding));
+        }
+        let best =
+            attempts.into_iter().rev().max_by_key(|(worth, it)| (*worth, it.failure().map(|failure| failure.at)));
+        let Some((worth, mut best)) = best else { return Replay::inconclusive("no design can run its inputs").into() };
+        if best.replay.verdict == Verdict::Passed {
+            best.set_inconclusive(Reason::Other(
+                "the target would respond alike with the bug and with its fix".to_owned(),
+            ));
+        }
+        if best.failure().is_some()
+            && let Some(excused) = self.as_named_release(view, play)
+        {
+            return excused;
+        }
+        let is_in_kafka =
+            self.design_of(&Release::baseline().0.to_string()).is_some_and(|design| !design.has(self.fix));
+        best.annotation.kafka_fails_too = worth == Worth::Bug && is_in_kafka && view.release.is_none();
+        best
+    }
+
+    /// The design of `--compatible-with`, if it has the bug.
+    fn excusing(&self, view: View<'_>) -> Option<(Expected, Design)> {
+        let release = view.release?;
+        let design = self.design_of(&release.0.to_string()).filter(|design| !design.has(self.fix))?;
+        let TargetDesign { design, name, .. } = TargetDesign::new(self.twin.header().protocol, design, None);
+        Some((Expected { design: name, label: release.to_string() }, design))
+    }
+
+    /// A pass, if the target responds as the named release does with the bug.
+    fn as_named_release(&self, view: View<'_>, play: &mut dyn FnMut(&Document) -> Annotated) -> Option<Annotated> {
+        let (expected, _) = self.excusing(view)?;
+        let mut attempt = play(&record(self.twin, &expected.design)?);
+        // A log with its own cleaner breaks a promise instead.
+        if attempt.annotation.is_by_contract
+            && attempt.failure().is_some()
+            && expected.fails_alike(self.twin, view, &attempt)
+        {
+            attempt.replay.verdict = Verdict::Passed;
+            attempt.annotation.cause = None;
+        }
+        (attempt.annotation.has_known_bug, attempt.annotation.names_known_bug) = (true, true);
+        attempt.annotation.expected_from = Some(expected);
+        (attempt.replay.verdict == Verdict::Passed).then_some(attempt)
+    }
+
+    /// What the result of [`Self::judge`] proves.
+    pub(crate) fn presence(&self, view: View<'_>, chosen: Option<&TargetDesign>, observed: &Observed<'_>) -> Presence {
+        let (allowed, expected) = (self.allowed(view, chosen), &observed.annotation.expected_from);
+        if observed.annotation.has_known_bug {
+            // The target has failed with the fix, and has passed with the same design without it.
+            return Presence::Present;
+        }
+        let compared = allowed.iter().filter(|it| it.expected == *expected).map(|it| &it.design);
+        self.controls(view, &Vec::from_iter(compared)).judge(&[observed]).0
+    }
+}
+
+/// What an attempt that does not rule the bug out says about the target, the least first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Worth {
+    Nothing,
+    OtherFailure,
+    /// The target agrees with a design as far as it can show, which is not far enough.
+    Agreement,
+    Bug,
+}
+
+fn has_same_steps(one: &Document, other: &Document) -> bool {
+    let body = |document: &Document| with_trace!(document, |trace| format!("{:?}", trace.body));
+    body(one) == body(other)
+}
