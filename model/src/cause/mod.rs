@@ -279,6 +279,8 @@ impl Lab<'_> {
             // A repair may only change the steps that lead to the violation, so a search must confirm it.
             let is_expected = cause.is_expected_of_its_repair(case) && !self.outlives_its_fix(&cause, case);
             match (self.remaining(case, [repair]), is_expected) {
+                // A mistake that has already done other harm can have this one too, and a known fix may only hide it.
+                (None, true) if cause.finding().is_some() && self.follows_a_new_cause(case, &|_| true) => {}
                 (None, true) => return earlier_bug(&cause, &unconfirmed).unwrap_or(cause),
                 (None, false) => accidental.push(cause),
                 (Some(other), true) => unconfirmed.push((cause, other)),
