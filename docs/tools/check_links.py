@@ -10,7 +10,8 @@ links to in a paragraph that starts with "The numbering continues". No page may
 exceed 5,000 words.
 
 A link to a Rust file whose text is a lower-case name in backticks must lead to a function
-of that name. If a link's text is the id of a trace, it must lead to that trace.
+of that name. If a link's text is the id of a trace, it must lead to that trace. The lines of a code block
+with `source="FILE"` must be in that file, in their order, apart from `...` and the indentation.
 """
 
 import re
@@ -33,6 +34,7 @@ CITATION = re.compile(
 )
 POINTER = re.compile(r"\AMoved to \[[^]]+\]\(([^)#]+)[^)]*\)\.\n\Z")
 CONTINUATION = re.compile(r"^The numbering continues.*(?:\n.+)*", re.MULTILINE)
+EXCERPT = re.compile(r'^```\w+ source="([^"]+)"\n(.*?)^```', re.MULTILINE | re.DOTALL)
 MAX_WORDS = 5000
 
 
@@ -94,6 +96,17 @@ def definition_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
                     yield page, f"no {kind} {name} in {path}"
 
 
+def excerpt_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
+    """Find quoted lines of code that their file no longer has."""
+    for page in pages:
+        for path, excerpt in EXCERPT.findall(read(page)):
+            source = map(str.strip, read(ROOT / path).splitlines())
+            for line in map(str.strip, excerpt.splitlines()):
+                if line != "..." and line not in source:
+                    yield page, f"no such line in {path}: {line}"
+                    break
+
+
 def name_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
     """Find names that are neither a trace, a configuration, nor a group of them."""
     known: set[str] = set()
@@ -140,6 +153,7 @@ def main() -> int:
     errors = [
         *link_errors(pages),
         *definition_errors(pages),
+        *excerpt_errors(pages),
         *name_errors(pages),
         *citation_errors(files),
         *length_errors(pages),
