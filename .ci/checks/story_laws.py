@@ -8,6 +8,7 @@ prefix    An impossible step is also impossible without the later steps, unless 
 failover  A fail-over loses no violation that the story has with its `elect` written out.
 delays    With `timing: any`, a further hold changes no verdict, unless the result named that hold.
 export    The trace of a violation passes on its release. It fails with the fix, or the export says why it cannot.
+          Only a story with `finish_fetch`, or with two replicas of a compacted log, may have no trace.
 clients   `serve` plays the built-in consumer stories of a release, and the classic consumer's seek survives a restart.
 
 A random story starts as a built-in story or one of `stories.yaml`, and then grows by steps of all of them.
@@ -207,21 +208,34 @@ class Laws:
             is_same = other is not None and other.violated.keys() == own.violated.keys()
             self.judge("delays", is_same and bool(other and other.impossible) == bool(own.impossible), held, own, other)
 
-    def export(self, story: Story, violated: str, cause: str | None) -> None:
+    def export(self, story: Story, own: Result, violated: str) -> None:
         shown = self.ask("show", story, f"--violates={violated}", "--format=yaml")
         # The reference of the verbs says that such a story has no trace.
         if "finish_fetch" in str(story):
             self.judge("export", not shown.stdout and "has no traces" in shown.stderr, story, violated, shown.stderr)
             return
         if not shown.stdout:
-            self.judge("export", "cannot be written as a trace" in shown.stderr, story, violated, shown.stderr)
+            # The manual says that a compaction trace has one clock, and that its follower copies everything at once.
+            has_follower = story.model == "compaction" and own.bounds["replicas"] > 1
+            is_refused = shown.returncode == 2 and "set replicas=1" in shown.stderr
+            self.judge("export", has_follower and is_refused, story, violated, shown.stderr)
             return
         on_release = self.run("conformance", "replay", "-", given=shown.stdout)
         self.judge("export", on_release.returncode == 0, story, violated, on_release.stdout, on_release.stderr)
-        if cause:
+        if cause := own.violated[violated]:
             fixed = self.run("conformance", "replay", "-", f"--rule={cause}=applied", given=shown.stdout)
             expected = 0 if "cannot tell the bug from its fix" in shown.stderr else 1
             self.judge("export", fixed.returncode == expected, story, violated, cause, shown.stderr, fixed.stderr)
+
+    def two_replicas(self) -> None:
+        """Few random stories meet the refusal for two replicas, so every run exports one that does."""
+        steps = "append k, append k tombstone, tick, append l, read, clean, append l, clean, read, elect B"
+        story, violated = Story("compaction/3.0", [*steps.split(", ")]), "delete-retention-honoured"
+        own = self.check(story)
+        if own and violated in own.violated:
+            self.export(story, own, violated)
+        else:
+            self.judge("export", False, story, f"no longer violates {violated}", own)
 
     def clients(self) -> None:
         trace = self.file.with_name("trace.yaml")
@@ -263,8 +277,8 @@ class Laws:
             self.room(story, own, dice)
             self.detour(story, own, dice)
             self.delays(story, dice)
-            for violated, cause in own.violated.items():
-                self.export(story, violated, cause)
+            for violated in own.violated:
+                self.export(story, own, violated)
 
 
 def built_in(model: str) -> Iterator[Story]:
@@ -292,6 +306,8 @@ def main() -> int:
             laws.verbs(model)
             if model == "consumer":
                 laws.clients()
+            if model == "compaction":
+                laws.two_replicas()
             for number in range(args.count):
                 if model == "replication":
                     laws.fail_over(random.Random(f"{args.seed} fail-over {number}"))
