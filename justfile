@@ -96,7 +96,7 @@ ci:
 lint:
     bash .ci/run format scripts lint deny
 
-# Run the items of the long suites that are due.
+# Continue the release pass, and then the other long suites, for some minutes.
 [group('maintenance')]
 due MINUTES="45":
     bash .ci/run due --minutes {{MINUTES}}

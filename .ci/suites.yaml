@@ -1,27 +1,12 @@
-# The long suites. An entry has the keys of a gate in gates.yaml, and these:
+# The long suites. The weekly workflow runs them all, and release.yaml lists the entries that a release must pass.
+# An entry has the keys of a gate in gates.yaml, and these:
 #
 #   each      one item per value; it is a list, a number of parts, or the name of a list in runner/values.py
-#   inputs    patterns of the files whose change makes the item due, where `!` excludes; by default, only a new
-#             version or release candidate does. Prose counts only if a pattern is its exact name.
-#   rotates   one pass, however old, is enough for a tag, because the weekly run gets to the item in turn
+#   pages     patterns of the Markdown pages that the script reads; the release pass repeats the item after their edit
 #   was       other names that select the entry
 #
 # `{}` stands for the value. An item is named SUITE/ENTRY/VALUE, and should take at most ten minutes.
-# $SEED is fresh, except that a failed item repeats its seed until it passes.
-
-# Demos and patches take hours, so they list what they execute.
-inputs:
-- &cargo [Cargo.*, '*/Cargo.toml', '!conformance/drivers/*/Cargo.toml', rust-toolchain.toml, .cargo/*, fixtures/src/*,
-          fixtures/build.rs, fixtures/history.yaml]
-- &checker [*cargo, model/core/*, model/src/*, '!model/src/explorer/*', model/causes/*, model/matrix/*, model/designs.yaml]
-- &replayer [*cargo, conformance/src/*, conformance/reference/src/*]
-- &scripts [conformance/drivers/kafka/common.sh, conformance/drivers/newest-kafka, conformance/drivers/kafka/fixes/catalogue.py]
-- &classes [*scripts, conformance/drivers/kafka/src/*, conformance/drivers/kafka/pom.xml, conformance/drivers/kafka/finding]
-- &cluster [*scripts, conformance/drivers/kafka-broker/pom.xml, conformance/drivers/kafka-broker/demo]
-- &patcher [conformance/drivers/kafka/fix, conformance/drivers/kafka/check-fixes, conformance/drivers/kafka/fixes/*.py,
-            '!*/test_*.py', conformance/drivers/kafka/fixes/pom.xml]
-- &patches [*patcher, *classes, *cluster, conformance/drivers/kafka/replay, conformance/drivers/kafka/origins.py,
-            conformance/drivers/kafka/fixes/*/*]
+# A random check takes $SEED, which is derived from the version. "$@" stands for the entry's arguments in release.yaml.
 
 release:
   installed:
@@ -29,11 +14,9 @@ release:
     run: bash .ci/checks/installed.sh git
   installed-package:
     guards: Both programs install from their packages.
-    rotates: true
     run: bash .ci/checks/installed.sh package
   package:
     guards: The libraries build from their packages alone.
-    rotates: true
     # Cargo assumes that a package never changes, so each run needs its own folder, and must remove what it unpacked.
     run: |
       trap 'rm -rf "${CARGO_HOME:-$HOME/.cargo}"/registry/src/-*/fencepost-*' EXIT
@@ -54,7 +37,9 @@ release:
     guards: The public Rust APIs of all releases pass cargo-semver-checks.
     was: [latest-semver, older-semver]
     needs: [semver_checks]
-    run: bash .ci/checks/semver.sh "$tools" "${releases[@]}"
+    run: |
+      [ $# -gt 0 ] || set -- "${releases[@]}"
+      bash .ci/checks/semver.sh "$tools" "$@"
   older-released:
     guards: An older release's programs compile, and its files open.
     each: older_releases
@@ -69,7 +54,7 @@ models:
     guards: The tests that the README's command ignores pass.
     needs: [tests]
     run: |
-      cargo test --release --workspace --no-fail-fast -- --ignored \
+      PROPTEST_RNG_SEED=$SEED cargo test --release --workspace --no-fail-fast -- --ignored \
         --skip children:: --skip refutation:: --skip within_large_bounds --skip named_targets:: --skip planted_bugs::
   named-targets:
     guards: Every kind of driver gets the right verdict for a KIP's name.
@@ -134,7 +119,6 @@ models:
   any-faults:
     guards: The fixed controller gives its recorded results for every three kinds of event, each any number of times.
     each: 6
-    rotates: true
     needs: [programs]
     run: python3 .ci/checks/unlimited.py {} --model "$FENCEPOST_MODEL"
   spread:
@@ -152,12 +136,12 @@ models:
     guards: The CI job that the manual recommends fails for each regression, except for the listed misses.
     each: models
     needs: [programs]
-    inputs: [Cargo.toml, .ci/candidate, docs/ci.md]
+    pages: [docs/ci.md]
     run: python3 .ci/checks/recipe.py --model "$FENCEPOST_MODEL" {}
   recipe-settings:
     guards: That job also fails for each regression with three brokers, three members or a follower.
     needs: [programs]
-    inputs: [Cargo.toml, .ci/candidate, docs/ci.md]
+    pages: [docs/ci.md]
     run: python3 .ci/checks/recipe.py --model "$FENCEPOST_MODEL" --settings --effort 1
   release-hunts:
     guards: A hunt of an unchanged release finds no new cause.
@@ -166,7 +150,7 @@ models:
     run: python3 .ci/checks/release_hunts.py --model "$FENCEPOST_MODEL" {}
   proposal:
     guards: The edits in the guide "Check a proposal" apply, compile and give its results.
-    inputs: [Cargo.toml, .ci/candidate, docs/proposal.md]
+    pages: [docs/proposal.md]
     run: python3 docs/tools/check_proposal.py
   starters:
     guards: The header of a starter names the historic bugs that it misses.
@@ -181,12 +165,12 @@ models:
     guards: Every release and every bug of Kafka's history means the same in the checker, in its traces and in the replayer.
     each: models
     needs: [programs]
-    run: python3 .ci/checks/release_laws.py --bin-dir "$bin" {}
+    run: python3 .ci/checks/release_laws.py --bin-dir "$bin" --seed "$SEED" {}
   cause-laws:
     guards: All outputs name the same cause for the same path, and printed and saved files keep their meaning.
     each: [replication, gaps, controller, tiering, compaction, consumer, fencing, classic, replication/1.1, consumer/2.2]
     needs: [programs]
-    run: python3 .ci/checks/cause_laws.py --model "$FENCEPOST_MODEL" --count 5 {}
+    run: python3 .ci/checks/cause_laws.py --model "$FENCEPOST_MODEL" --seed "$SEED" --count 5 "$@" {}
   mutant-causes:
     guards: No finding or known limit explains a violation that a mutant adds to Kafka 4.4.
     each: [replication, gaps, controller, tiering, compaction, consumer, fencing, classic]
@@ -196,11 +180,11 @@ models:
     guards: Random stories, short and long, keep the laws of the manual.
     each: [replication, consumer, compaction, fencing]
     needs: [programs]
-    run: python3 .ci/checks/story_laws.py --bin-dir "$bin" {}
+    run: python3 .ci/checks/story_laws.py --bin-dir "$bin" --seed "$SEED" "$@" {}
   rule-agreement:
     guards: The models and the reference agree when one rule of a historic variant changes.
     needs: [programs]
-    run: python3 .ci/checks/rule_agreement.py --bin-dir "$bin"
+    run: python3 .ci/checks/rule_agreement.py --bin-dir "$bin" --seed "$SEED"
 
 # Gates run samples of these checks.
 sweeps:
@@ -215,16 +199,17 @@ sweeps:
   all-agreement:
     guards: The models and the reference agree on seeded random traces of every configuration.
     needs: [programs]
-    run: python3 .ci/checks/agreement.py --bin-dir "$bin" --seed 1798154055
+    run: python3 .ci/checks/agreement.py --bin-dir "$bin" --seed "$SEED"
   all-questions:
     guards: 300 seeded random questions get consistent answers.
     was: [more-questions]
     needs: [programs]
-    run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed 1 --count 300
+    run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed "$SEED" --count 300
   all-proofs:
     guards: All theorems hold, and match the models.
     needs: [programs]
-    run: model/proofs/run --links
+    pages: [docs/proofs.md]
+    run: model/proofs/run --links --seed "$SEED"
   all-commits:
     guards: Git applies each of our patches and tests to Kafka's sources.
     needs: [java]
@@ -232,6 +217,7 @@ sweeps:
   all-pages:
     guards: The explorer and the gallery work in Chromium, for every model and finding.
     needs: [chromium, node, programs]
+    pages: [docs/findings/*.md]
     run: bash .ci/checks/explorer.sh
 
 demos:
@@ -239,39 +225,30 @@ demos:
     guards: A demo gives its recorded results on the latest Kafka.
     was: [findings, scenarios, broker, survey]
     each: latest_demos
-    inputs: &survey [*cluster, conformance/drivers/kafka-broker/survey_demos.py, conformance/drivers/kafka-broker/explained.yaml]
     run: $drivers/kafka-broker/survey_demos.py --check {}
   older:
     guards: A demo gives its recorded results on an older Kafka.
     was: [survey]
     each: older_demos
-    rotates: true
-    inputs: *survey
     run: $drivers/kafka-broker/survey_demos.py --check {}
   scenarios:
     guards: A scenario without a finding shows its bug.
     each: other_scenarios
     needs: [kafka]
-    inputs: *cluster
     run: $drivers/kafka-broker/demo {}
   findings:
     guards: A finding reproduces on Kafka's classes.
     each: findings_on_classes
     needs: [classes, programs]
-    inputs: [*classes, *replayer]
     run: $drivers/kafka/finding {}
   kips:
     guards: The steps of `show` give a KIP's bug on the last Kafka release before it, and not on the first with it.
     each: [KIP-101, KIP-279, KIP-320, KIP-534, KIP-1251]
     needs: [java, programs]
-    inputs: [*checker, *cluster, conformance/drivers/kafka-releases/*, conformance/drivers/kafka-broker/scenarios/*/*,
-             model/results/releases.json]
     run: $drivers/kafka-releases/kips.py --check {}
   overridden:
     guards: A demo whose feature is switched off has no result.
     needs: [kafka]
-    inputs: [*cluster, conformance/drivers/kafka-broker/src/main/*, conformance/drivers/kafka-broker/scenarios/*/*,
-             '*/NewDiskClearsElr.java', '*/CommitAfterRejoin.java']
     run: |
       has_no_result() {
         status=0
@@ -286,12 +263,10 @@ demos:
     guards: The findings in franz-go reproduce.
     was: [findings]
     needs: [go]
-    inputs: [*scripts, conformance/drivers/franz-go/*, '!*.yaml', conformance/drivers/kafka/finding]
     run: $drivers/kafka/finding franz-go
   broker:
     guards: The module that starts brokers passes its tests.
     needs: [java]
-    inputs: [*cluster, conformance/drivers/kafka-broker/src/*]
     run: mvn -q -B -f $drivers/kafka-broker test
 
 patches:
@@ -299,28 +274,22 @@ patches:
     guards: A bug's test fails on Kafka, and its patch, if it has one, passes the checks of check-fixes.
     each: patches
     needs: [patches, programs]
-    inputs: *patches
     run: $drivers/kafka/check-fixes {}
   together:
     guards: Each patch still removes its bug when all are applied.
     was: [fixes]
     each: 4
     needs: [patches, programs]
-    # These items repeat the replays of `fixes`, so only they depend on all traces and on the replayer.
-    inputs: [*patches, *replayer, '*.edits', conformance/drivers/kafka-broker/*.java, fixtures/generated*, fixtures/written*,
-             conformance/drivers/kafka/expect/kafka-4.3.1.yaml]
     run: $drivers/kafka/check-fixes all --part {}
   kafkas-tests:
     guards: Kafka's own unit tests pass with all patches.
     needs: [patches]
-    inputs: [*patcher, '*.edits']
     run: $drivers/kafka/check-fixes --junit-only --kafka-tests all
 
 targets:
   older-kafka:
     guards: The classes of an older Kafka match their expectation lists.
     each: [4.3.2, 4.3.1, 4.2.1, 4.1.2]
-    rotates: true
     needs: ['classes {}', programs]
     run: |
       bash $drivers/kafka/replay {}
@@ -349,17 +318,14 @@ targets:
   other-brokers:
     guards: A broker gives its documented results by address.
     each: [kafka-4.4.0, librdkafka-mock, kfake, nisshi]
-    rotates: true
     needs: [java, go, programs]
     run: conformance/brokers/survey_brokers.py --check {}
   krabka:
     guards: An independent log passes with its own cleaner, and fails with each bug of KIP-534.
-    rotates: true
     needs: [nightly, programs]
     run: NIGHTLY=$nightly $drivers/krabka/check
   broker-driver:
     guards: A running broker passes through its driver.
-    rotates: true
     needs: [kafka, programs]
     run: $drivers/kafka-broker/replay
   all-replica:
@@ -370,29 +336,25 @@ targets:
   replica-histories:
     guards: Kafka's classes keep the promises of replication in random histories.
     needs: [java, programs]
-    run: $drivers/kafka/fuzz "$($drivers/newest-kafka)" --promises --protocol replication
+    run: $drivers/kafka/fuzz "$($drivers/newest-kafka)" --promises --protocol replication --seed "$SEED"
   live-logs:
     guards: The files of running brokers pass `verify-log`.
-    rotates: true
     needs: [kafka, programs]
     run: bash .ci/checks/live-logs.sh
   all-clients:
     guards: A consumer library gives its documented results, also on a real cluster.
     was: [java-client]
     each: [java, librdkafka, franz-go, kafka-python, sarama, kafka-go, kafkajs, aiokafka]
-    rotates: true
     needs: [kafka, go, node, programs]
     run: conformance/clients/survey.py --check --real-cluster {}
   all-rebalances:
     guards: A group member gives its documented results in every scenario.
     each: group_members
-    rotates: true
     needs: [java, go, node_22, programs]
     run: PATH=$tools/node/bin:$PATH conformance/clients/rebalances.py --check '{}'
   wrong-members:
     guards: Every wrong member is caught, and the correct one passes every scenario.
     was: [all-rebalances]
-    rotates: true
     needs: [programs]
     run: conformance/clients/wrong/catch.py --all
 
@@ -400,9 +362,8 @@ seeds:
   questions-fresh:
     guards: Fresh random questions get consistent answers.
     each: models
-    rotates: true
     needs: [programs]
-    run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed "$SEED" {}
+    run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed "$SEED" "$@" {}
   kafka-paths-fresh:
     guards: Kafka's classes and the reference pass 5,000 fresh random paths of the models, in bounds that are drawn uniformly.
     needs: [classes, programs]
@@ -413,34 +374,30 @@ seeds:
   links-fresh:
     guards: The proofs match the models on fresh walks and questions.
     was: [all-links]
-    rotates: true
     needs: [programs]
     run: model/proofs/run --walks 50 --questions 300 --seed "$SEED"
   agreement-fresh:
     guards: A model and the reference agree on fresh random traces.
     each: models
     needs: [programs]
-    run: python3 .ci/checks/agreement.py --bin-dir "$bin" --seed "$SEED" --count 200 '{}/*'
+    run: python3 .ci/checks/agreement.py --bin-dir "$bin" --seed "$SEED" --count 200 "$@" '{}/*'
   histories-fresh:
     guards: Fresh histories on Kafka's group coordinator show no new bug.
     needs: [classes]
     run: $drivers/kafka/histories --seed "$SEED" --count 3000
   routes-fresh:
     guards: Kafka's log gives the same responses by every route in fresh histories, apart from the known differences.
-    rotates: true
     needs: [classes]
     run: $drivers/kafka/routes --seed "$SEED" --count 150
   fuzz-kafka-long:
-    guards: Kafka's classes and the reference agree on 2,000 sequences from this seed on.
+    guards: Kafka's classes and the reference agree on 2,000 sequences, whose seeds start at this distance from $SEED.
     was: [more-fuzz-kafka]
     each: [0, 2000, 4000, 6000, 8000]
-    rotates: true
     needs: [classes, programs]
-    run: bash .ci/checks/fuzz-kafka.sh 2000 {}
+    run: bash .ci/checks/fuzz-kafka.sh 2000 "$(($SEED + {}))"
   random-tests:
     guards: A program's property-based tests pass with a fresh seed.
     each: property_tests
-    rotates: true
     needs: [tests]
     # The tests on real files wait for the disk, so they keep their own number of cases.
     run: |
@@ -450,7 +407,6 @@ seeds:
   fuzz:
     guards: A reader of traces, batches or indexes survives libFuzzer.
     each: [reader, record_batch, index_files]
-    rotates: true
     needs: [fuzzer]
     # The fuzzer saves new inputs in the first folder, and also starts from the examples.
     run: |
@@ -464,23 +420,19 @@ figures:
   strength:
     guards: The traces catch the bugs planted in Kafka's classes.
     each: 4
-    rotates: true
     needs: [classes 4.4.0, programs]
     run: $drivers/kafka/strength/measure.py --part {}
   address-strength:
     guards: A replay by address catches the bugs planted in a running broker.
     each: 5
-    rotates: true
     needs: [classes 4.4.0, programs]
     run: $drivers/kafka/strength/by_address.py --part {}
   histories-strength:
     guards: The histories catch the bugs planted in Kafka's group coordinator.
-    rotates: true
     needs: [java]
     run: $drivers/kafka/strength/plant.py
   tables:
     guards: The tables of mutants, and of results on each driver that is built, can be written.
-    rotates: true
     needs: [go, programs, tests]
     run: |
       bash $drivers/franz-go/replay

@@ -1,75 +1,66 @@
 """Runs the project's checks. Each check's output is kept in target/ci.
 
-  .ci/run                     the gates of every commit; the first failure stops the run
-  .ci/run lint release        these gates, suites, entries or items; all run, and each item's result is recorded
-  .ci/run blocking            the items that block a tag, while they fit into --minutes
-  .ci/run due --minutes 90    likewise, and then the others that have changed
-  .ci/run oldest              likewise the items with the oldest results, even if they are current
-  .ci/run --status            how many items are current, changed, failed and never run; with names, each item
+  .ci/run                 the gates of every commit; the first failure stops the run
+  .ci/run lint release    these gates, suites, entries or items; all of them run
+  .ci/run --tag           the release pass (release.yaml), except the items that this code has already passed
+  .ci/run --status        how far that pass is; with names, the result of each item
 
-A check whose tools are missing fails if it was named or CI is set, unless it is optional.
-`blocking`, `due` and `oldest` skip it.
+Random checks take a seed that is derived from the version. Outside the release pass, SEED sets another one.
+A check whose tools are missing fails if it was named, is in the release pass or CI is set, unless it is optional.
+
+These aliases skip such a check, and start no item after --minutes:
+
+  .ci/run blocking        the release pass
+  .ci/run due             the release pass, and then all other items; `oldest` does the same
 """
 
 import argparse
 import os
-import secrets
 import signal
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, as_completed
+from contextlib import contextmanager
 from functools import partial
 
-import commits
-import record
+import release
 from items import Check, read_items, read_stages
+from release import Marks
 from shell import Shell
 
-# With any of these, a check runs something other than the files in its digest.
-OVERRIDES = ("FENCEPOST_", "KAFKA_CLASSPATH", "CARGO_TARGET_DIR", "CARGO_BUILD_TARGET")
-# These names choose and order the items, which then run while they fit into --minutes.
-QUEUES = {"blocking": record.blocking, "due": record.due, "oldest": record.oldest}
+ALIASES = ("blocking", "due", "oldest")
+EDITED = "A file other than prose has changed during the run, so the pass must start again."
 
 
 class Run:
-    """Runs checks, and prints and records their results."""
+    """Runs checks, and prints their results. With `marks`, it also keeps them."""
 
-    def __init__(self, shell: Shell, items: list[Check], is_strict: bool) -> None:
-        self.shell, self.items, self.is_strict = shell, items, is_strict
+    def __init__(self, shell: Shell, is_strict: bool, marks: Marks | None) -> None:
+        self.shell, self.is_strict, self.marks = shell, is_strict, marks
         self.start = time.monotonic()
         self.names: dict[str, list[str]] = {"passed": [], "failed": [], "skipped": []}
-        self.commit = commits.head()
-        # The reasons why a result would not belong to that commit.
-        self.doubts = [f"{name} is set" for name, value in os.environ.items() if value and name.startswith(OVERRIDES)]
-        self.doubts += [f"{name} is not committed" for name in commits.uncommitted()[:3]]
 
     def seconds(self) -> int:
         return round(time.monotonic() - self.start)
 
     def check(self, check: Check, nice: int = 0) -> None:
-        doubts = ", ".join(self.doubts) if check.is_item else ""
-        warning = doubts and f", and will not be recorded, because {doubts}"
-        print(f"-- {check.name} starts at {self.seconds()} s{warning}\n", end="", flush=True)
-        seed = seed_of(check) if "$SEED" in check.run else ""
+        print(f"-- {check.name} starts at {self.seconds()} s\n", end="", flush=True)
+        seed = release.seed() if check.is_random else ""
         outcome = self.shell.run(check, seed, nice)
         result = outcome.result
         note = outcome.output().splitlines()[-1] if result == "skipped" else seed and f"seed {seed}"
-        is_recorded = check.is_item and not self.doubts
-        if is_recorded and check.was_edited():
-            print(f"-- {check.name} is not recorded, because a file changed meanwhile")
-        # A machine without a tool must not erase what another has seen.
-        elif is_recorded and result != "skipped":
-            now = time.strftime("%Y-%m-%dT%H:%M", time.gmtime())
-            line = record.Line(check.digest, result, outcome.seconds, now, self.commit, note)
-            record.write(check.name, line, self.items)
         if result == "skipped" and self.is_strict and not check.optional:
             result = "failed"
         title = f"{check.name} ({note})" if note else check.name
         self.names[result].append(title)
         output = outcome.output() if result == "failed" or not check.is_item else ""
         print(f"{output}== {title}: {result} in {outcome.seconds} s\n", end="", flush=True)
+        if self.marks and self.marks.was_edited():
+            sys.exit(EDITED)
+        if self.marks and result != "skipped":
+            self.marks.write(check, result, outcome.seconds)
 
     def lane(self, name: str, gates: list[Check]) -> None:
         for gate in gates:
@@ -78,9 +69,8 @@ class Run:
             if self.names["failed"]:
                 raise InterruptedError
 
-    def check_if_it_fits(self, item: Check, minutes: float) -> None:
-        last = record.read().get(item.name)
-        if self.seconds() + (last.seconds if last else 0) < 60 * minutes:
+    def check_within(self, minutes: float, item: Check) -> None:
+        if time.monotonic() - self.start < 60 * minutes:
             self.check(item)
 
     def side_by_side(self, tasks: Sequence[Callable[[], None]], jobs: int) -> None:
@@ -103,47 +93,87 @@ class Run:
         return 0
 
 
-def seed_of(item: Check) -> str:
-    """A fresh seed would hide the failure of the last one."""
-    last = record.read().get(item.name)
-    repeated = last.note.removeprefix("seed ") if last and last.result == "failed" else ""
-    return repeated or os.environ.get("SEED") or os.environ.get("PROPTEST_RNG_SEED") or str(secrets.randbits(30))
+@contextmanager
+def running(is_strict: bool, marks: Marks | None = None) -> Iterator[Run]:
+    """Exits with 130 after an interrupt."""
+    # A run must stop its scripts before it ends.
+    signal.signal(signal.SIGPIPE, signal.SIG_IGN)
+    for number in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, signal.default_int_handler)
+    with tempfile.TemporaryDirectory() as folder:
+        run = Run(Shell(folder), is_strict, marks)
+        try:
+            yield run
+        except KeyboardInterrupt:
+            sys.exit(130)
+        except InterruptedError:
+            assert run.names["failed"], "only a failure stops the lanes"
 
 
-def listing(checks: list[Check]) -> str:
-    """One line per gate and entry, with the measured time of its items."""
-    lines, rows = record.read(), []
+def run_gates(stages: list[dict[str, list[Check]]]) -> int:
+    with running(is_strict=bool(os.environ.get("CI"))) as run:
+        for stage in stages:
+            run.side_by_side([partial(run.lane, *lane) for lane in stage.items()], len(stage))
+    return run.verdict()
+
+
+def run_named(checks: list[Check], jobs: int) -> int:
+    with running(is_strict=True) as run:
+        run.side_by_side([partial(run.check, check) for check in checks], jobs)
+    return run.verdict()
+
+
+def run_pass(items: list[Check], jobs: int) -> int:
+    if obstacles := release.obstacles():
+        sys.exit(f"The release pass tests only the commit that gets the tag, but {', and '.join(obstacles)}.")
+    marks = Marks(items)
+    if waiting := marks.waiting():
+        print(f"{len(waiting)} of {len(items)} items have not yet passed on this code.", flush=True)
+        with running(is_strict=True, marks=marks) as run:
+            run.side_by_side([partial(run.check, item) for item in waiting], jobs)
+        run.verdict()
+    # The fingerprints are taken again, because a page that an item reads may have changed meanwhile.
+    marks = Marks(items)
+    print(marks.status(each=False))
+    return 1 if marks.waiting() else 0
+
+
+def run_alias(items: list[Check], jobs: int, minutes: float) -> int:
+    marks, obstacles = Marks(items), release.obstacles()
+    if obstacles:
+        print(f"The results will not count for the release pass, because {', and '.join(obstacles)}.")
+    if not (waiting := items if obstacles else marks.waiting()):
+        print("No item is due.")
+        return 0
+    with running(is_strict=False, marks=None if obstacles else marks) as run:
+        run.side_by_side([partial(run.check_within, minutes, item) for item in waiting], jobs)
+    if not run.names["passed"] + run.names["failed"]:
+        print("No item ran: none started within these minutes, or this machine lacks their tools.")
+        return 2
+    return run.verdict()
+
+
+def listing(checks: list[Check], in_pass: set[str]) -> str:
+    """One line per gate and entry, which says when it runs."""
+    rows = []
     entries: dict[str, list[Check]] = {}
     for check in checks:
         entries.setdefault("/".join(check.name.split("/")[:2]), []).append(check)
     for name, own in entries.items():
-        ran = [lines[item.name].seconds for item in own if item.name in lines]
-        measured = f"{len(ran)} of {len(own)} ran, {sum(ran)} s" if own[0].is_item else "every commit"
-        rows.append(f"{name:27} {measured:23} {own[0].guards}")
+        count = sum(item.name in in_pass for item in own)
+        when = f"{count} of {len(own)} per release" if count else f"{len(own)} weekly"
+        rows.append(f"{name:27} {when if own[0].is_item else 'every commit':23} {own[0].guards}")
     return "\n".join(rows)
-
-
-def tag(items: list[Check]) -> int:
-    """A pass also names the changes that some results are too old to cover."""
-    if due := record.blocking(items):
-        print(f"These items block a tag:\n{record.status(due, each=True)}")
-        return 1
-    if edits := commits.uncommitted():
-        sys.exit(f"A tag needs a commit, but these files are not committed: {', '.join(edits)}")
-    if fixes := commits.late_fixes():
-        print("The entries that these late fixes concern must have run again:", *fixes, sep="\n  ")
-    print("No item blocks a tag.")
-    return 0
 
 
 def arguments() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(".ci/run", None, __doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME", help="`*` matches any text")
-    parser.add_argument("--minutes", type=float, help="start no item that would end later (default: 45)")
-    parser.add_argument("--jobs", type=int, default=1, help="items that run at once; demos mostly wait (default: 1)")
+    parser.add_argument("--minutes", type=float, help="an alias starts no item after this time (default: 45)")
+    parser.add_argument("--jobs", type=int, help="items that run at once (default: 2 with --tag, otherwise 1)")
     mode = parser.add_mutually_exclusive_group()
-    mode.add_argument("--status", action="store_true", help="compare the recorded results with the files")
-    mode.add_argument("--tag", action="store_true", help="fail if an item blocks a tag")
+    mode.add_argument("--status", action="store_true", help="count the items that this code has passed")
+    mode.add_argument("--tag", action="store_true", help="run the release pass, or only its named items")
     mode.add_argument("--list", action="store_true", help="print what each gate and entry guards")
     return parser
 
@@ -152,48 +182,35 @@ def main() -> int:
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     parser = arguments()
     options = parser.parse_intermixed_args()
-    queue = QUEUES.get(options.names[0]) if options.names else None
-    names = options.names[1:] if queue else options.names
-    if options.jobs < 1 or (options.minutes is not None and not (queue and options.minutes > 0)):
+    alias = options.names[0] if options.names and options.names[0] in ALIASES else None
+    names = options.names[1:] if alias else options.names
+    jobs = (2 if options.tag else 1) if options.jobs is None else options.jobs
+    if jobs < 1 or (options.minutes is not None and (not alias or options.tag or not options.minutes > 0)):
         parser.error("--jobs and --minutes must be positive, and --minutes needs `blocking`, `due` or `oldest`")
     stages, items = read_stages(), read_items()
     gates = [gate for stage in stages for lane in stage.values() for gate in lane]
-    known = items if queue or options.status or options.tag else gates + items
+    is_resumable = alias or options.status or options.tag
+    known = items if is_resumable else gates + items
     if unknown := [name for name in names if not any(check.is_named(name) for check in known)]:
         parser.error(f"unknown name {', '.join(unknown)}; see .ci/run --list")
-    chosen = list({check.name: check for name in names for check in known if check.is_named(name)}.values()) or known
-    if options.tag:
-        return tag(chosen)
-    if options.list or options.status:
-        print(listing(chosen) if options.list else record.status(chosen, each=bool(names)))
+    chosen = {check.name: check for name in names for check in known if check.is_named(name)}
+    if options.list:
+        print(listing(list(chosen.values()) or known, {item.name for item in release.items_of_pass(items)}))
         return 0
-    if queue and not (chosen := queue(chosen)):
-        print("No item is due.")
-        return 0
+    if not is_resumable:
+        return run_named(list(chosen.values()), jobs) if names else run_gates(stages)
 
-    # A run must stop its scripts before it ends.
-    signal.signal(signal.SIGPIPE, signal.SIG_IGN)
-    for number in (signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, signal.default_int_handler)
-    with tempfile.TemporaryDirectory() as folder:
-        run = Run(Shell(folder), items, is_strict=not queue and bool(names or os.environ.get("CI")))
-        try:
-            if queue:
-                tasks = [partial(run.check_if_it_fits, one, options.minutes or 45) for one in chosen]
-                run.side_by_side(tasks, options.jobs)
-            elif names:
-                run.side_by_side([partial(run.check, check) for check in chosen], options.jobs)
-            else:
-                for stage in stages:
-                    run.side_by_side([partial(run.lane, *lane) for lane in stage.items()], len(stage))
-        except KeyboardInterrupt:
-            return 130
-        except InterruptedError:
-            assert run.names["failed"], "only a failure stops the lanes"
-    if queue and not run.names["passed"] + run.names["failed"]:
-        print("No item ran: none fits into these minutes, or this machine lacks their tools.")
-        return 2
-    return run.verdict()
+    in_pass = {item.name: item for item in release.items_of_pass(items) if not names or item.name in chosen}
+    own = list(in_pass.values())
+    others = [item for item in chosen.values() or items if item.name not in in_pass]
+    if options.status:
+        print(Marks(own + others if names else own).status(each=bool(names)))
+        return 0
+    if options.tag:
+        if outside := [name for name in names if not any(item.is_named(name) for item in own)]:
+            parser.error(f"the release pass has no item of {', '.join(outside)}; run that without --tag")
+        return run_pass(own, jobs)
+    return run_alias(own if alias == "blocking" else own + others, jobs, options.minutes or 45)
 
 
 if __name__ == "__main__":

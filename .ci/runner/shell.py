@@ -7,6 +7,7 @@ import signal
 import subprocess
 import threading
 import time
+from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
@@ -26,6 +27,17 @@ class Outcome(NamedTuple):
 
     def output(self) -> str:
         return self.log.read_text(encoding="utf-8", errors="replace")
+
+
+@contextlib.contextmanager
+def ended_with_runner(group: int) -> Iterator[None]:
+    """A killed runner cannot stop its scripts, which would then disturb the next run. Its death closes this pipe."""
+    script = f"read -r || kill -- -{group}"
+    with subprocess.Popen(["bash", "-c", script], stdin=subprocess.PIPE, start_new_session=True) as watcher:
+        try:
+            yield
+        finally:
+            watcher.communicate(b"\n")
 
 
 class Shell:
@@ -73,7 +85,7 @@ class Shell:
                 preexec_fn=os.setpgrp,
             )
             self.running.add(process.pid)
-        with contextlib.suppress(subprocess.TimeoutExpired):
+        with contextlib.suppress(subprocess.TimeoutExpired), ended_with_runner(process.pid):
             process.wait(LIMIT_SECONDS)
         with self.lock:
             self.end(process.pid)

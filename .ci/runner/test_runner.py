@@ -1,12 +1,16 @@
-"""Tests .ci/run on small suites in a scratch repository, and the names of the real ones."""
+"""Tests .ci/run on small suites in a scratch repository, and the names and lists of the real ones."""
 
+import fcntl
 import os
 import re
 import shutil
+import signal
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+
+import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
 GATES = """
@@ -16,150 +20,83 @@ GATES = """
 - two:
     last: {guards: x, run: 'true'}
 """
+# An item also runs its script in the ignored folder `steer`, so that a test can steer it without editing the code.
 SUITES = """
 small:
-  file: {guards: x, each: [a, b, c, d], inputs: ['{}*.txt'], run: 'source {}.txt', was: [old]}
+  file: {guards: x, each: [a, b, c], run: 'source {}.txt; [ ! -e steer/{} ] || source steer/{}', was: [old]}
+  guide: {guards: x, pages: [guide*.md], run: 'true'}
+seeds:
+  dice: {guards: x, run: 'echo $SEED "$@" >>steer/dice'}
 other:
-  turn: {guards: x, rotates: true, inputs: [turn.txt], run: 'echo $SEED >>seeds; source turn.txt'}
-  tool: {guards: x, rotates: true, inputs: [turn.txt], needs: [nothing], run: 'false'}
+  rare: {guards: x, run: 'true'}
+  tool: {guards: x, needs: [nothing], run: 'true'}
 """
+RELEASE = """
+small/guide:
+small/file/b:
+small/file/a:
+seeds/dice: --count 3
+small/file/c:
+"""
+PASS = ["dice", "guide", "b", "a", "c"]
+TAG = "--tag --jobs 1"
 
 
 def run(root, *arguments, **variables):
-    environment = {key: value for key, value in os.environ.items() if not re.search("SEED|FENCEPOST|KAFKA|CARGO", key)}
+    own = "SEED|FENCEPOST|KAFKA|CARGO|PROPTEST"
+    environment = {key: value for key, value in os.environ.items() if not re.search(own, key)}
     environment |= {"CI": "true", **variables}
     command = ["bash", root / ".ci/run", *arguments]
     return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
 
 
-class ScratchTest(unittest.TestCase):
+class Scratch(unittest.TestCase):
     def setUp(self):
         self.root = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.root)
-        shutil.copytree(ROOT / ".ci", self.root / ".ci")
-        (self.root / "model/results").mkdir(parents=True)
+        shutil.copytree(ROOT / ".ci/runner", self.root / ".ci/runner")
+        shutil.copy(ROOT / ".ci/run", self.root / ".ci")
+        (self.root / "steer").mkdir()
         self.git("init", "-q")
-        self.record = self.root / "model/results/suites.txt"
-        tools = (ROOT / ".ci/tools.sh").read_text() + "need_nothing() { test -e installed || lacks 'a tool'; }\n"
-        self.write({".ci/gates.yaml": GATES, ".ci/suites.yaml": SUITES, ".ci/tools.sh": tools})
-        self.write({f"{name}.txt": "true" for name in ["a", "b", "c", "d", "turn"]})
-        self.write({"Cargo.toml": 'version = "1.0.0"', ".gitignore": "target\nseeds\ninstalled"})
-        self.name_the_candidate()
+        tools = (ROOT / ".ci/tools.sh").read_text() + "need_nothing() { test -e steer/tool || lacks 'a tool'; }\n"
+        self.write({".ci/gates.yaml": GATES, ".ci/suites.yaml": SUITES, ".ci/release.yaml": RELEASE})
+        self.write({".ci/tools.sh": tools, ".ci/released/corrected.txt": "", "guide.md": "", "page.md": ""})
+        self.write({f"{name}.txt": "true" for name in "abc"})
+        self.commit({"Cargo.toml": 'version = "1.0.0"', ".gitignore": "target\nsteer"})
 
     def git(self, *arguments):
         identity = ["-c", "user.name=test", "-c", "user.email=test@example.invalid"]
-        return subprocess.check_output(["git", *identity, *arguments], cwd=self.root, text=True).strip()
+        subprocess.run(["git", *identity, *arguments], cwd=self.root, check=True)
 
     def write(self, files):
         for name, text in files.items():
+            (self.root / name).parent.mkdir(parents=True, exist_ok=True)
             (self.root / name).write_text(text)
+
+    def commit(self, files):
+        self.write(files)
         self.git("add", ".")
-        self.git("commit", "--allow-empty", "-qm", f"Write {' '.join(files)}")
+        self.git("commit", "--allow-empty", "-qm", "Edit")
 
-    def name_the_candidate(self):
-        self.write({".ci/candidate": self.git("rev-parse", "HEAD")})
-
-    def expect(self, arguments, code, last=""):
+    def expect(self, arguments, code, last="", **variables):
         """Returns the checks that ended."""
-        done = run(self.root, *arguments.split())
+        done = run(self.root, *arguments.split(), **variables)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         self.assertIn(last, (done.stdout + done.stderr).splitlines()[-1])
         return re.findall(r"^== (?:\w+/)*(\w+).*: \w+ in", done.stdout, re.MULTILINE)
 
+    def dice(self):
+        """The seed and the arguments of each run of the random item."""
+        return [line.split() for line in (self.root / "steer/dice").read_text().splitlines()]
+
+
+class GatesAndNamesTest(Scratch):
     def test_a_commit_stops_at_its_first_failure_and_ignores_the_items(self):
         self.write({"a.txt": "false"})
-        self.assertEqual(self.expect("old", 1, "FAILED: small/file/a"), list("abcd"))
+        self.assertEqual(self.expect("old", 1, "FAILED: small/file/a"), list("abc"))
         self.assertEqual(self.expect("", 0, "SKIPPED extra (needs a tool)"), ["first", "extra", "last"])
         self.write({"broken": ""})
         self.assertEqual(self.expect("", 1, "FAILED: first"), ["first"])
-
-    def test_due_takes_what_blocks_a_tag_then_the_rotations(self):
-        self.write({"b.txt": "false"})
-        self.expect("turn file/a file/b file/c", 1)
-        self.write({"c-more.txt": "", "turn.txt": ":"})
-        self.expect("--status small", 0, "1 current, 1 changed, 1 failed, 1 never run")
-        self.assertEqual(self.expect("due turn small --minutes 5", 1), ["b", "d", "c", "turn"])
-        self.write({"turn.txt": "true"})
-        self.assertEqual(self.expect("blocking turn small", 1), ["b"])
-
-    def test_only_oldest_repeats_current_items(self):
-        self.expect("small turn", 0)
-        self.assertEqual(self.expect("due small turn", 0, "No item is due"), [])
-        self.record.write_text(re.sub(r"(/c \w+ passed \d+) \S+", r"\1 2001-01-01T00:00", self.record.read_text()))
-        self.assertEqual(self.expect("oldest small", 0), list("cabd"))
-
-    def test_an_item_runs_once_per_candidate_and_a_tag_lists_the_late_fixes(self):
-        self.write({".ci/suites.yaml": "all: {tree: {guards: x, run: 'true'}}"})
-        self.name_the_candidate()
-        self.expect("tree", 0)
-        self.assertIn(self.git("rev-parse", "--short=8", "HEAD"), run(self.root, "--status", "tree").stdout)
-        self.write({"page.md": ""})
-        self.write({"table.yaml": ""})
-        done = run(self.root, "--tag")
-        self.assertEqual((done.returncode, re.findall("Write (.*)", done.stdout)), (0, ["table.yaml"]))
-        self.name_the_candidate()
-        self.expect("--tag", 1, "1 changed")
-
-    def test_a_tag_needs_a_commit_and_a_candidate_of_its_version(self):
-        self.write({".ci/suites.yaml": "all: {tree: {guards: x, run: 'true'}}", "Cargo.toml": 'version = "1.0.1"'})
-        self.expect("tree", 0)
-        self.expect("--tag", 1, "another version")
-        for wrong in ["HEAD", "0123abcd"]:
-            self.write({".ci/candidate": wrong})
-            self.expect("tree", 0)
-            self.expect("--tag", 1, f"but has `{wrong}`")
-        self.name_the_candidate()
-        self.expect("tree", 0)
-        self.expect("--tag", 0)
-        (self.root / "a.txt").write_text("")
-        self.expect("--tag", 1, "not committed: a.txt")
-
-    def test_a_run_of_other_files_is_not_recorded(self):
-        self.assertIn("FENCEPOST_BIN is set", run(self.root, "file/a", FENCEPOST_BIN="elsewhere").stdout)
-        self.write({"b.txt": "echo true >c.txt", "c.txt": "false"})
-        self.assertIn("a file changed meanwhile", run(self.root, "file/b", "file/c").stdout)
-        self.assertIn("c.txt is not committed", run(self.root, "file/d").stdout)
-        self.expect("--status small", 0, "4 never run")
-
-    def test_due_takes_the_oldest_that_fits(self):
-        self.expect("small", 0)
-        self.write({f"{name}.txt": ":" for name in "abcd"})
-        text = re.sub(r"(/c \w+ passed) \d+ \S+", r"\1 1 2001-01-01T00:00", self.record.read_text())
-        self.record.write_text(re.sub(r"(/a \w+ passed) \d+", r"\1 400", text))
-        self.assertEqual(self.expect("due small --minutes 5", 0), list("cbd"))
-        self.expect("due file/a --minutes 5", 2, "No item ran")
-
-    def test_an_interrupted_run_keeps_the_earlier_results(self):
-        self.write({"c.txt": "kill $PPID; tail -f /dev/null"})
-        self.expect("small", 130)
-        self.expect("--status small", 0, "2 current, 0 changed, 0 failed, 2 never run")
-
-    def test_a_tag_allows_changes_only_in_the_rotations_and_needs_a_pass_of_each_item(self):
-        self.expect("--tag", 1, "6 never run")
-        self.expect("small turn", 0)
-        self.expect("--tag", 1, "1 never run")
-        self.write({"turn.txt": "false"})
-        self.expect("--tag small turn", 0)
-        self.expect("turn", 1)
-        self.write({"turn.txt": "true", "a.txt": ":"})
-        self.expect("--tag small turn", 1, "1 changed, 1 failed")
-
-    def test_a_failed_seed_is_repeated_until_it_passes(self):
-        for script, code in [("false", 1), ("true", 0), ("true", 0)]:
-            self.write({"turn.txt": script})
-            self.expect("turn", code)
-        failed, repeated, fresh = (self.root / "seeds").read_text().split()
-        self.assertEqual((repeated == failed, fresh == failed), (True, False))
-
-    def test_a_missing_tool_is_no_pass_and_erases_no_failure(self):
-        self.expect("tool", 1, "needs a tool")
-        self.expect("due other", 0, "SKIPPED other/tool (needs a tool)")
-        self.expect("--status tool", 0, "1 never run")
-        (self.root / "installed").touch()
-        self.expect("tool", 1)
-        (self.root / "installed").unlink()
-        self.expect("due other", 2, "No item ran")
-        self.expect("--status tool", 0, "1 failed")
 
     def test_a_filter_that_matches_no_test_is_no_pass(self):
         none = "echo 'test result: ok. 0 passed; 0 failed'\n"
@@ -167,25 +104,183 @@ class ScratchTest(unittest.TestCase):
         self.expect("small/file/a", 1, "FAILED")
         self.expect("small/file/b", 0)
 
+    def test_a_named_run_neither_uses_nor_leaves_marks(self):
+        self.expect("file/a", 0)
+        self.assertEqual(self.expect(TAG, 0), PASS)
+        self.assertEqual(self.expect("file/a", 0), ["a"])
+
     def test_bad_input_is_named(self):
         self.expect("smal", 2, "unknown name smal")
-        (self.root / "a.txt").unlink()
-        self.write({})
-        self.expect("file/a", 1, "a*.txt matches no file")
-        self.record.write_text("<<<<<<< HEAD\n")
-        self.expect("--status", 1, "suites.txt:1")
+        self.expect("--tag rare", 2, "no item of rare")
+        for wrong in ["--tag --minutes 5", "due --minutes 0", "--jobs 0"]:
+            self.expect(wrong, 2, "must be positive")
+        self.commit({".ci/release.yaml": "small/fil:"})
+        self.expect(TAG, 1, "small/fil is not in")
+        self.commit({".ci/release.yaml": "small/file: --count 3"})
+        self.expect(TAG, 1, 'has no "$@"')
+
+
+class PassTest(Scratch):
+    def test_the_random_items_run_first_and_the_others_in_the_order_of_the_list(self):
+        self.assertEqual(self.expect(TAG, 0, "5 passed, 0 failed, 0 not run"), PASS)
+        self.assertEqual(self.expect(TAG, 0, "5 passed"), [])
+
+    def test_two_items_run_at_once(self):
+        os.mkfifo(self.root / "steer/pipe")
+        self.write({"steer/b": "timeout 60 cat steer/pipe", "steer/a": "timeout 60 tee steer/pipe"})
+        self.expect("--tag", 0, "5 passed")
+
+    def test_only_the_pass_gives_an_entry_its_arguments(self):
+        self.expect("--tag dice", 0, "1 passed")
+        self.expect("dice", 0)
+        self.assertEqual([arguments for _, *arguments in self.dice()], [["--count", "3"], []])
+
+    def test_the_seed_changes_with_the_version_and_not_with_a_fix(self):
+        for files in [{}, {"a.txt": ":"}, {"Cargo.toml": 'version = "1.0.1"'}]:
+            self.commit(files)
+            self.expect("--tag dice", 0)
+        self.expect("dice", 0)
+        self.expect("dice", 0, SEED="7")
+        first, fixed, raised, named, given = (seed for seed, *_ in self.dice())
+        self.assertEqual((fixed, named, given), (first, raised, "7"))
+        self.assertNotEqual(first, raised)
+
+    def test_a_failed_item_stops_no_other_and_runs_again(self):
+        self.write({"steer/b": "false"})
+        self.assertEqual(self.expect(TAG, 1, "4 passed, 1 failed"), PASS)
+        self.assertEqual(self.expect(TAG, 1, "4 passed, 1 failed"), ["b"])
+        self.write({"steer/b": "true"})
+        self.assertEqual(self.expect(TAG, 0, "5 passed"), ["b"])
+
+    def test_a_missing_tool_fails_the_pass(self):
+        self.commit({".ci/release.yaml": "other/tool:"})
+        self.expect(TAG, 1, "0 passed, 1 failed")
+        self.write({"steer/tool": ""})
+        self.expect(TAG, 0, "1 passed")
+
+    def test_an_interrupted_pass_resumes_with_the_item_that_was_running(self):
+        # A background job ignores SIGINT, and the runner would inherit that.
+        self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
+        for name, code in [("INT", 130), ("TERM", 130), ("HUP", 130), ("KILL", -9)]:
+            with self.subTest(name):
+                self.commit({"signal.txt": name})
+                # The item exits with 0 when it is stopped, and holds a lock until then.
+                stoppable = "trap 'touch steer/stopped; exit 0' TERM; exec 9>steer/lock; flock 9"
+                self.write({"steer/a": f"{stoppable}; sleep 20 & kill -{name} $PPID; wait"})
+                self.assertEqual(self.expect(TAG, code), ["dice", "guide", "b"])
+                with (self.root / "steer/lock").open() as lock:
+                    fcntl.flock(lock, fcntl.LOCK_EX)
+                (self.root / "steer/stopped").unlink()
+                (self.root / "steer/a").unlink()
+                self.assertEqual(self.expect(TAG, 0, "5 passed"), ["a", "c"])
+
+    def test_a_truncated_mark_counts_as_none(self):
+        self.expect(TAG, 0)
+        mark = self.root / "target/ci/small/file/a.mark"
+        mark.write_text(mark.read_text()[:-5])
+        self.assertEqual(self.expect(TAG, 0), ["a"])
+
+    def test_an_edit_of_prose_keeps_the_results(self):
+        self.write({"steer/b": "echo meanwhile >page.md"})
+        self.expect(TAG, 0)
+        self.write({"new folder/né.md": ""})
+        self.assertEqual(self.expect(TAG, 0), [])
+        self.commit({})
+        self.assertEqual(self.expect(TAG, 0), [])
+
+    def test_an_edit_of_a_page_repeats_the_items_that_read_it(self):
+        self.write({"steer/c": "echo meanwhile >guide.md"})
+        self.expect(TAG, 1, "4 passed, 0 failed, 1 not run")
+        self.assertEqual(self.expect(TAG, 0), ["guide"])
+        self.commit({"guide-2.md": ""})
+        self.assertEqual(self.expect(TAG, 0), ["guide"])
+
+    def test_any_other_edit_is_refused_until_it_is_committed_and_then_starts_the_pass_again(self):
+        self.git("config", "status.showUntrackedFiles", "no")
+        self.expect(TAG, 0)
+        edits = [
+            ("a.txt", lambda: self.write({"a.txt": "true # A comment."})),
+            ("notes.md/table.yaml", lambda: self.write({"notes.md/table.yaml": ""})),
+            ("b.txt", lambda: (self.root / "b.txt").chmod(0o755)),
+            ("notes.md/table.yaml", lambda: self.git("mv", "notes.md/table.yaml", "table.md")),
+        ]
+        for name, edit in edits:
+            edit()
+            self.assertEqual(self.expect(TAG, 1, f"but {name} is not committed"), [])
+            self.expect("--status", 0, "0 passed")
+            self.commit({})
+            self.assertEqual(self.expect(TAG, 0), PASS)
+
+    def test_an_edit_during_the_pass_ends_it_and_the_item_does_not_count(self):
+        self.write({"steer/b": "echo : >c.txt"})
+        self.expect(TAG, 1, "must start again")
+        self.git("checkout", "-q", "c.txt")
+        self.write({"steer/b": ""})
+        self.assertEqual(self.expect(TAG, 0), ["b", "a", "c"])
+
+    def test_the_pass_refuses_other_programs_and_other_seeds(self):
+        for name in ["FENCEPOST_BIN", "CARGO_TARGET_DIR", "SEED", "PROPTEST_CASES"]:
+            self.assertEqual(self.expect(TAG, 1, f"{name} is set", **{name: "1"}), [])
+
+
+class AliasTest(Scratch):
+    def test_blocking_is_the_pass(self):
+        self.assertEqual(self.expect("blocking file --minutes 45", 0), list("bac"))
+        self.expect("--status", 0, "3 passed, 0 failed, 2 not run")
+        self.assertEqual(self.expect("blocking --minutes 600", 0), ["dice", "guide"])
+        self.assertEqual(self.expect(TAG, 0), [])
+        self.expect("blocking --jobs 2", 0, "No item is due")
+
+    def test_due_and_oldest_go_on_to_the_other_items_and_skip_a_missing_tool(self):
+        self.assertEqual(self.expect("due --minutes 45", 0, "SKIPPED other/tool"), [*PASS, "rare", "tool"])
+        self.expect("--status other", 0, "1 passed, 0 failed, 1 not run")
+        self.expect("due", 2, "No item ran")
+        self.write({"steer/tool": ""})
+        self.assertEqual(self.expect("oldest --minutes 45", 0), ["tool"])
+
+    def test_an_alias_starts_no_item_after_its_minutes(self):
+        self.assertEqual(self.expect("due --minutes 1e-12", 2, "No item ran"), [])
+
+    def test_an_alias_also_runs_other_programs_but_leaves_no_mark(self):
+        self.assertEqual(self.expect("blocking", 0, FENCEPOST_BIN="elsewhere"), PASS)
+        self.expect("--status", 0, "5 not run")
+
+    def test_regression_and_searches_divide_the_items_of_nightly(self):
+        self.write({"steer/tool": ""})
+        self.assertEqual(self.expect("searches", 0), ["dice"])
+        self.assertEqual(self.expect("regression", 0), [*"abc", "guide", "rare", "tool"])
+        self.assertEqual(len(self.expect("nightly", 0)), 7)
 
 
 class RealTest(unittest.TestCase):
+    suites = yaml.safe_load((ROOT / ".ci/suites.yaml").read_text())
+    entries = {name: entry for own in suites.values() for name, entry in own.items()}
+
     def test_every_released_name_still_selects_a_check(self):
         table = subprocess.check_output(["git", "show", "a3898ecd:.ci/gates.txt"], cwd=ROOT, text=True)
         names = re.findall(r"^[a-z-]+", table, re.MULTILINE)
         done = run(ROOT, "--list", "nightly", "regression", "searches", *names)
         self.assertEqual((len(names), done.returncode, done.stderr), (73, 0, ""))
 
-    def test_the_inputs_of_every_item_exist(self):
+    def test_the_pass_has_only_known_entries_whose_estimates_fit_its_budget(self):
         done = run(ROOT, "--status")
         self.assertEqual((done.returncode, done.stderr), (0, ""))
+        text = (ROOT / ".ci/release.yaml").read_text()
+        seconds = re.findall(r"(?m)^\w.* # (\d+)$", text)
+        self.assertEqual(len(seconds), len(yaml.safe_load(text)))
+        self.assertLess(sum(map(int, seconds)), 13_000)
+
+    def test_the_pages_of_every_entry_exist(self):
+        patterns = [pattern for entry in self.entries.values() for pattern in entry.get("pages", [])]
+        self.assertEqual([pattern for pattern in patterns if not any(ROOT.glob(pattern))], [])
+
+    def test_no_entry_has_a_fixed_seed(self):
+        fixed = [name for name, entry in self.entries.items() if re.search(r"(?i)seed[ =]\d", entry["run"])]
+        self.assertEqual(fixed, [])
+
+    def test_the_weekly_workflow_has_a_job_for_each_suite(self):
+        jobs = yaml.safe_load((ROOT / ".github/workflows/weekly.yml").read_text())["jobs"]
+        self.assertEqual(jobs["suite"]["strategy"]["matrix"]["suite"], list(self.suites))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-# Sets up the toolchains and calls .ci/run. The ci and weekly workflows share it.
+# Sets up the toolchains and calls .ci/run. The ci, weekly and release workflows share it.
 name: gates
 on:
   workflow_call:
@@ -6,6 +6,12 @@ on:
       gates:
         type: string
         default: ""
+      jobs:
+        type: number
+        default: 1
+      fresh-seed:
+        type: boolean
+        default: false
       timeout-minutes:
         type: number
         required: true
@@ -48,7 +54,10 @@ jobs:
       - run: rustup toolchain install
       # Ubuntu's default blocks the sandbox of Chromium, which the browser test uses.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: bash .ci/run ${{ inputs.gates }}
+      # A second attempt has the same id, so it repeats the seed.
+      - run: echo "SEED=$((GITHUB_RUN_ID % 2 ** 30))" >>"$GITHUB_ENV"
+        if: inputs.fresh-seed
+      - run: bash .ci/run --jobs ${{ inputs.jobs }} ${{ inputs.gates }}
         id: checks
         # The limit is on this step, so that the cache and the results are still saved after it.
         timeout-minutes: ${{ inputs.timeout-minutes }}
@@ -70,9 +79,8 @@ jobs:
       - uses: actions/upload-artifact@v7
         if: always() && inputs.gates != ''
         with:
-          name: results
+          name: results ${{ inputs.gates }}
           path: |
-            model/results/suites.txt
             target/ci
             target/tables
       - uses: actions/upload-artifact@v7

@@ -1,19 +1,32 @@
-# Attaches an archive of both programs to the release of a tag.
+# Runs the gates and the release pass on a tag. If both pass, it attaches an archive of both programs to the release.
 name: release
 on:
   push:
     tags: ["v*"]
 permissions:
-  contents: write
+  contents: read
 jobs:
+  gates:
+    uses: ./.github/workflows/gates.yml
+    with:
+      timeout-minutes: 120
+  pass:
+    uses: ./.github/workflows/gates.yml
+    with:
+      gates: --tag
+      jobs: 2
+      # Includes the builds and the installation of tools.
+      timeout-minutes: 240
   archive:
+    needs: [gates, pass]
+    permissions:
+      contents: write
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
-      - run: bash .ci/run --tag
       # Built on Debian 12, the programs need only glibc 2.34, which is that of RHEL 9.
       - run: >-
           docker run --rm --user "$(id -u):$(id -g)" --volume "$PWD:/src" --workdir /src

@@ -1,3 +1,4 @@
+# Runs every item of the long suites (.ci/suites.yaml).
 name: weekly
 on:
   schedule:
@@ -6,31 +7,16 @@ on:
 permissions:
   contents: read
 jobs:
-  # It also repeats current results, because a seed is fresh each time, and a result stays current after most edits.
-  oldest:
+  suite:
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [release, models, sweeps, demos, patches, targets, seeds, figures]
     uses: ./.github/workflows/gates.yml
     with:
-      gates: oldest --minutes 240
+      gates: ${{ matrix.suite }}
+      # With one item at a time, `demos` would exceed the six hours that GitHub gives a job.
+      jobs: 2
+      # The version's seed would repeat the same cases every week.
+      fresh-seed: true
       timeout-minutes: 330
-  # The next run continues from the committed results, including the failures.
-  record:
-    needs: oldest
-    if: always()
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
-    permissions:
-      contents: write
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0
-      - uses: actions/download-artifact@v7
-        with:
-          name: results
-      - run: |
-          git diff --quiet model/results/suites.txt && exit
-          git config user.name fencepost
-          git config user.email fencepost@fencepost.invalid
-          git commit -m "Record the weekly results" model/results/suites.txt
-          git pull --rebase origin "$GITHUB_REF_NAME"
-          git push origin "HEAD:$GITHUB_REF_NAME"
