@@ -147,7 +147,7 @@ models:
     guards: A hunt of an unchanged release finds no new cause.
     each: models
     needs: [programs]
-    run: python3 .ci/checks/release_hunts.py --model "$FENCEPOST_MODEL" {}
+    run: python3 .ci/checks/release_hunts.py --model "$FENCEPOST_MODEL" --seed "$SEED" {}
   proposal:
     guards: The edits in the guide "Check a proposal" apply, compile and give its results.
     pages: [docs/proposal.md]
@@ -175,7 +175,7 @@ models:
     guards: No finding or known limit explains a violation that a mutant adds to Kafka 4.4.
     each: [replication, gaps, controller, tiering, compaction, consumer, fencing, classic]
     needs: [programs]
-    run: python3 .ci/checks/cause_laws.py --model "$FENCEPOST_MODEL" --law mutants {}
+    run: python3 .ci/checks/cause_laws.py --model "$FENCEPOST_MODEL" --seed "$SEED" --law mutants {}
   story-laws:
     guards: Random stories, short and long, keep the laws of the manual.
     each: [replication, consumer, compaction, fencing]
@@ -298,7 +298,7 @@ targets:
     guards: Kafka's classes pass every judge of `test` under their own version.
     each: [4.4.0, 4.3.2, 4.3.1, 4.2.1, 4.1.2]
     needs: ['classes {}', programs]
-    run: bash .ci/checks/own-release.sh {}
+    run: bash .ci/checks/own-release.sh {} --seed "$SEED"
   all-stock-kafka: &stock
     guards: Kafka with default settings passes by address.
     was: [older-stock-kafka]

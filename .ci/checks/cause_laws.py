@@ -188,7 +188,8 @@ class Laws:
         self.variables["FENCEPOST_KEEP_MUTANT"] = "1"
         names = self.run("variants", "--mutants", self.protocol.name).stdout
         for mutant in re.findall(r"(?m)^  (\S+)", names):
-            added = [one for one in self.hunted(f"{self.design}+{mutant}")["verdicts"] if one["regression"]]
+            hunt = self.hunted(f"{self.design}+{mutant}", f"--seed={self.dice.randrange(10**6)}")
+            added = [one for one in hunt["verdicts"] if one["regression"]]
             named = [one for one in added if one["finding"] or one["known_limit"]]
             yield "\n".join(f"{one['configuration']}, {one['name']}, {one['path']}: {one['cause']}" for one in named)
 

@@ -15,14 +15,17 @@ def numbers(release: str) -> list[int]:
 
 
 def main() -> int:
-    args = designs.arguments(argparse.ArgumentParser(description=__doc__))
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--seed", type=int, default=0)
+    args = designs.arguments(parser)
+    flags = [f"--seed={args.seed}", "--effort=1", "--fail-on=new", "--until=new"]
     history, has_failed = read("fixtures/history.yaml"), False
     for model in args.models:
         rows = [row for row in history["bugs"] + history["changes"] if row["protocol"] == model]
         rows += [row for row in history["features"] if model in row.get("without", {})]
         releases = {release for row in rows for release in [row["since"], *row.get("fixed", [])]}
         for release in sorted(releases | {*history["replayed"]}):
-            result = report(args.program, ["hunt", f"{model}/{release}", "--effort=1", "--fail-on=new", "--until=new"])
+            result = report(args.program, ["hunt", f"{model}/{release}", *flags])
             if "does not cover" in result.get("error", ""):
                 continue
             new = [f"{one['name']} in {one['configuration']}" for one in result["verdicts"] if one["new"]]
