@@ -41,12 +41,10 @@ kips:
     promises:
       replication/high-watermark/lost-message:
         bounds: "{brokers} broker(s), {writes} record(s) and {epochs} election(s)"
-        properties:
-          no-acked-record-lost: the leader has every acknowledged record
+        properties: [no-acked-record-lost]
       replication/high-watermark/power-failure-of-both:
         bounds: "{brokers} broker(s), {crashes} crash(es) and {epochs} election(s)"
-        properties:
-          follower-log-is-prefix: a follower's log is a prefix
+        properties: [follower-log-is-prefix]
     reported:
       replication/lost-message: [high-watermark, kip-101]
       replication/power-failure-of-both: [high-watermark, kip-101]
@@ -54,22 +52,19 @@ kips:
     promises:
       "replication/kip-101/fast-fail-over:start.records=1":
         bounds: "{brokers} broker(s), {writes} new record(s) and {epochs} election(s)"
-        properties:
-          logs-match-by-epoch: logs with the same epoch match
-          follower-log-is-prefix: a follower's log is a prefix
-          isr-has-committed: the ISR has every committed record
+        properties: [logs-match-by-epoch, follower-log-is-prefix, isr-has-committed]
     alternatives:
       replication/fixed/disk-away: [future_replica=currents-offset]
       replication/fixed/epoch-that-the-current-replica-lost: [future_replica=asks-once]
       replication/fixed/middle-of-a-batch: [batch_cut=batch-base]
     rejected:
-      no-epoch-to-high-watermark: [replication/kip-320-below-ibp-2.0+no-epoch-to-high-watermark/lost-message, P1d]
-      min-with-high-watermark: [replication/kip-320-below-ibp-2.0+min-with-high-watermark/lost-message, P1d]
-      unknown-epoch-to-high-watermark: [replication/kip-320+unknown-epoch-to-high-watermark/lost-message, P1d]
-      one-round: [replication/kip-320+one-round/several-elections, P3]
-      future-replica-marked: [replication/future-replica-marked/disk-away, P1c]
-      future-replica-asks-once: [replication/future-replica-asks-once/epoch-that-the-current-replica-lost, P2a]
-      batch-base-after-cut: [replication/batch-base-after-cut/middle-of-a-batch, P3]
+    - no-epoch-to-high-watermark
+    - min-with-high-watermark
+    - unknown-epoch-to-high-watermark
+    - one-round
+    - future-replica-marked
+    - future-replica-asks-once
+    - batch-base-after-cut
     reported:
       replication/fast-fail-over: [kip-101, kip-279, kip-320]
       replication/disk-away: [future-replica-marked, fixed]
@@ -79,13 +74,10 @@ kips:
     promises:
       replication/kip-279/zombie-follower:
         bounds: "{brokers} broker(s), {writes} record(s) and {epochs} election(s)"
-        properties:
-          isr-has-committed: the ISR has every committed record
+        properties: [isr-has-committed]
       consumer/no-epoch/lost-suffix:
         bounds: "a consumer, {brokers} broker(s) and {unclean} unclean election(s)"
-        properties:
-          no-record-skipped: the consumer skips no record
-          truncation-reported: the consumer reports a truncation
+        properties: [no-record-skipped, truncation-reported]
     alternatives:
       replication/kip-279/expected-epoch: [request_epoch=current, request_epoch=expected]
       consumer/no-epoch/lost-suffix: [detection=validation, detection=leader]
@@ -94,11 +86,11 @@ kips:
       consumer/find-offsets/look-up-then-seek: [detection=leader memory=until-restart]
       consumer/kip-320/stored-no-policy: [lookup=seek-to-nearest]
     rejected:
-      kip-320-first-try: [replication/kip-320-first-try/expected-epoch, P1c]
-      leader-detects: [consumer/leader-detects/replaced-record, P5-told]
-      leader-detects-not-after-seek: [consumer/leader-detects-not-after-seek/seek-to-offset, P5-told]
-      find-offsets: [consumer/find-offsets/look-up-then-seek, P5-told]
-      seek-to-nearest: [consumer/seek-to-nearest/stored-no-policy, P5-exception]
+    - kip-320-first-try
+    - leader-detects
+    - leader-detects-not-after-seek
+    - find-offsets
+    - seek-to-nearest
     reported:
       replication/zombie-follower: [kip-279, kip-320]
       replication/expected-epoch: [kip-279, kip-320, kip-320-first-try]
@@ -110,23 +102,20 @@ kips:
     promises:
       compaction/segment-mtime/late-first-round-reader:
         bounds: "a consumer, {offsets} record(s), {keys} key(s) and {clock} point(s) in time"
-        properties:
-          consumer-sees-deletion: a timely consumer sees each deletion
+        properties: [consumer-sees-deletion]
       compaction/segment-mtime/rounds-recur-merged:
         bounds: "{offsets} record(s) in merged segments, {keys} key(s) and {clock} point(s) in time"
-        properties:
-          tombstone-removed: cleaning removes an expired tombstone
-          idle-log-drops-tombstones: an idle log drops expired tombstones
+        properties: [tombstone-removed, idle-log-drops-tombstones]
     alternatives:
       compaction/segment-mtime/markers: [KIP-534=applied, tombstones=batch-header, tombstones=checkpoint-list, tombstones=record-header]
       compaction/kafka-4.4/idle: [worth=passed-horizon]
       compaction/kafka-3.9/frequent-rounds: [tombstones=checkpoint-pair, tombstones=checkpoint-list, tombstones=record-header]
       compaction/kafka-3.9/altered-retention: [tombstones=checkpoint-list, tombstones=record-header]
     rejected:
-      checkpoint-pair: [compaction/checkpoint-pair/frequent-rounds, L2]
-      checkpoint-list: [compaction/checkpoint-list/altered-retention, S7]
-      record-header: [compaction/record-header/altered-retention, S7]
-      tombstones-only: [compaction/tombstones-only/markers, S7]
+    - checkpoint-pair
+    - checkpoint-list
+    - record-header
+    - tombstones-only
     reported:
       compaction/late-first-round: [segment-mtime, kafka-3.9]
       compaction/rounds-recur-merged: [segment-mtime, kafka-3.9]
@@ -137,20 +126,266 @@ kips:
     promises:
       fencing/kafka-4.2/two-members-two-targets:
         bounds: "{members} member(s), {partitions} partition(s), {targets} new target(s) and {commits} commit(s) per member"
-        properties:
-          owner-commit-accepted: the owner's commit is accepted
-          no-zombie-commit: a former owner's commit is rejected
+        properties: [owner-commit-accepted, no-zombie-commit]
     alternatives:
       fencing/kafka-4.2/two-members-two-targets: [commit_check=assignment-epoch, commit_check=revocation-epoch]
       fencing/assignment-epoch-bumped/two-members-two-targets: [commit_check=revocation-epoch]
       fencing/kafka-4.2/one-commit-answer-lost: [commit_check=assignment-epoch, client=exclusion, client=listener]
     rejected:
-      revocation-epoch: [fencing/revocation-epoch-bumped/two-members-two-targets, S4]
-      client-exclusion: [fencing/client-exclusion/one-commit-answer-lost, S4]
-      client-listener: [fencing/client-listener/one-commit-answer-lost, L4]
+    - revocation-epoch
+    - client-exclusion
+    - client-listener
     reported:
       fencing/two-members-two-targets: [kafka-4.0, kafka-4.2, kafka-4.3, revocation-epoch-bumped, revocation-epoch-kept]
       fencing/one-commit-answer-lost: [kafka-4.2, kafka-4.3, client-exclusion, client-listener]
+
+proposals:
+  no-epoch-to-high-watermark:
+    configuration: replication/kip-320-below-ibp-2.0+no-epoch-to-high-watermark/lost-message
+    property: P1d
+    reason:
+    - The review of PR 4882
+    - Brokers can stay on the older protocol after an upgrade, and should then still truncate as under KIP-101.
+  min-with-high-watermark:
+    configuration: replication/kip-320-below-ibp-2.0+min-with-high-watermark/lost-message
+    property: P1d
+    reason:
+    - The review of PR 4882
+    - It returns to the behaviour before KIP-101, which can lose a committed record.
+  unknown-epoch-to-high-watermark:
+    configuration: replication/kip-320+unknown-epoch-to-high-watermark/lost-message
+    property: P1d
+    reason:
+    - The review of PR 4882
+    - Brokers on the older protocol use the leader's offset here, so an upgrade would bring the high watermark back.
+  one-round:
+    configuration: replication/kip-320+one-round/several-elections
+    property: P3
+  future-replica-marked:
+    configuration: replication/future-replica-marked/disk-away
+    property: P1c
+    names: [initial offset, mark for truncation]
+    reason:
+    - The review of PR 4882
+    - A future replica that is offline misses the current replica's truncation.
+  future-replica-asks-once:
+    configuration: replication/future-replica-asks-once/epoch-that-the-current-replica-lost
+    property: P2a
+    reason:
+    - The review of PR 4882
+    - A replica that uses leader epochs should go on truncating until the logs agree.
+  batch-base-after-cut:
+    configuration: replication/batch-base-after-cut/middle-of-a-batch
+    property: P3
+    reason:
+    - The review of PR 4882
+    - It was not rejected, but left to a separate Jira issue.
+  kip-320-first-try:
+    configuration: replication/kip-320-first-try/expected-epoch
+    property: P1c
+    names: [expected epoch, expected next epoch]
+    reason:
+    - KIP-320
+    - Model checking showed that committed records can be lost unless the leader knows that all in-sync followers are in its epoch.
+  leader-detects:
+    configuration: consumer/leader-detects/replaced-record
+    property: P5-told
+    names: [LOG_TRUNCATION, minimum expected epoch]
+  leader-detects-not-after-seek:
+    configuration: consumer/leader-detects-not-after-seek/seek-to-offset
+    property: P5-told
+    reason:
+    - The thread of KIP-320
+    - After a seek to a plain offset, the consumer misses some truncations, which weakens the KIP's guarantee.
+  find-offsets:
+    configuration: consumer/find-offsets/look-up-then-seek
+    property: P5-told
+    names: [findOffset, lookupOffsets, offsetsForLeaderEpochs, Approach 2]
+    reason:
+    - The thread of KIP-320
+    - The log can be truncated again between the lookup and the first fetch.
+  seek-to-nearest:
+    configuration: consumer/seek-to-nearest/stored-no-policy
+    property: P5-exception
+    names: [closest]
+    reason:
+    - The thread of KIP-320
+    - It always swallows the truncation, so an application cannot ask for an exception.
+  checkpoint-pair:
+    configuration: compaction/checkpoint-pair/frequent-rounds
+    property: L2
+    names: [KIP-515, checkpoint file]
+    reason:
+    - The thread of KIP-534
+    - It fixes only tombstones, because transaction markers do not become removable in the order of their offsets.
+  checkpoint-list:
+    configuration: compaction/checkpoint-list/altered-retention
+    property: S7
+  record-header:
+    configuration: compaction/record-header/altered-retention
+    property: S7
+    names: [__deleteHorizonMs, internal header]
+    reason:
+    - The thread of KIP-534
+    - A delete horizon in the batch header is more general, more accurate and simpler.
+  tombstones-only:
+    configuration: compaction/tombstones-only/markers
+    property: S7
+    reason:
+    - The thread of KIP-534
+    - Transaction markers have the same problem, and a large change should not solve only one case.
+  revocation-epoch:
+    configuration: fencing/revocation-epoch-bumped/two-members-two-targets
+    property: S4
+    reason:
+    - KIP-1251
+    - It makes the race rarer, but spurious ILLEGAL_GENERATION errors remain.
+  client-exclusion:
+    configuration: fencing/client-exclusion/one-commit-answer-lost
+    property: S4
+    names: [mutually exclusive]
+    reason:
+    - KIP-1251
+    - It is a workaround, and would probably need a larger change to the Java client's APIs.
+  client-listener:
+    configuration: fencing/client-listener/one-commit-answer-lost
+    property: L4
+    names: [rebalance listener, ConsumerRebalanceListener, onPartitionsRevoked, onPartitionsLost, application-retriable]
+    reason:
+    - KIP-1251
+    - It makes transactions harder to use, and the Java producer would need a new kind of error.
+  epoch-cache:
+    configuration: consumer/epoch-cache/several-truncations
+    property: P5-told
+    names: [leader epoch cache]
+    reason:
+    - The thread of KIP-320
+    - The cache is lost when the consumer restarts, so it cannot always find the truncation.
+  history-kept:
+    configuration: consumer/history-kept/several-truncations
+    names: [leader epoch history]
+  find-offsets-and-cache:
+    configuration: consumer/find-offsets-and-cache/look-up-then-seek
+  seek-with-epoch:
+    configuration: consumer/kip-320/seek-with-epoch
+    names: [seekToRecord, "seek(offset, leaderEpoch)", Approach 1]
+  list-offsets-epoch:
+    configuration: consumer/list-offsets-epoch/log-end
+    property: P5-calm
+    names: [currentPosition, offsetEpochs]
+    reason:
+    - The thread of KIP-320
+    - A position need not be that of a consumed record, and a poll should not fail for a record that was never read.
+  pair-timestamp:
+    configuration: consumer/pair-timestamp/several-truncations
+    property: P5-ALO
+    names: [timestamp-based]
+    reason:
+    - KIP-320
+    - A timestamp complicates the API, and locates the truncation less accurately than a leader epoch.
+  pair-first-larger-epoch:
+    configuration: consumer/pair-first-larger-epoch/several-truncations
+    property: P5-ALO
+    names: [start-offset-of-first-larger-epoch, KIP-101-based]
+  partition-epoch:
+    configuration: consumer/partition-epoch/topic-created-anew
+    names: [KIP-232]
+  batch-header:
+    configuration: compaction/kafka-4.4/rounds-recur-merged
+    names: [base timestamp, delete horizon, delete horizon flag]
+  assignment-epoch:
+    configuration: fencing/kafka-4.3/two-members-two-targets
+    names: [AssignmentEpochs]
+
+labels:
+  aborted-records-indexed: the index covers every aborted record
+  aborted-records-removed: cleaning removes aborted records
+  acked-records-survive: some log has each acknowledged record
+  clean-keys-unique: a cleaned key has one record
+  cleaner-advances: every cleaning round advances
+  cleaner-below-lso: the cleaner stays below the stable offset
+  closed-segments-uploaded: every closed segment is uploaded
+  commits-survive-fail-over: commits survive a fail-over
+  committed-not-truncated: no committed record is truncated
+  committed-record-readable: every committed record is readable
+  committed-stays-committed: a consumed commit stays committed
+  committed-value-kept: the ISR has each key's latest value
+  consumed-record-kept: a consumed record is never replaced
+  consumer-sees-deletion: a timely consumer sees each deletion
+  crashed-client-removed: a crashed client is removed
+  delete-retention-honoured: no tombstone or marker goes too early
+  deleted-key-stays-deleted: a deleted key stays deleted
+  deleted-records-stay-deleted: deleted records stay deleted
+  deleted-stays-deleted: deleted records stay deleted
+  deletion-visible-full-time: a deletion is visible for the full time
+  electable-has-acked: electable replicas have the acked records
+  every-record-cleaned: every closed segment is cleaned
+  fenced-client-rejoins: a fenced client rejoins
+  fetch-returns-next-records: a fetch returns the next records
+  follower-log-is-prefix: a follower's log is a prefix
+  follower-reaches-end: a follower reaches the high watermark
+  followers-catch-up: every follower catches up
+  group-converges: the group converges
+  held-partition-commit-accepted: a held partition's commit is accepted
+  idle-log-drops-tombstones: an idle log drops expired tombstones
+  index-entry-has-marker: each index entry has its marker
+  isr-becomes-full: every running replica joins the ISR
+  isr-has-committed: the ISR has every committed record
+  isr-logs-agree: in-sync logs agree on committed records
+  latest-offset-monotonic: the latest offset never falls
+  latest-value-kept: each key keeps its latest value
+  leader-elected: the partition gets a leader
+  leader-has-acked: the leader has every acknowledged record
+  leader-has-committed: the leader has every committed record
+  log-start-justified: the log start rises only as allowed
+  log-start-readable: a consumer can begin at the log start
+  logs-match-by-epoch: logs with the same epoch match
+  marker-outlives-data: a marker outlives its transaction's data
+  marker-removed: cleaning removes an expired marker
+  new-owner-sees-commits: a new owner sees earlier commits
+  no-acked-record-lost: the leader has every acknowledged record
+  no-commit-before-assignment: a commit before the assignment is fenced
+  no-controller-exception: the controller throws no exception
+  no-early-horizon: no delete horizon is set too early
+  no-false-out-of-range: only a real loss resets the position
+  no-false-truncation: every reported truncation is real
+  no-hanging-transaction: no ended transaction blocks consumers
+  no-old-epoch-zombie-commit: a former owner's old commit is rejected
+  no-phantom-transaction: no replica has a phantom transaction
+  no-record-skipped: the consumer skips no record
+  no-zombie-commit: a former owner's commit is rejected
+  no-zombie-read: the consumer reads from no old leader
+  old-segments-expire: the log start passes expired segments
+  one-commit-per-offset: an offset has one committed record
+  one-owner-per-partition: a partition has one owner
+  only-committed-records-served: only committed records are served
+  owner-can-commit: a live owner can commit
+  owner-commit-accepted: the owner's commit is accepted
+  producer-epoch-kept: a producer's epoch survives
+  producer-sequence-kept: a producer's sequence number survives
+  read-committed-isolated: read_committed sees exactly the commits
+  reassignment-ends-as-requested: a reassignment ends as requested
+  release-wait-ends: every wait for a partition ends
+  replicas-catch-up: every live replica catches up
+  replicas-have-same-epochs: the replicas know the same epochs
+  replicas-have-same-producers: the replicas know the open transaction
+  replicas-rejoin-isr: every replica rejoins the ISR
+  replicas-serve-same-values: the replicas serve the same values
+  requests-take-effect: every accepted request takes effect
+  response-has-committed-records: a fetch returns the committed records
+  response-lists-aborts: a fetch lists its aborted transactions
+  revocation-ends: every revocation ends
+  superseded-records-removed: cleaning removes what is superseded
+  tombstone-removed: cleaning removes an expired tombstone
+  truncation-ends: a follower's truncation ends
+  truncation-is-minimal: a truncation keeps the shared prefix
+  truncation-reported: the consumer reports a truncation
+  truncation-throws: a truncation throws with its offset
+  validated-position-exists: a validated position exists
+  validation-ends: the validation of a position ends
+  watermark-reaches-end: the high watermark reaches the log end
+  watermark-replicated: the ISR reaches the high watermark
+  watermark-within-log: the high watermark is within the log
 
 exported:
   # The example needs eligible leader replicas, which came after the fix.

@@ -36,7 +36,7 @@ class Recipes(unittest.TestCase):
         return done.stdout
 
     def explored(self, *arguments: str) -> str:
-        """Returns the steps in the first URL that `just explore` prints, after requesting that URL."""
+        """Returns the route of the first URL that `just explore` prints, after requesting that URL."""
         command = ["timeout", "120", "just", "explore", *arguments]
         with subprocess.Popen(
             command, env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
@@ -48,7 +48,7 @@ class Recipes(unittest.TestCase):
                     output += line
                     if line.startswith("http://127.0.0.1:"):
                         build_opener(ProxyHandler({})).open(line.strip(), timeout=120).close()
-                        return line.strip().partition("#/steps/")[2]
+                        return line.strip().split("/", 3)[3]
             finally:
                 # `timeout` passes the signal on to everything that it has started.
                 server.send_signal(signal.SIGTERM)
@@ -65,12 +65,12 @@ class Recipes(unittest.TestCase):
 
     def test_explore_opens_the_index_or_a_bug(self) -> None:
         self.assertEqual(self.explored(), "")
-        self.assertIn("/", self.explored("KIP-279"))
+        self.assertEqual(self.explored("KIP-279"), "kafka-6361.html")
 
     def test_explore_takes_a_property_with_or_without_its_flag(self) -> None:
         name = "consumer/kip-320/lost-suffix"
         steps = self.explored(name, "P5-told")
-        self.assertIn("/", steps)
+        self.assertIn("#/steps/0/", steps)
         self.assertEqual(self.explored(name, "--violates", "P5-told"), steps)
         self.assertEqual(self.explored("--violates", "P5-told", name), steps)
 

@@ -137,7 +137,7 @@ class Route:
         if not bug.is_finding:
             # The trace comes from a whole release, and the generated ones from the example's own configuration.
             shown = self.run("model", "show", bug.name).stdout
-            shortest = re.findall(r"first violation:\n  \S+ show (\S+)", shown)
+            shortest = re.findall(r"^    \S+ show '?([^'\s]+)'? --violates", shown, re.MULTILINE)
             own["configuration"] = (shortest or re.findall(r"^In (\S+):$", shown, re.MULTILINE))[0]
         mutant = re.search(r"\+[^/]+/", own["configuration"])
         from_empty_logs = re.sub(r":start\.records=\d+", "", own["configuration"])

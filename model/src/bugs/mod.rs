@@ -26,7 +26,7 @@ use crate::registry::names::Name;
 use crate::registry::variant_of_release;
 
 /// A bug that the programs can name.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) enum Known {
     /// fencepost found it. Kafka may have fixed it since.
     Finding(&'static Finding),

@@ -5,17 +5,7 @@ use fencepost_fixtures::variants::KafkaRelease;
 use super::outcome::Run;
 use crate::bugs::Presence;
 use crate::findings::Finding;
-use crate::registry::names::Name;
-use crate::registry::{Subject, variant_of_release};
-
-/// The release that a configuration stands for, unless it has a mutant or changed rules.
-pub(crate) fn release_of(subject: &dyn Subject) -> Option<KafkaRelease> {
-    let name =
-        Some(Name::of(subject.name())).filter(|name| name.mutant.is_none() && !name.bounds.contains(":rule."))?;
-    let version = KafkaRelease::named(name.variant).filter(|release| release.to_string() == name.variant);
-    let latest = KafkaRelease::latest();
-    version.or_else(|| (variant_of_release(name.protocol, &latest.to_string()) == Some(name.variant)).then_some(latest))
-}
+use crate::route::release_of;
 
 impl Run {
     /// The findings that violate the property with this id in the release, by rank. Empty unless it holds in this run.

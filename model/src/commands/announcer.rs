@@ -19,9 +19,27 @@ use crate::engine::path::Indices;
 /// A check that ends sooner than this leaves its violations to the summary.
 const PATIENCE: Duration = Duration::from_secs(5);
 
-enum Display {
+/// Shows the progress on standard error.
+pub(super) enum Display {
     Terminal(Bars),
     Log(Periodic),
+}
+
+impl Display {
+    pub(super) fn start() -> Self {
+        if std::io::stderr().is_terminal() {
+            Self::Terminal(Bars::default())
+        } else {
+            Self::Log(Periodic::since(Instant::now()))
+        }
+    }
+
+    pub(super) fn watcher(&self) -> &dyn Watcher {
+        match self {
+            Self::Terminal(bars) => bars,
+            Self::Log(lines) => lines,
+        }
+    }
 }
 
 /// Shows the progress and the violations on standard error.
@@ -49,11 +67,8 @@ impl Announcer {
         compared: Vec<String>,
         columns: Columns,
     ) -> Self {
-        let terminal = std::io::stderr().is_terminal();
-        let display =
-            if terminal { Display::Terminal(Bars::default()) } else { Display::Log(Periodic::since(Instant::now())) };
         Self {
-            display,
+            display: Display::start(),
             reports,
             blessing,
             compared,
@@ -64,24 +79,17 @@ impl Announcer {
             single: AtomicBool::new(false),
         }
     }
-
-    fn watcher(&self) -> &dyn Watcher {
-        match &self.display {
-            Display::Terminal(bars) => bars,
-            Display::Log(lines) => lines,
-        }
-    }
 }
 
 impl Watcher for Announcer {
     fn begin(&self, items: &[Item]) {
         self.single.store(items.len() == 1, Ordering::Relaxed);
-        self.watcher().begin(items);
+        self.display.watcher().begin(items);
     }
 
     fn progress(&self, run: usize, item: &Item, progress: Progress) {
         self.say_waiting();
-        self.watcher().progress(run, item, progress);
+        self.display.watcher().progress(run, item, progress);
     }
 
     fn violation(&self, item: &Item, property: usize, path: &Indices) {
@@ -93,11 +101,11 @@ impl Watcher for Announcer {
     }
 
     fn finished(&self, item: &Item) {
-        self.watcher().finished(item);
+        self.display.watcher().finished(item);
     }
 
     fn end(&self) {
-        self.watcher().end();
+        self.display.watcher().end();
     }
 }
 

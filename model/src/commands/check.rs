@@ -16,7 +16,7 @@ use super::limits::{CUT_SHORT, LimitArgs, Watchdog, threads};
 use super::named_bugs::{NamedBugs, Wanted};
 use super::overrides::Overrides;
 use super::reports::Reports;
-use super::{CliError, checkout, print, question_files, warn};
+use super::{CliError, checkout, columns, print, question_files, warn};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
 use crate::check::plan::{Engine, Method};
@@ -142,7 +142,7 @@ pub(super) struct Flags {
     /// In the summary, also list the bounds, the properties that hold, all absent faults and the assumptions
     #[arg(short, long, help_heading = "Reports")]
     verbose: bool,
-    /// In a KIP's summary, also say why each of its other designs was rejected
+    /// In a KIP's summary, also check the designs that it did not take, each with its source's reason and our analysis
     #[arg(long, help_heading = "Reports")]
     alternatives: bool,
     #[arg(skip)]
@@ -190,7 +190,7 @@ impl Flags {
     }
 
     fn prints_summary(&self) -> bool {
-        let usual = std::io::stdout().is_terminal() || !self.bugs.is_empty();
+        let usual = std::io::stdout().is_terminal() || self.bugs.has_past_bug();
         self.format.map_or(usual, |format| matches!(format, Format::Summary))
     }
 
@@ -322,7 +322,7 @@ fn check(
         })?;
         return Ok(None);
     }
-    if flags.alternatives && flags.bugs.is_empty() {
+    if flags.alternatives && !flags.bugs.has_past_bug() {
         warn("--alternatives has an effect only with the name of a KIP, and without --rule");
     }
     if args.all && globs.is_empty() && !own.is_empty() {
@@ -352,7 +352,11 @@ fn check(
         limits: args.limits.limits(),
         spread: spread(args)?,
     };
-    let (mut outcome, view) = search(flags, &options, &own, registry, directory, reports)?;
+    let (mut outcome, mut view) = search(flags, &options, &own, registry, directory, reports)?;
+    if flags.prints_summary() || flags.markdown.is_some() {
+        let method = Method { engine: flags.engine, columns: None };
+        view.further = columns::missing(&view.bugs, &outcome, (&options, method), registry)?;
+    }
     outcome.assumptions = assumptions;
     Ok(Some((outcome, view)))
 }

@@ -11,8 +11,9 @@ use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
 use super::own_steps::OwnSteps;
 use super::scenario::{Request, Scenario};
-use super::selection::{self, Search, Selection, is_stored, without_stored_results};
-use super::{CliError, advice, print, warn};
+use super::selection::{self, Search, Selection, without_stored_results};
+use super::{CliError, advice, cell, print, warn};
+use crate::bugs::Known;
 use crate::engine::path::Indices;
 use crate::explorer::backend::Host;
 use crate::explorer::catalogue::Counterexample;
@@ -20,10 +21,10 @@ use crate::explorer::pages::{Mode, Pages};
 use crate::explorer::proxy::View;
 use crate::explorer::server::Own;
 use crate::explorer::{address, backend, http, server};
-use crate::registry::{Registry, RenderError};
+use crate::registry::{Registry, RenderError, Subject};
 use crate::render::show;
 use crate::render::steps::{counted, first_violations};
-use crate::route::Column;
+use crate::route::{Column, NamedBug, Proposal};
 
 /// Arguments of `explore`.
 #[derive(Debug, Args)]
@@ -69,7 +70,7 @@ pub(super) struct Arguments {
     /// Serve this configuration for a parent process
     #[arg(long, hide = true)]
     backend: Option<String>,
-    /// With a KIP's name: the column of its table [default: the first one in which --violates fails]
+    /// With a bug's name: the column of its table [default: the first one in which --violates fails]
     #[arg(long, value_enum, help_heading = "Question")]
     column: Option<Column>,
     #[command(flatten, next_help_heading = "Question")]
@@ -95,14 +96,17 @@ impl Arguments {
     fn serve(&mut self, registry: &Registry) -> Result<u8, CliError> {
         self.released.config.iter_mut().for_each(|name| self.overrides.take_file(name));
         let (name, violates) = (self.released.config.as_deref().unwrap_or_default(), self.released.violates.as_deref());
-        if let Some(cell) = selection::cell(name, (violates, self.column), &self.overrides, &self.limits, registry)? {
+        let is_named = !selection::known(name, registry).is_empty() || Proposal::named(name).is_some();
+        if let Some(cell) = cell::configuration(name, (violates, self.column), &self.overrides, &self.limits, registry)?
+        {
             self.released.config = Some(cell);
         }
+        let mut bug = None;
         if let Some(name) = self.released.config.as_ref().filter(|name| !name.is_empty())
             && let [first, others @ ..] = &selection::modelled(name, selection::known(name, registry), registry)?[..]
         {
-            selection::mention_others(name, others, "explore");
-            self.released.config = Some(first.name());
+            selection::mention_others(name, others.iter().map(|other| other.known), "explore");
+            (self.released.config, bug) = (Some(first.name()), Some(first.clone()));
         }
         if let Some(configuration) = &self.backend {
             // The page can start a search of the whole configuration, which nothing else would limit.
@@ -134,30 +138,34 @@ impl Arguments {
         }
         let is_unchanged =
             args.violates.is_none() && args.trace.is_none() && self.overrides.is_empty() && scenario.is_none();
-        let example = args.config.as_deref().filter(|_| is_unchanged).and_then(selection::example);
-        let historic = example.and_then(|example| Counterexample::historic(&example, registry));
+        let bug = bug.filter(|_| is_unchanged);
+        let named = bug.as_ref().and_then(|bug| Counterexample::named(bug, registry));
         let is_calm_story = |chosen: &&Scenario| chosen.property.is_none() && !chosen.headings.is_empty();
         let steps = scenario
             .as_ref()
             .filter(is_calm_story)
             .and_then(|chosen| chosen.plain_page(&Pages::new(Mode::Served, registry)));
+        let slug = named.as_ref().map(|page| page.slug.clone());
         let own = match &mut view {
-            Some(view) if historic.is_some() => {
-                view.title = historic.as_ref().map(|page| page.title.clone());
-                Vec::new()
+            Some(view) if named.is_some() => {
+                view.title = named.as_ref().map(|page| page.title.clone());
+                // The pages of the other bugs are always served.
+                Vec::from_iter(named.filter(|_| matches!(bug, Some(NamedBug { known: Known::Limit(..), .. }))))
             }
             Some(_) if scenario.is_some() => Vec::from_iter(scenario.and_then(|chosen| chosen.page(registry))),
             Some(view) => Vec::from_iter(page_of(view, registry)),
             None => Search::start(&self.limits).counterexamples(&without_stored_results(registry), registry)?,
         };
         let (listener, address) = address::listen(&args.address)?;
-        let page = view.as_ref().zip(historic.as_ref().or(own.first())).map(|(view, page)| {
-            // An unchanged finding has a stored page, which may tell a longer story than the shortest path.
-            let finding = args.config.as_deref().and_then(|name| registry.finding(name));
-            let stored = finding.filter(|finding| is_stored(finding, view.subject.as_ref(), &view.path));
-            stored.map_or(page.slug.as_str(), |finding| finding.name)
-        });
-        let url = announce(address, view.as_ref(), page.or(steps.as_ref().map(|_| server::STEPS)))?;
+        match bug.as_ref().filter(|bug| *bug.shown() != bug.shortest) {
+            Some(bug) => {
+                let shown = bug.shown().open(registry, &self.limits.without_signals()).map_err(RenderError::Trace)?;
+                print_violations(shown.subject.as_ref(), &shown.path)?;
+            }
+            None => view.iter().try_for_each(|view| print_violations(view.subject.as_ref(), &view.path))?,
+        }
+        let page = slug.as_deref().or(own.first().map(|page| page.slug.as_str())).filter(|_| view.is_some());
+        let url = announce(address, view.as_ref(), page.or(steps.as_ref().map(|_| server::STEPS)), is_named)?;
         let own = steps.map_or(Own::Counterexamples(own), Own::Steps);
         if self.open {
             std::thread::spawn(move || open_browser(&url));
@@ -185,7 +193,8 @@ impl Arguments {
 pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliError> {
     let Some(view) = select(args, &Overrides::default(), &LimitArgs::DEFAULT, registry)? else { return Ok(1) };
     let (listener, address) = address::listen(&args.address)?;
-    announce(address, Some(&view), None)?;
+    print_violations(view.subject.as_ref(), &view.path)?;
+    announce(address, Some(&view), None, false)?;
     let server =
         http::Server::start(listener, &args.address).map_err(|source| address::ServeError::Bind { address, source })?;
     server::serve(&server, registry, Some(view), Own::Counterexamples(Vec::new()), Host::Threads);
@@ -200,7 +209,7 @@ fn select(
     registry: &Registry,
 ) -> Result<Option<View>, CliError> {
     let name = args.config.as_deref().unwrap_or("");
-    let Selection { subject, path, property } = match &args.trace {
+    let Selection { subject, path, property, .. } = match &args.trace {
         Some(file) => {
             let configuration = Some(overrides.name(name, registry)?).filter(|name| !name.is_empty());
             Selection::of_trace(file, &show::read_any(file)?, configuration.as_deref(), registry)?
@@ -222,25 +231,33 @@ fn page_of(view: &mut View, registry: &Registry) -> Option<Counterexample> {
     Some(page)
 }
 
-/// Prints the URLs, and returns the one to open: the page with the slug `page`, or else Stateright's explorer.
-fn announce(address: SocketAddr, view: Option<&View>, page: Option<&str>) -> Result<String, CliError> {
-    if let Some(View { subject, path, .. }) = view {
-        let at_end = subject.violated(path).map_err(RenderError::Path)?;
-        let earlier = subject.story(path).as_ref().map(first_violations).unwrap_or_default();
-        for claim in subject.properties() {
-            let Some(steps) = at_end.contains(&claim).then(|| path.steps()).or(earlier.get(claim.id).copied()) else {
-                continue;
-            };
-            let title = subject.property_title(claim.id);
-            print(format!("{title} \"{}\" is violated after {}.\n", claim.statement, counted(steps)))?;
-        }
+fn print_violations(subject: &dyn Subject, path: &Indices) -> Result<(), CliError> {
+    let at_end = subject.violated(path).map_err(RenderError::Path)?;
+    let earlier = subject.story(path).as_ref().map(first_violations).unwrap_or_default();
+    for claim in subject.properties() {
+        let Some(steps) = at_end.contains(&claim).then(|| path.steps()).or(earlier.get(claim.id).copied()) else {
+            continue;
+        };
+        let title = subject.property_title(claim.id);
+        print(format!("{title} \"{}\" is violated after {}.\n", claim.statement, counted(steps)))?;
     }
-    let url = address::page(address, view.map_or(&Indices::default(), |view| &view.path));
-    let root = url.split('#').next().unwrap_or_default();
-    let page = page.map(|slug| format!("{root}{slug}.html"));
-    let line = page.as_ref().map(|page| format!("Step by step, on one page: {page}\n")).unwrap_or_default();
-    print(format!("{url}\n{line}Press Ctrl-C to stop.\n"))?;
-    Ok(page.unwrap_or(url))
+    Ok(())
+}
+
+/// Prints the URL to open, and returns it: the page with the slug `page`, or else Stateright's explorer.
+///
+/// The name of a bug or a design gets only that URL. A configuration or a file first gets that of the same run in
+/// Stateright's explorer, which scripts read.
+fn announce(address: SocketAddr, view: Option<&View>, page: Option<&str>, is_named: bool) -> Result<String, CliError> {
+    let explorer = address::page(address, view.map_or(&Indices::default(), |view| &view.path));
+    let page = page.map(|slug| format!("{}{slug}.html", explorer.split('#').next().unwrap_or_default()));
+    let links = match &page {
+        Some(page) if is_named => page.clone(),
+        Some(page) => format!("{explorer}\nStep by step, on one page: {page}"),
+        None => explorer.clone(),
+    };
+    print(format!("{links}\nPress Ctrl-C to stop.\n"))?;
+    Ok(page.unwrap_or(explorer))
 }
 
 fn open_browser(url: &str) {

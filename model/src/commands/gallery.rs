@@ -10,14 +10,13 @@ use super::limits::LimitArgs;
 use super::overrides::Overrides;
 use super::question_files::is_question;
 use super::scenario::Scenario;
-use super::selection::{Search, example, modelled, without_stored_results};
+use super::selection::{Search, modelled, without_stored_results};
 use super::{CliError, print, warn};
-use crate::bugs::Known;
 use crate::explorer::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
 use crate::explorer::manual;
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
 use crate::registry::{Registry, UnknownName, matches};
-use crate::route::{Rejected, bugs_named};
+use crate::route::{Proposal, bugs_named};
 
 const NEEDS_NAME: &str = "--set, --rule and --unconditional need a configuration or a finding, and not a glob";
 
@@ -56,16 +55,20 @@ impl Arguments {
         Ok(0)
     }
 
-    /// The arguments, with each bug under its own name, or under its configuration's if the flags change that.
-    fn arguments(&self, registry: &Registry) -> Result<Vec<String>, CliError> {
+    /// The arguments, with each bug under its own name, or under its configuration's if the flags change that. A known
+    /// limit has a page only if it is named, so that page is added to `stored`.
+    fn arguments(&self, stored: &mut Vec<Counterexample>, registry: &Registry) -> Result<Vec<String>, CliError> {
         let mut all = Vec::new();
         for argument in &self.globs {
             let bugs = modelled(argument, bugs_named(argument, registry), registry)?;
-            all.extend(
-                bugs.is_empty().then(|| Rejected::named(argument).map_or(argument.clone(), |one| one.configuration)),
-            );
-            for name in bugs.into_iter().map(Known::name) {
-                all.push(example(&name).filter(|_| self.overrides.change_keys()).map_or(name, |one| one.configuration));
+            if bugs.is_empty() {
+                all.push(Proposal::named(argument).map_or(argument, |(_, one)| &one.configuration).clone());
+            }
+            for bug in bugs {
+                if stored.iter().all(|entry| entry.name != bug.name()) {
+                    stored.extend(Counterexample::named(&bug, registry));
+                }
+                all.push(if self.overrides.change_keys() { bug.shortest.configuration } else { bug.name() });
             }
         }
         Ok(all)
@@ -77,7 +80,7 @@ impl Arguments {
             globs.iter().any(|glob| matches(glob, &entry.name) || matches(glob, &entry.configuration))
         };
         let (mut globs, mut names) = (Vec::new(), Vec::new());
-        let arguments = self.arguments(registry)?;
+        let arguments = self.arguments(&mut stored, registry)?;
         for glob in &arguments {
             let expanded = registry.expand(glob);
             let is_stored = stored.iter().any(|entry| selects(entry, &expanded));

@@ -3,7 +3,10 @@
 mod advice;
 mod announcer;
 mod audit;
+mod cell;
 pub(crate) mod check;
+mod columns;
+mod confirmation;
 pub(crate) mod error;
 mod expectations;
 pub(crate) mod explore;

@@ -3,17 +3,17 @@
 use strum::VariantArray;
 
 use super::CliError;
+use super::confirmation::{confirmation, on_own_steps, within_own_bounds};
 use super::selection::{mention_others, modelled};
 use crate::bugs::Known;
-use crate::cause::{Case, Lab};
-use crate::check::outcome::{Outcome, Run};
+use crate::check::outcome::Outcome;
 use crate::check::rows::Columns;
-use crate::check::verdict::{Answer, Verdict};
+use crate::check::verdict::Answer;
 use crate::registry::custom::Question;
 use crate::registry::names::Name;
 use crate::registry::{Registry, matches};
 use crate::render::check::summary::View;
-use crate::route::{Column, Comparison, Example, Rejected, bugs_named, changed};
+use crate::route::{BugTable, Column, Comparison, NamedBug, Proposal, bugs_named, changed};
 
 /// What the flags ask of a bug's name.
 pub(super) struct Wanted {
@@ -26,10 +26,11 @@ pub(super) struct Wanted {
     pub(super) alternatives: bool,
 }
 
-/// A bug of Kafka's history, and the full names of the configurations of which one must show it.
+/// A bug, and the full names of the configurations of which one should show it. Only a bug of Kafka's history must appear.
+/// For any other, the matrix or the user's expectations decide the check.
 #[derive(Debug)]
 struct Evidence {
-    example: Example,
+    bug: NamedBug,
     buggy: Vec<String>,
     /// True if those have the user's own bounds, which may be too small.
     is_changed: bool,
@@ -41,6 +42,8 @@ pub(super) struct NamedBugs {
     /// The full names of the configurations to compare, in the order of the tables. They have the user's changes.
     pub(super) compared: Vec<String>,
     kips: Vec<Comparison>,
+    /// The bugs that no KIP's table shows.
+    tables: Vec<BugTable>,
     /// The names that stand only for the design with their bug.
     pub(super) single: Vec<String>,
     /// The other arguments.
@@ -54,10 +57,12 @@ impl NamedBugs {
         let mut named = Self { is_brief: wanted.is_brief, ..Self::default() };
         for argument in std::mem::take(arguments) {
             let name = argument.split(':').next().unwrap_or_default();
-            let mut bugs = modelled(name, bugs_named(name, registry), registry)?;
-            if bugs.is_empty() || registry.finding(name).is_some() {
-                let rejected = Rejected::named(&argument).map(|design| design.configuration);
-                named.others.push(rejected.unwrap_or(argument));
+            let finding = registry.finding(name).map(|finding| vec![Known::Finding(finding)]);
+            let is_finding = finding.is_some();
+            let mut bugs = modelled(name, finding.unwrap_or_else(|| bugs_named(name, registry)), registry)?;
+            if bugs.is_empty() {
+                let proposed = Proposal::named(&argument).map(|(_, design)| design.configuration.clone());
+                named.others.push(proposed.unwrap_or(argument));
                 continue;
             }
             let mut changes = Question::parse(&argument)?;
@@ -65,21 +70,36 @@ impl NamedBugs {
             changes.walks = wanted.changes.walks.or(changes.walks);
             changes.unconditional |= wanted.changes.unconditional;
             let has_rules = !changes.rules.is_empty() || !wanted.changes.rules.is_empty();
-            let is_historic = matches!(bugs[0], Known::Fixed(_));
-            if is_historic && (wanted.is_single || has_rules) || !is_historic && name != argument {
-                mention_others(name, &bugs.split_off(1), "check");
+            if bugs[0].past().is_none() {
+                if name != argument {
+                    mention_others(name, bugs.drain(1..).map(|bug| bug.known), "check");
+                }
+                for bug in bugs {
+                    match bug.known {
+                        _ if is_finding => named.others.push(argument.clone()),
+                        _ if name != argument => named.single.push(argument.clone()),
+                        Known::Limit(..) => named.others.push(bug.shortest.configuration.clone()),
+                        _ => named.others.push(bug.name()),
+                    }
+                    // The check itself reports a bound that does not fit.
+                    if let Some(table) = BugTable::of(bug, name, &changes, registry).ok().filter(|_| !has_rules) {
+                        named.add_table(table);
+                    }
+                }
+                continue;
+            }
+            if wanted.is_single || has_rules {
+                mention_others(name, bugs.drain(1..).map(|bug| bug.known), "check");
                 named.single.push(argument);
                 continue;
             }
             // The designs that a KIP rejected also belong to its ticket and its pull request.
-            let of_bugs =
-                bugs.iter().filter_map(|bug| if let Known::Fixed(bug) = bug { Some(&bug.names) } else { None });
-            let mut kips =
-                [name].into_iter().chain(of_bugs.flatten().map(String::as_str).filter(|_| wanted.alternatives));
+            let of_bugs = bugs.iter().filter_map(NamedBug::past).flat_map(|bug| &bug.names);
+            let mut kips = [name].into_iter().chain(of_bugs.map(String::as_str).filter(|_| wanted.alternatives));
             let kip = kips.find_map(|kip| Comparison::of(kip, &changes, wanted.alternatives, registry).transpose());
             let kip = kip.transpose()?;
             if let Some(kip) = &kip {
-                named.add_tables(kip);
+                named.add_kip(kip);
             }
             bugs.into_iter().try_for_each(|bug| named.add(bug, (name, &changes), kip.as_ref(), registry))?;
         }
@@ -87,7 +107,7 @@ impl NamedBugs {
         Ok(named)
     }
 
-    fn add_tables(&mut self, kip: &Comparison) {
+    fn add_kip(&mut self, kip: &Comparison) {
         if self.kips.iter().all(|known| known.kip != kip.kip || known.promises[0].columns != kip.promises[0].columns) {
             let is_brief = self.is_brief;
             for name in kip.configurations().filter(|name| !is_brief || kip.shows(name, None)) {
@@ -97,35 +117,44 @@ impl NamedBugs {
         }
     }
 
+    fn add_table(&mut self, table: BugTable) {
+        if self.tables.iter().all(|known| known.bug.name() != table.bug.name() || known.before != table.before) {
+            let (bug, buggy) = (table.bug.clone(), vec![table.before.clone()]);
+            self.evidence.push(Evidence { bug, buggy, is_changed: table.changes.is_some() });
+            self.tables.push(table);
+        }
+    }
+
+    /// Adds a bug of Kafka's history, which runs with and without its fix.
     fn add(
         &mut self,
-        bug: Known,
+        bug: NamedBug,
         (name, changes): (&str, &Question),
         kip: Option<&Comparison>,
         registry: &Registry,
     ) -> Result<(), CliError> {
-        if let Known::Limit(limit, protocol) = bug {
-            self.others.extend(limit.steps(protocol).map(|steps| steps.configuration));
-            return Ok(());
-        }
-        let Some(example) = (if let Known::Fixed(bug) = bug { Example::of(bug) } else { None }) else {
-            self.others.push(bug.name());
+        let Some(kip) = kip else {
+            let table = BugTable::of(bug, name, changes, registry)?;
+            if self.compare(&table.before) && !self.is_of_kip(&table.before) {
+                table.with.iter().for_each(|with| _ = self.compare(with));
+            }
+            self.add_table(table);
             return Ok(());
         };
         // Within the user's bounds, the KIP's tables themselves must show the bug.
-        let tables = kip.iter().flat_map(|kip| &kip.promises);
-        let tables: Vec<_> = tables.filter(|one| Name::of(&one.columns[0]).protocol == example.bug.protocol).collect();
+        let protocol = Name::of(&bug.shortest.configuration).protocol;
+        let tables: Vec<_> = kip.promises.iter().filter(|one| Name::of(&one.columns[0]).protocol == protocol).collect();
         if tables.iter().any(|table| table.changes.is_some()) {
             let buggy = tables.iter().map(|table| table.columns[0].clone()).collect();
-            self.evidence.push(Evidence { example, buggy, is_changed: true });
+            self.evidence.push(Evidence { bug, buggy, is_changed: true });
             return Ok(());
         }
         let changes = if tables.is_empty() { changes } else { &Question::default() };
-        let (buggy, changes) = changed(&example.configuration, name, changes, registry)?;
+        let (buggy, changes) = changed(&bug.shortest.configuration, name, changes, registry)?;
         if self.compare(&buggy) && !self.is_of_kip(&buggy) {
-            self.compare(&example.with_fix(&buggy, registry)?);
+            bug.with_fix(&buggy, registry)?.iter().for_each(|with| _ = self.compare(with));
         }
-        self.evidence.push(Evidence { example, buggy: vec![buggy], is_changed: changes.is_some() });
+        self.evidence.push(Evidence { bug, buggy: vec![buggy], is_changed: changes.is_some() });
         Ok(())
     }
 
@@ -145,7 +174,7 @@ impl NamedBugs {
         for promise in self.kips.iter().flat_map(|kip| &kip.promises).filter(|promise| promise.changes.is_some()) {
             for (name, column) in promise.columns.iter().zip(Column::VARIANTS) {
                 let (subject, rows) = (registry.resolve(name)?, all.entry(name.clone()).or_default());
-                for property in promise.wording.properties.keys() {
+                for property in &promise.wording.properties {
                     rows.shown |= 1 << subject.find_property(property)?;
                 }
                 rows.has_others |= self.evidence.iter().any(|evidence| evidence.buggy.contains(name));
@@ -169,8 +198,9 @@ impl NamedBugs {
         is_new
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        self.evidence.is_empty()
+    /// True if an argument names a bug of Kafka's history.
+    pub(super) fn has_past_bug(&self) -> bool {
+        self.evidence.iter().any(|evidence| evidence.bug.past().is_some())
     }
 
     /// Requires that each bug appears, and that its fix removes its steps. The other violations of a compared design are
@@ -185,7 +215,7 @@ impl NamedBugs {
         let of_kips = self.kips.iter().flat_map(Comparison::configurations);
         let covered = of_kips.filter(|name| !own.iter().any(|other| matches(other, name))).cloned().collect();
         let mut view = View { order: self.compared.clone(), kips: self.kips.clone(), covered, ..View::default() };
-        view.named = self.evidence.iter().map(|one| one.example.bug).collect();
+        view.bugs.clone_from(&self.tables);
         // A question of the user's own comes later, and keeps its expectations.
         let place = |outcome: &Outcome, name: &String| outcome.runs.iter().position(|run| run.subject.name() == name);
         for name in &self.compared {
@@ -197,88 +227,52 @@ impl NamedBugs {
                 verdict.steps.clear();
             }
         }
-        for Evidence { example, buggy, is_changed } in &self.evidence {
+        for Evidence { bug, buggy, is_changed } in &self.evidence {
             let places: Vec<_> = buggy.iter().filter_map(|name| place(outcome, name)).collect();
             let runs = || places.iter().map(|at| &outcome.runs[*at]).filter(|run| run.unviolated.is_some());
             let show = if *is_changed { within_own_bounds } else { on_own_steps };
-            let mut results: Vec<_> = runs().map(|run| show(example, run, outcome.verdicts(run), registry)).collect();
+            let mut results: Vec<_> = runs().map(|run| show(bug, run, outcome.verdicts(run), registry)).collect();
             results.sort_by_key(Result::is_err);
             match results.first() {
-                Some(Ok(case)) => view.confirmed.push((example.bug, confirmation(case))),
+                Some(Ok(case)) => view.confirmed.push((bug.name(), confirmation(bug, case))),
+                _ if bug.past().is_none() => {}
                 Some(Err(problem)) if results.len() == places.len() && *is_changed => {
                     // Of a KIP's tables, the one with the bug's usual bounds was meant to show it.
                     let bounds = |name: &str| Name::of(name.split(':').next().unwrap_or(name)).bounds.to_owned();
                     let is_other =
-                        |at: &&usize| bounds(outcome.runs[**at].subject.name()) != bounds(&example.configuration);
+                        |at: &&usize| bounds(outcome.runs[**at].subject.name()) != bounds(&bug.shortest.configuration);
                     let at = places.iter().min_by_key(|at| (!outcome.runs[**at].own, is_other(at)));
                     let at = at.expect("each result has a run");
                     let advice = &mut outcome.runs[*at].missing_evidence;
-                    let sentence = format!("{problem} {}, so they do not test its fix.", example.bug.id);
+                    let sentence = format!("{problem} {}, so they do not test its fix.", bug.name());
                     *advice = Some(advice.take().map_or(sentence.clone(), |first| format!("{first} {sentence}")));
                 }
                 Some(Err(problem)) if !is_changed => {
                     let summary = &mut outcome.report.verdicts[outcome.runs[places[0]].verdicts.start];
-                    summary.differences.push(format!("{} {problem}", example.bug.id));
+                    summary.differences.push(format!("{} {problem}", bug.name()));
                     summary.as_expected = false;
                 }
                 _ => {}
             }
         }
+        view.covered.extend(self.covered_by_tables(outcome, registry));
         view
     }
-}
 
-fn confirmation(case: &Case) -> String {
-    let (property, steps) = (case.custom.subject.property_name(case.property_id()), case.path.steps());
-    format!("It violates {property} in {steps} steps. With its fix alone, the same steps do not.")
-}
-
-/// The bug's counterexample, if its fix stops that.
-fn on_own_steps(example: &Example, run: &Run, verdicts: &[Verdict], registry: &Registry) -> Result<Case, &'static str> {
-    let (lab, subject) = (Lab::quick(registry), &run.subject);
-    let violation = || {
-        let shortest = verdicts.iter().find(|one| one.property == example.property)?.path.as_ref()?.parse().ok()?;
-        let script = subject.internal()?.stored_script(example.path.as_ref().unwrap_or(&shortest)).ok()?;
-        lab.case(Question::parse(subject.name()).ok()?, subject.find_property(example.property).ok()?, &script)
-    };
-    let case = violation().ok_or("does not appear")?;
-    if lab.survives(&case, [&example.fix]) { Err("remains with its fix") } else { Ok(case) }
-}
-
-/// A violation of the run that has the bug as its cause, and that its fix stops.
-fn within_own_bounds(
-    example: &Example,
-    run: &Run,
-    verdicts: &[Verdict],
-    registry: &Registry,
-) -> Result<Case, &'static str> {
-    let (lab, subject) = (Lab::quick(registry), run.subject.as_ref());
-    let found =
-        verdicts.iter().filter_map(|one| lab.case_at(subject, &one.path.as_ref()?.parse().ok()?, &one.property));
-    let mut found: Vec<_> = found.collect();
-    found.sort_by_key(|case| case.property_id() != example.property);
-    let has_the_bug = |case: &&Case| {
-        // A brief table names only the causes of its rows.
-        let diagnosis = run.causes.get(case.property_id()).cloned().unwrap_or_else(|| lab.diagnose(case));
-        // The caller has seen the bug's fix stop these steps. For the bug's own property, that is enough unless they are
-        // known to have another cause.
-        diagnosis.known().map_or(case.property_id() == example.property, |cause| cause.kafka_bug() == Some(example.bug))
-    };
-    // A shorter violation with another cause can hide the bug's own steps.
-    let hidden = || {
-        let hiding = found.first().filter(|case| case.property_id() == example.property)?;
-        let usual = match &example.path {
-            Some(path) => lab.case_at(registry.resolve(&example.configuration).ok()?.as_ref(), path, example.property),
-            None => lab.shortest(&Question::parse(&example.configuration).ok()?, hiding.property, &lab.limits).ok()?,
+    /// The columns of the bugs' tables that need no answer of their own. A finding's configuration keeps its answer if it
+    /// has an unexpected result, because that has the counterexample.
+    fn covered_by_tables(&self, outcome: &Outcome, registry: &Registry) -> Vec<String> {
+        let is_asked = |name: &str| {
+            let is_configuration = |other: &&String| registry.finding(other).is_none();
+            self.others.iter().filter(is_configuration).any(|other| matches(other, name))
         };
-        lab.moved(&usual?, hiding.question.clone())
-    };
-    let is_fixed = |case: &Case| !lab.survives(case, [&example.fix]);
-    let shown =
-        found.iter().filter(|case| is_fixed(case)).find(has_the_bug).cloned().or_else(|| hidden().filter(is_fixed));
-    shown.ok_or(match found.iter().any(|case| case.property_id() == example.property) {
-        _ if subject.walks().is_some() => "These random walks do not show the bug",
-        true => "These bounds show another cause, and not the bug",
-        false => "These bounds are too small to show the bug",
-    })
+        let is_covered = |table: &BugTable, name: &str| match table.bug.past() {
+            Some(_) => !is_asked(name),
+            None => outcome.runs.iter().filter(|run| run.subject.name() == name).all(|run| {
+                name == table.before && run.missing_evidence.is_none() && outcome.unexpected(run).next().is_none()
+            }),
+        };
+        let columns = self.tables.iter().flat_map(|table| table.columns().map(move |(_, name)| (table, name)));
+        columns.filter(|(table, name)| is_covered(table, name)).map(|(_, name)| name.clone()).collect()
+    }
 }

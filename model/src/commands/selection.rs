@@ -7,14 +7,12 @@ use std::time::Instant;
 use fencepost_fixtures::open::{Document, corpus};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
-use strum::VariantArray;
 
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
 use super::{CliError, warn};
 use crate::bugs::Known;
 use crate::cause::harm_rank;
-use crate::check::elsewhere::release_of;
 use crate::check::plan::Engine;
 use crate::check::progress::Periodic;
 use crate::check::scope::{Standing, Unviolated};
@@ -26,15 +24,15 @@ use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::survey::{Request, Survey, ones};
 use crate::explorer::catalogue::Counterexample;
 use crate::findings::Finding;
-use crate::registry::custom::Question;
 use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, Subject, UnknownName};
 use crate::render::check::scope;
 use crate::render::edits::first_edit;
+use crate::render::length;
 use crate::render::scenario::main_violation;
 use crate::render::show;
 use crate::render::unmodelled::{mentions, without_steps};
-use crate::route::{Column, Comparison, Example, Rejected, bugs_named};
+use crate::route::{BugRun, NamedBug, Proposal, bugs_named, release_of};
 
 pub(super) struct Selection {
     pub(super) subject: Arc<dyn Subject>,
@@ -43,6 +41,8 @@ pub(super) struct Selection {
     pub(super) path: Option<Indices>,
     /// The id of the property in question.
     pub(super) property: Option<String>,
+    /// True if a search has just shown that no shorter path violates that property.
+    pub(super) is_searched: bool,
 }
 
 impl Selection {
@@ -57,28 +57,57 @@ impl Selection {
         if let Some(document) = stored(name, violates, overrides, registry)? {
             return Self::of_trace(Path::new(name), &document, None, registry);
         }
-        if let Some((configuration, property, path)) = stored_steps(name, registry) {
-            if path.is_some() && violates.is_none() && overrides.is_empty() {
-                return Ok(Self { subject: registry.resolve(&configuration)?, path, property: Some(property) });
-            }
-            return Self::named(&configuration, violates.or(Some(&property)), overrides, search, registry);
+        if let Some(run) = run_named(name, registry) {
+            return Self::of_run(&run, violates, overrides, search, registry);
         }
+        let name = Proposal::named(name).map_or(name, |(_, proposal)| &proposal.configuration);
+        let subject = changed(name, overrides, registry)?;
+        // A finding keeps its property if keys follow its name.
         let finding = registry.finding(name.split(':').next().unwrap_or(name));
-        let (configuration, subject) = changed(name, overrides, registry)?;
-        let Some(property) = violates.or(finding.map(|finding| finding.properties[0])) else {
-            return Ok(Self { subject, path: None, property: None });
+        match violates.or(finding.map(|finding| finding.properties[0])) {
+            Some(property) => Self::searched(subject, property, search),
+            None => Ok(Self { subject, path: None, property: None, is_searched: false }),
+        }
+    }
+
+    /// A stored run, or else the shortest violation after the flags have changed its configuration or its property.
+    pub(super) fn of_run(
+        run: &BugRun,
+        violates: Option<&str>,
+        overrides: &Overrides,
+        search: &Search,
+        registry: &Registry,
+    ) -> Result<Self, CliError> {
+        let subject = changed(&run.configuration, overrides, registry)?;
+        let id = subject.properties()[subject.find_property(violates.unwrap_or(&run.property))?].id;
+        let is_asked = |path: &&Indices| {
+            violates.is_none() && overrides.is_empty()
+                || id == run.property
+                    && run.is_in(subject.as_ref(), registry)
+                    && length::shortest(subject.as_ref(), id, registry) == Some(path.steps())
         };
-        let index = subject.find_property(property)?;
-        let id = subject.properties()[index].id;
-        let finding = finding.filter(|finding| finding.configuration == configuration && finding.properties[0] == id);
-        let stored = finding.map(|finding| finding.path.parse().expect("a finding has a valid path"));
         // In an edited model, the stored path may lead elsewhere.
-        let path =
-            match stored.filter(|path| subject.violated(path).is_ok_and(|all| all.iter().any(|one| one.id == id))) {
-                Some(path) => Some(path),
-                None => search.counterexample(subject.as_ref(), index)?,
-            };
-        Ok(Self { subject, path, property: Some(id.to_owned()) })
+        let is_valid = |path: &&Indices| subject.story(path).is_some_and(|story| story.verdict(id).is_some());
+        match run.path.as_ref().filter(is_asked).filter(is_valid).cloned() {
+            Some(path) => Ok(Self { subject, path: Some(path), property: Some(id.to_owned()), is_searched: false }),
+            None => Self::searched(subject, id, search),
+        }
+    }
+
+    fn searched(subject: Arc<dyn Subject>, property: &str, search: &Search) -> Result<Self, CliError> {
+        let index = subject.find_property(property)?;
+        let found = search.counterexample(subject.as_ref(), index)?;
+        let is_searched = subject.walks().is_none() && found.as_ref().is_some_and(|found| found.cut.is_none());
+        let property = Some(subject.properties()[index].id.to_owned());
+        Ok(Self { subject, path: found.and_then(|found| found.path), property, is_searched })
+    }
+
+    /// The length of the property's shortest violation, if that is known or quick to find.
+    pub(super) fn shortest_length(&self, registry: &Registry) -> Option<usize> {
+        if self.is_searched {
+            return self.path.as_ref().map(Indices::steps);
+        }
+        length::shortest(self.subject.as_ref(), self.property.as_ref()?, registry)
     }
 
     /// The path of a trace, in `configuration` or else in the trace's own.
@@ -105,16 +134,14 @@ impl Selection {
         }
         let property =
             source.property.or_else(|| main_violation(subject.as_ref(), &source.path, None).map(str::to_owned));
-        Ok(Self { subject, path: Some(source.path), property })
+        Ok(Self { subject, path: Some(source.path), property, is_searched: false })
     }
 }
 
-/// The full name and the model of a configuration or a finding, after the flags have changed it.
-fn changed(name: &str, overrides: &Overrides, registry: &Registry) -> Result<(String, Arc<dyn Subject>), CliError> {
-    let configuration = overrides.name(registry.unaliased(name), registry)?;
-    let subject =
-        registry.resolve(&configuration).map_err(|error| misspelled(name, registry).unwrap_or_else(|| error.into()))?;
-    Ok((configuration, subject))
+/// The model of a configuration, after the flags have changed it.
+fn changed(name: &str, overrides: &Overrides, registry: &Registry) -> Result<Arc<dyn Subject>, CliError> {
+    let configuration = overrides.name(name, registry)?;
+    registry.resolve(&configuration).map_err(|error| misspelled(name, registry).unwrap_or_else(|| error.into()))
 }
 
 /// The configuration that `explore` opens for this name. Nothing is searched.
@@ -123,124 +150,58 @@ pub(super) fn configuration(
     overrides: &Overrides,
     registry: &Registry,
 ) -> Result<Arc<dyn Subject>, CliError> {
-    let name =
-        modelled(name, known(name, registry), registry)?.first().map_or_else(|| name.to_owned(), |bug| bug.name());
-    let name = stored_steps(&name, registry).map_or(name, |(configuration, ..)| configuration);
-    Ok(changed(&name, overrides, registry)?.1)
+    let bug = modelled(name, known(name, registry), registry)?.into_iter().next();
+    let proposed = || Some(Proposal::named(name)?.1.configuration.clone());
+    let configuration = bug.map(|bug| bug.shortest.configuration).or_else(proposed);
+    changed(configuration.as_deref().unwrap_or(name), overrides, registry)
 }
 
-/// The configuration of the cell that a KIP's name and a property select in the table of `check`. Without a column, that is
-/// the first one in which the property fails. Without a property, it is that column of the first table.
-pub(super) fn cell(
-    name: &str,
-    (violates, column): (Option<&str>, Option<Column>),
-    overrides: &Overrides,
-    limits: &LimitArgs,
-    registry: &Registry,
-) -> Result<Option<String>, CliError> {
-    let is_bug = (violates.is_some() || column.is_some()) && !known(name, registry).is_empty();
-    let kip = if is_bug { Comparison::of(name, &Question::default(), false, registry)? } else { None };
-    let Some(kip) = kip else {
-        return column.map_or(Ok(None), |_| Err(CliError::Usage("--column needs the name of a KIP that has a table")));
-    };
-    if let (None, Some(column)) = (violates, column) {
-        let design = &kip.promises[0].columns[column as usize];
-        warn(&format!("--column {column} of {} is {design}", kip.kip));
-        return Ok(Some(design.clone()));
-    }
-    let mut rows = Vec::new();
-    for (table, promise) in kip.promises.iter().enumerate() {
-        let subject = registry.resolve(&promise.columns[0])?;
-        let index = violates.and_then(|property| subject.find_property(property).ok());
-        let is_row = |index: &usize| {
-            promise.wording.properties.contains_key(subject.property_name(subject.properties()[*index].id))
-        };
-        rows.extend(index.map(|index| (!is_row(&index), table, index)));
-    }
-    let found = rows.into_iter().min();
-    let Some((_, table, property)) = found.filter(|(is_other, table, _)| !is_other || *table > 0 || column.is_some())
-    else {
-        if found.is_some() {
-            return Ok(None);
-        }
-        let rows = kip.promises.iter().flat_map(|promise| &promise.wording.properties);
-        let rows: String = rows.flat_map(|(name, label)| ["\n  ", name, ": ", label]).collect();
-        let problem = format!("there is no property `{}`", violates.unwrap_or_default());
-        return Err(CliError::invalid(format!("{problem}; the table of {} has these rows:{rows}", kip.kip)));
-    };
-    let (columns, changes) = (&kip.promises[table].columns, overrides.applied_to(Question::default(), None));
-    let fails = |column: &Column| {
-        let question = Question::parse(&columns[*column as usize]).map(|own| overrides.applied_to(own, None));
-        question.and_then(|question| registry.customize(&question)).is_ok_and(|custom| {
-            let (counted, _) = Search::start(limits).count(custom.subject.as_ref(), Some(property));
-            counted.cut.is_some() || counted.failed >> property & 1 == 1
-        })
-    };
-    // With the KIP's own bounds, every row fails before it. A rule always changes that design.
-    let may_differ = column.is_none() && overrides.change_keys() && changes.rules.is_empty();
-    let first = Column::VARIANTS.iter().copied().filter(|_| may_differ).find(fails);
-    if let Some(later) = first.filter(|column| *column != Column::Before) {
-        warn(&format!("the property does not fail before {}, so this is --column {later}", kip.kip));
-    }
-    Ok(Some(columns[column.or(first).unwrap_or(Column::Before) as usize].clone()))
-}
-
-/// The bugs with this name, unless it already means a modelled finding or a file.
+/// The bugs with this name, unless it is a file. A modelled finding's own name means only that finding.
 pub(super) fn known(name: &str, registry: &Registry) -> Vec<Known> {
-    if registry.finding(name).is_some() || Path::new(name).is_file() { Vec::new() } else { bugs_named(name, registry) }
-}
-
-/// The name under which [`Selection::named`] finds the bug's counterexample, if a model has one.
-pub(super) fn steps_of(bug: Known) -> Option<String> {
-    match bug {
-        Known::Finding(finding) if !finding.path.is_empty() => Some(bug.name()),
-        Known::Fixed(fixed) => Example::of(fixed).map(|_| bug.name()),
-        Known::Limit(limit, protocol) => limit.steps(protocol).map(|_| bug.name()),
-        Known::Finding(_) => None,
+    match registry.finding(name) {
+        _ if Path::new(name).is_file() => Vec::new(),
+        Some(finding) => vec![Known::Finding(finding)],
+        None => bugs_named(name, registry),
     }
 }
 
 /// Those of the bugs that a model shows, after a warning about each other one. An error if the name means a bug, a KIP or
 /// a Jira issue, and there are none.
-pub(super) fn modelled(name: &str, mut bugs: Vec<Known>, registry: &Registry) -> Result<Vec<Known>, CliError> {
-    let others: Vec<_> = bugs.extract_if(.., |bug| steps_of(*bug).is_none()).collect();
-    if bugs.is_empty()
-        && let Some(message) = others.first().map(|bug| without_steps(*bug)).or_else(|| mentions(name, registry))
+pub(super) fn modelled(name: &str, bugs: Vec<Known>, registry: &Registry) -> Result<Vec<NamedBug>, CliError> {
+    let (mut shown, mut others) = (Vec::new(), Vec::new());
+    for bug in bugs {
+        match NamedBug::of(bug) {
+            Some(named) => shown.push(named),
+            None => others.push(without_steps(bug)),
+        }
+    }
+    if shown.is_empty()
+        && let Some(message) = others.first().cloned().or_else(|| described(name, registry))
     {
         return Err(CliError::invalid(message));
     }
-    for bug in others {
-        warn(&without_steps(bug));
+    for message in others {
+        warn(&message);
     }
-    Ok(bugs)
+    Ok(shown)
 }
 
-/// The counterexample of the bug in Kafka's history that has this id.
-pub(super) fn example(id: &str) -> Option<Example> {
-    history().bugs.iter().find(|bug| bug.id == id && !Path::new(id).is_file()).and_then(Example::of)
+/// What mentions a KIP or a Jira issue that is the name of neither a bug nor a design.
+pub(super) fn described(name: &str, registry: &Registry) -> Option<String> {
+    mentions(name, registry).filter(|_| Proposal::named(name).is_none())
 }
 
-/// The configuration, the property and the path of a known limit, a rejected design, or a bug in Kafka's history.
-fn stored_steps(name: &str, registry: &Registry) -> Option<(String, String, Option<Indices>)> {
-    if let [Known::Limit(limit, protocol)] = known(name, registry)[..] {
-        return limit.steps(protocol).map(|steps| (steps.configuration, steps.property, steps.path.parse().ok()));
-    }
-    if let Some(design) = Rejected::named(name).filter(|one| registry.resolve(&one.configuration).is_ok()) {
-        return Some((design.configuration, design.property.to_owned(), None));
-    }
-    example(name).map(|one| (one.configuration, one.property.to_owned(), one.path))
+/// The shortest run of the first bug with this name, or the run that shows the flaw of a proposed design.
+fn run_named(name: &str, registry: &Registry) -> Option<BugRun> {
+    let proposed = || Proposal::named(name)?.1.run().filter(|run| registry.resolve(&run.configuration).is_ok());
+    known(name, registry).into_iter().find_map(NamedBug::of).map(|bug| bug.shortest).or_else(proposed)
 }
 
 /// Tells the user about the bugs of a name that the command leaves out.
-pub(super) fn mention_others(name: &str, others: &[Known], command: &str) {
+pub(super) fn mention_others(name: &str, others: impl IntoIterator<Item = Known>, command: &str) {
     for bug in others {
         warn(&format!("{name} has another bug: {}. See `{} {command} {}`", bug.title(), program(), bug.name()));
     }
-}
-
-/// True for the finding's own shortest path.
-pub(super) fn is_stored(finding: &Finding, subject: &dyn Subject, path: &Indices) -> bool {
-    finding.configuration == subject.name() && finding.path == path.to_string()
 }
 
 /// The trace that `name` refers to, if it is a file or a trace id.
@@ -272,7 +233,13 @@ fn misspelled(name: &str, registry: &Registry) -> Option<CliError> {
     let findings = Finding::all().filter(|finding| registered(&finding.notes.protocol)).map(|finding| finding.name);
     let bugs = history().bugs.iter().filter(|bug| registered(&bug.protocol.as_str()));
     let ids = bugs.flat_map(|bug| bug.names.iter().chain([&bug.id])).map(String::as_str);
-    let others = findings.chain(ids).chain(corpus::ids().filter(registered)).map(str::to_owned);
+    let designs = Proposal::names()
+        .filter(|(_, ours)| Proposal::named(ours).is_some_and(|(_, one)| registered(&one.configuration.as_str())));
+    let others = findings
+        .chain(ids)
+        .chain(designs.map(|(name, _)| name))
+        .chain(corpus::ids().filter(registered))
+        .map(str::to_owned);
     let known = others.chain(registry.subjects().map(|subject| subject.name().to_owned()));
     let unknown = UnknownName::new("configuration, finding or trace", name, known);
     let is_configuration =
@@ -364,16 +331,16 @@ impl Search {
     /// Finds the shortest counterexample of the property with this index.
     ///
     /// Returns `None`, and prints the reason, if there is no counterexample but the property is not known to hold either.
-    fn counterexample(&self, subject: &dyn Subject, index: usize) -> Result<Option<Indices>, CliError> {
+    fn counterexample(&self, subject: &dyn Subject, index: usize) -> Result<Option<Shortest>, CliError> {
         let (id, configuration) = (subject.properties()[index].id, subject.name().to_owned());
         let property = subject.property_title(id);
         let (counted, survey) = self.count(subject, Some(index));
         let found = (counted.failed >> index & 1 == 1).then(|| self.shortest(subject, survey.as_ref(), index));
-        if let Some(Shortest { path: Some(path), cut, .. }) = found {
+        if let Some(Shortest { path: Some(_), cut, .. }) = found {
             if let Some(cut) = cut {
                 warn(&format!("the search was cut short ({cut}). A random walk found these steps; fewer may suffice"));
             }
-            return Ok(Some(path));
+            return Ok(found);
         }
         if let Some(cut) = found.and_then(|found| found.cut).or(counted.cut) {
             return Err(CliError::Undecided { property, configuration, cut });

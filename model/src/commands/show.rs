@@ -10,8 +10,8 @@ use super::limits::LimitArgs;
 use super::overrides::{Overrides, optional_with_file};
 use super::own_steps::OwnSteps;
 use super::scenario::{Request, Scenario};
-use super::selection::{self, Search, Selection, is_stored};
-use super::{CliError, advice, print, warn};
+use super::selection::{self, Search, Selection};
+use super::{CliError, advice, cell, print, warn};
 use crate::bugs::Known;
 use crate::cause::{Lab, Length, Mistake, Told};
 use crate::check::scope::Unviolated;
@@ -20,20 +20,20 @@ use crate::engine::program;
 use crate::engine::survey::Facts;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::pages::{Mode, Pages};
-use crate::findings::Finding;
 use crate::matrix::{Matrix, Row};
 use crate::registry::custom::Question;
 use crate::registry::{Registry, RenderError, Subject};
 use crate::render::bug::{description, run_or_read};
 use crate::render::check::{self, scope};
-use crate::render::scenario;
 use crate::render::show::{self, Format};
-use crate::render::steps::{self, Detail, paragraph};
-use crate::render::unmodelled::{mentions, without_steps};
-use crate::route::{Column, Example, mistake_in, told_steps, why_untraced};
+use crate::render::steps::{self, Claim, Detail, counted, paragraph};
+use crate::render::unmodelled::without_steps;
+use crate::render::{length, scenario};
+use crate::route::{Column, NamedBug, Proposal, Violation, mistake_in, why_untraced};
 use crate::story::{Storyline, stories_of};
 
 const NO_PICTURES: CliError = CliError::Usage("this configuration has no pictures");
+const NEEDS_PROPERTY: CliError = CliError::Usage("name the violated property with --violates PROPERTY");
 
 /// Arguments of `show`.
 #[derive(Debug, Args)]
@@ -77,7 +77,7 @@ pub(super) struct Arguments {
     /// Show the shortest violation of this property; without it, a configuration's violations are listed
     #[arg(long, value_name = "PROPERTY", help_heading = "Question")]
     violates: Option<String>,
-    /// With a KIP's name: the column of its table [default: the first one in which --violates fails]
+    /// With a bug's name: the column of its table [default: the first one in which --violates fails]
     #[arg(long, value_enum, help_heading = "Question")]
     column: Option<Column>,
     /// Output format
@@ -129,12 +129,11 @@ impl Arguments {
     fn show_all(&mut self, registry: &Registry) -> Result<u8, CliError> {
         self.overrides.take_file(&mut self.what);
         let name = self.what.split(':').next().unwrap_or_default();
-        let named = selection::known(name, registry).into_iter().filter_map(|bug| selection::example(&bug.name()));
-        let mut named: Vec<_> = named.map(|example| example.bug).collect();
+        let named = selection::known(name, registry).into_iter().filter_map(NamedBug::of);
+        let mut named: Vec<_> = named.filter_map(|bug| bug.past()).collect();
         named.truncate(if Known::named(name).is_some() { 1 } else { named.len() });
         // A bug's own steps have this sentence below their title, and a page has it too.
-        let has_title =
-            self.what == name && self.violates.is_none() && self.overrides.is_empty() && self.steps.is_empty();
+        let has_title = self.what == name && self.is_plain() && self.steps.is_empty() && self.column.is_none();
         let code = self.show_named(registry)?;
         for bug in named {
             match self.format {
@@ -147,8 +146,8 @@ impl Arguments {
     }
 
     fn show_named(&mut self, registry: &Registry) -> Result<u8, CliError> {
-        let cell = (self.violates.as_deref(), self.column);
-        if let Some(configuration) = selection::cell(&self.what, cell, &self.overrides, &self.limits, registry)? {
+        let wanted = (self.violates.as_deref(), self.column);
+        if let Some(configuration) = cell::configuration(&self.what, wanted, &self.overrides, &self.limits, registry)? {
             self.what = configuration;
         }
         let Self { what, violates, steps, overrides, limits, .. } = &self;
@@ -158,13 +157,13 @@ impl Arguments {
         }
         let mut bugs = selection::known(&self.what, registry);
         if bugs.is_empty() {
-            return match mentions(&self.what, registry) {
+            return match selection::described(&self.what, registry) {
                 Some(text) => self.describe(&text, text.clone()),
                 None => self.show(&self.what, registry),
             };
         }
         if self.needs_steps() {
-            bugs = selection::modelled(&self.what, bugs, registry)?;
+            bugs = selection::modelled(&self.what, bugs, registry)?.iter().map(|bug| bug.known).collect();
         }
         // A picture holds one bug.
         let shows_all = matches!(self.format, Output::Text | Output::Yaml) && Known::named(&self.what).is_none();
@@ -173,14 +172,15 @@ impl Arguments {
             if index > 0 {
                 print(if self.format == Output::Yaml { "---\n" } else { "\n" })?;
             }
-            code = code.max(match selection::steps_of(*bug) {
-                Some(name) => self.show(&name, registry)?,
+            code = code.max(match NamedBug::of(*bug) {
+                Some(bug) if self.is_plain() => self.show_bug(&bug, registry)?,
+                Some(bug) => self.show(&bug.name(), registry)?,
                 None => {
                     self.describe(&(description(*bug) + "No model has stored steps for it.\n"), without_steps(*bug))?
                 }
             });
         }
-        selection::mention_others(&self.what, others, "show");
+        selection::mention_others(&self.what, others.iter().copied(), "show");
         Ok(code)
     }
 
@@ -194,76 +194,125 @@ impl Arguments {
             return Ok(0);
         }
         let search = Search::start(&self.limits);
-        let Selection { mut subject, mut path, mut property } =
-            Selection::named(name, violates, &self.overrides, &search, registry)?;
-        let is_unchanged =
-            |finding: &&Finding| path.as_ref().is_some_and(|path| is_stored(finding, subject.as_ref(), path));
-        let finding = registry.finding(name).filter(is_unchanged);
-        let example = selection::example(name).filter(|_| violates.is_none() && self.overrides.is_empty());
-        if self.format == Output::Yaml && (finding.is_some() || example.is_some()) {
-            why_untraced(finding.map_or(name, |finding| finding.name)).inspect(|why| warn(why));
-        }
-        // A finding's trace stays its shortest path.
-        if self.format != Output::Yaml
-            && let Some((configuration, story)) = finding.map(Finding::story)
-        {
-            (subject, path) = (registry.resolve(configuration)?, Some(story.parse().map_err(RenderError::Path)?));
-        }
-        let told = example.as_ref().and_then(|one| told_steps(&one.bug.id)).filter(|_| self.format != Output::Yaml);
-        let shortest = told.filter(|_| self.format == Output::Text).zip(example.as_ref()).map(|(_, one)| {
-            let arguments = format!("{} --violates {}", one.configuration, subject.property_name(one.property));
-            format!("{}  {} show {arguments}\n", paragraph("Its trace ends sooner, at the first violation:"), program())
-        });
-        if let Some([configuration, id, steps]) = told {
-            (subject, path) = (registry.resolve(configuration)?, Some(steps.parse().map_err(RenderError::Path)?));
-            property = Some(id.to_owned());
-        }
-        let (shared, subject, detail) = (&subject, subject.as_ref(), self.detail());
-        let text = match (self.format, &path, property.as_deref()) {
+        let selected = Selection::named(name, violates, &self.overrides, &search, registry)?;
+        let text = match (self.format, &selected.path, &selected.property) {
             (_, None, Some(_)) => return Ok(1),
-            (Output::Text, None, None) => violations(subject, &search, registry)?,
-            (Output::Text, Some(path), property) => {
-                let mistake = property.and_then(|property| mistake(&Lab::quick(registry), subject, path, property));
-                let stories = example.as_ref().map(|example| stories_of(example.bug)).unwrap_or_default();
-                let stories = stories.iter().map(|(name, title)| {
-                    format!("{}  {} show {name}\n", paragraph(&format!("The KIP's own story: {title}.")), program())
-                });
-                let title = example.map(|Example { bug, .. }| {
-                    let evidence = check::paragraph(&run_or_read(bug));
-                    format!("{}: {}\n{evidence}In {}:\n", bug.run_name(), bug.title, subject.name())
-                });
-                title.unwrap_or_default()
-                    + &steps::text(subject, path, property, detail, mistake.as_ref(), &[]).map_err(RenderError::Path)?
-                    + &stories.collect::<String>()
+            (Output::Text, None, None) => violations(selected.subject.as_ref(), &search, registry)?,
+            (_, Some(path), property) => {
+                let is_shortest =
+                    self.format == Output::Text && selected.shortest_length(registry) == Some(path.steps());
+                let claim = property.as_deref().map(|id| Claim { id, is_shortest });
+                self.formatted(&selected.subject, path, claim, registry)?
             }
-            (Output::Mermaid, Some(path), _) => subject.mermaid(path).map_err(RenderError::Path)?,
-            (Output::Svg, Some(path), property) if told.is_some() => {
-                subject.story(path).ok_or(NO_PICTURES)?.with_lasting_violations().svg(property)
-            }
-            (Output::Svg, Some(path), property) => subject.story(path).ok_or(NO_PICTURES)?.svg(property),
-            (Output::Html, Some(path), property) => {
-                let property = scenario::main_violation(subject, path, property);
-                let historic = example.and_then(|example| Counterexample::historic(&example, registry));
-                let mut chosen = Scenario::new(Arc::clone(shared), path.clone());
-                chosen.property = property;
-                page(&chosen, historic, registry)?
-            }
-            (Output::Yaml, Some(path), Some(property)) => match &example {
-                Some(example) => show::example_yaml(example, subject, path, registry)?,
-                None => show::yaml(subject, path, property)?,
-            },
-            (_, _, None) => return Err(CliError::Usage("name the violated property with --violates PROPERTY")),
+            (_, None, None) => return Err(NEEDS_PROPERTY),
         };
+        let proposal = Proposal::named(name).filter(|_| self.format == Output::Text && self.overrides.is_empty());
+        let heading = proposal.map(|(ours, proposal)| {
+            let reason = proposal.reason().map(|reason| check::paragraph(&reason)).unwrap_or_default();
+            format!("The design {ours}\n{reason}In our model, {}:\n", selected.subject.name())
+        });
         // The search is over. Stop enforcing its limits, so that a slow reader of the output cannot trigger the time
         // limit.
         drop(search);
-        print(text + &shortest.unwrap_or_default())?;
+        print(heading.unwrap_or_default() + &text)?;
         Ok(0)
+    }
+
+    /// A bug's trace has its shortest run, and every other format has the run that shows its harm.
+    fn show_bug(&self, bug: &NamedBug, registry: &Registry) -> Result<u8, CliError> {
+        if self.format == Output::Html {
+            let entry = Counterexample::named(bug, registry).ok_or(NO_PICTURES)?;
+            print(Pages::new(Mode::Alone, registry).counterexample(&entry)?)?;
+            return Ok(0);
+        }
+        let (run, search) =
+            (if self.format == Output::Yaml { &bug.shortest } else { bug.shown() }, Search::start(&self.limits));
+        let selected = Selection::of_run(run, None, &self.overrides, &search, registry)?;
+        drop(search);
+        let Selection { subject, path: Some(path), .. } = &selected else { return Ok(1) };
+        let id = subject.properties()[subject.find_property(&run.property)?].id;
+        print(match self.format {
+            Output::Yaml => {
+                why_untraced(&bug.name()).inspect(|why| warn(why));
+                let shortest = Violation { subject: Arc::clone(subject), path: path.clone(), property: id };
+                show::bug_yaml(bug, &shortest, registry)?
+            }
+            Output::Text => self.bug_text(bug, &selected, (path, id), registry)?,
+            _ => self.formatted(subject, path, Some(Claim { id, is_shortest: false }), registry)?,
+        })?;
+        Ok(0)
+    }
+
+    /// The title and the steps of the shown run. If `check` reports another length, the text says so first.
+    fn bug_text(
+        &self,
+        bug: &NamedBug,
+        shown: &Selection,
+        (path, id): (&Indices, &str),
+        registry: &Registry,
+    ) -> Result<String, CliError> {
+        let (checked, property) = (registry.resolve(&bug.shortest.configuration)?, &bug.shortest.property);
+        let own = shown.shortest_length(registry);
+        let is_checked = checked.name() == shown.subject.name() && id == property;
+        let shortest = if is_checked { own } else { length::shortest(checked.as_ref(), property, registry) };
+        let is_shortest = [own, shortest] == [Some(path.steps()); 2];
+        let property = checked.property_name(checked.properties()[checked.find_property(property)?].id);
+        let mut text = check::hanging("", &bug.heading());
+        text.extend(bug.past().map(|past| check::paragraph(&run_or_read(past))));
+        if let Some(steps) = shortest.filter(|steps| *steps != path.steps()) {
+            text += &check::paragraph(&format!(
+                "This run takes {} to show the bug. `check {}` reports the shortest violation of {property}, which takes {steps}:",
+                counted(path.steps()),
+                bug.name()
+            ));
+            let _ = writeln!(text, "    {} show {} --violates {property}", program(), scenario::quoted(checked.name()));
+        }
+        let _ = writeln!(text, "In {}:", shown.subject.name());
+        text += &self.formatted(&shown.subject, path, Some(Claim { id, is_shortest }), registry)?;
+        for (name, title) in bug.past().map(stories_of).unwrap_or_default() {
+            let _ =
+                writeln!(text, "{}  {} show {name}", paragraph(&format!("The KIP's own story: {title}.")), program());
+        }
+        Ok(text)
+    }
+
+    /// One path in the chosen format.
+    fn formatted(
+        &self,
+        shared: &Arc<dyn Subject>,
+        path: &Indices,
+        claim: Option<Claim<'_>>,
+        registry: &Registry,
+    ) -> Result<String, CliError> {
+        let (subject, property) = (shared.as_ref(), claim.map(|claim| claim.id));
+        Ok(match self.format {
+            Output::Text => {
+                let mistake = property.and_then(|property| mistake(&Lab::quick(registry), subject, path, property));
+                steps::text(subject, path, claim, self.detail(), mistake.as_ref(), &[]).map_err(RenderError::Path)?
+            }
+            Output::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
+            Output::Svg => {
+                let story = subject.story(path).ok_or(NO_PICTURES)?;
+                let is_past = property.and_then(|id| story.verdict(id)).is_some_and(|one| one.since < story.steps());
+                if is_past { story.with_lasting_violations() } else { story }.svg(property)
+            }
+            Output::Html => {
+                let mut chosen = Scenario::new(Arc::clone(shared), path.clone());
+                chosen.property = scenario::main_violation(subject, path, property);
+                page(&chosen, registry)?
+            }
+            Output::Yaml => show::yaml(subject, path, property.ok_or(NEEDS_PROPERTY)?)?,
+        })
+    }
+
+    /// True if no flag changes the property or the configuration.
+    fn is_plain(&self) -> bool {
+        self.violates.is_none() && self.overrides.is_empty()
     }
 
     /// True if the flags ask for more than a description can give.
     fn needs_steps(&self) -> bool {
-        self.format != Output::Text || self.violates.is_some() || !self.overrides.is_empty()
+        self.format != Output::Text || !self.is_plain()
     }
 
     fn show_scenario(&self, chosen: &Scenario, registry: &Registry) -> Result<u8, CliError> {
@@ -283,7 +332,11 @@ impl Arguments {
                 let lab = Storyline::lab(chosen.story.as_ref(), registry);
                 let mistake = property.and_then(|property| mistake(&lab, subject, path, property));
                 let mut text = title.as_ref().map(|title| format!("{title}\n")).unwrap_or_default();
-                text += &steps::text(subject, path, property, self.detail(), mistake.as_ref(), headings)
+                // A story's own search has found its run, and `check` reports the same length.
+                let is_told = chosen.story.is_some() && self.steps.is_empty();
+                let is_shortest = |id| is_told || length::shortest(subject, id, registry) == Some(path.steps());
+                let claim = property.map(|id| Claim { id, is_shortest: is_shortest(id) });
+                text += &steps::text(subject, path, claim, self.detail(), mistake.as_ref(), headings)
                     .map_err(RenderError::Path)?;
                 text.extend(scenario::unviolated(subject, path).iter().chain(notes).map(|note| paragraph(note)));
                 if self.steps.is_empty() || problem.is_some() { text } else { text + &scenario::ending(subject, path)? }
@@ -295,7 +348,7 @@ impl Arguments {
                 saved.yaml
             }
             Output::Svg => story.with_lasting_violations().svg(property),
-            Output::Html => page(chosen, None, registry)?,
+            Output::Html => page(chosen, registry)?,
         })?;
         Ok(problem.as_deref().inspect(|problem| warn(problem)).filter(|_| !is_trace).map_or(0, |_| *problem_code))
     }
@@ -315,9 +368,9 @@ impl Arguments {
 }
 
 /// One file with the page that the gallery has for a violation, or else with the plain steps.
-fn page(chosen: &Scenario, historic: Option<Counterexample>, registry: &Registry) -> Result<String, CliError> {
+fn page(chosen: &Scenario, registry: &Registry) -> Result<String, CliError> {
     let pages = Pages::new(Mode::Alone, registry);
-    if let Some(entry) = historic.or_else(|| chosen.page(registry)) {
+    if let Some(entry) = chosen.page(registry) {
         return Ok(pages.counterexample(&entry)?);
     }
     chosen.plain_page(&pages).ok_or(NO_PICTURES)

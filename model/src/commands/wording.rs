@@ -3,14 +3,13 @@
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::FIXED;
 
-use crate::bugs::Known;
 use crate::engine::keys::text;
 use crate::question_file::last_values;
 use crate::registry::Registry;
 use crate::registry::custom::{Custom, Question};
 use crate::registry::names::Name;
 use crate::render::bug::run_or_read;
-use crate::route::{Example, bugs_named};
+use crate::route::{NamedBug, bugs_named};
 
 /// As in "KIP-279 undone" or "brokers=3".
 pub(super) fn change((key, value): &(String, String)) -> String {
@@ -52,13 +51,8 @@ pub(super) fn own_rules(given: &Question, registry: &Registry) -> Vec<(String, S
 /// Says which design the name of a bug in Kafka's history stands for, where it is only one, and whether Kafka ran it.
 pub(super) fn meaning_of(name: &str, registry: &Registry) -> Option<String> {
     let name = name.split(':').next().filter(|name| !name.contains('/'))?;
-    let mut bugs = bugs_named(name, registry).into_iter();
-    let example = bugs.find_map(|bug| if let Known::Fixed(bug) = bug { Example::of(bug) } else { None })?;
-    let design =
-        if example.bug.is_withdrawn() { "a planted bug that resembles it" } else { "the design before its fix" };
-    Some(format!(
-        "Only one design ran. {name} starts from {design}, {}. {}",
-        example.configuration,
-        run_or_read(example.bug)
-    ))
+    let mut bugs = bugs_named(name, registry).into_iter().filter_map(NamedBug::of);
+    let (bug, run) = bugs.find_map(|bug| Some((bug.past()?, bug.shortest)))?;
+    let design = if bug.is_withdrawn() { "a planted bug that resembles it" } else { "the design before its fix" };
+    Some(format!("Only one design ran. {name} starts from {design}, {}. {}", run.configuration, run_or_read(bug)))
 }

@@ -1,6 +1,7 @@
 //! Lists the counterexamples for the explorer's index page: the Kafka bugs in `docs/findings`, and every violation that
 //! `export` writes as a trace.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use fencepost_fixtures::open::{Document, corpus};
@@ -9,6 +10,7 @@ use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::history::{Bug, history};
 use serde::Serialize;
 
+use crate::bugs::Known;
 use crate::cause::{Cause, Diagnosis, Lab, Length};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::Indices;
@@ -18,8 +20,8 @@ use crate::matrix::Matrix;
 use crate::registry::names::{Name, trace_id_prefix};
 use crate::registry::{Registry, RenderError, Subject, variant_of_release};
 use crate::render::saved::Saved;
-use crate::render::{scenario, show};
-use crate::route::{Example, told_steps};
+use crate::render::{length, scenario, show};
+use crate::route::{NamedBug, Violation};
 
 /// A section of the index.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -42,6 +44,9 @@ pub(crate) struct Counterexample {
     pub(crate) property_id: &'static str,
     #[serde(skip)]
     pub(crate) subject: Arc<dyn Subject>,
+    /// The bug whose name opens it.
+    #[serde(skip)]
+    pub(super) named: Option<NamedBug>,
     /// The finding that causes the violation.
     #[serde(skip)]
     pub(crate) finding: Option<&'static Finding>,
@@ -66,7 +71,10 @@ pub(crate) struct Counterexample {
     pub(super) protocol: String,
     variant: String,
     property: &'static str,
-    steps: Option<u64>,
+    /// The length of the shortest violation.
+    steps: Option<usize>,
+    /// The length of the run on its page, if that is a stored one.
+    shown_steps: Option<usize>,
     /// The trace of steps that a user has chosen.
     #[serde(skip)]
     trace: Option<Result<Saved, RenderError>>,
@@ -80,41 +88,33 @@ pub(crate) struct Counterexample {
 
 /// All stored counterexamples, with the findings first and in order of harm. No trace is parsed and no search runs.
 pub(crate) fn counterexamples(registry: &Registry) -> Vec<Counterexample> {
-    let mut all = Vec::new();
+    let findings = FINDINGS.iter().filter(|finding| registry.finding(finding.name).is_some()).map(Known::Finding);
+    let named = findings.chain(history().bugs.iter().map(Known::Fixed)).filter_map(NamedBug::of);
+    let (mut all, past): (Vec<_>, Vec<_>) =
+        named.filter_map(|bug| Counterexample::named(&bug, registry)).partition(|one| one.finding.is_some());
     for entry in &registry.protocols {
-        let matrix = Matrix::embedded(entry.name);
-        let findings = FINDINGS.iter().map(|one| (one.name, one.title, one.configuration, one.properties[0], &[][..]));
-        let open_goals = entry.open_goals();
-        let goals = entry.goals.iter().chain(&open_goals).filter_map(|goal| {
-            let Aim::Violation(id) = goal.aim else { return None };
-            let is_finding = FINDINGS
-                .iter()
-                .any(|finding| finding.configuration == goal.configuration && finding.properties[0] == id);
-            (!is_finding).then_some((
-                goal.id.as_str(),
-                goal.title.as_str(),
-                goal.configuration.as_str(),
-                id,
-                &goal.rests_on[..],
-            ))
-        });
-        for (name, title, configuration, id, sources) in findings.chain(goals) {
-            let Some(subject) = entry.subject(configuration) else { continue };
-            let lists_it = |one: &&Finding| one.properties.contains(&id) && one.shows_in(configuration);
-            let finding = Finding::named(name).or_else(|| FINDINGS.iter().find(lists_it));
-            let mut one = Counterexample::new(name.to_owned(), Arc::clone(subject), id, finding);
-            (one.slug, one.title) = (name.replace('/', "--"), title.to_owned());
-            one.steps = matrix.row(configuration).and_then(|row| row.fails.get(id).copied());
-            if let Some(path) = one.story().and_then(|(_, path)| path.parse::<Indices>().ok()) {
-                one.steps = Some(path.steps() as u64);
+        for goal in entry.goals.iter().chain(&entry.open_goals()) {
+            let Aim::Violation(id) = goal.aim else { continue };
+            let Some(subject) = entry.subject(&goal.configuration) else { continue };
+            if FINDINGS.iter().any(|finding| finding.configuration == goal.configuration && finding.properties[0] == id)
+            {
+                continue;
             }
-            one.cites.extend(
-                sources.iter().filter(|source| source.starts_with("KAFKA-") || source.starts_with("KIP-")).cloned(),
-            );
+            let finding = FINDINGS.iter().find(|one| one.properties.contains(&id) && one.shows_in(&goal.configuration));
+            let mut one = Counterexample::new(goal.id.as_str().to_owned(), Arc::clone(subject), id, finding);
+            (one.slug, one.title) = (one.name.replace('/', "--"), goal.title.clone());
+            let sources =
+                goal.rests_on.iter().filter(|source| source.starts_with("KAFKA-") || source.starts_with("KIP-"));
+            one.cites.extend(sources.cloned());
             all.push(one);
         }
     }
-    all.extend(history().bugs.iter().filter_map(|bug| Counterexample::historic(&Example::of(bug)?, registry)));
+    all.extend(past);
+    let mut matrices = HashMap::new();
+    for one in &mut all {
+        let matrix = matrices.entry(one.protocol.clone()).or_insert_with(|| Matrix::embedded(&one.protocol));
+        one.steps = length::recorded(matrix, &one.configuration, one.property_id);
+    }
     all.sort_by_key(|one| (one.group, one.finding.map(Finding::rank)));
     all
 }
@@ -169,7 +169,9 @@ impl Counterexample {
             explanation: None,
             kafka_bug: None,
             cause: None,
+            named: None,
             steps: None,
+            shown_steps: None,
             trace: None,
             headings: Vec::new(),
             notes: Vec::new(),
@@ -183,18 +185,26 @@ impl Counterexample {
         }
     }
 
-    /// The page of a bug in Kafka's history. Returns `None` if the registry lacks its model.
-    pub(crate) fn historic(example: &Example, registry: &Registry) -> Option<Self> {
-        let (bug, subject) = (example.bug, registry.resolve(&example.configuration).ok()?);
+    /// The page that a bug's name opens. Returns `None` if the registry lacks its model.
+    pub(crate) fn named(bug: &NamedBug, registry: &Registry) -> Option<Self> {
+        let subject = registry.resolve(&bug.shortest.configuration).ok()?;
+        let id = subject.properties()[subject.find_property(&bug.shortest.property).ok()?].id;
+        let one = Self {
+            slug: normalized(&bug.name()),
+            bug: bug.name(),
+            title: bug.known.title().to_owned(),
+            path: bug.shortest.path.clone(),
+            shown_steps: bug.shown().path.as_ref().map(Indices::steps),
+            named: Some(bug.clone()),
+            ..Self::new(bug.name(), subject, id, bug.finding())
+        };
+        let Some(past) = bug.past() else { return Some(one) };
         Some(Self {
-            slug: normalized(&bug.id),
-            bug: bug.id.clone(),
-            group: if bug.is_withdrawn() { Group::Mutant } else { Group::History },
-            title: format!("{}: {}", bug.run_name(), bug.title),
-            cites: bug.names.iter().filter(|name| !bug.title.contains(*name)).cloned().collect(),
-            kafka_bug: Some(bug),
-            path: example.path.clone(),
-            ..Self::new(bug.id.clone(), subject, example.property, None)
+            group: if past.is_withdrawn() { Group::Mutant } else { Group::History },
+            title: bug.heading(),
+            cites: past.names.iter().filter(|name| !past.title.contains(*name)).cloned().collect(),
+            kafka_bug: Some(past),
+            ..one
         })
     }
 
@@ -211,7 +221,7 @@ impl Counterexample {
         let one = Self::new(name, Arc::clone(subject), id, finding);
         let bug = format!("{} {}", subject.name(), one.bug);
         let explanation = cause.as_ref().filter(|_| finding.is_none()).and_then(|one| one.words(Length::Long));
-        let (kafka_bug, steps) = (cause.as_ref().and_then(Diagnosis::kafka_bug), Some(path.steps() as u64));
+        let (kafka_bug, steps) = (cause.as_ref().and_then(Diagnosis::kafka_bug), Some(path.steps()));
         Self { explanation, kafka_bug, cause, group: Group::Own, steps, path: Some(path), bug, ..one }
     }
 
@@ -245,23 +255,22 @@ impl Counterexample {
         Self { trace: Some(trace), headings, notes, trace_notes, ..self }
     }
 
-    /// The configuration and the path of a bug whose page does not show the shortest path.
-    pub(super) fn story(&self) -> Option<(&'static str, &'static str)> {
-        let finding = Finding::named(&self.name).filter(|finding| !finding.notes.story.is_empty());
-        finding
-            .map(Finding::story)
-            .or_else(|| told_steps(&self.name).map(|[configuration, _, path]| (configuration, path)))
+    /// True if the page shows another run than the trace has.
+    pub(super) fn has_story(&self) -> bool {
+        self.named.as_ref().is_some_and(|bug| *bug.shown() != bug.shortest)
     }
 
-    /// The id of the property that the page explains.
-    pub(super) fn told_property(&self) -> &'static str {
-        told_steps(&self.name).map_or(self.property_id, |[_, property, _]| property)
+    /// The run of its trace.
+    pub(super) fn shortest(&self) -> Result<Violation, RenderError> {
+        Ok(Violation { subject: Arc::clone(&self.subject), path: self.path()?, property: self.property_id })
     }
 
-    /// The configuration and the path that the page shows.
-    pub(super) fn told(&self, registry: &Registry) -> Result<(Arc<dyn Subject>, Indices), RenderError> {
-        let Some((configuration, path)) = self.story() else { return Ok((Arc::clone(&self.subject), self.path()?)) };
-        Ok((registry.resolve(configuration).map_err(|error| RenderError::Trace(error.to_string()))?, path.parse()?))
+    /// The run that the page shows.
+    pub(super) fn shown(&self, registry: &Registry) -> Result<Violation, RenderError> {
+        match self.named.as_ref().filter(|_| self.has_story()) {
+            Some(bug) => bug.shown().open(registry, &Limits::default()).map_err(RenderError::Trace),
+            None => self.shortest(),
+        }
     }
 
     pub(super) fn is_chosen(&self) -> bool {
@@ -274,12 +283,9 @@ impl Counterexample {
 
     /// Returns the counterexample's stored path. A protocol from another crate has no stored paths, so this searches
     /// for one.
-    pub(crate) fn path(&self) -> Result<Indices, RenderError> {
+    fn path(&self) -> Result<Indices, RenderError> {
         if let Some(path) = &self.path {
             return Ok(path.clone());
-        }
-        if let Some(finding) = Finding::named(&self.name) {
-            return Ok(finding.path.parse()?);
         }
         if let Some(document) = self.stored()
             && let Origin::Counterexample { path, .. } = &document.header().origin
@@ -292,16 +298,16 @@ impl Counterexample {
     }
 
     /// The trace that `show NAME --format yaml` prints.
-    pub(crate) fn yaml(&self, path: &Indices, registry: &Registry) -> Result<String, RenderError> {
+    pub(crate) fn yaml(&self, shortest: &Violation, registry: &Registry) -> Result<String, RenderError> {
         if let Some(trace) = &self.trace {
             return trace.clone().map(|saved| saved.yaml);
         }
-        if let Some(example) = history().bugs.iter().find(|bug| bug.id == self.name).and_then(Example::of) {
-            return show::example_yaml(&example, self.subject.as_ref(), path, registry);
+        if let Some(bug) = &self.named {
+            return show::bug_yaml(bug, shortest, registry);
         }
         match self.stored() {
             Some(document) => document.to_yaml().map_err(|error| RenderError::Trace(error.message)),
-            None => show::yaml(self.subject.as_ref(), path, self.property_id),
+            None => show::yaml(self.subject.as_ref(), &shortest.path, self.property_id),
         }
     }
 }

@@ -17,7 +17,7 @@ use crate::registry::shipped::Shipped;
 use crate::registry::{Registry, RenderError, Subject};
 use crate::render::bug::run_or_read;
 use crate::render::scenario;
-use crate::route::{mistake_in, why_untraced};
+use crate::route::{NamedBug, Violation, mistake_in, why_untraced};
 use crate::story::stories_of;
 
 /// Appears in every page, so that a gallery can be told from a user's files.
@@ -90,7 +90,7 @@ impl<'a> Pages<'a> {
     /// A finding's page of the manual. `written` are the findings that have one, and `entries` all counterexamples.
     pub(crate) fn finding(&self, finding: &Finding, written: &[&Finding], entries: &[Counterexample]) -> String {
         let is_its_own = |entry: &&Counterexample| {
-            Finding::named(&entry.name).is_some_and(|one| one.page_file() == finding.page_file())
+            entry.named.as_ref().and_then(NamedBug::finding).is_some_and(|one| one.page_file() == finding.page_file())
         };
         let counterexamples: Vec<_> = entries.iter().filter(is_its_own).collect();
         let body = Value::from_safe_string(manual::body(finding, written));
@@ -120,7 +120,9 @@ impl<'a> Pages<'a> {
     }
 
     pub(crate) fn counterexample(&self, entry: &Counterexample) -> Result<String, RenderError> {
-        let ((subject, path), property) = (entry.told(self.1)?, entry.told_property());
+        let shown = entry.shown(self.1)?;
+        let shortest = if entry.has_story() { entry.shortest()? } else { shown.clone() };
+        let Violation { subject, path, property } = shown;
         let unfit = || RenderError::Trace(format!("the path of {} no longer fits the model", entry.name));
         let story = subject.story(&path).ok_or_else(unfit)?;
         let verdict = story.verdict(property).ok_or_else(unfit)?;
@@ -148,17 +150,16 @@ impl<'a> Pages<'a> {
         let finding = entry.finding.map(|finding| {
             context! { name => finding.name, reproductions => reproductions(finding), notes => finding.notes, page => manual::link(finding) }
         });
-        let (yaml, no_trace) =
-            match entry.yaml(&if entry.story().is_some() { entry.path()? } else { path.clone() }, self.1) {
-                Ok(yaml) => (Some(yaml), None),
-                Err(error) => (None, Some(error.to_string())),
-            };
+        let (yaml, no_trace) = match entry.yaml(&shortest, self.1) {
+            Ok(yaml) => (Some(yaml), None),
+            Err(error) => (None, Some(error.to_string())),
+        };
         let context = context! {
             entry, finding, runs, fixed, yaml, no_trace,
             configuration => subject.name(),
             property => subject.property_name(property),
             property_id => property,
-            has_story => entry.story().is_some(),
+            has_story => entry.has_story(),
             mistake => context! { step => mistake.step, heading => mistake.heading(), why => mistake.why, instead => mistake.instead },
             run_or_read => entry.kafka_bug.map(run_or_read),
             stories => entry.kafka_bug.map(stories_of).unwrap_or_default(),

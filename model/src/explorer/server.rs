@@ -12,7 +12,6 @@
 //! | `/...` | Stateright's routes for the configuration on the command line; without one, `/` is the index |
 
 use std::io;
-use std::sync::Arc;
 
 use super::backend::{Backends, Host};
 use super::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
@@ -21,6 +20,7 @@ use super::manual;
 use super::pages::{ASSETS, Mode, Pages};
 use super::proxy::View;
 use crate::registry::Registry;
+use crate::route::Violation;
 
 enum Response {
     Content(String),
@@ -115,11 +115,9 @@ impl Site<'_> {
         if let (Some("explore"), Some(slug)) = (parts.next(), parts.next())
             && let Some(entry) = entry(slug).or_else(|| entry(slug.strip_suffix("--story")?))
         {
-            let shortest = || Ok((Arc::clone(&entry.subject), entry.path()?));
-            let (subject, path) =
-                if slug == entry.slug { shortest() } else { entry.told(self.registry) }.map_err(io::Error::other)?;
+            let run = if slug == entry.slug { entry.shortest() } else { entry.shown(self.registry) };
+            let Violation { subject, path, property } = run.map_err(io::Error::other)?;
             let Some(inner) = parts.next() else { return Ok(Response::Redirect(format!("/{route}/#/steps/{path}"))) };
-            let property = if slug == entry.slug { entry.property_id } else { entry.told_property() };
             let (property, title) = (Some(property.to_owned()), Some(entry.title.clone()));
             return forward(&View { subject, path, property, title }, inner);
         }

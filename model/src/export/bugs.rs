@@ -17,8 +17,7 @@ use super::{ExportError, Options, Report, file, to_yaml};
 use crate::bugs::Known;
 use crate::cause::{Repair, repaired};
 use crate::engine::keys::text;
-use crate::engine::limits::{Limits, Silent};
-use crate::engine::path::Indices;
+use crate::engine::limits::Limits;
 use crate::engine::program;
 use crate::engine::protocol::{Aim, Goal};
 use crate::registry::custom::Question;
@@ -30,18 +29,10 @@ use crate::render::saved::common_steps;
 use crate::render::scenario::quoted;
 use crate::render::show;
 use crate::render::unmodelled::without_steps;
-use crate::route::{Example, why_untraced};
+use crate::route::{NamedBug, Violation, why_untraced};
 
 /// The folder of these traces within a protocol's. No goal has a trace there.
 pub(super) const FOLDER: &str = "bugs";
-
-/// A bug's violation, in the design that its traces record.
-struct Violation {
-    subject: Arc<dyn Subject>,
-    path: Indices,
-    /// The id of the violated property.
-    property: String,
-}
 
 /// A counterexample and its twin.
 struct Pair {
@@ -125,47 +116,19 @@ fn write(root: &Path, traces: &[&Document]) -> Result<Vec<String>, ExportError> 
     Ok(changes)
 }
 
-impl Violation {
-    /// The error says why the bug has none.
-    fn of(bug: Known, registry: &Registry, limits: &Limits) -> Result<Self, String> {
-        let resolve = |name: &str| registry.resolve(name).map_err(|error| paragraph(&error.to_string()));
-        let stored = |configuration: &str, property: &str, path: &str| {
-            let path = path.parse().expect("a stored path is valid");
-            Ok(Self { subject: resolve(configuration)?, path, property: property.to_owned() })
-        };
-        let missing = || format!("  {}", without_steps(bug));
-        let example = match bug {
-            Known::Finding(finding) if finding.path.is_empty() => return Err(missing()),
-            Known::Finding(finding) => return stored(finding.configuration, finding.properties[0], finding.path),
-            Known::Limit(limit, protocol) => {
-                let steps = limit.steps(protocol).ok_or_else(missing)?;
-                return stored(&steps.configuration, &steps.property, &steps.path);
-            }
-            Known::Fixed(bug) => Example::of(bug).ok_or_else(missing)?,
-        };
-        let (subject, property) = (resolve(&example.configuration)?, example.property.to_owned());
-        let shortest = || subject.shortest(subject.find_property(&property).ok()?, limits, &Silent).path;
-        let lost = || paragraph("The model no longer has its counterexample.");
-        let path = example.path.clone().or_else(shortest).ok_or_else(lost)?;
-        let Some(release) = example.release() else { return Ok(Self { subject, path, property }) };
-        let case = example.moved_to(release, &path, registry).ok_or_else(lost)?;
-        Ok(Self { subject: case.custom.subject, path: case.path, property })
-    }
-}
-
 impl Pair {
     /// The error has indented lines that say why the bug has no regression test.
     fn of(bug: Known, registry: &Registry, limits: &Limits) -> Result<Self, String> {
         let name = bug.name().replace(' ', "-");
-        let Violation { subject, path, property } = Violation::of(bug, registry, limits)?;
+        let named = NamedBug::of(bug).ok_or_else(|| format!("  {}", without_steps(bug)))?;
+        let traced = named.shortest.open(registry, limits).and_then(|run| named.traced(&run, registry));
+        let Violation { subject, path, property } = traced.map_err(|why| paragraph(&why))?;
         let refuse = |why: &str| format!("{}  To see its steps: {} show {name}\n", paragraph(why), program());
         if let Some(why) = why_untraced(&bug.name()) {
             return Err(refuse(&why));
         }
         let (fixed, undo) = with_fix(bug, subject.as_ref(), registry).map_err(|why| refuse(&why))?;
-        let property = subject.properties().into_iter().find(|one| one.id == property);
-        let property = property.ok_or_else(|| refuse("It is about endless work, and a trace has an end."))?;
-        let goal = goal(bug, subject.name(), property.id);
+        let goal = goal(bug, subject.name(), property);
         let no_trace = |error| refuse(&format!("No trace has its steps: {error}."));
         let mut counterexample = subject.any_trace(&goal, &path).map_err(no_trace)?;
         if let Known::Fixed(bug) = bug {

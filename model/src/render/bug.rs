@@ -11,7 +11,7 @@ use crate::bugs::{Known, Outcome, Presence, in_words, lines, runs, runs_of_fixed
 use crate::cause::Limit;
 use crate::engine::program;
 use crate::findings::Finding;
-use crate::route::Example;
+use crate::route::NamedBug;
 use crate::settings::{ASSUMPTION, Effect, Loss, exception};
 
 /// The words that introduce the conditions with each effect, and those that join them.
@@ -119,7 +119,7 @@ fn of_fixed(bug: &'static Bug) -> (Vec<String>, Vec<String>) {
     facts.extend(
         history().bugs.iter().filter(is_sibling).map(|other| format!("See also {}: {}.", other.id, other.title)),
     );
-    if Example::of(bug).is_none() {
+    if NamedBug::of(Known::Fixed(bug)).is_none() {
         facts.push(format!("No model has a counterexample for it. {}", instead(Known::Fixed(bug))));
         return (facts, Vec::new());
     }

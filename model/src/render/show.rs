@@ -10,11 +10,11 @@ use fencepost_fixtures::trace::{Header, Origin};
 use fencepost_fixtures::variants::design::PRESENT;
 use fencepost_fixtures::variants::history::{Bug, history};
 
-use super::steps::{self, Detail};
+use super::steps::{self, Claim, Detail};
 use crate::engine::path::{Indices, PathError};
 use crate::engine::protocol::{Aim, Goal};
 use crate::registry::{Registry, RenderError, Subject, UnknownName};
-use crate::route::Example;
+use crate::route::{NamedBug, Violation};
 
 /// The output format of `show`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
@@ -175,7 +175,7 @@ pub fn fits(file: &Path, subject: &dyn Subject, source: &Source) -> Result<(), S
 
 /// A path as numbered steps with their changes. If it violates `property`, the text ends with the harm.
 pub fn text(subject: &dyn Subject, path: &Indices, property: Option<&str>) -> Result<String, PathError> {
-    steps::text(subject, path, property, Detail::Changes, None, &[])
+    steps::text(subject, path, property.map(Claim::shortest), Detail::Changes, None, &[])
 }
 
 /// Returns any counterexample as a YAML trace, even one that `export` does not write. The trace id is derived from the
@@ -186,28 +186,20 @@ pub fn yaml(subject: &dyn Subject, path: &Indices, property: &str) -> Result<Str
         .map_err(|error| RenderError::Trace(error.message))
 }
 
-/// The trace of a bug's example, which is `path` in `subject`, under the rules of a release that has the bug.
-pub(crate) fn example_yaml(
-    example: &Example,
-    subject: &dyn Subject,
-    path: &Indices,
-    registry: &Registry,
-) -> Result<String, RenderError> {
-    let Example { bug, property, .. } = example;
-    if bug.is_withdrawn() {
-        let mut trace = counterexample(subject.name(), subject, path, property)?;
-        trace.header_mut().rests_on = vec![bug.run_name()];
-        return trace.to_yaml().map_err(|error| RenderError::Trace(error.message));
-    }
-    let Some(release) = example.release() else { return yaml(subject, path, property) };
-    let lost = || RenderError::Trace(format!("the steps of {} do not show it in Kafka {release}", bug.id));
-    let case = example.moved_to(release, path, registry).ok_or_else(lost)?;
-    let released = bug.released_example.as_ref().map(|configuration| format!("{}/{configuration}", bug.protocol));
-    let named = released.as_deref().unwrap_or(subject.name());
-    let mut trace = counterexample(named, case.custom.subject.as_ref(), &case.path, property)?;
+/// The trace of a bug's shortest run. That of a bug in Kafka's history follows a release that has the bug.
+pub(crate) fn bug_yaml(named: &NamedBug, shortest: &Violation, registry: &Registry) -> Result<String, RenderError> {
+    let Violation { subject, path, property } = named.traced(shortest, registry).map_err(RenderError::Trace)?;
+    let in_release = named.past().zip(named.release());
+    let released = in_release.and_then(|(bug, _)| Some(format!("{}/{}", bug.protocol, bug.released_example.as_ref()?)));
+    let id = released.as_deref().unwrap_or(shortest.subject.name());
+    let mut trace = counterexample(id, subject.as_ref(), &path, property)?;
     let header = trace.header_mut();
-    header.rests_on = vec![format!("{} in Kafka {release}", bug.id)];
-    header.mutant = bug.traced_mutant().map(str::to_owned).or(header.mutant.take());
+    if let Some((bug, release)) = in_release {
+        header.rests_on = vec![format!("{} in Kafka {release}", bug.id)];
+        header.mutant = bug.traced_mutant().map(str::to_owned).or(header.mutant.take());
+    } else if let Some(bug) = named.past().filter(|bug| bug.is_withdrawn()) {
+        header.rests_on = vec![bug.run_name()];
+    }
     trace.to_yaml().map_err(|error| RenderError::Trace(error.message))
 }
 

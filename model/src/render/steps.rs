@@ -21,21 +21,37 @@ pub(crate) enum Detail {
     Full,
 }
 
+/// The property that a path is meant to violate.
+#[derive(Clone, Copy)]
+pub(crate) struct Claim<'a> {
+    pub(crate) id: &'a str,
+    /// True if no shorter path violates it in this configuration. Only then does the text say that it "fails in" that many steps.
+    pub(crate) is_shortest: bool,
+}
+
+impl<'a> Claim<'a> {
+    pub(crate) fn shortest(id: &'a str) -> Self {
+        Self { id, is_shortest: true }
+    }
+}
+
 /// Each of the `headings` follows its number of steps.
 pub(crate) fn text(
     subject: &dyn Subject,
     path: &Indices,
-    property: Option<&str>,
+    claim: Option<Claim<'_>>,
     detail: Detail,
     mistake: Option<&Mistake>,
     headings: &[(usize, String)],
 ) -> Result<String, PathError> {
+    let (property, is_shortest) = (claim.map(|claim| claim.id), claim.is_some_and(|claim| claim.is_shortest));
     let (steps, violated, story) = (path.steps(), subject.violated(path)?, subject.story(path));
     let verdict = story.as_ref().zip(property).and_then(|(story, property)| story.verdict(property));
     let claim = violated.iter().find(|claim| property == Some(claim.id)).map(|claim| (claim.id, claim.statement));
     let mut text = match claim.or(verdict.map(|verdict| (verdict.id, verdict.statement))) {
         Some((id, statement)) => {
-            format!("{} \"{statement}\" fails in {}:\n", subject.property_title(id), counted(steps))
+            let result = if is_shortest { "fails in" } else { "is violated in this run of" };
+            format!("{} \"{statement}\" {result} {}:\n", subject.property_title(id), counted(steps))
         }
         None => format!("{} of {}:\n", counted(steps), subject.name()),
     };

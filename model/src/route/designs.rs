@@ -6,6 +6,7 @@ use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
 use serde::Deserialize;
 
+use super::Proposal;
 use crate::bugs::{Known, Setup, in_words, lines};
 
 #[derive(Deserialize)]
@@ -14,6 +15,10 @@ pub(crate) struct Designs {
     /// Each protocol's question, with the bugs that Kafka has released.
     pub(crate) overview: IndexMap<String, Vec<Design>>,
     pub(crate) kips: IndexMap<String, Kip>,
+    /// The designs that the KIPs discussed, by our names for them.
+    pub(super) proposals: IndexMap<String, Proposal>,
+    /// The words for a property in a table's row, by its name.
+    labels: IndexMap<String, String>,
     /// The bounds and the path of a bug's trace, if the steps of its example do not show it in its release.
     pub(super) exported: IndexMap<String, [String; 2]>,
     /// The configuration, the property and the path of a bug's text and page, if its example stops before the harm.
@@ -29,9 +34,9 @@ pub(crate) struct Kip {
     /// Base configurations, each with the rules that its alternatives change.
     #[serde(default)]
     pub(super) alternatives: IndexMap<String, Vec<String>>,
-    /// The name of each rejected design, with the configuration and the id of the property that show its flaw.
+    /// The names of the proposals that it did not take.
     #[serde(default)]
-    pub(crate) rejected: IndexMap<String, [String; 2]>,
+    pub(crate) rejected: Vec<String>,
     /// For each `PROTOCOL/BOUNDS`, the variants that the reports must have, because a release had them.
     pub(super) reported: IndexMap<String, Vec<String>>,
 }
@@ -42,8 +47,14 @@ pub(crate) struct Wording {
     /// The main bounds in words. `{key}` stands for that bound's value, summed over the brokers, and `(s)`
     /// for the plural ending of the noun after it.
     pub(crate) bounds: String,
-    /// The name of each property that the KIP is about, with its row's label.
-    pub(crate) properties: IndexMap<String, String>,
+    /// The names of the properties that the KIP is about.
+    pub(crate) properties: Vec<String>,
+}
+
+impl Wording {
+    pub(crate) fn has_row(&self, property: &str) -> bool {
+        self.properties.iter().any(|name| name == property)
+    }
 }
 
 /// A row of the overview.
@@ -63,6 +74,11 @@ pub(crate) fn designs() -> &'static Designs {
         yaml::from_str(include_str!("../../designs.yaml")).unwrap_or_else(|error| panic!("{}", error.message))
     });
     &DESIGNS
+}
+
+/// The words for the property with this name in a table's row. A property without any keeps its name.
+pub(crate) fn label(property: &str) -> &str {
+    designs().labels.get(property).map_or(property, String::as_str)
 }
 
 /// A bug's releases, and what fixed it. A finding has the releases on which a run of Kafka showed it.

@@ -5,20 +5,20 @@ use fencepost_fixtures::variants::bug_names::normalized;
 
 use super::designs::Wording;
 use super::nouns::meant_keys;
-use super::{designs, in_release, kafka_bugs_named, with_meant_keys};
+use super::{Proposal, designs, in_release, kafka_bugs_named, with_meant_keys};
 use crate::bugs::Known;
 use crate::engine::keys::text;
 use crate::registry::custom::{Question, QuestionError};
 use crate::registry::names::Name;
 use crate::registry::{GENERAL, Registry};
 
-/// A column of a KIP's table.
+/// A column of the table of a KIP or a bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum, strum::Display, strum::VariantArray)]
 #[strum(serialize_all = "lowercase")]
 pub(crate) enum Column {
-    /// The design before the KIP
+    /// The design before the KIP or the fix
     Before,
-    /// That design with the KIP
+    /// That design with the KIP or the fix
     With,
     /// The latest release of Kafka
     Latest,
@@ -45,22 +45,13 @@ pub(crate) struct Promise {
     pub(crate) changes: Option<Question>,
 }
 
-/// A design that a KIP rejected, in the bounds that show its flaw.
+/// A design that a KIP did not take, in the bounds that show its flaw.
 #[derive(Clone, Debug)]
 pub(crate) struct Rejected {
     pub(crate) name: &'static str,
     pub(crate) configuration: String,
-    /// The id of the property in question.
-    pub(crate) property: &'static str,
+    pub(crate) proposal: &'static Proposal,
     pub(crate) changes: Option<Question>,
-}
-
-impl Rejected {
-    pub(crate) fn named(name: &str) -> Option<Self> {
-        let mut all = designs().kips.values().flat_map(|kip| &kip.rejected);
-        let (name, [configuration, property]) = all.find(|(own, _)| own.eq_ignore_ascii_case(name))?;
-        Some(Self { name, configuration: configuration.clone(), property, changes: None })
-    }
 }
 
 /// The full name of `configuration` with the user's bounds, conditions and walks, and those changes if they have an effect.
@@ -122,9 +113,10 @@ impl Comparison {
             let [with, latest] = [with_rules(&before, &format!("{kip}=applied"))?, today(&before, registry)?];
             all.promises.push(Promise { columns: [before, with, latest], wording, changes });
         }
-        for one in plan.rejected.keys().filter(|_| with_rejected).filter_map(|name| Rejected::named(name)) {
-            let (configuration, changes) = changed(&one.configuration, kip, changes, registry)?;
-            all.rejected.push(Rejected { configuration, changes, ..one });
+        for name in plan.rejected.iter().filter(|_| with_rejected) {
+            let proposal = &designs().proposals[name];
+            let (configuration, changes) = changed(&proposal.configuration, kip, changes, registry)?;
+            all.rejected.push(Rejected { name, configuration, proposal, changes });
         }
         // The other rows have bounds of their own, so they do not answer a question about the user's.
         if all.promises.iter().any(|promise| promise.changes.is_some()) {
@@ -144,7 +136,7 @@ impl Comparison {
 
     /// True if one of the KIP's own tables has this configuration, and this property of it if one is given.
     pub(crate) fn shows(&self, configuration: &str, property: Option<&str>) -> bool {
-        let has_row = |promise: &Promise| property.is_none_or(|name| promise.wording.properties.contains_key(name));
+        let has_row = |promise: &Promise| property.is_none_or(|name| promise.wording.has_row(name));
         self.promises.iter().any(|promise| promise.columns.iter().any(|name| name == configuration) && has_row(promise))
             || property.is_none() && self.rejected.iter().any(|one| one.configuration == configuration)
     }
@@ -157,6 +149,6 @@ impl Comparison {
 }
 
 /// The latest release within the bounds of `before`, under the name of its row in the matrix.
-fn today(before: &str, registry: &Registry) -> Result<String, QuestionError> {
+pub(super) fn today(before: &str, registry: &Registry) -> Result<String, QuestionError> {
     Ok(registry.customize(&in_release(before, KafkaRelease::latest(), registry)?)?.row_name().to_owned())
 }

@@ -2,34 +2,41 @@
 //!
 //! | module | subject |
 //! |---|---|
-//! | `example` | the counterexample of a bug in Kafka's history |
+//! | `named` | one bug's title, fix and runs |
+//! | `traced` | the run that its traces record |
+//! | `table` | the configurations of one bug's comparison |
 //! | `designs` | the overview and the KIPs' comparisons, from `model/designs.yaml` |
 //! | `kip` | the configurations of one KIP's comparison |
+//! | `proposal` | the names of the designs that the KIPs discussed |
 //! | `nouns` | the words for the bounds |
 
 mod designs;
-mod example;
 mod kip;
+mod named;
 mod nouns;
+mod proposal;
+mod table;
+mod traced;
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
-use fencepost_fixtures::variants::history::history;
 
-pub(crate) use self::designs::{Design, designs, releases_and_fix};
-pub(crate) use self::example::Example;
+pub(crate) use self::designs::{Design, designs, label, releases_and_fix};
 pub(crate) use self::kip::{Column, Comparison, Promise, Rejected, changed};
+use self::named::past_bug_of;
+pub(crate) use self::named::{BugRun, NamedBug, Violation};
 pub(crate) use self::nouns::{inflected, not_tried, total, tried, with_meant_keys};
+pub(crate) use self::proposal::Proposal;
+pub(crate) use self::table::BugTable;
 use crate::bugs::Known;
-use crate::cause::{Diagnosis, Mistake, Repair, Told};
+use crate::cause::{Diagnosis, Mistake, Told};
 use crate::engine::keys::text;
-use crate::engine::path::Indices;
 use crate::engine::story::Story;
-use crate::findings::{FINDINGS, Finding};
+use crate::findings::FINDINGS;
 use crate::registry::custom::{Question, QuestionError};
 use crate::registry::names::Name;
 use crate::registry::release::fixes;
-use crate::registry::{Registry, Subject};
+use crate::registry::{Registry, Subject, variant_of_release};
 
 /// The bugs that a name selects. A program without Kafka's protocols knows none.
 pub(crate) fn bugs_named(name: &str, registry: &Registry) -> Vec<Known> {
@@ -51,21 +58,12 @@ pub(crate) fn kafka_bugs_named(name: &str) -> Vec<Known> {
 pub(crate) fn question_named(name: &str, registry: &Registry) -> Result<Question, QuestionError> {
     let (base, changes) = name.split_at(name.find(':').unwrap_or(name.len()));
     let bugs = if base.contains('/') { Vec::new() } else { bugs_named(base, registry) };
-    let configuration = bugs.iter().find_map(|bug| match bug {
-        Known::Finding(finding) if !finding.configuration.is_empty() => Some(finding.configuration.to_owned()),
-        Known::Fixed(bug) => Some(Example::of(bug)?.configuration),
-        Known::Limit(limit, protocol) => Some(limit.steps(protocol)?.configuration),
-        Known::Finding(_) => None,
-    });
-    match configuration.or_else(|| Some(Rejected::named(base)?.configuration)) {
+    let configuration = bugs.iter().copied().find_map(NamedBug::of).map(|bug| bug.shortest.configuration);
+    match configuration.or_else(|| Some(Proposal::named(base)?.1.configuration.clone())) {
         Some(configuration) => Question::parse(&(configuration + changes)),
         None if bugs.is_empty() => Question::parse(name),
         None => Err(QuestionError::Invalid(format!("no model has a configuration that shows {base}"))),
     }
-}
-
-fn is_own(finding: &Finding, subject: &dyn Subject, path: &Indices) -> bool {
-    [(finding.configuration, finding.path), finding.story()].contains(&(subject.name(), &path.to_string()))
 }
 
 /// Explains a violation, for every command and page. On a bug's own steps, its description is about the first step that
@@ -77,31 +75,23 @@ pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, diagnosis: Option<
             model.replayed(&model.shortened(&model.script(path), index)).steps() >= path.steps()
         })
     };
-    let is_example = |one: Example| {
-        one.property == property
-            && one.is_in(subject, registry)
-            && one.path.as_ref().map_or_else(has_no_spare_step, |own| own == path)
+    let is_run_of = |bug: &NamedBug, run: &BugRun| {
+        // A finding's steps can violate several of its properties.
+        (run.property == property || bug.finding().is_some())
+            && run.is_in(subject, registry)
+            && run.path.as_ref().map_or_else(has_no_spare_step, |own| own == path)
     };
-    let is_told = |[configuration, id, steps]: [&str; 3]| {
-        id == property
-            && steps == path.to_string()
-            && registry.resolve(configuration).is_ok_and(|own| own.name() == subject.name())
-    };
-    if mistake.cause.kafka_bug().and_then(|bug| told_steps(&bug.id)).is_some_and(is_told) {
-        return at_first_decision(mistake.established(), told.story);
+    let causes = [mistake.cause.finding().map(Known::Finding), past_bug_of(&mistake.cause).map(Known::Fixed)];
+    for bug in causes.into_iter().flatten().filter_map(NamedBug::of) {
+        if is_run_of(&bug, &bug.shortest) {
+            return mistake.established();
+        }
+        if is_run_of(&bug, bug.shown()) {
+            let mistake = mistake.established();
+            return if bug.past().is_some() { at_first_decision(mistake, told.story) } else { mistake };
+        }
     }
-    // A bug that Kafka has not fixed is a known limit with the same fix.
-    let unfixed =
-        || history().bugs.iter().find(|bug| bug.fixed.is_empty() && Repair::of_bug(bug) == mistake.cause.repair());
-    let has_own_steps = mistake.cause.finding().is_some_and(|finding| is_own(finding, subject, path))
-        || mistake.cause.kafka_bug().or_else(unfixed).and_then(Example::of).is_some_and(is_example);
-    if has_own_steps { mistake.established() } else { mistake }
-}
-
-/// The configuration, the id of the property and the path that the text and the page of the bug with this id show, if
-/// those are not its example's.
-pub(crate) fn told_steps(id: &str) -> Option<[&'static str; 3]> {
-    Some(designs().told.get(id)?.each_ref().map(String::as_str))
+    mistake
 }
 
 /// The runs can first differ in what would happen to a message. The bug is then the step that decides on that message.
@@ -124,6 +114,15 @@ fn in_release(configuration: &str, release: KafkaRelease, registry: &Registry) -
     let differing = wanted.iter().filter(|key| named.bound(&key.name).as_ref() != Some(&key.value));
     question.bounds.extend(differing.map(|key| (key.name.clone(), text(&key.value))));
     Ok(question)
+}
+
+/// The release that a configuration stands for, unless it has a mutant or changed rules.
+pub(crate) fn release_of(subject: &dyn Subject) -> Option<KafkaRelease> {
+    let name =
+        Some(Name::of(subject.name())).filter(|name| name.mutant.is_none() && !name.bounds.contains(":rule."))?;
+    let version = KafkaRelease::named(name.variant).filter(|release| release.to_string() == name.variant);
+    let latest = KafkaRelease::latest();
+    version.or_else(|| (variant_of_release(name.protocol, &latest.to_string()) == Some(name.variant)).then_some(latest))
 }
 
 /// Why no trace passes with the bug and fails with its fix, if a model has it.

@@ -8,6 +8,9 @@ const fs = require("node:fs");
 const { test } = require("node:test");
 const { explore, screenshot, withPage } = require("./browser.cjs");
 
+/** The URL of a page's shortest run in Stateright's explorer. Any other URL stays as it is. */
+const inExplorer = (url) => url.replace(/([^/]+)\.html$/, "explore/$1");
+
 // Per protocol: a finding, its property, and a part of its harm.
 const CASES = [
   ["replication", "lost-ack", "P1d", "acknowledged at step 12"],
@@ -77,7 +80,7 @@ for (const name of [...STARTERS, "KIP-279"]) {
   test(`${name}: a clicked path becomes text, a page and a trace that the reference passes`, async (t) => {
     const [model] = name.split("/");
     let [command, steps] = ["", 0];
-    await withPage((await explore(t, name)).url, async (page) => {
+    await withPage(inExplorer((await explore(t, name)).url), async (page) => {
       const choices = page.locator("h2:text('Next Action') + ul a");
       const isAt = (path) => page.locator("#command", { hasText: new RegExp(`--path ${path}$`) }).waitFor();
       let path = new URL(page.url()).hash.replace("#/steps/", "");
@@ -96,7 +99,7 @@ for (const name of [...STARTERS, "KIP-279"]) {
       [command, steps] = [await page.innerText("#command"), path.split("/").length - 2];
       await screenshot(page, `command-${model}`);
     });
-    assert.match(shell(command), new RegExp(`^${steps} steps of |fails in ${steps} steps:`));
+    assert.match(shell(command), new RegExp(`^${steps} steps of |(fails in|in this run of) ${steps} steps:`));
     assert.match(shell("fencepost-conformance replay -", shell(`${command} --format yaml`)), /1 planned = 1 passed/);
     const file = `${process.cwd()}/target/screenshots/scenario-${model}.html`;
     fs.writeFileSync(file, shell(`${command} --format html`));
@@ -157,7 +160,7 @@ test("the pages fit a phone", async (t) => {
 });
 
 test("the late commit stays marked after it arrives", async (t) => {
-  await withPage((await explore(t, "h1")).url, async (page) => {
+  await withPage(inExplorer((await explore(t, "h1")).url), async (page) => {
     await page.locator("h2:text('Next Action') + ul a", { hasText: /commit/ }).first().click();
     await page.locator("svg", { hasText: "After step 14:" }).locator("text", { hasText: "was accepted, although" }).waitFor();
     await screenshot(page, "explorer-after-the-commit");
@@ -169,7 +172,7 @@ test("fifty counterexamples share four processes, which end with the server", { 
   await withPage(url, async (page) => {
     await screenshot(page, "index");
     const pages = (await links(page.locator("tbody tr"))).slice(0, 50);
-    const opened = pages.map((link) => link.replace(/([^/]+)\.html$/, "explore/$1"));
+    const opened = pages.map(inExplorer);
     // The first one is opened again after its process has ended.
     for (const link of [...opened, opened[0]]) assert.equal((await (await fetch(`${link}/.states`)).json()).length, 1);
   });

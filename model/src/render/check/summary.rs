@@ -2,19 +2,17 @@
 
 use std::fmt::Write;
 
-use fencepost_fixtures::variants::history::Bug;
 use indexmap::IndexMap;
 
 use super::answer::{Answer, Caveat};
 use super::table::{NOTABLE_COLLISIONS, notices, totals};
-use super::{COLUMNS, comparison, details, kip, overview, paragraph, wrapped};
+use super::{COLUMNS, comparison, details, kip, named, overview, paragraph, wrapped};
 use crate::check::outcome::{FEW, Outcome, Run};
 use crate::check::progress::short;
 use crate::drawing::canvas::wrap;
 use crate::findings::FINDINGS;
 use crate::registry::Registry;
-use crate::render::bug::run_or_read;
-use crate::route::{Comparison, designs};
+use crate::route::{BugTable, Comparison, designs, why_untraced};
 
 /// The most lines about the configurations that have no answer of their own.
 const LINES: usize = 40;
@@ -25,14 +23,16 @@ pub(crate) struct View {
     pub(crate) verbose: bool,
     pub(crate) alternatives: bool,
     pub(crate) kips: Vec<Comparison>,
-    /// The full names of the configurations that ran only for those KIPs.
+    /// The named bugs that no KIP's table shows.
+    pub(crate) bugs: Vec<BugTable>,
+    /// The columns of those bugs that are not part of the check's verdict and reports.
+    pub(crate) further: Option<Outcome>,
+    /// The full names of the configurations that ran only for those KIPs and bugs.
     pub(crate) covered: Vec<String>,
     /// The full names of the configurations that come first.
     pub(crate) order: Vec<String>,
-    /// The named bugs that the run has shown, each with a sentence about its fix.
-    pub(crate) confirmed: Vec<(&'static Bug, String)>,
-    /// The bugs of Kafka's history that the arguments name, whether or not the run has shown them.
-    pub(crate) named: Vec<&'static Bug>,
+    /// The names of the bugs that the run has shown, each with a sentence about its fix.
+    pub(crate) confirmed: Vec<(String, String)>,
 }
 
 /// The answers of a check, and where each one appears.
@@ -106,39 +106,32 @@ impl<'a> Summary<'a> {
     pub(super) fn comparisons(&self) -> String {
         let kips = self.view.kips.iter().map(|one| kip::text(self.outcome, one, self.view, self.program));
         let tables: String = self.tables.values().map(|runs| comparison::table(self.outcome, runs)).collect();
-        kips.collect::<Vec<_>>().join("\n") + &tables
+        let bugs: String =
+            self.view.bugs.iter().map(|one| named::text(self.outcome, one, self.view, self.program)).collect();
+        kips.collect::<Vec<_>>().join("\n") + &bugs + &tables
     }
 
     fn overview(&self) -> Option<String> {
         overview::rows(self.outcome).filter(|_| !self.many.is_empty())
     }
 
-    /// The many runs by protocol, and the named bugs that have no KIP's table.
+    /// The many runs by protocol.
     pub(super) fn rest(&self, verbose: bool) -> String {
         let by_protocol = || self.many.chunk_by(|a, b| a.protocol == b.protocol);
         let protocols = || by_protocol().map(|runs| overview::protocol(self.outcome, runs)).collect::<String>();
-        let mut out = match self.overview() {
+        match self.overview() {
             overview if verbose => overview.unwrap_or_default() + &protocols(),
             Some(rows) => rows + &overview::rest(self.outcome),
             None => fit(&protocols(), LINES - self.problems().lines().count()),
-        };
-        let mut answered: Vec<_> = self.view.kips.iter().flat_map(|one| kip::bugs(one)).collect();
-        for &bug in &self.view.named {
-            if answered.contains(&bug) {
-                continue;
-            }
-            answered.push(bug);
-            let title = wrap(&format!("{}: {}", bug.label(), bug.title), COLUMNS).join("\n");
-            let result = self.view.confirmed.iter().find(|(own, _)| *own == bug).map(|(_, result)| paragraph(result));
-            let _ = writeln!(out, "{title}\n{}{}", paragraph(&run_or_read(bug)), result.unwrap_or_default());
         }
-        out
     }
 
     /// The last word. A run that was cut short or tested nothing needs the details.
     fn result(&self) -> String {
         let (report, conclusion) = (&self.outcome.report, self.outcome.conclusion());
-        let cost = format!("{} states in {:.1} s", short(report.unique), report.seconds);
+        let reports = || [report].into_iter().chain(self.view.further.iter().map(|outcome| &outcome.report));
+        let (states, seconds) = (reports().map(|one| one.unique).sum(), reports().map(|one| one.seconds).sum::<f64>());
+        let cost = format!("{} states in {seconds:.1} s", short(states));
         let (wrong, all) = (self.answers.iter().filter(|one| !one.passes).count(), self.answers.len());
         match conclusion.exit_code() {
             _ if self.view.verbose || report.expected_collisions >= NOTABLE_COLLISIONS => totals(report, &conclusion),
@@ -165,7 +158,12 @@ impl<'a> Summary<'a> {
         } else if view.confirmed.is_empty() && view.kips.is_empty() {
             steps.extend(self.to_show().map(|arguments| format!("show {arguments}")));
         }
-        steps.extend(view.confirmed.iter().map(|(bug, _)| format!("show {}", bug.id)));
+        steps.extend(view.confirmed.iter().map(|(name, _)| format!("show {name}")));
+        let has_test =
+            |name: &String| why_untraced(name).is_none() && view.confirmed.iter().any(|(own, _)| own == name);
+        let exported = view.bugs.iter().filter(|one| one.bug.past().is_some() || one.bug.finding().is_some());
+        let exported = exported.filter(|one| one.with.is_some()).map(|one| one.bug.name()).filter(has_test);
+        steps.extend(exported.map(|name| format!("export {name} --directory traces")));
         let with_more =
             view.kips.iter().filter(|one| !view.alternatives && !designs().kips[one.kip].rejected.is_empty());
         steps.extend(with_more.map(|one| format!("check {} --alternatives", one.kip)));

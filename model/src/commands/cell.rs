@@ -1,0 +1,79 @@
+//! The cell of a table that `--violates` and `--column` select in `show` and `explore`.
+
+use strum::VariantArray;
+
+use super::limits::LimitArgs;
+use super::overrides::Overrides;
+use super::selection::{Search, known, modelled};
+use super::{CliError, warn};
+use crate::registry::Registry;
+use crate::registry::custom::Question;
+use crate::route::{BugTable, Column, Comparison, label};
+
+/// The configuration of the cell that a bug's name and a property select in the table of `check`. Without a column, that is
+/// the first one in which the property fails. Without a property, it is that column of the first table.
+pub(super) fn configuration(
+    name: &str,
+    (violates, column): (Option<&str>, Option<Column>),
+    overrides: &Overrides,
+    limits: &LimitArgs,
+    registry: &Registry,
+) -> Result<Option<String>, CliError> {
+    let is_bug = (violates.is_some() || column.is_some()) && !known(name, registry).is_empty();
+    let kip = if is_bug { Comparison::of(name, &Question::default(), false, registry)? } else { None };
+    let Some(kip) = kip else {
+        let Some(column) = column else { return Ok(None) };
+        let design = of_bug(name, column, registry)?;
+        if violates.is_none() {
+            warn(&format!("--column {column} of {name} is {design}"));
+        }
+        return Ok(Some(design));
+    };
+    if let (None, Some(column)) = (violates, column) {
+        let design = &kip.promises[0].columns[column as usize];
+        warn(&format!("--column {column} of {} is {design}", kip.kip));
+        return Ok(Some(design.clone()));
+    }
+    let mut rows = Vec::new();
+    for (table, promise) in kip.promises.iter().enumerate() {
+        let subject = registry.resolve(&promise.columns[0])?;
+        let index = violates.and_then(|property| subject.find_property(property).ok());
+        let is_row = |index: &usize| promise.wording.has_row(subject.property_name(subject.properties()[*index].id));
+        rows.extend(index.map(|index| (!is_row(&index), table, index)));
+    }
+    let found = rows.into_iter().min();
+    let Some((_, table, property)) = found.filter(|(is_other, table, _)| !is_other || *table > 0 || column.is_some())
+    else {
+        if found.is_some() {
+            return Ok(None);
+        }
+        let rows = kip.promises.iter().flat_map(|promise| &promise.wording.properties);
+        let rows: String = rows.flat_map(|name| ["\n  ", name, ": ", label(name)]).collect();
+        let problem = format!("there is no property `{}`", violates.unwrap_or_default());
+        return Err(CliError::invalid(format!("{problem}; the table of {} has these rows:{rows}", kip.kip)));
+    };
+    let (columns, changes) = (&kip.promises[table].columns, overrides.applied_to(Question::default(), None));
+    let fails = |column: &Column| {
+        let question = Question::parse(&columns[*column as usize]).map(|own| overrides.applied_to(own, None));
+        question.and_then(|question| registry.customize(&question)).is_ok_and(|custom| {
+            let (counted, _) = Search::start(limits).count(custom.subject.as_ref(), Some(property));
+            counted.cut.is_some() || counted.failed >> property & 1 == 1
+        })
+    };
+    // With the KIP's own bounds, every row fails before it. A rule always changes that design.
+    let may_differ = column.is_none() && overrides.change_keys() && changes.rules.is_empty();
+    let first = Column::VARIANTS.iter().copied().filter(|_| may_differ).find(fails);
+    if let Some(later) = first.filter(|column| *column != Column::Before) {
+        warn(&format!("the property does not fail before {}, so this is --column {later}", kip.kip));
+    }
+    Ok(Some(columns[column.or(first).unwrap_or(Column::Before) as usize].clone()))
+}
+
+/// The configuration in a column of the table of a bug that is no KIP with a comparison.
+fn of_bug(name: &str, column: Column, registry: &Registry) -> Result<String, CliError> {
+    let bug = modelled(name, known(name, registry), registry)?.into_iter().next();
+    let bug = bug.ok_or(CliError::Usage("--column needs the name of a KIP, a Jira issue or a finding"))?;
+    let table = BugTable::of(bug, name, &Question::default(), registry)?;
+    let why = if column == Column::With { "no rule of its model fixes it" } else { "that model lacks its bounds" };
+    table.column(column).cloned().ok_or_else(|| CliError::invalid(format!("{name} has no column `{column}`: {why}")))
+}

@@ -1,0 +1,23 @@
+//! The length of a property's shortest violation, for a text that shows a stored or a chosen path.
+
+use crate::cause::Lab;
+use crate::engine::limits::Silent;
+use crate::matrix::Matrix;
+use crate::registry::names::Name;
+use crate::registry::{Registry, Subject};
+
+/// The length in the matrix. A row of random walks has only the shortest that they found.
+pub(crate) fn recorded(matrix: &Matrix, configuration: &str, property: &str) -> Option<usize> {
+    let row = matrix.row(configuration).filter(|row| row.simulated.is_none())?;
+    usize::try_from(*row.fails.get(property)?).ok()
+}
+
+/// The length in the matrix, or else the one that a short search finds. `None` if neither knows it.
+pub(crate) fn shortest(subject: &dyn Subject, property: &str, registry: &Registry) -> Option<usize> {
+    let searched = || {
+        let index = subject.find_property(property).ok().filter(|_| subject.walks().is_none())?;
+        let found = subject.shortest(index, &Lab::quick(registry).limits, &Silent);
+        Some(found.path.filter(|_| found.cut.is_none())?.steps())
+    };
+    recorded(&Matrix::embedded(Name::of(subject.name()).protocol), subject.name(), property).or_else(searched)
+}

@@ -1,0 +1,169 @@
+//! What the name of one bug selects. Every command reads this value, and none looks up a bug's run elsewhere.
+//!
+//! A finding has its runs in its data file, a known limit in `model/hunt/paths`, and a bug of Kafka's history in
+//! `fixtures/history.yaml`. The design of the last kind has only this one bug, so that no other bug takes part.
+
+use std::sync::Arc;
+
+use fencepost_fixtures::variants::history::{Bug, history};
+
+use super::designs;
+use crate::bugs::{Known, counterexample};
+use crate::cause::{Cause, Diagnosis, Repair, repaired};
+use crate::engine::limits::{Limits, Silent};
+use crate::engine::path::Indices;
+use crate::findings::Finding;
+use crate::registry::custom::{Question, QuestionError};
+use crate::registry::names::Name;
+use crate::registry::{Registry, Subject, variant_of_release};
+
+/// A bug that a model shows. Building it runs no search.
+#[derive(Clone, Debug)]
+pub(crate) struct NamedBug {
+    pub(crate) known: Known,
+    /// `None` if no rule of its model fixes it.
+    pub(crate) fix: Option<Repair>,
+    /// The run that `check` confirms and that the bug's traces start from. It is a shortest violation in its
+    /// configuration, unless a path is stored because the shortest one has another cause or does not tell the ticket.
+    pub(crate) shortest: BugRun,
+    longer: Option<BugRun>,
+}
+
+/// A violation of one property in one configuration. A report takes the property's name and statement from the same run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct BugRun {
+    pub(crate) configuration: String,
+    /// The id of the violated property.
+    pub(crate) property: String,
+    /// `None` stands for the path that a search finds.
+    pub(crate) path: Option<Indices>,
+}
+
+/// A [`BugRun`] with its model and its path.
+#[derive(Clone)]
+pub(crate) struct Violation {
+    pub(crate) subject: Arc<dyn Subject>,
+    pub(crate) path: Indices,
+    /// The id of the violated property.
+    pub(crate) property: &'static str,
+}
+
+impl NamedBug {
+    /// Returns `None` if no model has a counterexample for the bug.
+    pub(crate) fn of(known: Known) -> Option<Self> {
+        let (fix, shortest, longer) = match known {
+            Known::Finding(finding) => {
+                let property = finding.properties.first().filter(|_| !finding.path.is_empty())?;
+                let (configuration, story) = finding.story();
+                let shortest = BugRun::new(finding.configuration, property, Some(finding.path));
+                (Repair::of(finding), shortest, Some(BugRun::new(configuration, property, Some(story))))
+            }
+            Known::Fixed(bug) => {
+                let told = designs().told.get(&bug.id);
+                let told = told.map(|[configuration, id, path]| BugRun::new(configuration, id, Some(path)));
+                (Some(Repair::of_bug(bug)?), example(bug)?, told)
+            }
+            Known::Limit(limit, protocol) => {
+                let record = limit.steps(protocol)?;
+                let path = Some(record.path.as_str()).filter(|path| !path.is_empty());
+                (limit.fix.clone(), BugRun::new(&record.configuration, &record.property, path), None)
+            }
+        };
+        Some(Self { known, fix, longer: longer.filter(|run| *run != shortest), shortest })
+    }
+
+    /// The run that the text and the page show. It is [`Self::shortest`], unless another run shows the harm better.
+    pub(crate) fn shown(&self) -> &BugRun {
+        self.longer.as_ref().unwrap_or(&self.shortest)
+    }
+
+    pub(crate) fn name(&self) -> String {
+        self.known.name()
+    }
+
+    /// Its name and its title. A planted bug that only resembles the ticket says so.
+    pub(crate) fn heading(&self) -> String {
+        format!("{}: {}", self.past().map_or_else(|| self.name(), Bug::run_name), self.known.title())
+    }
+
+    /// Its entry in Kafka's history.
+    pub(crate) fn past(&self) -> Option<&'static Bug> {
+        if let Known::Fixed(bug) = self.known { Some(bug) } else { None }
+    }
+
+    pub(crate) fn finding(&self) -> Option<&'static Finding> {
+        if let Known::Finding(finding) = self.known { Some(finding) } else { None }
+    }
+
+    /// The full name of the configuration `buggy` with this bug's fix, if it has one.
+    pub(crate) fn with_fix(&self, buggy: &str, registry: &Registry) -> Result<Option<String>, QuestionError> {
+        let Some(fix) = &self.fix else { return Ok(None) };
+        Ok(Some(registry.customize(&repaired(&Question::parse(buggy)?, [fix]))?.subject.name().to_owned()))
+    }
+
+    /// True if the diagnosis names this bug.
+    pub(crate) fn is_cause(&self, diagnosis: &Diagnosis) -> bool {
+        diagnosis.known().is_some_and(|cause| match self.known {
+            Known::Finding(finding) => cause.reported_finding().is_some_and(|other| other.name == finding.name),
+            Known::Fixed(bug) => past_bug_of(cause) == Some(bug),
+            Known::Limit(limit, _) => cause.limit().is_some_and(|other| other.name() == limit.name()),
+        })
+    }
+}
+
+/// The bug of Kafka's history that is this cause. One that Kafka has not fixed is a known limit with the same fix.
+pub(super) fn past_bug_of(cause: &Cause) -> Option<&'static Bug> {
+    let has_its_fix = |bug: &Bug| cause.repair().is_some_and(|repair| Repair::of_bug(bug) == Some(repair));
+    cause.kafka_bug().or_else(|| history().bugs.iter().find(|bug| bug.fixed.is_empty() && has_its_fix(bug)))
+}
+
+fn example(bug: &'static Bug) -> Option<BugRun> {
+    if let [design, property, path @ ..] = &bug.example[..] {
+        return Some(BugRun::new(&format!("{}/{design}", bug.protocol), property, path.first().map(String::as_str)));
+    }
+    let (of_release, property) = counterexample(bug, None)?;
+    let name = Name::of(&of_release);
+    let design = Name { variant: variant_of_release(name.protocol, name.variant)?, ..name };
+    Some(BugRun::new(&design.to_string(), property, None))
+}
+
+impl BugRun {
+    pub(super) fn new(configuration: &str, property: &str, path: Option<&str>) -> Self {
+        let path = path.map(|path| path.parse().expect("a stored path is valid"));
+        Self { configuration: configuration.to_owned(), property: property.to_owned(), path }
+    }
+
+    /// Builds the model, and searches for the path unless it is stored. The error is a sentence.
+    pub(crate) fn open(&self, registry: &Registry, limits: &Limits) -> Result<Violation, String> {
+        let subject = registry.resolve(&self.configuration).map_err(|error| error.to_string())?;
+        let index = subject.find_property(&self.property).map_err(|error| error.to_string())?;
+        let path = self.path.clone().or_else(|| subject.shortest(index, limits, &Silent).path);
+        let path = path.ok_or("The model no longer has its counterexample.")?;
+        Ok(Violation { property: subject.properties()[index].id, subject, path })
+    }
+
+    /// True if `subject` is this run's configuration.
+    pub(crate) fn is_in(&self, subject: &dyn Subject, registry: &Registry) -> bool {
+        registry.resolve(&self.configuration).is_ok_and(|own| own.name() == subject.name())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cause::Lab;
+
+    /// A bug that Kafka has not fixed is a known limit.
+    #[test]
+    fn the_shortest_run_of_a_fixed_bug_has_that_bug_as_its_cause() {
+        let registry = Registry::shipped();
+        let lab = Lab::quick(&registry);
+        let fixed = history().bugs.iter().filter(|bug| !bug.fixed.is_empty());
+        for bug in fixed.map(Known::Fixed).filter_map(NamedBug::of) {
+            let Violation { subject, path, property } =
+                bug.shortest.open(&registry, &Limits::default()).expect("a run");
+            let case = lab.case_at(subject.as_ref(), &path, property).expect("a violation");
+            assert_eq!(lab.diagnose(&case).kafka_bug(), bug.past(), "{}", bug.name());
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! The designs that the KIPs and their discussions proposed, under our names and under those of the sources.
+
+use serde::Deserialize;
+
+use super::{BugRun, designs};
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Proposal {
+    /// Bounds that show its flaw, or that exercise it if we know of none.
+    pub(crate) configuration: String,
+    /// The id of the property in question.
+    pub(crate) property: Option<String>,
+    /// What the KIP or its discussion calls it, where that is not our name in another spelling.
+    #[serde(default)]
+    names: Vec<String>,
+    /// A source, and the reason that it gives against the design. A reason of our own never goes here.
+    reason: Option<[String; 2]>,
+}
+
+/// Removes the letter case, the separators and the class from a name such as `KafkaConsumer#seekToNearest()`.
+fn bare(name: &str) -> String {
+    let method = name.rsplit('#').next().unwrap_or(name);
+    method.to_lowercase().replace(['-', '_', ' ', '(', ')', ','], "")
+}
+
+impl Proposal {
+    /// The design with our name for it. A method's parameters matter only if they tell two designs apart.
+    pub(crate) fn named(name: &str) -> Option<(&'static str, &'static Self)> {
+        let find = |wanted: &str| Self::names().find(|(spelling, _)| bare(spelling) == bare(wanted));
+        let (_, ours) = find(name).or_else(|| find(name.strip_suffix(')')?.split_once('(')?.0))?;
+        Some((ours, &designs().proposals[ours]))
+    }
+
+    /// Each name of each design, with our name for that design.
+    pub(crate) fn names() -> impl Iterator<Item = (&'static str, &'static str)> {
+        let all = designs().proposals.iter();
+        all.flat_map(|(ours, one)| [ours].into_iter().chain(&one.names).map(|name| (name.as_str(), ours.as_str())))
+    }
+
+    /// The run that shows its flaw.
+    pub(crate) fn run(&self) -> Option<BugRun> {
+        Some(BugRun::new(&self.configuration, self.property.as_ref()?, None))
+    }
+
+    /// What its KIP or discussion says against it, after the name of that source.
+    pub(crate) fn reason(&self) -> Option<String> {
+        self.reason.as_ref().map(|[source, reason]| format!("{source}: {reason}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::registry::Registry;
+    use crate::route::kafka_bugs_named;
+
+    #[test]
+    fn every_name_of_a_design_opens_that_design_in_any_spelling() {
+        let registry = Registry::shipped();
+        for (name, ours) in Proposal::names() {
+            let spellings =
+                [name.to_uppercase(), name.replace('-', "_"), format!("Consumer#{}()", name.replace('-', ""))];
+            for spelling in spellings {
+                assert_eq!(Proposal::named(&spelling).map(|(own, _)| own), Some(ours), "{spelling}");
+            }
+            assert!(kafka_bugs_named(name).is_empty(), "{name} is also the name of a bug");
+            let proposal = &designs().proposals[ours];
+            let subject = registry.resolve(&proposal.configuration).expect("a configuration");
+            assert!(proposal.property.iter().all(|id| subject.find_property(id).is_ok()), "{ours}");
+        }
+        assert!(
+            ["", "seek(offset)", "find/offsets", "find-offsets*"].iter().all(|name| Proposal::named(name).is_none())
+        );
+    }
+}
