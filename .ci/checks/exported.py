@@ -20,7 +20,8 @@ def limits() -> Iterator[tuple[str, str, str]]:
         for limit in yaml.safe_load(path.read_text())["limits"]:
             if "finding" not in limit:
                 words = re.findall(r"[^\W_]+", limit["cause"].lower())[:6]
-                yield limit.get("name", "-".join(["limit", *words])), path.stem, limit.get("fix", "")
+                name = limit.get("report", limit).get("name", "-".join(["limit", *words]))
+                yield name, path.stem, limit.get("fix", "")
 
 
 def problems(bin_dir: Path, name: str, *, needs_test: bool) -> Iterator[str]:

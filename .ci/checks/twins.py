@@ -11,6 +11,7 @@ import sys
 import tempfile
 from collections import Counter
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 import exported
@@ -26,10 +27,15 @@ def replay(bin_dir: Path, *arguments: str) -> tuple[int, dict[str, str]]:
     return done.returncode, {bug["name"]: bug["result"] for bug in json.loads(done.stdout).get("bugs", [])}
 
 
+@cache
+def tickets() -> dict[str, list[str]]:
+    """The names that select each bug alone. A KIP's name can select two bugs, and its ticket selects one."""
+    return {bug.name: bug.tickets or [bug.name] for bug in route.known_bugs()}
+
+
 def export(bin_dir: Path, folder: Path) -> Iterator[tuple[Path, str, list[str]]]:
     """Each twin, with its bug's name and the options that give its design the bug."""
-    names = [bug.name for bug in route.known_bugs()] + [name for name, _, _ in exported.limits()]
-    for name in names:
+    for name in [*tickets(), *(name for name, _, _ in exported.limits())]:
         command = [str(bin_dir / "fencepost-model"), "export", name, "--directory", str(folder)]
         for line in subprocess.run(command, capture_output=True, text=True, check=False).stdout.splitlines():
             words = line.split()
@@ -39,14 +45,11 @@ def export(bin_dir: Path, folder: Path) -> Iterator[tuple[Path, str, list[str]]]
 
 def problems_on_reference(bin_dir: Path, folder: Path, counts: Counter[str]) -> Iterator[str]:
     for twin, name, undone in export(bin_dir, folder):
-        # A KIP's name can select two bugs, and its ticket selects one.
-        tickets = [ticket for bug in route.known_bugs() if bug.name == name for ticket in bug.tickets]
         for label, design in ("fixed", ["--variant", "fixed"]), ("latest", ["--variant", "latest"]), ("bug", undone):
             code, own = replay(bin_dir, str(twin), *design)
             result = own.get(name, "not judged")
             counts[f"{label}: {result}"] += 1
-            has_name = not name.startswith("limit-")
-            by_name = set(replay(bin_dir, *(tickets or [name]), *design)[1].values()) if has_name else set()
+            by_name = set(replay(bin_dir, *tickets()[name], *design)[1].values()) if name in tickets() else set()
             if result in DECIDED and (code != DECIDED[result] or by_name & (DECIDED.keys() - {result})):
                 yield f"{name} on {label}: the twin says {result} and exits with {code}, and the name says {by_name}"
             elif result not in DECIDED and (code == 0 or label == "bug"):
@@ -54,7 +57,7 @@ def problems_on_reference(bin_dir: Path, folder: Path, counts: Counter[str]) -> 
 
 
 def problems_on_target(bin_dir: Path, folder: Path, options: list[str], counts: Counter[str]) -> Iterator[str]:
-    names = [name for _, name, _ in export(bin_dir, folder) if not name.startswith("limit-")]
+    names = [name for _, name, _ in export(bin_dir, folder) if name in tickets()]
     _, own = replay(bin_dir, str(folder), *options)
     _, by_name = replay(bin_dir, *names, *options)
     if not DECIDED.keys() & own.values():

@@ -74,6 +74,7 @@ pub(crate) enum Source {
 }
 
 /// A replay with its annotation.
+#[derive(Clone)]
 pub(crate) struct Annotated {
     pub(crate) replay: Replay,
     pub(crate) annotation: Annotation,

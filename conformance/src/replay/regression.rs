@@ -3,6 +3,8 @@
 //! The file has the responses of one old design with the fix. A target may follow any other design with that fix, so the
 //! reference records the same inputs for each of them. Only a release that the user has named excuses the bug.
 
+use std::collections::BTreeMap;
+
 use fencepost_fixtures::TraceId;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::variants::KafkaRelease;
@@ -108,20 +110,22 @@ impl<'a> Regression<'a> {
         chosen: Option<&TargetDesign>,
         play: &mut dyn FnMut(&Document) -> Annotated,
     ) -> Annotated {
-        let (mut played, mut attempts) = (Vec::<(Document, bool)>::new(), Vec::new());
+        let (mut played, mut attempts) = (BTreeMap::<String, Annotated>::new(), Vec::new());
         for Allowed { design, expected, is_likely } in self.allowed(view, chosen) {
+            // In an old release, another bug can have this one's outcome.
+            if !is_likely && attempts.iter().any(|(worth, _)| *worth == Worth::Bug) {
+                break;
+            }
             let recorded =
                 expected.as_ref().map_or_else(|| Some(self.twin.clone()), |it| record(self.twin, &it.design));
             let Some(trace) = recorded else { continue };
             let controls = self.controls(view, &[&design]);
             let is_deciding = controls.can_rule_out(&trace, view.hello);
-            let is_known = played
-                .iter()
-                .any(|(other, was_deciding)| *was_deciding >= is_deciding && has_same_steps(other, &trace));
-            if is_known || !(is_likely || is_deciding) {
+            if !is_likely && !is_deciding {
                 continue;
             }
-            let mut attempt = play(&trace);
+            let steps = with_trace!(&trace, |trace| format!("{:?}", trace.body));
+            let mut attempt = played.entry(steps).or_insert_with(|| play(&trace)).clone();
             attempt.annotation.expected_from = expected;
             let worth = match (&attempt.replay.verdict, &attempt.annotation.reason) {
                 (Verdict::Broken(_), _) | (_, Some(Reason::Lost(_))) => return attempt,
@@ -129,10 +133,9 @@ impl<'a> Regression<'a> {
                 (Verdict::Failed(_), _) if controls.explains(&trace, &attempt) => Worth::Bug,
                 (Verdict::Failed(_), _) => Worth::OtherFailure,
                 (Verdict::Passed | Verdict::Inconclusive(_), _) if is_likely => Worth::Agreement,
-                (Verdict::Passed | Verdict::Inconclusive(_), _) => Worth::Nothing,
+                (Verdict::Passed | Verdict::Inconclusive(_), _) => continue,
             };
             attempts.push((worth, attempt));
-            played.push((trace, is_deciding));
         }
         let best =
             attempts.into_iter().rev().max_by_key(|(worth, it)| (*worth, it.failure().map(|failure| failure.at)));
@@ -193,14 +196,8 @@ impl<'a> Regression<'a> {
 /// What an attempt that does not rule the bug out says about the target, the least first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Worth {
-    Nothing,
     OtherFailure,
     /// The target agrees with a design as far as it can show, which is not far enough.
     Agreement,
     Bug,
-}
-
-fn has_same_steps(one: &Document, other: &Document) -> bool {
-    let body = |document: &Document| with_trace!(document, |trace| format!("{:?}", trace.body));
-    body(one) == body(other)
 }

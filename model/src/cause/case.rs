@@ -80,6 +80,8 @@ pub(crate) struct Lab<'a> {
     pub(crate) story: Option<&'a dyn Retelling>,
     /// False to run the experiments even on a bug's own steps.
     pub(crate) uses_record: bool,
+    /// False while it diagnoses another violation on the path of the one in question.
+    pub(crate) weighs_other_harm: bool,
 }
 
 /// A story, as the experiments need it.
@@ -92,12 +94,12 @@ impl<'a> Lab<'a> {
     /// Its searches are short, and their results depend on neither the time nor the memory.
     pub(crate) fn quick(registry: &'a Registry) -> Self {
         let limits = Limits { states: Some(EXPERIMENT_STATES), ..Limits::default() };
-        Self { registry, limits, pinned: Vec::new(), story: None, uses_record: true }
+        Self { registry, limits, pinned: Vec::new(), story: None, uses_record: true, weighs_other_harm: true }
     }
 
     /// Like [`Self::quick`], for the same story.
     pub(super) fn quickened(&self) -> Self {
-        Self { story: self.story, ..Self::quick(self.registry) }
+        Self { story: self.story, weighs_other_harm: self.weighs_other_harm, ..Self::quick(self.registry) }
     }
 
     /// Returns `None` if the question is invalid, or the script does not violate the property in it.

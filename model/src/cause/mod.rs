@@ -280,7 +280,7 @@ impl Lab<'_> {
             let is_expected = cause.is_expected_of_its_repair(case) && !self.outlives_its_fix(&cause, case);
             match (self.remaining(case, [repair]), is_expected) {
                 // A mistake that has already done other harm can have this one too, and a known fix may only hide it.
-                (None, true) if cause.finding().is_some() && self.follows_a_new_cause(case, &|_| true) => {}
+                (None, true) if cause.finding().is_some_and(|finding| self.has_other_new_harm(case, finding)) => {}
                 (None, true) => return earlier_bug(&cause, &unconfirmed).unwrap_or(cause),
                 (None, false) => accidental.push(cause),
                 (Some(other), true) => unconfirmed.push((cause, other)),
@@ -326,6 +326,13 @@ impl Lab<'_> {
     /// True if an earlier step of the path violates one of these properties, and has no known cause.
     fn follows_a_new_cause(&self, case: &Case, properties: &dyn Fn(&'static str) -> bool) -> bool {
         self.earlier_violations(case, properties).iter().any(|earlier| self.diagnose(earlier).cause.is_new())
+    }
+
+    /// True if the path, up to its last step, violates a property that the finding does not, and has no known cause for that.
+    fn has_other_new_harm(&self, case: &Case, finding: &Finding) -> bool {
+        // Two violations in one step must not ask about each other without end.
+        let lab = Self { weighs_other_harm: false, ..self.quickened() };
+        self.weighs_other_harm && lab.follows_a_new_cause(case, &|id| !finding.properties.contains(&id))
     }
 
     /// True for a bug that Kafka has fixed, if the same steps still fail with today's rules. Its fix then only delays them.

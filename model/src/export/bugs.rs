@@ -10,6 +10,8 @@ use std::sync::Arc;
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::{Document, Released as _};
 use fencepost_fixtures::program::OutputFolder;
+use fencepost_fixtures::trace::Origin;
+use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::reference::models;
 
@@ -17,8 +19,7 @@ use super::{ExportError, Options, Report, file, to_yaml};
 use crate::bugs::Known;
 use crate::cause::{Repair, repaired};
 use crate::engine::keys::text;
-use crate::engine::limits::{Limits, Silent};
-use crate::engine::path::Indices;
+use crate::engine::limits::Limits;
 use crate::engine::program;
 use crate::engine::protocol::{Aim, Goal};
 use crate::registry::custom::Question;
@@ -30,18 +31,10 @@ use crate::render::saved::common_steps;
 use crate::render::scenario::quoted;
 use crate::render::show;
 use crate::render::unmodelled::without_steps;
-use crate::route::{Example, why_untraced};
+use crate::route::{NamedBug, Violation, why_untraced};
 
 /// The folder of these traces within a protocol's. No goal has a trace there.
 pub(super) const FOLDER: &str = "bugs";
-
-/// A bug's violation, in the design that its traces record.
-struct Violation {
-    subject: Arc<dyn Subject>,
-    path: Indices,
-    /// The id of the violated property.
-    property: String,
-}
 
 /// A counterexample and its twin.
 struct Pair {
@@ -55,12 +48,12 @@ struct Pair {
     warning: Option<String>,
 }
 
-/// Why a bug has no pair. The text is indented.
+/// Why a bug has no pair.
 enum Gap {
-    /// No model or no trace can test the bug.
+    /// No model or no trace can test the bug. The text is indented.
     NoTest(String),
     /// The model should have the counterexample, and lacks it.
-    Lost,
+    Lost(String),
     /// A limit ended the search for the counterexample.
     Cut,
 }
@@ -90,9 +83,9 @@ pub(crate) fn run(
                     pairs.push(pair);
                 }
                 Err(Gap::Cut) => return Ok(cut_short()),
-                Err(Gap::Lost) => {
+                Err(Gap::Lost(why)) => {
                     has_test = true;
-                    report.broken.push(format!("The model no longer has the counterexample of {}.", bug.name()));
+                    report.broken.push(format!("{}: {why}", bug.name()));
                 }
                 Err(Gap::NoTest(why)) => {
                     let _ = writeln!(reasons, "{} has no regression test:\n{}", bug.name(), why.trim_end());
@@ -142,16 +135,39 @@ fn left_over(bug: Known, root: &Path) -> Vec<String> {
         .collect()
 }
 
-/// The file must have one of the `forms` of a trace. Only the data count, and not the comments or the layout.
+/// The file must have one of the `forms` of a trace. Its comments and its layout do not count.
 fn compare(root: &Path, forms: &[&Document], report: &mut Report) {
     let path = file(root, &forms[0].header().id);
     let problem = match show::read_any(&path) {
-        Ok(stored) if forms.contains(&&stored) => return,
+        Ok(stored) if forms.iter().any(|form| is_same_test(&stored, form)) => return,
         Ok(_) => "it differs from the model's trace",
         Err(_) if !path.exists() => "the file is missing",
         Err(error) => return report.broken.push(error.to_string()),
     };
     report.faults.push(format!("{}: {problem}; export it again without --check", path.display()));
+}
+
+/// True if the two differ only in how they describe themselves, which a later release may correct.
+fn is_same_test(stored: &Document, trace: &Document) -> bool {
+    let (mut stored, own) = (stored.clone(), trace.header());
+    let header = stored.header_mut();
+    header.title.clone_from(&own.title);
+    header.holds_for.clone_from(&own.holds_for);
+    if let (Origin::Twin { configuration: old, .. }, Origin::Twin { configuration: new, .. }) =
+        (&mut header.origin, &own.origin)
+    {
+        // A release in the origin decides the design, and `variant` then names only the closest one.
+        if old == new
+            && KafkaRelease::named(Name::of(new).variant).is_some_and(|it| it.to_string() == Name::of(new).variant)
+        {
+            header.variant.clone_from(&own.variant);
+        }
+        // A part of a rule may have become a rule of its own.
+        if new.strip_prefix(old.as_str()).is_some_and(|added| added.starts_with(":rule.")) {
+            old.clone_from(new);
+        }
+    }
+    stored == *trace
 }
 
 fn write(root: &Path, traces: &[&Document]) -> Result<Vec<String>, ExportError> {
@@ -168,47 +184,18 @@ fn write(root: &Path, traces: &[&Document]) -> Result<Vec<String>, ExportError> 
     Ok(changes)
 }
 
-impl Violation {
-    fn of(bug: Known, registry: &Registry, limits: &Limits) -> Result<Self, Gap> {
-        let resolve = |name: &str| registry.resolve(name).map_err(|error| paragraph(&error.to_string()));
-        let stored = |configuration: &str, property: &str, path: &str| {
-            let path = path.parse().expect("a stored path is valid");
-            Ok(Self { subject: resolve(configuration)?, path, property: property.to_owned() })
-        };
-        let missing = || format!("  {}", without_steps(bug));
-        let example = match bug {
-            Known::Finding(finding) if finding.path.is_empty() => return Err(missing().into()),
-            Known::Finding(finding) => return stored(finding.configuration, finding.properties[0], finding.path),
-            Known::Limit(limit, protocol) => {
-                let steps = limit.steps(protocol).ok_or_else(missing)?;
-                return stored(&steps.configuration, &steps.property, &steps.path);
-            }
-            Known::Fixed(bug) => Example::of(bug).ok_or_else(missing)?,
-        };
-        let (subject, property) = (resolve(&example.configuration)?, example.property.to_owned());
-        let shortest = || {
-            let found = subject.shortest(subject.find_property(&property).map_err(|_| Gap::Lost)?, limits, &Silent);
-            found.path.ok_or(if found.cut.is_some() { Gap::Cut } else { Gap::Lost })
-        };
-        let path = example.path.clone().map_or_else(shortest, Ok)?;
-        let Some(release) = example.release() else { return Ok(Self { subject, path, property }) };
-        let case = example.moved_to(release, &path, registry).ok_or(Gap::Lost)?;
-        Ok(Self { subject: case.custom.subject, path: case.path, property })
-    }
-}
-
 impl Pair {
     fn of(bug: Known, registry: &Registry, limits: &Limits) -> Result<Self, Gap> {
         let name = bug.name().replace(' ', "-");
-        let Violation { subject, path, property } = Violation::of(bug, registry, limits)?;
+        let named = NamedBug::of(bug).ok_or_else(|| format!("  {}", without_steps(bug)))?;
+        let shortest = named.shortest.search(registry, limits).map_err(Gap::Lost)?.ok_or(Gap::Cut)?;
+        let Violation { subject, path, property } = named.traced(&shortest, registry).map_err(Gap::Lost)?;
         let refuse = |why: &str| format!("{}  To see its steps: {} show {name}\n", paragraph(why), program());
         if let Some(why) = why_untraced(&bug.name()) {
             return Err(refuse(&why).into());
         }
         let (fixed, undo) = with_fix(bug, subject.as_ref(), registry).map_err(|why| refuse(&why))?;
-        let property = subject.properties().into_iter().find(|one| one.id == property);
-        let property = property.ok_or_else(|| refuse("It is about endless work, and a trace has an end."))?;
-        let goal = goal(bug, subject.name(), property.id);
+        let goal = goal(bug, subject.name(), property);
         let no_trace = |error| refuse(&format!("No trace has its steps: {error}."));
         let mut counterexample = subject.any_trace(&goal, &path).map_err(no_trace)?;
         if let Known::Fixed(bug) = bug {

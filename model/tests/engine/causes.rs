@@ -199,6 +199,7 @@ fn each_way_to_miscount_a_tiered_log_has_its_own_finding() {
 fn no_known_cause_explains_a_mutant() {
     let stale = "start.ends=1,0,0:start.read=1:unclean=1:appends=0,1,0:metadata=2:stale=1:commits=1:restarts=1";
     let late = "start.ends=1,0,0:start.read=1:appends=0,1,0:metadata=1:seeks=1:targets=offset-1";
+    let marker = "offsets=3:keys=2:producers=1:rolls=2:retention=0:map_least=1";
     for (design, bounds, property) in [
         ("fencing/4.4+member-epoch-before-revocation", "targets=1:commits=1", "no-zombie-commit"),
         ("fencing/4.4+commit-without-ownership", "commits=1", "no-zombie-commit"),
@@ -223,6 +224,8 @@ fn no_known_cause_explains_a_mutant() {
             "no-zombie-read",
         ),
         ("consumer/4.4+future-epoch-ends-at-log-end", stale, "response-matches-log"),
+        ("compaction/4.4+filtered-twice", marker, "producer-epoch-kept"),
+        ("compaction/4.4+tracker-per-group", marker, "producer-epoch-kept"),
         ("controller/4.4+elr-not-elected", "replicas=1:disk_failures=1", "leader-elected"),
     ] {
         let (folder, check) = (Folder::new(), format!("fencepost-model check {design}/general:{bounds} --json r.json"));

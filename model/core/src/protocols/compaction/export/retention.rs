@@ -31,20 +31,27 @@ pub(super) fn after(twin: &Behaved, model: &Compaction) -> Result<Behaved, Strin
     sequel.clean()?;
     sequel.wait_out_retention()?;
 
-    sequel.append(DELETED_KEY, false, true)?;
-    let producer = replica::producer_name(1)?;
-    sequel.take(Operation::EndTransaction(EndTransaction { producer, result: TransactionResult::Abort }))?;
-    // The first round removes the aborted record, so only the next one gives the marker its horizon.
-    sequel.clean()?;
-    sequel.append(OTHER_KEY, false, false)?;
-    sequel.clean()?;
-    sequel.wait_out_retention()?;
-    Ok(sequel.0.behaviour)
+    // A segment of this trace may be too small for a marker.
+    let without_marker = sequel.0.behaviour.clone();
+    Ok(sequel.with_marker().map_or(without_marker, |()| sequel.0.behaviour))
 }
 
 impl Sequel<'_> {
     fn take(&mut self, operation: Operation) -> Result<(), String> {
         self.0.repeat(bare_step(None, operation))
+    }
+
+    fn with_marker(&mut self) -> Result<(), String> {
+        // The cleaner keeps a producer's last batch, and so the marker after it. A second transaction releases the first.
+        for (key, result) in [(DELETED_KEY, TransactionResult::Abort), (OTHER_KEY, TransactionResult::Commit)] {
+            self.append(key, false, true)?;
+            self.take(Operation::EndTransaction(EndTransaction { producer: replica::producer_name(1)?, result }))?;
+        }
+        // The first round removes the aborted record, so only the next one gives the marker its horizon.
+        self.clean()?;
+        self.append(OTHER_KEY, false, false)?;
+        self.clean()?;
+        self.wait_out_retention()
     }
 
     fn append(&mut self, key: u8, is_tombstone: bool, transactional: bool) -> Result<(), String> {

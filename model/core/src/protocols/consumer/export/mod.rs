@@ -125,11 +125,14 @@ fn fixed_variant(setting: &Setting) -> &'static str {
     names.find(|name| rules(name) == Some(repaired)).unwrap_or(ORACLE)
 }
 
-/// Adds a clean election of which the consumer learns last, so that the former leader must fence its fetch.
+/// Adds the election of a follower that has caught up, of which the consumer learns last. The former leader must
+/// then fence its fetch.
 fn with_late_consumer(model: &Consumer, walk: &Walk<Consumer>) -> Option<Rendered<Consumer>> {
     let mut setting = model.setting;
     let bounds = &mut setting.bounds;
-    (bounds.clean, bounds.metadata, bounds.elapses) = (bounds.clean + 1, bounds.metadata + 1, bounds.elapses + 1);
+    for budget in [&mut bounds.clean, &mut bounds.unclean, &mut bounds.metadata, &mut bounds.elapses] {
+        *budget += 1;
+    }
     bounds.follows = bounds.follows.map(|follows| follows + 2);
     let world = World::new(model.with_setting(setting));
     let mut run = Repetition::of(&world, walk);

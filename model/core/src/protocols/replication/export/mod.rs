@@ -199,11 +199,12 @@ impl Exporter for Replication {
     }
 
     fn run_on(_: &Document, world: &World<Self>, walk: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Self>> {
-        if world.protocol.setting.rules[0].fence != fixed.protocol.setting.rules[0].fence {
+        let (old, new) = (world.protocol.setting.rules[0], fixed.protocol.setting.rules[0]);
+        if old.fence != new.fence {
             return with_late_leader(&fixed.protocol, &until_rest(fixed, walk).walk);
         }
-        differ_in_a_message(world, walk, fixed)
-            .then(|| Self::render(None, fixed, &until_rest(fixed, walk).walk).ok())?
+        let adds_a_message = old.truncation != new.truncation || differ_in_a_message(world, walk, fixed);
+        adds_a_message.then(|| Self::render(None, fixed, &until_rest(fixed, walk).walk).ok())?
     }
 
     fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
