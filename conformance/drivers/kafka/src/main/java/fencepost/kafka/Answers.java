@@ -3,12 +3,19 @@ package fencepost.kafka;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -23,10 +30,11 @@ final class Answers {
         this.cluster = cluster;
     }
 
-    Reply heartbeat(ConsumerGroupHeartbeatResponseData response) {
+    Reply heartbeat(ConsumerGroupHeartbeatRequestData request, ConsumerGroupHeartbeatResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
             return Reply.of(Errors.forCode(response.errorCode()));
         }
+        Requested.same("the member id of a heartbeat response", response.memberId(), request.memberId());
         ObjectNode answer = JSON.objectNode().put("epoch", response.memberEpoch());
         if (response.assignment() == null) {
             return Reply.of(answer.putNull("assigned"));
@@ -38,30 +46,43 @@ final class Answers {
         return Reply.of(answer);
     }
 
-    Reply leave(ConsumerGroupHeartbeatResponseData response) {
+    Reply leave(ConsumerGroupHeartbeatRequestData request, ConsumerGroupHeartbeatResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {
             return Reply.of(Errors.forCode(response.errorCode()));
         }
+        Requested.same("the member id of a heartbeat response", response.memberId(), request.memberId());
         return Reply.of(JSON.objectNode().put("epoch", response.memberEpoch()));
     }
 
-    Reply commit(OffsetCommitResponseData response) {
+    Reply commit(OffsetCommitRequestData request, OffsetCommitResponseData response) {
+        Requested.same("the partitions of an OffsetCommit response",
+            names(response.topics(), it -> it.name() + ":" + it.topicId(), it -> it.partitions().stream().map(one -> one.partitionIndex())),
+            names(request.topics(), it -> it.name() + ":" + it.topicId(), it -> it.partitions().stream().map(one -> one.partitionIndex())));
         Map<String, Errors> partitions = new TreeMap<>();
         response.topics().forEach(topic -> topic.partitions().forEach(partition ->
             partitions.put(topic.name() + "-" + partition.partitionIndex(), Errors.forCode(partition.errorCode()))));
         return stored("committed", partitions);
     }
 
-    Reply txnCommit(TxnOffsetCommitResponseData response) {
+    Reply txnCommit(TxnOffsetCommitRequestData request, TxnOffsetCommitResponseData response) {
+        Requested.same("the partitions of a TxnOffsetCommit response",
+            names(response.topics(), it -> it.name() + KafkaRelease.topicId(it), it -> it.partitions().stream().map(one -> one.partitionIndex())),
+            names(request.topics(), it -> it.name() + KafkaRelease.topicId(it), it -> it.partitions().stream().map(one -> one.partitionIndex())));
         Map<String, Errors> partitions = new TreeMap<>();
         response.topics().forEach(topic -> topic.partitions().forEach(partition ->
             partitions.put(topic.name() + "-" + partition.partitionIndex(), Errors.forCode(partition.errorCode()))));
         return stored("staged", partitions);
     }
 
-    Reply fetch(OffsetFetchResponseData.OffsetFetchResponseGroup response) {
+    Reply fetch(OffsetFetchRequestData.OffsetFetchRequestGroup request, OffsetFetchResponseData.OffsetFetchResponseGroup response) {
         if (response.errorCode() != Errors.NONE.code()) {
             return Reply.of(Errors.forCode(response.errorCode()));
+        }
+        Requested.same("the group of an OffsetFetch response", response.groupId(), request.groupId());
+        if (request.topics() != null) {
+            Requested.same("the partitions of an OffsetFetch response",
+                names(response.topics(), it -> it.name() + ":" + it.topicId(), it -> it.partitions().stream().map(one -> one.partitionIndex())),
+                names(request.topics(), it -> it.name() + ":" + it.topicId(), it -> it.partitionIndexes().stream()));
         }
         ObjectNode answer = JSON.objectNode();
         ObjectNode offsets = answer.putObject("offsets");
@@ -90,6 +111,11 @@ final class Answers {
         ArrayNode array = JSON.arrayNode();
         words.forEach(array::add);
         return array;
+    }
+
+    /** Each partition of a message with its topic, in sorted order. */
+    private static <T> List<String> names(List<T> topics, Function<T, String> topic, Function<T, Stream<Integer>> partitions) {
+        return topics.stream().flatMap(it -> partitions.apply(it).map(index -> topic.apply(it) + "-" + index)).sorted().toList();
     }
 
     private static Reply stored(String field, Map<String, Errors> partitions) {

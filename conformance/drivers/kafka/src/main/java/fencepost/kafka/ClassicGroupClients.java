@@ -166,7 +166,7 @@ final class ClassicGroupClients {
             .setGroupInstanceId(Requests.word(body, "instance"));
         var request = new LeaveGroupRequestData().setGroupId(Requests.GROUP).setMembers(List.of(member));
         return coordinator.write(null, CoordinatorLog.NO_PRODUCER_ID,
-            () -> coordinator.shard().classicGroupLeave(context, request), ClassicRequests::left);
+            () -> coordinator.shard().classicGroupLeave(context, request), response -> ClassicRequests.left(member, response));
     }
 
     private CompletableFuture<Reply> expire(JsonNode body) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
@@ -123,8 +125,12 @@ final class ClassicRequests {
         return replyUnless(response.errorCode(), Answers::empty);
     }
 
-    static Reply left(LeaveGroupResponseData response) {
-        return replyUnless(response.errorCode(), () -> replyUnless(response.members().get(0).errorCode(), Answers::empty));
+    static Reply left(LeaveGroupRequestData.MemberIdentity member, LeaveGroupResponseData response) {
+        return replyUnless(response.errorCode(), () -> {
+            var result = Requested.only("the members of a LeaveGroup response", response.members(),
+                it -> Arrays.asList(it.memberId(), it.groupInstanceId()), Arrays.asList(member.memberId(), member.groupInstanceId()));
+            return replyUnless(result.errorCode(), Answers::empty);
+        });
     }
 
     private static Reply replyUnless(short errorCode, Supplier<Reply> reply) {

@@ -151,14 +151,14 @@ final class FencingTrace implements Trace {
         var context = Requests.context(ApiKeys.CONSUMER_GROUP_HEARTBEAT, body);
         var request = requests.heartbeat(body, memberId(body));
         return noted(coordinator.write(name(body), CoordinatorLog.NO_PRODUCER_ID,
-            () -> coordinator.shard().consumerGroupHeartbeat(context, request), answers::heartbeat));
+            () -> coordinator.shard().consumerGroupHeartbeat(context, request), response -> answers.heartbeat(request, response)));
     }
 
     private Reply leave(JsonNode body) {
         var context = Requests.context(ApiKeys.CONSUMER_GROUP_HEARTBEAT, body);
         var request = requests.leave(body, memberId(body));
         Reply reply = coordinator.write(name(body), CoordinatorLog.NO_PRODUCER_ID,
-            () -> coordinator.shard().consumerGroupHeartbeat(context, request), answers::leave);
+            () -> coordinator.shard().consumerGroupHeartbeat(context, request), response -> answers.leave(request, response));
         keepTargetPending();
         return reply;
     }
@@ -167,7 +167,7 @@ final class FencingTrace implements Trace {
         var context = Requests.context(ApiKeys.OFFSET_COMMIT, body);
         var request = requests.commit(body, memberId(body));
         return coordinator.write(name(body), CoordinatorLog.NO_PRODUCER_ID,
-            () -> coordinator.shard().commitOffset(context, request), answers::commit);
+            () -> coordinator.shard().commitOffset(context, request), response -> answers.commit(request, response));
     }
 
     private Reply txnCommit(JsonNode body) {
@@ -175,7 +175,7 @@ final class FencingTrace implements Trace {
         var context = Requests.context(ApiKeys.TXN_OFFSET_COMMIT, body);
         var request = requests.txnCommit(body, memberId(body), producer);
         return coordinator.write(name(body), producer,
-            () -> coordinator.shard().commitTransactionalOffset(context, request), answers::txnCommit);
+            () -> coordinator.shard().commitTransactionalOffset(context, request), response -> answers.txnCommit(request, response));
     }
 
     private Reply endTransaction(JsonNode body) {
@@ -190,10 +190,10 @@ final class FencingTrace implements Trace {
         if (body.path("require_stable").asBoolean()) {
             return coordinator.write(name(body), CoordinatorLog.NO_PRODUCER_ID,
                 () -> new CoordinatorResult<>(List.of(), OffsetFetches.fetch(coordinator.shard(), request, Long.MAX_VALUE)),
-                answers::fetch);
+                response -> answers.fetch(request, response));
         }
         try {
-            return answers.fetch(OffsetFetches.fetch(coordinator.shard(), request, coordinator.highWatermark()));
+            return answers.fetch(request, OffsetFetches.fetch(coordinator.shard(), request, coordinator.highWatermark()));
         } catch (RuntimeException refusal) {
             return Reply.ofThrown(refusal);
         }

@@ -136,12 +136,12 @@ final class FunctionCall {
             var context = Requests.context(ApiKeys.TXN_OFFSET_COMMIT, call);
             var request = requests.txnCommit(commit, memberId, PRODUCER_ID);
             reply = coordinator.write(null, PRODUCER_ID,
-                () -> coordinator.shard().commitTransactionalOffset(context, request), answers::txnCommit);
+                () -> coordinator.shard().commitTransactionalOffset(context, request), response -> answers.txnCommit(request, response));
         } else {
             var context = Requests.context(ApiKeys.OFFSET_COMMIT, call);
             var request = requests.commit(commit, memberId);
             reply = coordinator.write(null, CoordinatorLog.NO_PRODUCER_ID,
-                () -> coordinator.shard().commitOffset(context, request), answers::commit);
+                () -> coordinator.shard().commitOffset(context, request), response -> answers.commit(request, response));
         }
         if (reply.error() != null) {
             return reply;

@@ -180,6 +180,12 @@ public final class KafkaRelease {
         }
     }
 
+    /** A colon and the id of a topic in a TxnOffsetCommit request or response, or nothing in a release that has no such id. */
+    static String topicId(Object topic) {
+        Method getter = method(topic.getClass(), "topicId", 0);
+        return getter == null ? "" : ":" + call(getter, topic);
+    }
+
     /** An entry of a member's record has a list of assignment epochs from 4.3 on. */
     static void setAssignmentEpochs(ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions topic, List<Integer> epochs) {
         if (ASSIGNMENT_EPOCHS != null) {

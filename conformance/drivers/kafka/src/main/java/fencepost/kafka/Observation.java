@@ -71,7 +71,7 @@ final class Observation {
         var request = new OffsetFetchRequestGroup().setGroupId(Requests.GROUP).setTopics(null);
         var offsets = (OffsetMetadataManager) KafkaRelease.peek(coordinator.shard(), "offsetMetadataManager");
         var response = offsets.fetchAllOffsets(request, coordinator.endOffset());
-        return new Answers(cluster).fetch(response).answer().get("offsets");
+        return new Answers(cluster).fetch(request, response).answer().get("offsets");
     }
 
     static boolean hasMember(GroupCoordinatorShard shard, String memberId) {

@@ -3,6 +3,7 @@ package fencepost.kafka.consumer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import fencepost.kafka.Requested;
 import fencepost.kafka.replication.BrokerNames;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
@@ -45,8 +46,8 @@ final class ConsumerMessages {
     ObjectNode request(String destination, AbstractRequest body) {
         ObjectNode written = JsonNodeFactory.instance.objectNode().put("to", names.name(Integer.parseInt(destination)));
         if (body instanceof FetchRequest fetch) {
-            var topic = fetch.data().topics().get(0);
-            var partition = topic.partitions().get(0);
+            var topic = Requested.only("the topics of a Fetch request", fetch.data().topics(), it -> it.topic(), TOPIC);
+            var partition = Requested.only("the partitions of a Fetch request", topic.partitions(), it -> it.partition(), 0);
             ObjectNode content = written.putObject("fetch").put("offset", partition.fetchOffset())
                 .put("current_leader_epoch", partition.currentLeaderEpoch());
             if (partition.lastFetchedEpoch() != NOT_SAID) {
@@ -57,11 +58,13 @@ final class ConsumerMessages {
                 content.put("topic_id", topicId);
             }
         } else if (body instanceof OffsetsForLeaderEpochRequest asked) {
-            var partition = asked.data().topics().iterator().next().partitions().get(0);
+            var partition = Requested.partition("an OffsetsForLeaderEpoch request", asked.data().topics(), it -> it.topic(), TOPIC,
+                it -> it.partitions(), it -> it.partition(), 0);
             written.putObject("offset_for_leader_epoch").put("epoch", partition.leaderEpoch())
                 .put("current_leader_epoch", partition.currentLeaderEpoch());
         } else if (body instanceof ListOffsetsRequest asked) {
-            var partition = asked.data().topics().get(0).partitions().get(0);
+            var partition = Requested.partition("a ListOffsets request", asked.data().topics(), it -> it.name(), TOPIC,
+                it -> it.partitions(), it -> it.partitionIndex(), 0);
             ObjectNode content = written.putObject("list_offsets");
             if (partition.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
                 content.put("timestamp", "earliest");

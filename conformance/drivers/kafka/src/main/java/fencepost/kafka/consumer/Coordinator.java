@@ -1,5 +1,6 @@
 package fencepost.kafka.consumer;
 
+import fencepost.kafka.Requested;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Node;
@@ -84,7 +85,7 @@ final class Coordinator {
     private OffsetCommitResponse commit(OffsetCommitRequest request) {
         OffsetCommitResponseData data = new OffsetCommitResponseData();
         for (OffsetCommitRequestData.OffsetCommitRequestTopic topic : request.data().topics()) {
-            var partition = topic.partitions().get(0);
+            var partition = Requested.only("the partitions of an OffsetCommit request", topic.partitions(), it -> it.partitionIndex(), 0);
             int epoch = partition.committedLeaderEpoch();
             committed = Optional.of(new Committed(
                 partition.committedOffset(), epoch == NO_EPOCH ? Optional.empty() : Optional.of(epoch)));

@@ -2,6 +2,7 @@ package fencepost.kafka.histories;
 
 import fencepost.kafka.ClusterMetadata;
 import fencepost.kafka.KafkaRelease;
+import fencepost.kafka.Requested;
 import fencepost.kafka.Requests;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -93,7 +94,8 @@ final class Offsets {
         var data = new OffsetCommitRequestData().setGroupId(Requests.GROUP).setMemberId(memberId).setGenerationIdOrMemberEpoch(epoch)
             .setGroupInstanceId(write.client == null ? null : write.client.instanceId).setTopics(List.of(topic));
         return service.commitOffsets(Client.context(ApiKeys.OFFSET_COMMIT), data, null)
-            .thenApply(response -> response.topics().get(0).partitions().get(0).errorCode());
+            .thenApply(response -> Requested.partition("an OffsetCommit response", response.topics(), it -> it.name(), partition.topic(),
+                it -> it.partitions(), it -> it.partitionIndex(), partition.partition()).errorCode());
     }
 
     private CompletableFuture<Short> transactional(
@@ -107,7 +109,8 @@ final class Offsets {
             .setGroupId(Requests.GROUP).setMemberId(memberId).setGroupInstanceId(write.client.instanceId).setTopics(List.of(topic));
         KafkaRelease.setEpoch(data, epoch);
         return service.commitTransactionalOffsets(Client.context(ApiKeys.TXN_OFFSET_COMMIT), data, null)
-            .thenApply(response -> response.topics().get(0).partitions().get(0).errorCode());
+            .thenApply(response -> Requested.partition("a TxnOffsetCommit response", response.topics(), it -> it.name(), partition.topic(),
+                it -> it.partitions(), it -> it.partitionIndex(), partition.partition()).errorCode());
     }
 
     private Client.Response committed(TopicPartition partition, Write write, short code, Long producerId) {
@@ -142,13 +145,14 @@ final class Offsets {
         data.topics().add(topic);
         return new Client.Request(() -> "OffsetDelete(" + partition + ")", service -> deletion(List.of(partition),
             () -> service.deleteOffsets(Client.context(ApiKeys.OFFSET_DELETE), data, null).thenApply(response -> response.errorCode() != 0
-                ? response.errorCode() : response.topics().iterator().next().partitions().iterator().next().errorCode())));
+                ? response.errorCode() : Requested.partition("an OffsetDelete response", response.topics(), it -> it.name(), partition.topic(),
+                    it -> it.partitions(), it -> it.partitionIndex(), partition.partition()).errorCode())));
     }
 
     Client.Request deleteGroup() {
         return new Client.Request(() -> "DeleteGroups", service -> deletion(List.copyOf(writes.keySet()),
             () -> service.deleteGroups(Client.context(ApiKeys.DELETE_GROUPS), List.of(Requests.GROUP), null)
-                .thenApply(results -> results.iterator().next().errorCode())));
+                .thenApply(results -> Requested.only("the groups of a DeleteGroups response", results, it -> it.groupId(), Requests.GROUP).errorCode())));
     }
 
     private CompletableFuture<Client.Response> deletion(List<TopicPartition> partitions, Supplier<CompletableFuture<Short>> send) {
@@ -208,7 +212,8 @@ final class Offsets {
             .setTopicId(cluster.topic(partition.topic()).id()).setPartitionIndexes(List.of(partition.partition()));
         var group = new OffsetFetchRequestData.OffsetFetchRequestGroup().setGroupId(Requests.GROUP).setTopics(List.of(topic));
         var response = service.fetchOffsets(Client.context(ApiKeys.OFFSET_FETCH), group, false).getNow(null);
-        return response == null || response.topics().isEmpty() ? NONE : response.topics().get(0).partitions().get(0).committedOffset();
+        return response == null || response.topics().isEmpty() ? NONE : Requested.partition("an OffsetFetch response", response.topics(),
+            it -> it.name(), partition.topic(), it -> it.partitions(), it -> it.partitionIndex(), partition.partition()).committedOffset();
     }
 
     private static Status status(short code) {

@@ -5,6 +5,7 @@ import fencepost.kafka.InlineScheduler;
 import fencepost.kafka.KafkaFailure;
 import fencepost.kafka.KafkaRelease;
 import fencepost.kafka.ManualClock;
+import fencepost.kafka.Requested;
 import fencepost.kafka.Skipped;
 import fencepost.kafka.compaction.LogFiles;
 import fencepost.kafka.compaction.StorageRelease;
@@ -208,8 +209,9 @@ final class Broker {
     /** Starts to move the replica to the other disk. */
     Errors alterLogDirs() {
         String other = disks.get(1 - disks.indexOf(currentDisk())).toString();
-        return replicas().alterReplicaLogDirs(CollectionConverters.asScala(Map.of(Topic.PARTITION, other)))
-            .apply(Topic.PARTITION);
+        var results = replicas().alterReplicaLogDirs(CollectionConverters.asScala(Map.of(Topic.PARTITION, other)));
+        return Requested.only("the partitions of an AlterReplicaLogDirs response",
+            CollectionConverters.asJava(results).entrySet(), Map.Entry::getKey, Topic.PARTITION).getValue();
     }
 
     private Path currentDisk() {

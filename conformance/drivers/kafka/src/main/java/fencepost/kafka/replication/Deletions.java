@@ -1,6 +1,7 @@
 package fencepost.kafka.replication;
 
 import fencepost.kafka.KafkaFailure;
+import fencepost.kafka.Requested;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,13 @@ final class Deletions {
         Request request = new Request(target, new CompletableFuture<>());
         broker.replicas().deleteRecords(Integer.MAX_VALUE, CollectionConverters.asScala(Map.of(Topic.PARTITION, (Object) offset)),
             results -> {
-                request.response().complete(Errors.forCode(results.head()._2().errorCode()));
+                var result = Requested.only("the partitions of a DeleteRecords response",
+                    CollectionConverters.asJava(results).entrySet(), Map.Entry::getKey, Topic.PARTITION).getValue();
+                Requested.same("the partition index of a DeleteRecords response", result.partitionIndex(), 0);
+                if (result.errorCode() == Errors.NONE.code()) {
+                    Requested.same("the low watermark of a DeleteRecords response", result.lowWatermark(), lowWatermark());
+                }
+                request.response().complete(Errors.forCode(result.errorCode()));
                 return BoxedUnit.UNIT;
             }, false);
         check(request);

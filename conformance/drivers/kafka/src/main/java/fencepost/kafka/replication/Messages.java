@@ -3,6 +3,7 @@ package fencepost.kafka.replication;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import fencepost.kafka.Requested;
 import fencepost.kafka.Skipped;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,22 +39,23 @@ final class Messages {
     static ObjectNode request(String to, AbstractRequest request) {
         ObjectNode message = JSON.objectNode().put("to", to);
         if (request instanceof FetchRequest fetch) {
-            var partition = fetch.fetchData(Topic.NAMES).values().iterator().next();
+            var partition = partition(fetch);
             ObjectNode body = message.putObject("fetch")
                 .put("offset", partition.fetchOffset)
                 .put("last_fetched_epoch", partition.lastFetchedEpoch.orElse(NOT_SAID))
                 .put("current_leader_epoch", partition.currentLeaderEpoch.orElse(NOT_SAID));
             putBrokerEpoch(body, fetch.replicaEpoch());
         } else if (request instanceof ListOffsetsRequest list) {
-            ListOffsetsRequestData.ListOffsetsPartition partition = list.data().topics().get(0).partitions().get(0);
+            ListOffsetsRequestData.ListOffsetsPartition partition = Requested.partition("a ListOffsets request",
+                list.data().topics(), it -> it.name(), Topic.NAME, it -> it.partitions(), it -> it.partitionIndex(), 0);
             message.putObject("list_offsets")
                 .put("timestamp", partition.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP ? "latest"
                     // Only a bootstrap sends the other special timestamps, and no trace shows its messages.
                     : partition.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP ? "earliest" : "" + partition.timestamp())
                 .put("current_leader_epoch", partition.currentLeaderEpoch());
         } else if (request instanceof OffsetsForLeaderEpochRequest ask) {
-            OffsetForLeaderEpochRequestData.OffsetForLeaderPartition partition =
-                ask.data().topics().iterator().next().partitions().get(0);
+            OffsetForLeaderEpochRequestData.OffsetForLeaderPartition partition = Requested.partition("an OffsetsForLeaderEpoch request",
+                ask.data().topics(), it -> it.topic(), Topic.NAME, it -> it.partitions(), it -> it.partition(), 0);
             message.putObject("offset_for_leader_epoch")
                 .put("epoch", partition.leaderEpoch())
                 .put("current_leader_epoch", partition.currentLeaderEpoch());
@@ -63,9 +65,15 @@ final class Messages {
         return message;
     }
 
+    static FetchRequest.PartitionData partition(FetchRequest request) {
+        return Requested.only("the partitions of a Fetch request", request.fetchData(Topic.NAMES).entrySet(),
+            it -> it.getKey().topicPartition(), Topic.PARTITION).getValue();
+    }
+
     /** A leader's proposal to the controller. */
     static ObjectNode proposal(AlterPartitionRequestData request, BrokerNames names) {
-        AlterPartitionRequestData.PartitionData partition = request.topics().get(0).partitions().get(0);
+        AlterPartitionRequestData.PartitionData partition = Requested.partition("an AlterPartition request",
+            request.topics(), it -> it.topicId(), Topic.ID, it -> it.partitions(), it -> it.partitionIndex(), 0);
         ObjectNode message = JSON.objectNode().put("to", "controller");
         ObjectNode body = message.putObject("alter_partition")
             .put("leader_epoch", partition.leaderEpoch())
@@ -124,7 +132,7 @@ final class Messages {
                 .setEpoch(reply.get("diverging").path("epoch").asInt())
                 .setEndOffset(reply.get("diverging").path("end_offset").asLong()));
         } else if (reply.has("records")) {
-            long from = request.fetchData(Topic.NAMES).values().iterator().next().fetchOffset;
+            long from = partition(request).fetchOffset;
             partition.setRecords(records != null ? records : TraceRecords.batches(reply.get("records"), from));
         }
         LinkedHashMap<org.apache.kafka.common.TopicIdPartition, FetchResponseData.PartitionData> partitions =

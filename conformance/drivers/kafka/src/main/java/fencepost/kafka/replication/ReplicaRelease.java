@@ -2,6 +2,7 @@ package fencepost.kafka.replication;
 
 import fencepost.kafka.KafkaRelease;
 import fencepost.kafka.ManualClock;
+import fencepost.kafka.Requested;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -23,7 +24,6 @@ import kafka.cluster.Partition;
 import kafka.server.KafkaConfig;
 import kafka.server.ReplicaManager;
 import org.apache.kafka.clients.FetchSessionHandler;
-import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.*;
 import org.apache.kafka.common.record.internal.*;
@@ -202,9 +202,9 @@ final class ReplicaRelease {
         Consumer<ProduceResponse.PartitionResponse> answer
     ) {
         Function1<Object, BoxedUnit> onStatuses = statuses -> {
-            Object status = statuses instanceof Map<?, ?> map ? map.get(Topic.PARTITION_WITH_ID)
-                : ((scala.collection.Map<TopicIdPartition, ?>) statuses).apply(Topic.PARTITION_WITH_ID);
-            answer.accept((ProduceResponse.PartitionResponse) status);
+            Map<?, ?> all = statuses instanceof Map<?, ?> map ? map : CollectionConverters.asJava((scala.collection.Map<?, ?>) statuses);
+            Object partition = Requested.only("the partitions of a Produce response", all.keySet(), key -> key, Topic.PARTITION_WITH_ID);
+            answer.accept((ProduceResponse.PartitionResponse) all.get(partition));
             return BoxedUnit.UNIT;
         };
         Function1<Object, BoxedUnit> onStatistics = statistics -> BoxedUnit.UNIT;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import fencepost.kafka.KafkaFailure;
 import fencepost.kafka.Reply;
+import fencepost.kafka.Requested;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -104,7 +105,8 @@ final class ServedRequests {
     Reply produce(JsonNode body) {
         String name = body.path("id").asText();
         short acks = ACKS.get(body.path("acks").asText());
-        Pending<ProduceResponse.PartitionResponse> pending = new Pending<>(late -> toClients.put(name, reply(late)));
+        long logStart = broker.log().map(UnifiedLog::logStartOffset).orElse(0L);
+        Pending<ProduceResponse.PartitionResponse> pending = new Pending<>(late -> toClients.put(name, reply(late, logStart)));
         broker.produceTimer().takeNewest();
         long first = broker.log().map(UnifiedLog::logEndOffset).orElse(0L);
         ReplicaRelease.append(
@@ -114,10 +116,11 @@ final class ServedRequests {
         if (response == null) {
             waiting.put(name, broker.produceTimer().takeNewest());
         }
-        return response == null || acks == 0 ? null : reply(response);
+        return response == null || acks == 0 ? null : reply(response, logStart);
     }
 
-    private static Reply reply(ProduceResponse.PartitionResponse response) {
+    private static Reply reply(ProduceResponse.PartitionResponse response, long logStart) {
+        RepeatedValues.checkProduce(response, logStart);
         return response.error == Errors.NONE
             ? Reply.of(JsonNodeFactory.instance.objectNode().put("offset", response.baseOffset)) : Reply.of(response.error);
     }
@@ -209,7 +212,7 @@ final class ServedRequests {
      * @return null if it waits for {@link #expireFetch}
      */
     Fetched fetchOneBatch(int from, FetchRequest request) {
-        var asked = request.fetchData(Topic.NAMES).values().iterator().next();
+        var asked = Messages.partition(request);
         FetchParams params =
             new FetchParams(from, request.replicaEpoch(), FOREVER_MS, 1, 1, FetchIsolation.LOG_END, Optional.empty());
         broker.fetchTimer().takeNewest();
@@ -236,7 +239,10 @@ final class ServedRequests {
         ReplicaManager replicas = broker.replicas();
         replicas.fetchMessages(params, seq(new Tuple2<>(Topic.PARTITION_WITH_ID, partition)), QuotaFactory.UNBOUNDED_QUOTA,
             (Seq<Tuple2<TopicIdPartition, FetchPartitionData>> answered) -> {
-                answer.accept(answered.head()._2());
+                FetchPartitionData data = Requested.only("the partitions of a Fetch response",
+                    CollectionConverters.asJava(answered), Tuple2::_1, Topic.PARTITION_WITH_ID)._2();
+                broker.log().ifPresent(log -> RepeatedValues.checkFetch(params, data, log));
+                answer.accept(data);
                 return BoxedUnit.UNIT;
             });
         replicas.tryCompleteActions();
@@ -280,16 +286,18 @@ final class ServedRequests {
                 default -> body.path("timestamp").asLong();
             });
         var topic = new ListOffsetsRequestData.ListOffsetsTopic().setName(Topic.NAME).setPartitions(List.of(partition));
-        var response = new CompletableFuture<ListOffsetsResponseData.ListOffsetsPartitionResponse>();
+        var response = new CompletableFuture<List<ListOffsetsResponseData.ListOffsetsTopicResponse>>();
         broker.replicas().fetchOffset(seq(topic), scala.collection.immutable.Set$.MODULE$.empty(),
             IsolationLevel.READ_UNCOMMITTED, replica, "", 0, ApiKeys.LIST_OFFSETS.latestVersion(),
             (error, asked) -> new ListOffsetsResponseData.ListOffsetsPartitionResponse()
                 .setPartitionIndex(asked.partitionIndex()).setErrorCode(error.code()),
-            topics -> response.complete(List.copyOf(topics).get(0).partitions().get(0)), FOREVER_MS);
-        var found = await(response);
+            topics -> response.complete(List.copyOf(topics)), FOREVER_MS);
+        var found = Requested.partition("a ListOffsets response", await(response), it -> it.name(), Topic.NAME,
+            it -> it.partitions(), it -> it.partitionIndex(), 0);
         if (found.errorCode() != Errors.NONE.code()) {
             return Reply.of(Errors.forCode(found.errorCode()));
         }
+        broker.log().ifPresent(log -> RepeatedValues.checkListOffsets(partition.timestamp(), found, log));
         ObjectNode answer = JsonNodeFactory.instance.objectNode().put("offset", found.offset());
         if (found.leaderEpoch() >= 0) {
             answer.put("epoch", found.leaderEpoch());
@@ -303,8 +311,9 @@ final class ServedRequests {
             .setCurrentLeaderEpoch(body.path("current_leader_epoch").asInt(NOT_SAID));
         var topic = new OffsetForLeaderEpochRequestData.OffsetForLeaderTopic().setTopic(Topic.NAME)
             .setPartitions(List.of(partition));
-        OffsetForLeaderEpochResponseData.EpochEndOffset end =
-            broker.replicas().lastOffsetForLeaderEpoch(seq(topic)).head().partitions().get(0);
+        var topics = CollectionConverters.asJava(broker.replicas().lastOffsetForLeaderEpoch(seq(topic)));
+        OffsetForLeaderEpochResponseData.EpochEndOffset end = Requested.partition("an OffsetsForLeaderEpoch response",
+            topics, it -> it.topic(), Topic.NAME, it -> it.partitions(), it -> it.partition(), 0);
         if (end.errorCode() != Errors.NONE.code()) {
             return Reply.of(Errors.forCode(end.errorCode()));
         }

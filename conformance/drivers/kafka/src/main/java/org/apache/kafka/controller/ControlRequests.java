@@ -6,6 +6,7 @@ import static org.apache.kafka.controller.ControlManagers.TOPIC_ID;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import fencepost.kafka.KafkaFailure;
+import fencepost.kafka.Requested;
 import fencepost.kafka.Skipped;
 import fencepost.kafka.replication.BrokerNames;
 import java.util.ArrayList;
@@ -90,7 +91,8 @@ final class ControlRequests {
             }
             case "delete_topic" -> {
                 var context = context(ApiKeys.DELETE_TOPICS);
-                return managers.commit(replication.deleteTopics(context, List.of(TOPIC_ID))).get(TOPIC_ID).error();
+                var results = managers.commit(replication.deleteTopics(context, List.of(TOPIC_ID)));
+                return Requested.only("the topics of a DeleteTopics response", results.entrySet(), Map.Entry::getKey, TOPIC_ID).getValue().error();
             }
             default -> throw new Skipped("this driver has no request `" + kind + "`");
         }
@@ -128,7 +130,9 @@ final class ControlRequests {
         var request = new AlterPartitionRequestData().setBrokerId(from).setBrokerEpoch(brokerEpoch).setTopics(List.of(
             new AlterPartitionRequestData.TopicData().setTopicId(TOPIC_ID).setPartitions(List.of(partition))));
         var response = managers.commit(replication.alterPartition(context(ApiKeys.ALTER_PARTITION), request));
-        return response.topics().get(0).partitions().get(0);
+        var result = IsrResponse.partition(response);
+        IsrResponse.check(result, managers.partition());
+        return result;
     }
 
     BrokerHeartbeatReply heartbeat(int broker, boolean wantsShutdown) {
@@ -218,14 +222,18 @@ final class ControlRequests {
         var request = new AssignReplicasToDirsRequestData().setBrokerId(broker).setBrokerEpoch(epoch).setDirectories(
             List.of(new AssignReplicasToDirsRequestData.DirectoryData().setId(directory(broker, number)).setTopics(List.of(topic))));
         var response = managers.commit(replication.handleAssignReplicasToDirs(request));
-        return Errors.forCode(response.directories().get(0).topics().get(0).partitions().get(0).errorCode());
+        String message = "an AssignReplicasToDirs response";
+        var assigned = Requested.only("the directories of " + message, response.directories(), it -> it.id(), directory(broker, number));
+        return Errors.forCode(Requested.partition(message, assigned.topics(), it -> it.topicId(), TOPIC_ID,
+            it -> it.partitions(), it -> it.partitionIndex(), 0).errorCode());
     }
 
     Errors elect(ElectionType type, boolean isStrict) {
         var request = new ElectLeadersRequestData().setElectionType(type.value);
         request.topicPartitions().add(new ElectLeadersRequestData.TopicPartitions().setTopic(TOPIC).setPartitions(List.of(0)));
         var response = managers.commit(replication.electLeaders(request));
-        Errors error = Errors.forCode(response.replicaElectionResults().get(0).partitionResult().get(0).errorCode());
+        Errors error = Errors.forCode(Requested.partition("an ElectLeaders response", response.replicaElectionResults(),
+            it -> it.topic(), TOPIC, it -> it.partitionResult(), it -> it.partitionId(), 0).errorCode());
         return !isStrict && NO_ELECTION.contains(error) ? Errors.NONE : error;
     }
 
@@ -235,7 +243,8 @@ final class ControlRequests {
         var request = new AlterPartitionReassignmentsRequestData().setTopics(List.of(
             new AlterPartitionReassignmentsRequestData.ReassignableTopic().setName(TOPIC).setPartitions(List.of(partition))));
         var response = managers.commit(replication.alterPartitionReassignments(request));
-        return Errors.forCode(response.responses().get(0).partitions().get(0).errorCode());
+        return Errors.forCode(Requested.partition("an AlterPartitionReassignments response", response.responses(),
+            it -> it.name(), TOPIC, it -> it.partitions(), it -> it.partitionIndex(), 0).errorCode());
     }
 
     Errors configure(ConfigResource resource, String key, String value) {

@@ -126,14 +126,17 @@ public final class ControllerDecision {
     }
 
     private Reply alter(JsonNode call) {
-        AlterPartitionResponseData response = propose(controller(), call).response();
+        ReplicationControlManager controller = controller();
+        var result = propose(controller, call);
+        AlterPartitionResponseData response = result.response();
         if (response.errorCode() != Errors.NONE.code()) {
             return Reply.of(Errors.forCode(response.errorCode()));
         }
-        AlterPartitionResponseData.PartitionData answer = response.topics().get(0).partitions().get(0);
+        AlterPartitionResponseData.PartitionData answer = IsrResponse.partition(response);
         if (answer.errorCode() != Errors.NONE.code()) {
             return Reply.of(Errors.forCode(answer.errorCode()));
         }
+        IsrResponse.replay(result, controller);
         return partition(answer.leaderId(), answer.leaderEpoch(), answer.isr(), answer.partitionEpoch());
     }
 

@@ -46,11 +46,11 @@ public final class ControllerEvent {
             case "elect_unclean" -> controller.electLeader(ControllerDecision.TOPIC, 0, ElectionType.UNCLEAN, records);
             case "alter_isr" -> {
                 var result = setup.propose(controller, proposal(body));
-                Errors error = Errors.forCode(result.response().topics().get(0).partitions().get(0).errorCode());
+                Errors error = Errors.forCode(IsrResponse.partition(result.response()).errorCode());
                 if (error != Errors.NONE) {
                     return Reply.of(error);
                 }
-                records.addAll(result.records());
+                return outcome(IsrResponse.replay(result, controller));
             }
             default -> throw new Skipped("this driver has no event `" + event + "`");
         }
