@@ -160,7 +160,11 @@ impl Cluster {
             Some(Document::Consumer(Trace { header, body: Body::Behaviour(behaviour) })) => {
                 self.leader_epochs(header.clone(), behaviour.clone())
             }
-            _ => Replay::inconclusive(NEEDS_DRIVER).into(),
+            _ if document.header().protocol == Protocol::Compaction => Replay::inconclusive(format!(
+                "{NEEDS_DRIVER}; on a running broker, start from 'compaction/black-box/*' (docs/stories.md)"
+            ))
+            .into(),
+            _ => Replay::inconclusive(format!("{NEEDS_DRIVER} (docs/stories.md)")).into(),
         }
     }
 

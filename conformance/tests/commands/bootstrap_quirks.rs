@@ -111,6 +111,11 @@ fn an_error_that_persists_fails_with_the_brokers_message() {
 }
 
 #[test]
+fn a_compaction_trace_for_a_driver_names_the_traces_that_a_broker_can_run() {
+    assert_contains(&Test::new().replay("compaction/recovery/lost-abort-marker", 2), "'compaction/black-box/*'");
+}
+
+#[test]
 fn a_missing_permission_is_not_a_failure() {
     let test = Test::injecting(ApiKey::OffsetCommit, Injected::Error(ResponseError::GroupAuthorizationFailed), 1);
     assert_contains(&test.replay(COMMIT, 2), "not authorized to send OffsetCommit v6");

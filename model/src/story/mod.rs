@@ -90,7 +90,14 @@ impl Storyline {
         let base = configured(&given, Vec::new(), registry)?;
         let Some(vocabulary) = vocabularies().get(base.protocol) else {
             let models = vocabularies().keys().cloned().collect::<Vec<_>>().join(", ");
-            return Err(QuestionError::Invalid(format!("`steps` needs one of these models: {models}")));
+            let route = if base.protocol == "classic" {
+                "Test a client of a classic group with the scenarios of `fencepost-conformance serve --group`, and a \
+                 coordinator with a written trace"
+            } else {
+                "For another model, write a trace"
+            };
+            let message = format!("`steps` needs one of these models: {models}. {route} (docs/stories.md)");
+            return Err(QuestionError::Invalid(message));
         };
         if given.walks.is_some_and(|walks| walks.number > 0) {
             return Err(QuestionError::Invalid("a story is searched in full, so it takes no random walks".to_owned()));

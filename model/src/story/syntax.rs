@@ -218,7 +218,10 @@ impl Vocabulary {
     fn pattern(&'static self, given: &str, rest: &Written) -> Result<Pattern, String> {
         let Some((verb, known)) = self.verbs.iter().find(|(name, _)| is_spelling(name, given)) else {
             let verbs = self.verbs.keys().cloned().collect::<Vec<_>>().join(", ");
-            return Err(format!("this model has no such verb. It has hold, release, settle, {verbs}"));
+            return Err(format!(
+                "this model has no such verb. It has hold, release, settle, {verbs}. If none fits, write a trace, \
+                 which has more operations (docs/stories.md)"
+            ));
         };
         let values: Vec<(Option<&str>, String)> = match rest {
             Written::Map(entries) => {

@@ -90,6 +90,7 @@ fn a_mistyped_step_names_its_number_and_the_right_words() {
             "[produce A, write A]",
             "step 2, `write A`: this model has no such verb. It has hold, release, settle, produce",
         ),
+        ("[{delete_records: 1}]", "If none fits, write a trace, which has more operations (docs/stories.md)"),
         ("[{produce: A, produce: B}]", "a step has one verb"),
         ("[produce E]", "`E` does not fit. `produce` takes broker (A, B, C, D)"),
         ("[elect]", "`leader` is missing"),
@@ -99,6 +100,14 @@ fn a_mistyped_step_names_its_number_and_the_right_words() {
     ] {
         let error = story("replication/fixed/general", steps).err().unwrap_or_default();
         assert!(error.contains(message), "{steps}: {error}");
+    }
+}
+
+#[test]
+fn a_model_without_stories_names_the_route_that_works() {
+    for (model, route) in [("classic", "serve --group"), ("tiering", "write a trace")] {
+        let error = story(&format!("{model}/fixed/general"), "[commit a]").err().unwrap_or_default();
+        assert!(error.contains(route) && error.ends_with("(docs/stories.md)"), "{error}");
     }
 }
 
