@@ -124,6 +124,43 @@ class ReaderDeliversMarkers(Reader):
         return batch.records
 
 
+class ReaderDeliversAbortedRecords(Reader):
+    """Requests `read_committed`, but ignores the list of aborted transactions."""
+
+    case = "truncation", "transactions/aborted", WRONG
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        return [] if batch.is_control else batch.records
+
+
+class ReaderWaitsForTheMarker(Reader):
+    """Moves past an aborted record only together with a later batch of the same response."""
+
+    case = "truncation", "batch-by-batch/transactions/aborted", STALL
+
+    def position_after(self, batch: StoredBatch) -> Position:
+        return self.position if batch.is_aborted and not batch.is_control else batch.end
+
+
+class ReaderGivesUpInALongAbort(Reader):
+    """Takes a response with only aborted records for one that was too small, as librdkafka 1.8.2 does (issue 2993)."""
+
+    case = "truncation", "batch-by-batch/transactions/long-aborted-transaction", "false alarm"
+
+    ends_in_an_abort = False
+    attempts = 0
+
+    def unpack(self, batch: StoredBatch) -> Batch:
+        self.ends_in_an_abort = batch.is_aborted and not batch.is_control
+        return batch.data()
+
+    def poll(self) -> None:
+        super().poll()
+        self.attempts = self.attempts + 1 if self.ends_in_an_abort else 0
+        if self.attempts == 10:
+            self.give_up("a record is too large to fetch")
+
+
 class ReaderDropsTombstones(Reader):
     """Takes a record without a value for no record."""
 

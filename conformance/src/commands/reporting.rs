@@ -17,6 +17,7 @@ use crate::replay::selection::names_built_in_traces;
 use crate::report::terminal::Style;
 use crate::report::{Assessment, Subjects, Summary, json, junit, markdown, some_ids, terminal};
 use crate::scenarios;
+use crate::serve::batch_by_batch;
 
 /// How many ids a note names.
 pub(super) const IDS_SHOWN: usize = 10;
@@ -267,6 +268,7 @@ fn check_arguments(arguments: &ReportArgs, traces: &[String]) -> Result<(), Stri
         && let Some(other) = traces.iter().find(|argument| {
             !names_built_in_traces(argument)
                 && !scenarios::names_built_in(argument)
+                && !batch_by_batch::names_built_in(argument)
                 && !names_bugs(argument)
                 && exported_for(argument).is_none()
         })

@@ -11,20 +11,19 @@ use fencepost_fixtures::Protocol;
 use fencepost_fixtures::open::Document;
 use fencepost_fixtures::program::interruption_flag;
 use fencepost_fixtures::program::ledger::Conclusion;
-use fencepost_fixtures::reader::Reader;
 use indicatif::ProgressBar;
 
 use super::reporting::{Outcome, ReportArgs, run_and_report};
 use super::target::seconds;
 use crate::replay::compatibility::Release;
 use crate::replay::design::Choice;
-use crate::replay::selection::select_open;
 use crate::report::diagnosis::{KipResult, Weight};
 use crate::report::{Assessment, Subjects};
 use crate::scenarios;
 use crate::serve::group::Plan;
 use crate::serve::{
     self, DEFAULT_TRACES, FIXED_VARIANT, Options, PLAIN_TRUNCATION, Served, TARGET_NAME, TOMBSTONE_TRACES,
+    batch_by_batch,
 };
 
 /// A scenario mostly waits, so this may exceed the number of cores.
@@ -148,8 +147,11 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
         (names, _) => names.to_vec(),
     };
     let mut subjects = Subjects::default();
-    let selected =
-        if arguments.traces.is_empty() { select_open(&names) } else { subjects.select(&mut Reader::new(), &names) };
+    // Without a command, the user would have to start the client again for a second play.
+    let selected = batch_by_batch::select(&names, !arguments.command.is_empty(), &mut subjects);
+    if arguments.traces.is_empty() {
+        subjects.arguments.clear();
+    }
     let fixtures = selected.map_err(|errors| {
         let hint = arguments.command.is_empty().then(|| "if that is your consumer, put `--` before it".to_owned());
         errors.iter().map(ToString::to_string).chain(hint).collect::<Vec<_>>()
@@ -165,9 +167,6 @@ fn play(arguments: &ServeArgs) -> Result<Outcome, Vec<String>> {
     bar.finish_and_clear();
     if names == defaults && !arguments.tombstones {
         served.notes.push(NO_TOMBSTONES.to_owned());
-    }
-    for fixture in &fixtures {
-        subjects.add_trace(fixture);
     }
     subjects.diagnosis.kips.push(KipResult::of_plays(&served.annotations));
     Ok(outcome(served, subjects, names != defaults))

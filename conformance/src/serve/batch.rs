@@ -178,8 +178,15 @@ impl Response {
     /// Puts the records that a broker has fetched from `log` into its `batches`.
     ///
     /// A response ends with the first batch that lacks its tail, as Kafka's ends with a segment. A client that continues
-    /// after its last record then gets the same batch again.
-    pub(super) fn batched(mut answer: Answer, request: &Question, log: &[Record], batches: &[Batch]) -> Self {
+    /// after its last record then gets the same batch again. A response also ends after `limit` batches, as Kafka's does
+    /// at its size limit.
+    pub(super) fn batched(
+        mut answer: Answer,
+        request: &Question,
+        log: &[Record],
+        batches: &[Batch],
+        limit: usize,
+    ) -> Self {
         let (Question::Fetch(fetch), Answer::Fetched(Ok(fetched))) = (request, &mut answer) else {
             return answer.into();
         };
@@ -188,7 +195,7 @@ impl Response {
         let last_stable = withheld.map_or(fetched.high_watermark, |offset| offset.min(fetched.high_watermark));
         let is_wanted =
             |batch: &&Batch| batch.is_left() && (fetch.offset.0 + 1..=last_stable.0).contains(&batch.offsets().end);
-        let wanted: Vec<Batch> = batches.iter().filter(is_wanted).cloned().collect();
+        let wanted: Vec<Batch> = batches.iter().filter(is_wanted).take(limit).cloned().collect();
         let segment =
             if fetched.preferred.is_none() { wanted.split_inclusive(Batch::lacks_its_tail).next() } else { None };
         let batches = segment.unwrap_or_default().to_vec();

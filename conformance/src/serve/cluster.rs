@@ -24,6 +24,7 @@ pub(super) struct Cluster {
     pub(super) experience: Experience,
     /// The batches that the script's producers write. If there are none, each record is a batch.
     pub(super) appended: Vec<Vec<Record>>,
+    batches_limit: usize,
     /// The offset of the latest fetch, if it got only the rest of a cleaned batch.
     pub(super) remnant: Option<i64>,
     /// The distinct requests for the partition, with their responses.
@@ -57,6 +58,7 @@ impl Cluster {
             committed: None,
             experience: Experience::new(script.configure.reset),
             appended: script.appended.clone(),
+            batches_limit: script.batches_limit,
             remnant: None,
             exchanges: Vec::new(),
             offset_requests: Vec::new(),
@@ -187,7 +189,8 @@ impl Cluster {
         }
         let replica = &self.phase.replicas[broker];
         let log = replica.broker.view().log;
-        let response = Response::batched(response, request, log, &batch::of_trace(log, &self.appended));
+        let batches = batch::of_trace(log, &self.appended);
+        let response = Response::batched(response, request, log, &batches, self.batches_limit);
         if let Question::Fetch(fetch) = request {
             self.remnant = response.has_only_a_remnant().then_some(fetch.offset.0);
         }

@@ -137,6 +137,11 @@ impl Experience {
         }
     }
 
+    /// The number of distinct records that the group has fetched.
+    pub(super) fn progress(&self) -> usize {
+        self.fetched.len()
+    }
+
     pub(super) fn print(&mut self, read: Read) {
         self.printed.push(read);
     }

@@ -9,6 +9,7 @@
 //! variant has it too (no client can avoid it) or the chosen Kafka release has it (a known bug).
 
 mod batch;
+pub(crate) mod batch_by_batch;
 mod clock;
 mod cluster;
 mod coordinator;
@@ -50,7 +51,7 @@ use crate::targets::{Fault, FaultKind, Hello, Kind, Place};
 pub(crate) const TARGET_NAME: &str = "client";
 pub(crate) const FIXED_VARIANT: &str = "strict";
 pub(crate) const PLAIN_TRUNCATION: &str = "consumer/s20/goes-where-the-logs-part-earliest";
-pub(crate) const DEFAULT_TRACES: [&str; 21] = [
+pub(crate) const DEFAULT_TRACES: [&str; 23] = [
     // Controls: nothing that the consumer has read is truncated.
     "consumer/fetch/up-to-the-high-watermark",
     "consumer/regression/kafka-7747-position-is-validated",
@@ -76,7 +77,11 @@ pub(crate) const DEFAULT_TRACES: [&str; 21] = [
     "consumer/compacted/empty-batch",
     "consumer/compacted/empty-marker",
     "consumer/compacted/marker-at-the-end",
+    // Transactions commit and abort, in whole responses and in responses that end inside them.
+    TRANSACTION_TRACES,
+    "consumer/batch-by-batch/transactions/*",
 ];
+const TRANSACTION_TRACES: &str = "consumer/transactions/*";
 /// `--tombstones` adds these to the default.
 pub(crate) const TOMBSTONE_TRACES: &str = "consumer/tombstones/*";
 

@@ -37,15 +37,33 @@ pub(super) struct Play {
     pub(super) cause: Option<String>,
 }
 
+/// Runs the application until `goal` holds. Returns false if it stalls, or if the scenario is over.
+///
+/// A phase can take many responses. A client that still fetches new records has not stalled, so its limit starts again.
+fn reaches(
+    application: &mut dyn Application,
+    cluster: &Mutex<Cluster>,
+    goal: fn(&Cluster) -> bool,
+) -> Result<bool, Fault> {
+    let is_done = |cluster: &Cluster| cluster.experience.is_over() || goal(cluster);
+    loop {
+        let before = lock(cluster).experience.progress();
+        if !application.run_until(&|cluster| is_done(cluster) || cluster.experience.progress() > before)? {
+            return Ok(false);
+        }
+        let cluster = lock(cluster);
+        if is_done(&cluster) {
+            return Ok(!cluster.experience.is_over());
+        }
+    }
+}
+
 pub(super) fn play(
     script: &Script,
     cluster: &Mutex<Cluster>,
     application: &mut dyn Application,
 ) -> Result<Play, Fault> {
-    let reaches = |application: &mut dyn Application, goal: fn(&Cluster) -> bool| {
-        let reached = application.run_until(&|cluster| cluster.experience.is_over() || goal(cluster))?;
-        Ok::<_, Fault>(reached && !lock(cluster).experience.is_over())
-    };
+    let reaches = |application: &mut dyn Application, goal| reaches(application, cluster, goal);
     let (mut uncommitted, mut is_decisive) = (None, false);
     for (index, phase) in script.phases.iter().enumerate() {
         if matches!(phase.start, Some(Start::Resume { .. })) && !reaches(application, Cluster::has_committed_all)? {

@@ -17,6 +17,7 @@ use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::client::rules::Rules;
 
 use super::batch::is_blank;
+use super::batch_by_batch::is_second_play;
 use super::phase::{Leader, Phase, Replica, Start, log_end};
 use crate::protocols::consumer::adapter::{change_broker, convert};
 
@@ -33,6 +34,8 @@ pub(super) struct Script {
     pub(super) decisive: Decisive,
     /// The batches that the trace's producers write, in order.
     pub(super) appended: Vec<Vec<Record>>,
+    /// The most batches that a fetch response carries.
+    pub(super) batches_limit: usize,
 }
 
 /// What must happen in a play before it can pass.
@@ -47,7 +50,10 @@ pub(super) struct Decisive {
 /// Why a trace cannot be played.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub(super) enum Unplayable {
-    #[error("it is not a consumer trace")]
+    #[error(
+        "it is not a consumer trace; test a client on compacted logs with 'consumer/compacted/*', and on rebalances \
+         with --group (docs/stories.md)"
+    )]
     OtherProtocol,
     #[error("it tests a single function and has no brokers")]
     Function,
@@ -102,7 +108,9 @@ impl Script {
             }
         }
         let appended = std::mem::take(&mut builder.appended);
-        Ok(Self { configure: configure.clone(), steps: steps.len(), phases: builder.finish()?, decisive, appended })
+        let batches_limit = if is_second_play(&trace.header.id) { 1 } else { usize::MAX };
+        let phases = builder.finish()?;
+        Ok(Self { configure: configure.clone(), steps: steps.len(), phases, decisive, appended, batches_limit })
     }
 
     /// True if only a client that uses the offsets of `$GROUP` can follow the script.

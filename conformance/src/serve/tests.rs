@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use fencepost_fixtures::trace::Body;
 use fencepost_reference::bugs::Bugs;
-use fencepost_reference::client::message::{Fetch, Question};
+use fencepost_reference::client::message::{Answer, Fetch, Question};
 use fencepost_reference::client::names::{LeaderEpoch, Offset};
 use fencepost_reference::client::rules::Rules;
 use fencepost_reference::client::slip::Slip;
@@ -16,6 +16,7 @@ use super::script::Unplayable;
 use super::simulation::simulate;
 use super::*;
 use crate::replay::selection::select_open;
+use crate::report::Subjects;
 
 pub(super) fn script(id: &str) -> Result<Script, Unplayable> {
     Script::of(&select_open(&[format!("consumer/{id}")]).unwrap()[0].document)
@@ -47,7 +48,63 @@ fn at_least_80_traces_play_and_give_the_errors_that_they_record() {
         played.insert(id);
     }
     assert!(played.len() >= 80, "{}", played.len());
-    assert!(DEFAULT_TRACES.iter().all(|id| played.contains(*id)));
+}
+
+#[test]
+fn every_default_trace_plays() {
+    let defaults = batch_by_batch::select(&DEFAULT_TRACES.map(str::to_owned), true, &mut Subjects::default()).unwrap();
+    assert_eq!(defaults.len(), 21 + 2 * batch_by_batch::built_in().len());
+    for fixture in defaults {
+        let play = simulate(&Script::of(&fixture.document).unwrap(), Rules::STRICT, Bugs::NONE);
+        assert!(play.is_decisive && play.outcome.is_safe(), "{}: {play:?}", fixture.id());
+    }
+}
+
+/// The script of a log in which broker A has done `operations` after the consumer has read its first record.
+fn script_of_log(id: &str, operations: &[String]) -> Result<Script, Unplayable> {
+    let steps: Vec<_> = operations.iter().map(|operation| format!("{{at: A, do: {{{operation}}}}}")).collect();
+    let text = format!(
+        "{{schema: 0, id: {id}, title: A log, protocol: consumer, variant: strict, holds_for: [strict], \
+         origin: {{written: {{source: none}}}}, rests_on: [], decisive: 1, start: {{}}, \
+         configure: {{brokers: [A], reset: none, read_committed: true}}, \
+         setup: [{{at: A, do: {{lead: {{leader_epoch: 1, alone: true}}}}}}, {{at: A, do: {{append: {{records: [r0]}}}}}}, \
+         {{at: consumer, do: {{assign: {{committed: {{offset: 0}}}}}}}}, {{read: {{from: A, up_to: 1}}}}], steps: [{}]}}",
+        steps.join(", ")
+    );
+    Script::of(&fencepost_fixtures::open::document(&text).unwrap())
+}
+
+#[test]
+fn the_size_of_a_response_does_not_change_what_a_correct_client_reads() {
+    let operation = |kind: usize, place: usize| {
+        let producer = ["p", "q"][kind % 2];
+        match kind {
+            0 | 1 => format!("append: {{records: [t{place}], producer: {producer}}}"),
+            2..=5 => format!("end_transaction: {{producer: {producer}, commit: {}}}", kind < 4),
+            _ => format!("append: {{records: [v{place}]}}"),
+        }
+    };
+    let short = (0..7_usize.pow(3)).map(|code| vec![0, code % 7, code / 7 % 7, code / 49]);
+    // The long log needs more requests than a client gets for one response.
+    let long = [vec![0; 150], vec![4, 6]].concat();
+    let mut compared = 0;
+    for kinds in short.chain([long]) {
+        let operations: Vec<_> = kinds.iter().enumerate().map(|(place, kind)| operation(*kind, place)).collect();
+        let Ok(whole) = script_of_log("consumer/log", &operations) else { continue };
+        let split = script_of_log("consumer/batch-by-batch/log", &operations).unwrap();
+        let [whole, split] = [whole, split].map(|script| simulate(&script, Rules::STRICT, Bugs::NONE));
+        assert_eq!([&whole.outcome, &split.outcome], [&Outcome::Correct; 2], "{operations:?}");
+        let largest = |play: &player::Play| {
+            let sizes = play.exchanges.iter().map(|exchange| match &exchange.response {
+                Answer::Fetched(Ok(fetched)) => fetched.records.len(),
+                _ => 0,
+            });
+            sizes.max().unwrap()
+        };
+        assert!(largest(&split) == 1 && largest(&whole) > 1, "{operations:?}");
+        compared += 1;
+    }
+    assert!(compared > 80, "{compared}");
 }
 
 #[test]

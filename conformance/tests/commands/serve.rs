@@ -30,8 +30,63 @@ fn a_client_without_epochs_passes_the_controls_and_skips_records_after_a_truncat
     assert_contains(&report, "note      sent Fetch without a leader epoch");
     assert_eq!(report.matches("   FAIL   ").count(), 5, "only the two reset policies share a cause: {report}");
     assert_contains(&report, "KIP-320 is broken: the consumer misses the truncation in ");
-    assert_contains(&report, "21 planned = 12 passed + 6 failed + 3 inconclusive");
+    assert_contains(&report, "43 planned = 14 passed + 6 failed + 23 inconclusive");
     assert_contains(&report, "Tombstones and delete horizons: not tested");
+}
+
+/// The command line of a consumer in `clients/wrong/gaps.py`.
+fn reader(name: &str) -> String {
+    format!("env PYTHONPATH=\"$CRATE/clients/wrong\" python3 -B -c 'import gaps; gaps.{name}(\"\").run()'")
+}
+
+#[test]
+fn a_file_with_a_transaction_also_gets_one_batch_per_response() {
+    let (sandbox, id) = (Sandbox::new(), "transactions/long-aborted-transaction");
+    let trace = sandbox.run(&format!("fencepost-conformance show consumer/{id} --format yaml"), 0);
+    sandbox.write("own.yaml", &trace.replace(id, "own"));
+    let serve = |traces: &str, name, exit| {
+        sandbox.run(&format!("fencepost-conformance serve {traces} -- {}", reader(name)), exit)
+    };
+    assert_contains(&serve("own.yaml", "Reader", 0), "2 passed");
+    let report = serve("own.yaml", "ReaderGivesUpInALongAbort", 1);
+    assert_contains(&report, "consumer/own: correct");
+    assert_contains(&report, "consumer/batch-by-batch/own: false alarm");
+    // An id selects one play.
+    assert_contains(&serve(&format!("consumer/{id}"), "ReaderGivesUpInALongAbort", 0), "1 planned");
+    assert_contains(&serve(&format!("consumer/batch-by-batch/{id}"), "ReaderGivesUpInALongAbort", 1), "1 planned");
+}
+
+#[test]
+fn a_trace_that_has_joined_the_default_is_new_for_an_older_list() {
+    let sandbox = Sandbox::new();
+    let (first, second) = ("consumer/transactions/aborted", "consumer/batch-by-batch/transactions/aborted");
+    let serve = |arguments: &str, name, exit| {
+        let command = format!("fencepost-conformance serve {CONTROL} {arguments} --expect list.yaml");
+        sandbox.run(&format!("{command} -- {}", reader(name)), exit)
+    };
+    // An older release knew the trace, but not its second play.
+    let make_older = || {
+        let hash = format!("{:08x}", crc32c::crc32c(second.as_bytes()));
+        sandbox.write("list.yaml", &sandbox.read("list.yaml").replace(&hash, "00000000"));
+    };
+    let (both, wrong) = (format!("{first} {second}"), "ReaderDeliversAbortedRecords");
+    serve("--update-expect", "Reader", 0);
+    assert_contains(&serve(&both, wrong, 1), "2 new failures");
+    make_older();
+    assert_contains(&serve(&both, wrong, 0), &format!("--update-expect: {second}, {first}."));
+    serve(&format!("{both} --update-expect"), "Reader", 0);
+    assert_contains(&serve(&both, wrong, 1), "2 new failures");
+    // A trace that the older list pins stays pinned.
+    make_older();
+    assert_contains(&serve(&both, wrong, 1), "1 new failure");
+}
+
+#[test]
+fn a_trace_of_another_protocol_gets_the_routes_to_a_client() {
+    let report = serve("compaction/recovery/lost-abort-marker -- true", 2);
+    for route in ["'consumer/compacted/*'", "--group", "docs/stories.md"] {
+        assert_contains(&report, route);
+    }
 }
 
 #[test]
@@ -109,7 +164,7 @@ fn the_children_of_the_program_are_killed() {
 #[test]
 fn an_unplayable_trace_is_inconclusive_with_its_reason() {
     assert_contains(&serve("consumer/commit/after-a-seek -- true", 2), "the application must seek");
-    assert_contains(&serve(&format!("consumer/transactions/aborted --step-timeout 2 -- {CONSUMER}"), 2), "$ISOLATION");
+    assert_contains(&serve(&format!("consumer/transactions/aborted -- {CONSUMER}"), 2), "$ISOLATION");
 }
 
 #[test]

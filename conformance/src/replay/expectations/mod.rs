@@ -210,7 +210,9 @@ impl Expectations {
     /// The built-in traces among `ids` that are newer than the list's `pinned` item, and have no entry.
     pub(crate) fn new_among<'a>(&self, ids: impl Iterator<Item = &'a TraceId>) -> BTreeSet<&'a TraceId> {
         let (entries, pins) = (self.index(), self.pins().next());
-        ids.filter(|id| pins.is_some_and(|(pins, _)| pins.is_new(id.as_str())) && entries.get(id).is_none()).collect()
+        let run: BTreeSet<_> = ids.collect();
+        let is_new = |id: &str| pins.is_some_and(|(pins, _)| pins.is_new(id) || pins.has_joined(id, &run));
+        run.iter().copied().filter(|id| is_new(id.as_str()) && entries.get(id).is_none()).collect()
     }
 
     /// True if the list's `pinned` item requires the trace `id` to be compared.

@@ -130,6 +130,6 @@ impl Log {
         if let Answer::Fetched(Ok(fetched)) = &mut answer {
             fetched.aborted.retain(|_| self.read_committed);
         }
-        Response::batched(answer, request, self.broker.view().log, &self.batches)
+        Response::batched(answer, request, self.broker.view().log, &self.batches, usize::MAX)
     }
 }

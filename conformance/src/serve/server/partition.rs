@@ -96,7 +96,14 @@ impl Node<'_> {
             traffic.ignores_preferred_replica = self.version < FETCH_WITH_PREFERRED_REPLICA;
             drop(traffic);
             let partitions = topic.partitions.iter();
-            let partitions = partitions.map(|one| self.fetch_partition(topic, one).with_partition_index(one.partition));
+            let partitions = partitions.map(|one| {
+                let mut data = self.fetch_partition(topic, one).with_partition_index(one.partition);
+                // A program with the wrong isolation level must not get a list that its fetch never gets from Kafka.
+                if request.isolation_level != READ_COMMITTED {
+                    data.aborted_transactions.iter_mut().for_each(Vec::clear);
+                }
+                data
+            });
             FetchableTopicResponse::default()
                 .with_topic(topic.topic.clone())
                 .with_topic_id(topic.topic_id)

@@ -1,0 +1,98 @@
+//! The second play of a trace with transactions, in which each fetch response has one batch.
+//!
+//! ```text
+//! log          [t1] [t2] [ABORT] [r4]
+//! first play   (t1   t2   ABORT   r4)
+//! second play  (t1) (t2) (ABORT) (r4)
+//! ```
+//!
+//! Kafka ends a response at a size limit or with a segment, so a client can get aborted records without their marker,
+//! and a marker without its records. Other bugs need several batches at once, so the first play stays. A trace cannot
+//! state a size limit. The second play is therefore the same trace under an id in [`FOLDER`].
+
+use std::path::Path;
+use std::sync::LazyLock;
+
+use fencepost_fixtures::open::{Fixture, corpus};
+use fencepost_fixtures::reader::Reader;
+use fencepost_fixtures::{ReadError, TraceId};
+
+use super::TRANSACTION_TRACES;
+use super::script::Script;
+use crate::pattern;
+use crate::replay::bugs::names_bugs;
+use crate::replay::selection::{names_built_in_traces, select_open};
+use crate::report::Subjects;
+
+const FOLDER: &str = "consumer/batch-by-batch/";
+
+pub(super) fn is_second_play(id: &TraceId) -> bool {
+    id.as_str().starts_with(FOLDER)
+}
+
+/// The id of the second play of a consumer trace. Returns `None` for a second play, and if the id would be too long.
+pub(crate) fn id_of(first: &str) -> Option<TraceId> {
+    let rest = first.strip_prefix("consumer/").filter(|_| !first.starts_with(FOLDER))?;
+    format!("{FOLDER}{rest}").parse().ok()
+}
+
+/// The ids of the built-in second plays, each after the id of its trace.
+pub(crate) fn built_in() -> &'static [(&'static str, TraceId)] {
+    static IDS: LazyLock<Vec<(&str, TraceId)>> = LazyLock::new(|| {
+        let traces = corpus::ids().filter(|id| pattern::matches(TRANSACTION_TRACES, id));
+        traces.filter_map(|id| Some((id, id_of(id)?))).collect()
+    });
+    &IDS
+}
+
+/// The built-in traces whose second plays `argument` matches. An existing path takes precedence.
+fn traces_behind(argument: &str) -> Vec<String> {
+    let is_path = Path::new(argument).exists();
+    let matching = built_in().iter().filter(|(_, second)| !is_path && pattern::matches(argument, second.as_str()));
+    matching.map(|(first, _)| (*first).to_owned()).collect()
+}
+
+pub(crate) fn names_built_in(argument: &str) -> bool {
+    !traces_behind(argument).is_empty()
+}
+
+fn second_play(first: &Fixture) -> Option<Fixture> {
+    Script::of(&first.document).ok().filter(Script::has_transactions)?;
+    let mut second = first.clone();
+    let header = second.document.header_mut();
+    header.id = id_of(header.id.as_str())?;
+    header.title.push_str(" (one batch per response)");
+    Some(second)
+}
+
+/// Reads what `arguments` name, and adds the arguments and files to `subjects`. The second plays come last.
+///
+/// An id or a pattern selects a second play by its id. A file has no such id to select, so it gets its second play if
+/// `repeats_files` is true.
+pub(crate) fn select(
+    arguments: &[String],
+    repeats_files: bool,
+    subjects: &mut Subjects,
+) -> Result<Vec<Fixture>, Vec<ReadError>> {
+    let names_a_trace = |argument: &&String| names_built_in_traces(argument) || !names_built_in(argument);
+    let of_traces: Vec<String> = arguments.iter().filter(names_a_trace).cloned().collect();
+    let mut fixtures = subjects.select(&mut Reader::new(), &of_traces)?;
+    for fixture in &fixtures {
+        subjects.add_trace(fixture);
+    }
+    let mut second_plays = Vec::new();
+    for argument in arguments {
+        let selected = subjects.arguments.entry(argument.clone()).or_default();
+        let plays: Vec<Fixture> = if names_built_in(argument) {
+            select_open(&traces_behind(argument))?.iter().filter_map(second_play).collect()
+        } else if repeats_files && !names_built_in_traces(argument) && !names_bugs(argument) {
+            fixtures.iter().filter(|fixture| selected.contains(fixture.id())).filter_map(second_play).collect()
+        } else {
+            Vec::new()
+        };
+        selected.extend(plays.iter().map(|play| play.id().clone()));
+        second_plays.extend(plays);
+    }
+    fixtures.append(&mut second_plays);
+    Ok(fixtures)
+}
