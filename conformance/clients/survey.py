@@ -31,6 +31,7 @@ CLIENTS = {
 }
 TRUNCATION = "s20/goes-where-the-logs-part-earliest"
 RESTART = "regression/librdkafka-5158-committed-pair-is-validated"
+# The rows of the table. A folder stands for its traces that have no row of their own.
 SCENARIOS = {
     TRUNCATION: "Truncated while running, `earliest`",
     "s20/goes-where-the-logs-part-latest": "Truncated while running, `latest`",
@@ -53,6 +54,9 @@ SCENARIOS = {
     "compacted/empty-batch": "Compacted: an empty batch",
     "compacted/empty-marker": "Compacted: an empty marker",
     "compacted/marker-at-the-end": "A marker at the end",
+    "transactions/abort-inside-an-aborted-transaction": "Nested aborts",
+    "transactions/": "Other transactions",
+    "batch-by-batch/transactions/": "One batch per response",
     "tombstones/before-a-cleaning": "Tombstones: before a cleaning",
     "tombstones/with-a-horizon": "Tombstones: with a delete horizon",
     "tombstones/expired": "Tombstones: expired, and their horizon remains",
@@ -129,13 +133,23 @@ def cell(outcome: str, real: str | None) -> str:
     return f"{text} ✓" if real == outcome else f"{text} (real cluster: {real})"
 
 
+def row_cell(row: str, scripted: dict[str, str], real: dict[str, str]) -> str:
+    others = [trace for trace in scripted if trace.startswith(row) and trace not in SCENARIOS]
+    cells = {cell(scripted[trace], real.get(trace)) for trace in (others if row.endswith("/") else [row])}
+    return ", ".join(sorted(cells - {"correct"} or cells))
+
+
+def source(row: str) -> Path:
+    name = row.removeprefix("batch-by-batch/").removesuffix("/") if row.endswith("/") else f"{row}.yaml"
+    return next(HERE.parents[1].glob(f"fixtures/written*/consumer/{name}")).relative_to(HERE.parents[1])
+
+
 def render(scripted: Outcomes, real: Outcomes) -> str:
     rows = [["Scenario and reset policy", *CLIENTS], ["---"] * (len(CLIENTS) + 1)]
     correct = []
     for trace, title in SCENARIOS.items():
-        cells = [cell(scripted[client][trace], real.get(client, {}).get(trace)) for client in CLIENTS]
-        file = next(HERE.parents[1].glob(f"fixtures/written*/consumer/{trace}.yaml")).relative_to(HERE.parents[1])
-        link = f"[{title}](../{file})"
+        cells = [row_cell(trace, scripted[client], real.get(client, {})) for client in CLIENTS]
+        link = f"[{title}](../{source(trace)})"
         if set(cells) == {"correct"}:
             correct.append(link)
         else:
