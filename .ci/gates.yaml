@@ -85,6 +85,12 @@
       guards: Each modelled bug resolves by name, appears, disappears with its fix, and has a trace that tells the two apart.
       needs: [programs]
       run: python3 .ci/checks/route.py --bin-dir "$bin"
+    twins-sample:
+      guards: The exported tests of the five KIPs agree with their names, and catch the mutants with the same mistake.
+      needs: [programs]
+      run: |
+        python3 .ci/checks/twins.py --bin-dir "$bin" \
+          --bug KAFKA-1211 KAFKA-6361 KIP-320 KAFKA-7747 KAFKA-4545 KAFKA-8522 KIP-1251 counted-in-both-tiers
     release-laws-sample:
       guards: A sample of releases and bugs means the same in the checker, in its traces and in the replayer.
       needs: [programs]

@@ -32,6 +32,7 @@ models/planted-bugs:                           # 260
 models/check-all:                              # 200
 models/hunts:                                  # 200
 demos/kips:                                    # 160
+models/twins:                                  # 130
 models/searched-route:                         # 140
 targets/named-bugs:                            # 130
 targets/all-stock-kafka/4.4.0:                 # 130

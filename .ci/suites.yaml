@@ -161,6 +161,10 @@ models:
     guards: A search by each bug's name finds it, and its traces tell the releases with it from those with its fix.
     needs: [programs]
     run: python3 .ci/checks/route.py --bin-dir "$bin" --search
+  twins:
+    guards: No exported test contradicts its bug's name on the reference, with the bug or without it.
+    needs: [programs]
+    run: python3 .ci/checks/twins.py --bin-dir "$bin"
   release-laws:
     guards: Every release and every bug of Kafka's history means the same in the checker, in its traces and in the replayer.
     each: models
@@ -310,6 +314,15 @@ targets:
     guards: Kafka passes by address with a quota, reauthentication or old transactions, and its coordinator keeps its promises.
     was: []
     each: [quota, reauthentication, old-transactions, promises, test]
+  kafka-twins:
+    guards: No exported test contradicts its bug's name on Kafka's classes, or on a running Kafka.
+    needs: [classes, programs]
+    run: |
+      version=$($drivers/newest-kafka)
+      python3 .ci/checks/twins.py --bin-dir "$bin" \
+        --target "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $drivers/kafka/target-$version/fencepost-kafka-driver.jar"
+      conformance/brokers/with_broker.py "kafka-$version" -- \
+        sh -c 'python3 .ci/checks/twins.py --bin-dir "$0" --bootstrap "$BOOTSTRAP"' "$bin"
   named-bugs:
     <<: *stock
     guards: By address, KIP-1251 fails on a Kafka without it, and passes on one with it.

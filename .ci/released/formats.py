@@ -147,11 +147,11 @@ def histories_with_a_promise(old: Path, model: Path, conformance: Path) -> None:
 def exported_bugs(old: Path, model: Path, conformance: Path) -> None:
     """The regression tests that `export BUG` wrote still match the model, and still tell each bug from its fix."""
     run(old, model, "check", "model/stories")
-    folder = Path(shutil.copytree(EXPORTED_BUGS / "exported", old / "exported"))
-    bugs = ["KIP-1251", "stale-abort-entry", "lost-ack"]
+    shutil.unpack_archive(EXPORTED_BUGS / "exported.tar.xz", folder := old / "exported")
+    bugs = [twin.name.removesuffix("-twin.yaml") for twin in sorted(folder.glob("*/bugs/*-twin.yaml"))]
     run(old, model, "export", *bugs, f"--directory={folder}", "--check")
     require_passes(EXPORTED_BUGS.name, old, conformance, folder)
-    for bug in bugs:
+    for bug in "KIP-1251", "KAFKA-7747", "stale-abort-entry", "lost-ack":
         [twin] = folder.glob(f"*/bugs/{bug.lower()}-twin.yaml")
         run(old, conformance, "replay", twin, f"--rule={bug}=undone", codes=(1,))
 

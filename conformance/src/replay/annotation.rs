@@ -38,6 +38,8 @@ pub(crate) struct Annotation {
     pub(crate) names_known_bug: bool,
     /// The newest Kafka release fails the trace in the same way as the target.
     pub(crate) kafka_fails_too: bool,
+    /// The built-in trace that has ruled out an exported twin's bug, if the twin's steps do not reach it in the target.
+    pub(crate) ruled_out_by: Option<TraceId>,
     /// The sources of the rule that a failed trace tests.
     pub(crate) rests_on: Vec<String>,
     /// The trace failed at the step that its title describes.

@@ -12,7 +12,7 @@ use fencepost_fixtures::variants::design::{Design, Fix};
 
 use super::annotation::{Annotated, Expected};
 use super::attribution::Controls;
-use super::bugs::tested_by;
+use super::bugs::{tested_by, traces_of};
 use super::compatibility::Release;
 use super::design::{Choice, TargetDesign, as_observed, design_for, family};
 use super::forms::with_fix;
@@ -22,6 +22,8 @@ use super::reason::Reason;
 use super::recording::record;
 use super::replayer::{Replay, Verdict};
 use crate::protocols::with_trace;
+
+const ALIKE: &str = "the target would respond alike with the bug and with its fix";
 
 pub(crate) struct Regression<'a> {
     pub(crate) twin: &'a Document,
@@ -111,6 +113,7 @@ impl<'a> Regression<'a> {
         play: &mut dyn FnMut(&Document) -> Annotated,
     ) -> Annotated {
         let (mut played, mut attempts) = (BTreeMap::<String, Annotated>::new(), Vec::new());
+        let mut agreed = None;
         for Allowed { design, expected, is_likely } in self.allowed(view, chosen) {
             // In an old release, another bug can have this one's outcome.
             if !is_likely && attempts.iter().any(|(worth, _)| *worth == Worth::Bug) {
@@ -130,21 +133,27 @@ impl<'a> Regression<'a> {
             let worth = match (&attempt.replay.verdict, &attempt.annotation.reason) {
                 (Verdict::Broken(_), _) | (_, Some(Reason::Lost(_))) => return attempt,
                 (Verdict::Passed, _) if is_deciding => return attempt,
+                (Verdict::Passed, _) if agreed.is_none() => {
+                    agreed = Some((design, attempt));
+                    continue;
+                }
                 (Verdict::Failed(_), _) if controls.explains(&trace, &attempt) => Worth::Bug,
                 (Verdict::Failed(_), _) => Worth::OtherFailure,
-                (Verdict::Passed | Verdict::Inconclusive(_), _) if is_likely => Worth::Agreement,
+                (Verdict::Inconclusive(_), _) if is_likely => Worth::Agreement,
                 (Verdict::Passed | Verdict::Inconclusive(_), _) => continue,
             };
             attempts.push((worth, attempt));
         }
+        if let Some((design, mut attempt)) = agreed.filter(|_| attempts.iter().all(|(worth, _)| *worth != Worth::Bug)) {
+            attempt.annotation.ruled_out_by = self.by_other_traces(view, design, play);
+            if attempt.annotation.ruled_out_by.is_none() {
+                attempt.set_inconclusive(Reason::Other(ALIKE.to_owned()));
+            }
+            return attempt;
+        }
         let best =
             attempts.into_iter().rev().max_by_key(|(worth, it)| (*worth, it.failure().map(|failure| failure.at)));
         let Some((worth, mut best)) = best else { return Replay::inconclusive("no design can run its inputs").into() };
-        if best.replay.verdict == Verdict::Passed {
-            best.set_inconclusive(Reason::Other(
-                "the target would respond alike with the bug and with its fix".to_owned(),
-            ));
-        }
         if best.failure().is_some()
             && let Some(excused) = self.as_named_release(view, play)
         {
@@ -156,17 +165,39 @@ impl<'a> Regression<'a> {
         best
     }
 
+    /// In a later design, the twin's steps may not reach the bug. If the target passes all built-in traces that do reach it
+    /// in that design, returns the first.
+    fn by_other_traces(
+        &self,
+        view: View<'_>,
+        design: Design,
+        play: &mut dyn FnMut(&Document) -> Annotated,
+    ) -> Option<TraceId> {
+        let (protocol, controls) = (self.twin.header().protocol, self.controls(view, &[&design]));
+        let (name, mut first) = (TargetDesign::new(protocol, design, None).name, None);
+        let own = traces_of(self.fix.name).into_iter().filter(|it| it.document.header().protocol == protocol);
+        let recorded = own.filter_map(|fixture| record(&fixture.document, &name));
+        for trace in recorded.filter(|trace| controls.can_rule_out(trace, view.hello)) {
+            match play(&trace).replay.verdict {
+                Verdict::Passed => first = first.or_else(|| Some(trace.header().id.clone())),
+                Verdict::Inconclusive(_) => {}
+                Verdict::Failed(_) | Verdict::Broken(_) => return None,
+            }
+        }
+        first
+    }
+
     /// The design of `--compatible-with`, if it has the bug.
-    fn excusing(&self, view: View<'_>) -> Option<(Expected, Design)> {
+    fn excusing(&self, view: View<'_>) -> Option<Expected> {
         let release = view.release?;
         let design = self.design_of(&release.0.to_string()).filter(|design| !design.has(self.fix))?;
-        let TargetDesign { design, name, .. } = TargetDesign::new(self.twin.header().protocol, design, None);
-        Some((Expected { design: name, label: release.to_string() }, design))
+        let design = TargetDesign::new(self.twin.header().protocol, design, None).name;
+        Some(Expected { design, label: release.to_string() })
     }
 
     /// A pass, if the target responds as the named release does with the bug.
     fn as_named_release(&self, view: View<'_>, play: &mut dyn FnMut(&Document) -> Annotated) -> Option<Annotated> {
-        let (expected, _) = self.excusing(view)?;
+        let expected = self.excusing(view)?;
         let mut attempt = play(&record(self.twin, &expected.design)?);
         // A log with its own cleaner breaks a promise instead.
         if attempt.annotation.is_by_contract
@@ -188,6 +219,9 @@ impl<'a> Regression<'a> {
             // The target has failed with the fix, and has passed with the same design without it.
             return Presence::Present;
         }
+        if observed.annotation.ruled_out_by.is_some() {
+            return Presence::Absent;
+        }
         let compared = allowed.iter().filter(|it| it.expected == *expected).map(|it| &it.design);
         self.controls(view, &Vec::from_iter(compared)).judge(&[observed]).0
     }
@@ -197,7 +231,7 @@ impl<'a> Regression<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Worth {
     OtherFailure,
-    /// The target agrees with a design as far as it can show, which is not far enough.
+    /// The target agrees with a design as far as it can play the trace.
     Agreement,
     Bug,
 }

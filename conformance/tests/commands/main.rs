@@ -10,6 +10,7 @@ mod convergence;
 mod coordinator;
 mod evidence;
 mod expectations;
+mod exported_twins;
 mod fuzz;
 mod help_examples;
 mod history;

@@ -56,6 +56,27 @@ fn a_check_fails_for_a_missing_or_changed_trace_and_writes_nothing() {
 }
 
 #[test]
+fn a_check_that_a_limit_ends_does_not_pass_for_the_other_bug_of_the_name() {
+    let (folder, export) = (Folder::new(), "export KIP-320 --directory t --threads 1");
+    expect(&folder, export, 0, &["4 traces"]);
+    for flags in ["--check --state-limit 100000", "--state-limit 100000"] {
+        expect(&folder, &format!("{export} {flags}"), 4, &["CUT SHORT"]);
+    }
+}
+
+#[test]
+fn a_check_fails_for_a_twin_that_was_cut_or_names_another_design() {
+    let (folder, file) = (Folder::new(), "t/consumer/bugs/kafka-7747-twin.yaml");
+    expect(&folder, "export KAFKA-7747 --directory t", 0, &[]);
+    let twin = read(&folder, file);
+    let shorter = &twin[..twin.find("# 7.").expect("the twin runs on")];
+    for text in [shorter, &twin.replace("rule.detection=validation", "rule.detection=leader")] {
+        fs::write(folder.0.path().join(file), text).expect("written");
+        expect(&folder, "export KAFKA-7747 --directory t --check", 1, &["differs"]);
+    }
+}
+
+#[test]
 fn a_name_and_a_glob_share_a_directory() {
     let folder = Folder::new();
     expect(&folder, "export KIP-1251 'consumer/lost-suffix/*' --directory t", 0, &[TWIN, "t/consumer/lost-suffix/"]);

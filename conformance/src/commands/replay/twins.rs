@@ -108,7 +108,12 @@ impl RegressionTests {
                     }
                     None => format!("the target responds as the reference does with this bug, in {id}"),
                 },
-                (Presence::Absent, _) => format!("the target passes {id}, which fails with this bug"),
+                (Presence::Absent, _) => match &observed.annotation.ruled_out_by {
+                    Some(other) => {
+                        format!("the target passes {id} and the traces that fail with this bug, such as {other}")
+                    }
+                    None => format!("the target passes {id}, which fails with this bug"),
+                },
                 (Presence::Undecided, Some(Verdict::Failed(_))) => {
                     format!("the target's results fit neither the bug nor its fix; see {id}")
                 }

@@ -1,0 +1,76 @@
+//! `replay` with the files of `fencepost-model export BUG`. The script `.ci/checks/twins.py` tries those of every bug.
+
+use serde_json::{Value, json};
+
+use crate::reference_driver::target;
+use crate::sandbox::{Sandbox, assert_contains};
+
+const FOLDER: &str = "$CRATE/tests/data/exported-by-0.1.4";
+const ZOMBIE: &str = "late-commit-after-second-revocation";
+
+#[track_caller]
+fn replay(arguments: &str, design: &str, hello: &Value, exit: i32) -> String {
+    Sandbox::new().run(&format!("fencepost-conformance replay {} {FOLDER}/{arguments}", target(design, hello)), exit)
+}
+
+#[test]
+fn a_later_design_passes_the_test_of_an_old_bug_beside_its_counterexample() {
+    for kinds in [&["wire"][..], &["wire", "state"]] {
+        let hello = json!({ "kinds": kinds });
+        for design in ["kip-279", "kafka-4.4", "proposal-kept"] {
+            assert_contains(&replay("replication", design, &hello, 0), "KAFKA-6361 is absent");
+        }
+        for design in ["kip-101", "kafka-4.4+divergence-by-offset-alone"] {
+            assert_contains(&replay("replication/*", design, &hello, 1), "KAFKA-6361 is present");
+        }
+    }
+}
+
+#[test]
+fn only_a_named_release_excuses_a_bug_and_the_report_still_names_it() {
+    let (twin, present) = (format!("fencing/{ZOMBIE}-twin.yaml"), format!("{ZOMBIE} is present"));
+    let report = replay(&twin, "kafka-4.4", &json!({}), 1);
+    assert_contains(&report, &present);
+    assert_contains(&report, "--compatible-with kafka-4.4");
+    assert_contains(&replay(&format!("{twin} --compatible-with kafka-4.4"), "kafka-4.4", &json!({}), 0), &present);
+    let old = "fencing/kip-1251-twin.yaml --compatible-with";
+    assert_contains(&replay(&format!("{old} kafka-4.2"), "kafka-4.2", &json!({}), 0), "KIP-1251 is present");
+    assert_contains(&replay(&format!("{old} kafka-4.4"), "kafka-4.2", &json!({}), 1), "KIP-1251 is present");
+}
+
+#[test]
+fn each_bug_in_a_folder_gets_its_own_result_and_every_file_its_test_case() {
+    let report = replay("fencing --junit report.xml && exit 9; cat report.xml", "kafka-4.4", &json!({}), 0);
+    assert_contains(&report, "The bug of KIP-1251 is absent");
+    assert_contains(&report, &format!("{ZOMBIE} is present"));
+    assert_eq!(report.matches("<testcase ").count(), 4, "{report}");
+    assert_eq!(report.matches("<failure").count(), 1, "{report}");
+}
+
+#[test]
+fn another_wrong_response_fails_without_blaming_the_bug() {
+    let report = replay("fencing/kip-1251-twin.yaml", "kafka-4.4+target-never-recomputed", &json!({}), 1);
+    assert_contains(&report, "The bug of KIP-1251 is undecided");
+}
+
+#[test]
+fn a_target_that_cannot_play_the_twin_gets_another_command() {
+    let twin = "fencing/kip-1251-twin.yaml";
+    assert_contains(&replay(twin, "kafka-4.4", &json!({ "kinds": ["function"] }), 2), "conformance replay KIP-1251`");
+    let other = json!({ "protocols": ["compaction"] });
+    assert_contains(&replay(twin, "kafka-4.4", &other, 2), "a driver with the protocol fencing");
+    let example = format!("replay {FOLDER}/{twin} --target \"python3 $CRATE/drivers/python/coordinator.py\"");
+    assert_contains(&Sandbox::new().run(&format!("fencepost-conformance {example}"), 2), "conformance test`");
+}
+
+#[test]
+fn files_on_standard_input_are_judged_alike() {
+    let files = format!("(cat {FOLDER}/replication/kafka-6361.yaml; echo ---; cat {FOLDER}/replication/*-twin.yaml)");
+    let command = format!("{files} | fencepost-conformance replay - {}", target("kafka-4.4", &json!({})));
+    assert_contains(&Sandbox::new().run(&command, 0), "KAFKA-6361 is absent");
+}
+
+#[test]
+fn the_files_own_responses_can_still_be_demanded() {
+    replay("replication/kafka-6361-twin.yaml --hold-against all", "kafka-4.4", &json!({}), 1);
+}
