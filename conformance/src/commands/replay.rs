@@ -86,10 +86,12 @@ fn run(arguments: &ReplayArgs) -> Result<Outcome, Vec<String>> {
     };
     notes.extend(input_notes(arguments, &input, &run));
     let of_bugs = demands.values().flatten().filter_map(|demand| demand.standard.release());
-    let release = if tests.are_all_of(&run) { arguments.compatible_with } else { arguments.release() };
-    let releases: BTreeSet<_> = of_bugs.chain(release).map(|release| format!("Compared with {release}.")).collect();
+    let implied = of_bugs.chain(arguments.release()).filter(|_| !tests.are_all_of(&run));
+    let releases: BTreeSet<_> =
+        implied.chain(arguments.compatible_with).map(|release| format!("Compared with {release}.")).collect();
+    let is_as_written = releases.is_empty() && annotations.values().all(|it| it.verdict_as_written.is_none());
     let mut assessment =
-        if releases.is_empty() { Assessment::new(run, apart) } else { Assessment::of_compatibility(run, &annotations) };
+        if is_as_written { Assessment::new(run, apart) } else { Assessment::of_compatibility(run, &annotations) };
     notes.splice(..0, releases.iter().cloned().chain(arguments.compatible_with.and_then(Release::untried)));
     // With `--bootstrap`, identify the broker's variant only for fencing. Clients cannot tell the other protocols'
     // variants apart.

@@ -129,6 +129,8 @@ impl<'a> Regression<'a> {
             }
             let steps = with_trace!(&trace, |trace| format!("{:?}", trace.body));
             let mut attempt = played.entry(steps).or_insert_with(|| play(&trace)).clone();
+            // Another design's responses say nothing about the variants that pass the file.
+            attempt.annotation.verdict_as_written = expected.is_some().then(|| Verdict::Inconclusive(String::new()));
             attempt.annotation.expected_from = expected;
             let worth = match (&attempt.replay.verdict, &attempt.annotation.reason) {
                 (Verdict::Broken(_), _) | (_, Some(Reason::Lost(_))) => return attempt,
@@ -208,6 +210,7 @@ impl<'a> Regression<'a> {
             attempt.annotation.cause = None;
         }
         (attempt.annotation.has_known_bug, attempt.annotation.names_known_bug) = (true, true);
+        attempt.annotation.verdict_as_written = Some(Verdict::Inconclusive(String::new()));
         attempt.annotation.expected_from = Some(expected);
         (attempt.replay.verdict == Verdict::Passed).then_some(attempt)
     }
