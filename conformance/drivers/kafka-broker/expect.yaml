@@ -1,5 +1,5 @@
 - pinned:
-    count: 813
+    count: 814
     subjects_shown: true
     compared:
     - fencing/*
@@ -155,7 +155,7 @@
       a447ad22 a44c0289 a44f574e a472a883 a4799e51 a479b09d a560fdea a598c263 a60c9915 a65116cd a65685ae a6d09b7b a7ad158c a7b370a4 a7f6daf4
       a8106a34 a8132b8b a8ae61dd a9062485 a94de31a aae17a0b aba41d81 abb41397 abcaea8b
       ac51741d ac7c0361 acc8d5c3 ad3463b0 ad5b5947 ad6b1c31 ad89750a ad9a0087 ad9b7a4b ada7842a ada98077 aea967a5 aeea2a3a af388286 af8c741c af9158d4 aff4448d affb0db2
-      b0655415 b090c91c b1ccdea2 b1dc089d b1f34f3b b1ffaf36 b202f132 b22aa0e2 b23bcc14 b24d7052 b275b586 b2c1188d b30e2ac2 b343ce48 b34e8f4d b3936557 b39ab460
+      b0655415 b090c91c b1ccdea2 b1dc089d b1f34f3b b1ffaf36 b202f132 b22aa0e2 b23bcc14 b24d7052 b275b586 b2c1188d b30e2ac2 b343ce48 b34e8f4d b3505bdf b3936557 b39ab460
       b411d1b1 b43767ac b48207cf b50f57e5 b582d1eb b60a8391 b60b1177 b6ba1305 b6f89e37 b7bb4b74 b7ff2a0e
       b81d82ea b842c92a b85f3f1b b8656ed3 b8939ef2 b8ba2171 b93c9b4b ba19793b ba1db2b1 bb09dd86 bb4afdb0 bb5d2264 bbb1545b
       bc0f414b bc207c36 bc24e593 bc6453ea bc6c227d bd13278c bdb01ba4 bdc2de4e bdcc948d bdfda110 be180b1f be41f417 be586082 beceeb39 bf38c7ae bf3c1384 bfea9df0

@@ -137,7 +137,7 @@
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2'
   reason: 'a position outlives its topic (docs/consumers.md 8)'
 - pinned:
-    count: 439
+    count: 440
     subjects_shown: true
     compared:
     - consumer/*
@@ -199,7 +199,7 @@
       8c22efeb 8d11e285 8d676893 8d9f5ff1 8ded8df0 8ee2b48d 8f5b739b
       901ca494 905b9212 90f74fb4 92244adf 938352a7
       940ff8e7 94428f60 94e98dde 9516ad04 95939c71 9791d3db
-      9824c339 98de2abf 99d24148 99d489b1 99f0f526 9ad04bde 9b35bac9 9bd8d72d 9bde25ea
+      9824c339 98de2abf 99d24148 99d489b1 99f0f526 9a75621d 9ad04bde 9b35bac9 9bd8d72d 9bde25ea
       9c27b6a2 9c3dfc3e 9c527734 9cb4b05f 9cf53b10 9dbeee0b 9e34d519 9e53971f 9f8d6735 9f97a881
       a0cb4321 a1059bf1 a1a6f0ce a36eab5a a3c7f526
       a41019a9 a4850774 a4e36051 a55a9b80 a57ffe49 a5aae2eb a5d2e960 a63f9a12 a6677ede a69541bc a695969d a7850c97 a79a4f88 a7ec7ff8
