@@ -326,6 +326,7 @@ labels:
   follower-reaches-end: a follower reaches the high watermark
   followers-catch-up: every follower catches up
   group-converges: the group converges
+  group-epochs-monotonic: epochs rise exactly when they should
   held-partition-commit-accepted: a held partition's commit is accepted
   idle-log-drops-tombstones: an idle log drops expired tombstones
   index-entry-has-marker: each index entry has its marker

@@ -276,7 +276,6 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
     else {
         return Ok(None);
     };
-    let view = View { verbose: flags.verbose, alternatives: flags.alternatives, ..view };
     let are_stories = flags.format.is_none() && outcome.runs.iter().all(|run| run.telling.is_some());
     // Only a summary explains its counterexamples, which takes further experiments.
     let summary = LazyCell::new(|| Summary::new(&outcome, &view, registry, program()));
@@ -353,9 +352,9 @@ fn check(
         spread: spread(args)?,
     };
     let (mut outcome, mut view) = search(flags, &options, &own, registry, directory, reports)?;
+    (view.verbose, view.alternatives) = (flags.verbose, flags.alternatives);
     if flags.prints_summary() || flags.markdown.is_some() {
-        let method = Method { engine: flags.engine, columns: None };
-        view.further = columns::missing(&view.bugs, &outcome, (&options, method), registry)?;
+        view.further = columns::missing(&view, &outcome, &options, flags.engine, registry)?;
     }
     outcome.assumptions = assumptions;
     Ok(Some((outcome, view)))

@@ -209,13 +209,17 @@ fn markup_in_a_files_name_stays_text() {
 fn assert_rejected_designs_open(kip: &str, least: usize) {
     let folder = Folder::new();
     let text = expect(&folder, &format!("check {kip} --alternatives 2>/dev/null"), 0, &[]);
-    let rows =
-        text.lines().skip_while(|line| !line.starts_with("Designs that")).filter(|line| line.contains("  fails in "));
-    let rows: Vec<Vec<_>> = rows.map(|line| line.split_whitespace().collect()).collect();
+    let (_, designs) = text.split_once("did not take:\n").expect("a list");
+    // Each design has a line with its result, and then its reasons on lines that are indented further.
+    let designs = designs.split("To see one").next().expect("a list").replace("\n      ", " ");
+    let rows: Vec<_> = designs.lines().filter(|line| line.contains(" fails in ")).collect();
     assert!(rows.len() >= least, "{text}");
     for row in rows {
-        let shown = words(&expect(&folder, &format!("show {}", row[0]), 0, &[&format!("fails in {} steps", row[3])]));
-        assert!(shown.contains(&row[4..].join(" ")), "{row:?}: {shown}");
+        let (result, flaw) = row.split_once("Our analysis: ").expect("a flaw");
+        let result: Vec<_> = result.split_whitespace().collect();
+        let shown =
+            words(&expect(&folder, &format!("show {}", result[0]), 0, &[&format!("fails in {} steps", result[4])]));
+        assert!(shown.contains(flaw) && shown.contains(&result[5..].join(" ")), "{row}: {shown}");
     }
 }
 

@@ -36,7 +36,9 @@ fn a_counterexample_shows_changes_and_ends_with_the_harm() {
 fn a_finding_its_short_id_and_its_trace_are_the_same_counterexample() {
     let searched = run(0, &["show", "consumer/kip-320/replaced-record", "--violates", "P5-told"]);
     for name in ["replaced-record", "s15", "consumer/replaced-record/kip-320/violates-p5-told"] {
-        assert_eq!(run(0, &["show", name]), searched);
+        let text = run(0, &["show", name]);
+        let title = text.strip_suffix(&searched).unwrap_or_else(|| panic!("{text}"));
+        assert_eq!(title.starts_with("replaced-record: A consumer"), !name.contains('/'), "{text}");
     }
     assert!(run(2, &["show", "lost-akc"]).contains("did you mean lost-ack"));
 }

@@ -93,7 +93,7 @@ fn the_shortest_hunts_of_the_fixed_variants_pass_and_exercise_each_promise_of_th
     for kip in designs["kips"].as_object().expect("a map").values() {
         for (name, row) in kip["promises"].as_object().expect("a map") {
             let model = name.split('/').next().expect("a model");
-            promises.entry(model).or_default().extend(row["properties"].as_object().expect("a map").keys());
+            promises.entry(model).or_default().extend(row["properties"].as_array().expect("a list"));
         }
     }
     assert_eq!(promises.len(), 4);

@@ -29,6 +29,7 @@ mod hunt;
 mod laws;
 mod lean;
 mod listing;
+mod named;
 mod names;
 mod obstacles;
 mod path;

@@ -11,7 +11,7 @@ mod details;
 mod grid;
 mod kip;
 pub(crate) mod markdown;
-mod named;
+pub(crate) mod named;
 mod overview;
 pub(crate) mod scope;
 pub(crate) mod summary;

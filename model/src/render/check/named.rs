@@ -6,7 +6,7 @@ use super::grid::{Design, Footnotes, Grid, today};
 use super::summary::View;
 use super::{first_of, hanging, paragraph};
 use crate::bugs::Known;
-use crate::check::outcome::Outcome;
+use crate::check::outcome::{Outcome, Run};
 use crate::render::bug::{run_or_read, withdrawal};
 use crate::route::{BugTable, Column, NamedBug, releases_and_fix, tried};
 
@@ -19,7 +19,7 @@ pub(super) fn text(outcome: &Outcome, table: &BugTable, view: &View, program: &s
     };
     let designs: Vec<_> = table.columns().filter_map(design).collect();
     let Some(before) = designs.first().filter(|first| first.column == Column::Before) else { return String::new() };
-    let grid = Grid { name: &name, properties: rows(bug, before), changes: table.changes.as_ref(), designs };
+    let grid = Grid { name: &name, properties: rows(bug, before.run), changes: table.changes.as_ref(), designs };
     let mut footnotes = Footnotes::default();
     let mut out = title(bug) + &grid.text(&bounds(&grid), &|cause| bug.is_cause(cause), &mut footnotes, view.verbose);
     out.extend(Some(footnotes.text(program)).filter(|text| !text.is_empty()).map(|text| format!("\n{text}")));
@@ -61,9 +61,9 @@ fn heading(table: &BugTable, column: Column) -> String {
     }
 }
 
-/// The property of the bug's run, and then each other one that this bug violates first.
-fn rows(bug: &NamedBug, before: &Design<'_>) -> Vec<&'static str> {
-    let run = before.run;
+/// The names of the properties in the table: that of the bug's run, and then each other one whose shortest violation in
+/// `run` has this bug as its cause.
+pub(crate) fn rows(bug: &NamedBug, run: &Run) -> Vec<&'static str> {
     let has_cause = |id: &&str| run.causes.get(id).is_some_and(|cause| bug.is_cause(cause));
     let others = run.subject.properties().into_iter().map(|property| property.id).filter(has_cause);
     let names = [run.property_name(&bug.shortest.property)].into_iter().chain(others.map(|id| run.property_name(id)));
