@@ -164,7 +164,7 @@ fn each_reported_limit_has_its_steps() {
     for limit in folder.report()["releases"][0]["known_limits"].as_array().expect("a list") {
         assert_eq!(limit["status"], "applies", "{limit}");
         let start = &limit["title"].as_str().expect("a title")[..30];
-        expect(&folder, &format!("show {}", limit["show"]), 0, &["fails in", start]);
+        expect(&folder, &format!("show {}", limit["show"]), 0, &[" steps:\n", start]);
     }
     expect(&folder, "findings deleted key comes back", 0, &[OFFLINE]);
 }
