@@ -38,7 +38,7 @@ pub(crate) struct Annotation {
     pub(crate) names_known_bug: bool,
     /// The newest Kafka release fails the trace in the same way as the target.
     pub(crate) kafka_fails_too: bool,
-    /// The built-in trace that has ruled out an exported twin's bug, if the twin's steps do not reach it in the target.
+    /// The trace that has ruled out an exported twin's bug, if the twin's steps do not reach it in the target's design.
     pub(crate) ruled_out_by: Option<TraceId>,
     /// The sources of the rule that a failed trace tests.
     pub(crate) rests_on: Vec<String>,

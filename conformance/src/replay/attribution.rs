@@ -61,6 +61,16 @@ impl<'a> Controls<'a> {
         })
     }
 
+    /// The first request of the trace to which a form and its fix respond differently.
+    pub(super) fn first_split(&self, trace: &Document) -> Option<Place> {
+        self.forms_for(trace).filter_map(|form| Some(self.split(form, trace, self.view)?.at)).min()
+    }
+
+    /// True if every form fails the trace.
+    pub(super) fn all_fail(&self, trace: &Document) -> bool {
+        self.forms.iter().all(|form| matches!(self.view.predict(trace, &form.buggy), Prediction::Fails(..)))
+    }
+
     /// Returns what the target's results in the bug's traces prove, and the traces that prove it.
     pub(crate) fn judge<'o>(&self, traces: &[&'o Observed<'o>]) -> (Presence, Vec<&'o Observed<'o>>) {
         let (mut passed, suspects): (Vec<_>, Vec<_>) =

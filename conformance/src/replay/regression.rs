@@ -22,6 +22,7 @@ use super::reason::Reason;
 use super::recording::record;
 use super::replayer::{Replay, Verdict};
 use crate::protocols::with_trace;
+use crate::targets::Place;
 
 const ALIKE: &str = "the target would respond alike with the bug and with its fix";
 
@@ -36,7 +37,7 @@ struct Allowed {
     design: Design,
     /// `None` for the design of the file.
     expected: Option<Expected>,
-    /// False for an old release that nobody has named. It counts only if it can rule the bug out.
+    /// False for an old release or variant that nobody has named. It counts only if it can rule the bug out.
     is_likely: bool,
 }
 
@@ -78,7 +79,11 @@ impl<'a> Regression<'a> {
         let likely = likely.chain(of_release(named.0)).chain([(fixed.variant.to_owned(), fixed)]);
         let mut older: Vec<_> = KafkaRelease::lines().filter(|_| view.release.is_none()).collect();
         older.sort_by(|one, other| other.cmp(one));
-        let bases = likely.map(|it| (it, true)).chain(older.into_iter().filter_map(of_release).map(|it| (it, false)));
+        let family = family(protocol);
+        let released = family.variants.iter().filter(|variant| view.release.is_none() && !variant.kafka.is_empty());
+        let variants = released.filter_map(|variant| Some((variant.name.to_owned(), family.design(variant.name)?)));
+        let older = older.into_iter().filter_map(of_release).chain(variants);
+        let bases = likely.map(|it| (it, true)).chain(older.map(|it| (it, false)));
 
         let mut allowed =
             Vec::from_iter(self.own_design().map(|design| Allowed { design, expected: None, is_likely: true }));
@@ -115,16 +120,14 @@ impl<'a> Regression<'a> {
         let (mut played, mut attempts) = (BTreeMap::<String, Annotated>::new(), Vec::new());
         let mut agreed = None;
         for Allowed { design, expected, is_likely } in self.allowed(view, chosen) {
-            // In an old release, another bug can have this one's outcome.
-            if !is_likely && attempts.iter().any(|(worth, _)| *worth == Worth::Bug) {
-                break;
-            }
             let recorded =
                 expected.as_ref().map_or_else(|| Some(self.twin.clone()), |it| record(self.twin, &it.design));
             let Some(trace) = recorded else { continue };
             let controls = self.controls(view, &[&design]);
             let is_deciding = controls.can_rule_out(&trace, view.hello);
-            if !is_likely && !is_deciding {
+            // In an old design, another bug can have this one's outcome. Only a later step can then clear the target.
+            let blamed_at = furthest(attempts.iter().filter(|(worth, _)| *worth == Worth::Bug));
+            if !is_likely && (!is_deciding || blamed_at >= controls.first_split(&trace)) {
                 continue;
             }
             let steps = with_trace!(&trace, |trace| format!("{:?}", trace.body));
@@ -146,7 +149,14 @@ impl<'a> Regression<'a> {
             };
             attempts.push((worth, attempt));
         }
-        if let Some((design, mut attempt)) = agreed.filter(|_| attempts.iter().all(|(worth, _)| *worth != Worth::Bug)) {
+        // A response that looks like the bug is no proof if a design with the fix gives it too.
+        let last = furthest(attempts.iter());
+        attempts.retain(|(worth, it)| *worth != Worth::Bug || it.failure().map(|failure| failure.at) == last);
+        let is_blamed = attempts.iter().any(|(worth, _)| *worth == Worth::Bug);
+        if !is_blamed && let Some(passed) = self.as_earlier_release(view, play) {
+            return passed;
+        }
+        if let Some((design, mut attempt)) = agreed.filter(|_| !is_blamed) {
             attempt.annotation.ruled_out_by = self.by_other_traces(view, design, play);
             if attempt.annotation.ruled_out_by.is_none() {
                 attempt.set_inconclusive(Reason::Other(ALIKE.to_owned()));
@@ -165,6 +175,24 @@ impl<'a> Regression<'a> {
             self.design_of(&Release::baseline().0.to_string()).is_some_and(|design| !design.has(self.fix));
         best.annotation.kafka_fails_too = worth == Worth::Bug && is_in_kafka && view.release.is_none();
         best
+    }
+
+    /// A pass, if the target responds as a release from before the bug does, and as no design with the bug.
+    fn as_earlier_release(&self, view: View<'_>, play: &mut dyn FnMut(&Document) -> Annotated) -> Option<Annotated> {
+        let (protocol, allowed) = (self.twin.header().protocol, self.allowed(view, None));
+        let likely: Vec<_> = allowed.iter().filter(|it| it.is_likely).map(|it| &it.design).collect();
+        let controls = self.controls(view, &likely);
+        let is_earlier = |release: &KafkaRelease| self.fix.since.is_some_and(|since| *release < since);
+        let release = view.release.map(|named| named.0).or_else(|| KafkaRelease::lines().filter(is_earlier).max());
+        let release = release.filter(is_earlier)?;
+        let design = TargetDesign::new(protocol, self.design_of(&release.to_string())?, None).name;
+        let trace = record(self.twin, &design)?;
+        let is_whole = trace.header().decisive >= self.twin.header().decisive;
+        let mut attempt = (is_whole && controls.all_fail(&trace)).then(|| play(&trace))?;
+        attempt.annotation.ruled_out_by = Some(self.twin.header().id.clone());
+        attempt.annotation.verdict_as_written = Some(Verdict::Inconclusive(String::new()));
+        attempt.annotation.expected_from = Some(Expected { design, label: Release(release).to_string() });
+        (attempt.replay.verdict == Verdict::Passed).then_some(attempt)
     }
 
     /// In a later design, the twin's steps may not reach the bug. If the target passes all built-in traces that do reach it
@@ -228,6 +256,11 @@ impl<'a> Regression<'a> {
         let compared = allowed.iter().filter(|it| it.expected == *expected).map(|it| &it.design);
         self.controls(view, &Vec::from_iter(compared)).judge(&[observed]).0
     }
+}
+
+/// The latest step at which one of the attempts has failed.
+fn furthest<'a>(attempts: impl Iterator<Item = &'a (Worth, Annotated)>) -> Option<Place> {
+    attempts.filter_map(|(_, attempt)| Some(attempt.failure()?.at)).max()
 }
 
 /// What an attempt that does not rule the bug out says about the target, the least first.

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::design::Fix;
+use fencepost_fixtures::{Protocol, TraceId};
 
 use super::diagnosis::{BugResult, Evidence, KipResult, Weight};
 use super::parts::untested;
@@ -11,7 +11,7 @@ use super::promises::Judged;
 use super::some_ids;
 use crate::replay::annotation::Annotation;
 use crate::replay::attribution::Controls;
-use crate::replay::bugs::{fixes, ids_of, protocol_of};
+use crate::replay::bugs::{fixes, ids_of, is_own_trace, protocol_of};
 use crate::replay::cause::Promise;
 use crate::replay::observed::{Observed, View};
 use crate::replay::presence::Presence;
@@ -196,6 +196,11 @@ impl Request<'_> {
                 result = Presence::Undecided;
                 format!("the selected traces fit the bug, and `replay {}` runs all that test it", fix.name)
             }
+            // Bugs can share a rule, and a release from before a finding can have only the others.
+            Presence::Present if fix.bug.is_none() && lacks_own_outcome(fix, &own, &traces) => {
+                result = Presence::Undecided;
+                format!("the target lacks its fix, but does not show it in its own trace; see {shown}")
+            }
             Presence::Present => format!("the target responds as the reference does with this bug, in {shown}"),
             Presence::Absent => format!("the target passes the traces that fail with this bug, such as {}", traces[0]),
             Presence::Undecided if traces.is_empty() => match self.why_left_out(fix) {
@@ -250,6 +255,12 @@ impl Request<'_> {
             Some(format!("the target does not have the protocol {protocol}"))
         }
     }
+}
+
+/// True if the target has played the bug's own traces, and none of them is among those that have `shown` the bug.
+fn lacks_own_outcome(fix: &Fix, played: &[&Observed<'_>], shown: &[TraceId]) -> bool {
+    played.iter().any(|it| it.result.was_compared() && is_own_trace(fix, it.result.id.as_str()))
+        && !shown.iter().any(|id| is_own_trace(fix, id.as_str()))
 }
 
 /// True if a crash, a time-out or the end of the run has cost the trace its result.

@@ -49,8 +49,18 @@ fn each_bug_in_a_folder_gets_its_own_result_and_every_file_its_test_case() {
 
 #[test]
 fn another_wrong_response_fails_without_blaming_the_bug() {
-    let report = replay("fencing/kip-1251-twin.yaml", "kafka-4.4+target-never-recomputed", &json!({}), 1);
-    assert_contains(&report, "The bug of KIP-1251 is undecided");
+    let (twin, design) = ("fencing/kip-1251-twin.yaml", "kafka-4.4+target-never-recomputed");
+    assert_contains(&replay(twin, design, &json!({ "kinds": ["wire"] }), 1), "The bug of KIP-1251 is undecided");
+    // Its state differs first, and no client sees that.
+    assert_contains(&replay(twin, design, &json!({}), 2), "The bug of KIP-1251 is undecided");
+}
+
+#[test]
+fn a_release_from_before_a_finding_is_not_blamed_for_it() {
+    let twin = format!("fencing/{ZOMBIE}-twin.yaml");
+    assert_contains(&replay(&twin, "kafka-4.0", &json!({}), 0), &format!("{ZOMBIE} is absent"));
+    let by_name = format!("fencepost-conformance replay {ZOMBIE} {}", target("kafka-4.0", &json!({})));
+    assert_contains(&Sandbox::new().run(&by_name, 2), &format!("{ZOMBIE} is undecided"));
 }
 
 #[test]

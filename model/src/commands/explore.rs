@@ -235,7 +235,8 @@ fn print_violations(subject: &dyn Subject, path: &Indices) -> Result<(), CliErro
     let at_end = subject.violated(path).map_err(RenderError::Path)?;
     let earlier = subject.story(path).as_ref().map(first_violations).unwrap_or_default();
     for claim in subject.properties() {
-        let Some(steps) = at_end.contains(&claim).then(|| path.steps()).or(earlier.get(claim.id).copied()) else {
+        let Some(steps) = earlier.get(claim.id).copied().or_else(|| at_end.contains(&claim).then(|| path.steps()))
+        else {
             continue;
         };
         let title = subject.property_title(claim.id);

@@ -87,6 +87,9 @@ pub(super) fn run(args: &ExportArgs, registry: &Registry) -> Result<Conclusion, 
         report.add(of_bugs);
     }
     print(if has_goals { report.text(args.check) } else { report.text_of_bugs(args.check) } + &usage)?;
+    if args.check && args.globs.is_empty() && !report.faults.is_empty() && bugs::has_any(&options.directory) {
+        warn("this directory has the traces of bugs. To check only those, name the bugs, as in `export BUG --check`");
+    }
     let conclusion = report.conclusion(args.check);
     conclusion.problems().iter().for_each(|problem| warn(&problem.message));
     Ok(conclusion)

@@ -119,6 +119,11 @@ pub(crate) fn run(
     Ok((report, pairs.iter().map(|pair| pair.usage(&options.directory)).chain([usage]).collect()))
 }
 
+/// True if a bug's name has been exported to this directory.
+pub(crate) fn has_any(root: &Path) -> bool {
+    Protocol::ALL.into_iter().any(|protocol| root.join(protocol.name()).join(FOLDER).is_dir())
+}
+
 fn cut_short() -> (Report, String) {
     (Report { cut: true, ..Report::default() }, String::new())
 }

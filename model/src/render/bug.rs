@@ -166,16 +166,27 @@ pub(crate) fn same_cause(finding: &Finding) -> impl Iterator<Item = &'static Fin
     Finding::all().filter(|other| other.name != finding.name && other.lead().name == finding.lead().name)
 }
 
-/// The lines that have it and those that do not, each by the release that ran or else by its first.
+/// The lines that have it and those that do not, each by the release that ran or else by its first. A line in which only some
+/// releases have it is listed by the releases that ran.
 fn releases(finding: &Finding) -> String {
-    let ran = |line: &_| runs(finding.name).map(|(ran, _)| ran).find(|ran| ran.shares_branch(*line)).unwrap_or(*line);
-    let all: Vec<_> = lines().iter().map(ran).map(|one| (one, Presence::of(finding, one))).collect();
-    let mut groups = BTreeMap::<_, Vec<_>>::new();
-    for (release, presence) in &all {
-        let is_present = matches!(presence, Presence::Present(_));
-        groups.entry((!is_present, presence.word(), presence.best_ground())).or_default().push(*release);
+    let mut groups = BTreeMap::<_, [Vec<_>; 2]>::new();
+    for line in lines() {
+        let ran: Vec<_> = runs(finding.name).map(|(ran, _)| ran).filter(|ran| ran.shares_branch(line)).collect();
+        let has = |word| ran.iter().any(|release| Presence::of(finding, *release).word() == word);
+        let is_mixed = has("present") && has("absent");
+        for release in if is_mixed { ran.clone() } else { vec![ran.first().copied().unwrap_or(line)] } {
+            let presence = Presence::of(finding, release);
+            let key = (!matches!(presence, Presence::Present(_)), presence.word(), presence.best_ground());
+            groups.entry(key).or_default()[usize::from(!is_mixed)].push(release);
+        }
     }
-    let ranges = groups.iter().map(|((_, word, ground), all)| format!("{word} in {} ({ground})", in_words(all)));
+    let ranges = groups.iter().map(|((_, word, ground), [single, whole])| {
+        let whole = (!whole.is_empty()).then(|| in_words(whole));
+        format!(
+            "{word} in {} ({ground})",
+            single.iter().map(ToString::to_string).chain(whole).collect::<Vec<_>>().join(", ")
+        )
+    });
     let subject = if finding.notes.client { "Releases of the Java client" } else { "Releases" };
     format!("{subject}: {}.", ranges.collect::<Vec<_>>().join("; "))
 }

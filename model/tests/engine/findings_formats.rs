@@ -167,3 +167,13 @@ fn the_warning_about_a_new_disk_comes_first_and_outlasts_the_fix_of_4_3() {
     let text = words(&expect(&folder, "findings last-leader-lacks-records", 0, &[]));
     assert!(text.contains("hold an unclean election first"), "{text}");
 }
+
+#[test]
+fn a_line_in_which_only_some_releases_have_a_bug_is_not_called_absent() {
+    let text = expect(&Folder::new(), "findings follower-hides-abort", 0, &[]);
+    let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(
+        words.contains("present in 3.9.2, 4.0.2, 4.1 to 4.4") && words.contains("absent in 3.9.0, 4.0.0 ("),
+        "{text}"
+    );
+}

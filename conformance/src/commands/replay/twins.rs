@@ -109,6 +109,7 @@ impl RegressionTests {
                     None => format!("the target responds as the reference does with this bug, in {id}"),
                 },
                 (Presence::Absent, _) => match &observed.annotation.ruled_out_by {
+                    Some(own) if own == id => format!("in {id}, the target responds as Kafka did before this bug"),
                     Some(other) => {
                         format!("the target passes {id} and the traces that fail with this bug, such as {other}")
                     }
