@@ -36,6 +36,14 @@ pub(super) fn conclude(outcome: &mut Outcome, traces: &[Document], request: &Req
         notes.push(format!("{HISTORIES}."));
     }
     bugs.extend(of_twins);
+    for fix in fixes().iter().filter(|fix| fix.bug.is_some_and(|bug| bug.overstated)) {
+        if bugs.iter().any(|bug| bug.name == fix.name && bug.result == Presence::Absent) {
+            notes.push(format!(
+                "In Kafka, {} needs a race that no trace causes, so a target can pass with it.",
+                fix.name
+            ));
+        }
+    }
     let kips = request.judge_kips(&bugs, &observed, subjects.tested.as_ref().map_or(&[], |tested| &tested.judged));
     let diagnosis = Diagnosis { bugs, kips, has_bugs_first: false };
     // The responses in a streamed trace cannot be compared again.
