@@ -62,7 +62,7 @@ extensible! {
     #[strum(serialize_all = "snake_case")]
     #[expect(clippy::exhaustive_enums, reason = "released")]
     pub enum Feature {
-        /// Malformed requests and unknown partitions are rejected before any group state is read (docs/fencing.md 2.1,
+        /// Malformed requests and unknown partitions are rejected before any group state is read (docs/protocols/fencing.md 2.1,
         /// 3.1).
         RequestValidation,
         /// The `target` operation sets the assignment that the assignor returns.
@@ -89,7 +89,7 @@ extensible! {
         TopicsChange,
         /// `max_size` can limit the number of members in the group.
         MaxSize,
-        /// Committed offsets can expire (docs/fencing.md 4.4).
+        /// Committed offsets can expire (docs/protocols/fencing.md 4.4).
         OffsetsRetention,
         /// The coordinator can load a given log, which may be compacted (`load_log`).
         Logs,
@@ -129,7 +129,7 @@ extensible! {
         /// The brokers' steps in a consumer trace can run. Without this, only the consumer runs, and the brokers' responses
         /// come from the trace.
         ConsumerBrokers,
-        /// The consumer has the calls that were proposed but never shipped (docs/consumers.md 7).
+        /// The consumer has the calls that were proposed but never shipped (docs/protocols/consumers.md 7).
         ProposedCalls,
         /// The `expire` operation times out a parked fetch or a produce request.
         RequestTimeouts,

@@ -3,7 +3,7 @@
 //! It works with any Stateright `Model` whose states implement serde's traits. Each state is encoded once and sent to
 //! the worker that owns its fingerprint. That worker drops duplicates, and expands a new state once all states of its
 //! depth have arrived. So one pass gives the same state counts as the local search, exact depths, and a shortest
-//! violation of every property. `docs/distributed.md` explains how to run it.
+//! violation of every property. `docs/internals/searches.md` explains how to run it.
 //!
 //! | module | subject |
 //! |---|---|

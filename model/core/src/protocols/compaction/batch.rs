@@ -259,7 +259,7 @@ impl Batch {
     }
 
     /// Returns the batch's header without records. As in Kafka, this also clears the delete horizon
-    /// (`docs/compaction.md` 1.8).
+    /// (`docs/protocols/compaction.md` 1.8).
     #[must_use]
     pub fn emptied(self) -> Self {
         Self { records: 0, horizon: 0, due: 0, late: 0, stable_ahead: 0, ..self }

@@ -153,7 +153,7 @@ impl Broker {
     }
 
     /// Handles `OffsetsForLeaderEpoch`: returns the largest known epoch up to `epoch`, and its end offset
-    /// (`docs/replication.md` 3.4).
+    /// (`docs/protocols/replication.md` 3.4).
     pub fn epoch_end(
         &self,
         setting: &Setting,

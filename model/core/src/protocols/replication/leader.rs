@@ -75,7 +75,7 @@ impl Handler<'_> {
     }
 
     /// Computes the response to a follower's fetch, without recording the follower's position
-    /// (`docs/replication.md` 3.2).
+    /// (`docs/protocols/replication.md` 3.2).
     fn read(&mut self, from: u8, sent: Sent) -> Fetched {
         let (epoch, last) = self.carried(from, sent);
         if let Err(refusal) = self.check_leader_epoch(epoch, true) {
@@ -160,7 +160,7 @@ impl Handler<'_> {
     }
 
     /// Handles a follower's fetch: records its position, and then responds or delays the fetch
-    /// (`docs/replication.md` 3.2).
+    /// (`docs/protocols/replication.md` 3.2).
     pub(super) fn fetch(&mut self, from: u8, sent: Sent, broker_epoch: u8) {
         let fetch = self.read_fetch(from, sent, broker_epoch);
         self.finish_fetch(fetch);

@@ -213,7 +213,7 @@ impl Coordinator {
         };
     }
 
-    /// Checks a heartbeat's member epoch (`docs/fencing.md` 2.3).
+    /// Checks a heartbeat's member epoch (`docs/protocols/fencing.md` 2.3).
     fn check_epoch(
         &self,
         setting: &Setting,
