@@ -3,11 +3,11 @@
 
 Links and anchors must resolve, and every page but a pointer must be linked from another.
 Traces and configurations that a page names must exist. So must the pages and
-numbered sections that code and traces cite, as in `docs/fencing.md 3.3`.
-Released traces and schemas cite the specifications by that path, where a pointer
-to `docs/protocols/` stands. A cited section may be on a page that the cited one
-links to in a paragraph that starts with "The numbering continues". No page may
-exceed 5,000 words.
+numbered sections that code and traces cite, as in `docs/protocols/fencing.md 3.3`.
+Released traces cite the specifications by their first paths, where a pointer to the new
+place stands, but a comment must cite that place itself. A cited section may be on a page
+that the cited one links to in a paragraph that starts with "The numbering continues".
+No page may exceed 5,000 words.
 
 A link to a Rust file whose text is a lower-case name in backticks must lead to a function
 of that name. If a link's text is the id of a trace, it must lead to that trace.
@@ -33,6 +33,12 @@ CITATION = re.compile(
 )
 POINTER = re.compile(r"\AMoved to \[[^]]+\]\(([^)#]+)[^)]*\)\.\n\Z")
 CONTINUATION = re.compile(r"^The numbering continues.*(?:\n.+)*", re.MULTILINE)
+# Each pattern also matches a string on one line, so that a comment's marker within it starts no comment.
+STRING = r'"(?:\\.|[^"\\\n])*"'
+SLASHES = re.compile(rf"{STRING}|(?P<comment>//.*|(?<![^\s(])/\*(?s:.*?)\*/)")
+HASHES = re.compile(rf'(?P<comment>(?<!\S)#.*|"""(?s:.*?)""")|{STRING}' + r"|'[^'\n]*'")
+COMMENTS = dict.fromkeys([".rs", ".java", ".go", ".js", ".cjs"], SLASHES)
+COMMENTS |= dict.fromkeys([".py", ".sh", ".toml", ".yaml", ".yml"], HASHES)
 MAX_WORDS = 5000
 
 
@@ -124,6 +130,30 @@ def citation_errors(files: list[Path]) -> Iterator[tuple[Path, str]]:
                 yield file, f"no such section: {page} {section}"
 
 
+def moved_to(page: str) -> str | None:
+    """Return the new place of a page that only says where it has moved. Both paths start at the repository's root."""
+    file = ROOT / page
+    pointer = POINTER.match(read(file)) if file.is_file() else None
+    return (file.parent / pointer[1]).resolve().relative_to(ROOT).as_posix() if pointer else None
+
+
+def comment_pattern(file: Path) -> re.Pattern[str] | None:
+    """Return the pattern of a source file's comments. The samples of earlier releases must not change."""
+    is_sample = ROOT / ".ci/released" in file.parent.parents
+    is_script = not file.suffix and read(file).startswith("#!")
+    return None if is_sample else HASHES if is_script else COMMENTS.get(file.suffix)
+
+
+def moved_errors(files: list[Path]) -> Iterator[tuple[Path, str]]:
+    """Find comments that cite a page which has moved."""
+    for file in files:
+        pattern = comment_pattern(file)
+        comments = (match["comment"] or "" for match in pattern.finditer(read(file))) if pattern else []
+        for page, _ in CITATION.findall("\n".join(comments)):
+            if target := moved_to(page):
+                yield file, f"a comment cites {page}, which has moved to {target}"
+
+
 def length_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
     """Find pages that are too long. Words are counted as by `wc -w`."""
     for page in pages:
@@ -142,6 +172,7 @@ def main() -> int:
         *definition_errors(pages),
         *name_errors(pages),
         *citation_errors(files),
+        *moved_errors(files),
         *length_errors(pages),
     ]
     for file, error in errors:
