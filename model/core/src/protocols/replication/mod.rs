@@ -37,7 +37,18 @@
 //! | a broker crashes or starts | `LogManager`, `LogLoader`, `LeaderEpochFileCache` |
 //! | a replica moves to another disk, which can go offline | `ReplicaAlterLogDirsThread` |
 //!
-//! Read [`message`], [`epochs`], [`leader`], [`follower`], `truncation` and [`controller`] first, then [`properties`].
+//! To follow one election to its property, read these functions in order:
+//!
+//! | function | module | what it does |
+//! |---|---|---|
+//! | `Handler::handle` | [`broker`] | receives each input of a broker, whose state this module also holds |
+//! | `apply` | [`metadata`] | applies the controller's records, and so learns of the election |
+//! | `begin_to_follow` | [`follower`] | restarts the fetcher for the new leader epoch |
+//! | `epoch_end` | [`leader`] | responds with the offset at which the follower's epoch ends |
+//! | `truncation_target` | `truncation` | decides where the follower truncates |
+//! | `maybe_raise_high` | [`leader`] | commits the records that the ISR has |
+//! | `in_sync_is_complete` | [`properties`] | checks that every in-sync replica has the committed records |
+//!
 //! [`configurations::scenarios`] and [`configurations::combined`] list the bounds, each with its reason.
 //!
 //! The actors are up to four brokers and the controller. Messages are unordered and can be delayed without limit. A message is lost
