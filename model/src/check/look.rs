@@ -6,6 +6,7 @@ use super::Options;
 use super::plan::Results;
 use crate::engine::limits::{Cut, Limits};
 use crate::engine::runs::Shortest;
+use crate::engine::survey::ones;
 
 /// The states of a short search. They take about 0.1 seconds in the replication model.
 pub(super) const LOOK_STATES: u64 = 100_000;
@@ -40,6 +41,18 @@ impl Results {
     /// True if a longer search could say more.
     pub(super) fn is_open(&self) -> bool {
         matches!(self.cut(), Some(Cut::States | Cut::Memory))
+    }
+
+    /// Adds the shortest counterexamples that the short search before this one has found for properties other than `rows`.
+    pub(super) fn add_others(&mut self, look: &Self, rows: u64) {
+        let Some(counted) = &mut self.counted else { return };
+        for property in ones(!rows & !counted.failed) {
+            if look.shortest.get(&property).is_some_and(|found| found.path.is_some() && found.cut.is_none()) {
+                counted.failed |= 1 << property;
+                self.shortest.extend(look.shortest.get(&property).map(|found| (property, found.clone())));
+                self.narrated.extend(look.narrated.get(&property).map(|steps| (property, steps.clone())));
+            }
+        }
     }
 
     /// If a limit has ended this search, adds what the short one before it has found.

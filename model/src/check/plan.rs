@@ -254,20 +254,32 @@ impl Job<'_> {
         let earlier = self.result.take().map(|(results, _)| results);
         let rows = method.rows_of(self.told.item);
         let has_failed = |rows: Rows| earlier.as_ref().is_some_and(|results| results.failed() & rows.shown != 0);
+        // The other properties can show a bug that a row does not, but a long search first judges only the rows.
+        let has_others = rows.is_some_and(|rows| rows.has_others);
+        let is_short = has_others && options.limits.states.is_some();
         let request = Request {
-            properties: rows.filter(|rows| !rows.has_others).map_or(u64::MAX, |rows| rows.shown),
+            properties: rows.filter(|_| !is_short).map_or(u64::MAX, |rows| rows.shown),
             stops_at: rows.map_or(0, |rows| rows.shown),
+            forgets: rows.is_some(),
             // A design in which one row fails is likely to fail the others.
             expects_violations: rows.is_some_and(|rows| !rows.is_latest && has_failed(rows)),
             spare_threads: Some(spare),
             ..Request::new(&options.limits, &self.told)
         };
-        let (mut results, decider) = run(method.engine, options, whole, &request, &self.told);
+        let (mut results, mut decider) = run(method.engine, options, whole, &request, &self.told);
+        let has_skipped = has_others && !is_short && !matches!(decider, Decider::Stateright | Decider::Walks);
+        if has_skipped && results.cut().is_none() && rows.is_some_and(|rows| !rows.have_failed(results.failed())) {
+            let rows_alone = results;
+            (results, decider) =
+                run(method.engine, options, whole, &Request { properties: u64::MAX, ..request }, &self.told);
+            results.add_look(rows_alone);
+        }
         if results.states() > look::LOOK_STATES || results.states() > 1 && results.cut() == Some(Cut::Memory) {
             memory::release(&options.limits);
         }
         self.is_over = !goes_on(&results);
         if let Some(look) = earlier {
+            rows.iter().for_each(|rows| results.add_others(&look, rows.shown));
             results.add_look(look);
         }
         self.result = Some((results, decider));

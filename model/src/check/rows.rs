@@ -9,7 +9,7 @@ pub(crate) type Columns = BTreeMap<String, Rows>;
 pub(crate) struct Rows {
     /// The properties that the table prints, one bit each. The search ends when all of them have failed.
     pub(crate) shown: u64,
-    /// True if the search must check the other properties too, because they can show the bug where no row does.
+    /// True if the other properties matter unless every row fails, because they can show the bug where no row does.
     pub(crate) has_others: bool,
     /// True for the latest release, in which most rows hold.
     pub(crate) is_latest: bool,

@@ -6,6 +6,7 @@ mod consumer_budgets;
 mod consumer_corners;
 mod fencing_rows;
 mod findings;
+mod forgetting;
 mod matrix;
 mod models;
 mod mutants;

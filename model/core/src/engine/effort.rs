@@ -36,6 +36,11 @@ pub fn set_prices(prices: Prices) {
     PRICES.set(prices);
 }
 
+/// True if this thread counts its operations on decision diagrams, so that their number decides what it does next.
+pub(crate) fn counts_diagrams() -> bool {
+    PRICES.get().diagram_ns != 0
+}
+
 pub(crate) fn spend(count: u64, price: fn(Prices) -> u64) {
     SPENT.set(SPENT.get() + Duration::from_nanos(count * price(PRICES.get())));
 }

@@ -5,6 +5,7 @@ use smallvec::SmallVec;
 use stateright::Model;
 use twox_hash::XxHash3_64;
 
+use super::forgetting::{Forgetter, Piece};
 use super::space::{Expand, Facts, Key, LabelSets, Space, Successors};
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{ActionOf, World, WorldState};
@@ -82,7 +83,7 @@ fn key(node: &Node) -> Key {
     XxHash3_64::oneshot(node).into()
 }
 
-pub(super) struct Encoded<P: Protocol>(pub(super) World<P>);
+pub(super) struct Encoded<P: Protocol>(pub(super) World<P>, pub(super) Option<Forgetter<P>>);
 
 impl<P: Encodable> Space for Encoded<P> {
     type Protocol = P;
@@ -93,12 +94,19 @@ impl<P: Encodable> Space for Encoded<P> {
     }
 
     fn initial(&self) -> (Key, Node) {
-        let node = encode(&self.0.initial(), &mut [0; MOST_BYTES]);
+        let state = self.1.as_ref().map_or_else(|| self.0.initial(), |forgetter| forgetter.initial(&self.0));
+        let node = encode(&state, &mut [0; MOST_BYTES]);
         (key(&node), node)
     }
 
     fn expander(&self) -> impl Expand<Node> {
-        Expander { world: &self.0, states: Vec::new(), actions: Vec::new(), after: self.0.initial() }
+        Expander {
+            world: &self.0,
+            forgetter: self.1.as_ref(),
+            states: Vec::new(),
+            actions: Vec::new(),
+            after: self.0.initial(),
+        }
     }
 
     fn state(&self, node: &Node) -> WorldState<P> {
@@ -110,6 +118,7 @@ impl<P: Encodable> Space for Encoded<P> {
 
 struct Expander<'a, P: Protocol> {
     world: &'a World<P>,
+    forgetter: Option<&'a Forgetter<P>>,
     /// The states of the current block. The next block overwrites them.
     states: Vec<WorldState<P>>,
     actions: Vec<ActionOf<P>>,
@@ -118,7 +127,7 @@ struct Expander<'a, P: Protocol> {
 
 impl<P: Encodable> Expand<Node> for Expander<'_, P> {
     fn expand(&mut self, nodes: &[Node], open: Facts, labels: &mut LabelSets, next: &mut Successors<Node>) {
-        let Self { world, states, actions, after } = self;
+        let Self { world, forgetter, states, actions, after } = self;
         states.resize_with(states.len().max(nodes.len()), || after.clone());
         let states = &mut states[..nodes.len()];
         nodes.iter().zip(&mut *states).for_each(|(node, state)| P::decode(Reader(node), state));
@@ -133,6 +142,9 @@ impl<P: Encodable> Expand<Node> for Expander<'_, P> {
                 if labels.wanted || !world.protocol.repeats_earlier_action(&state.actors, action) {
                     world.step_into(state, action, after);
                     next.note_step(position, labels.number(|| world.protocol.labels(state, action, after)));
+                    if let Some(forgetter) = forgetter {
+                        forgetter.forget(&world.protocol, Piece::Whole(after));
+                    }
                     next.nodes.push(encode(after, &mut buffer));
                 }
             }

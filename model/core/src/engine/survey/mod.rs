@@ -14,6 +14,7 @@
 //! | `replayed` | large states, as an ancestor and the steps from it |
 //! | `single` | the state of the only actor, if it is a few words |
 //! | `cached` | interned local states and cached handlers, for a protocol that implements [`Reads`] |
+//! | `forgetting` | drops the data that no later step and no wanted property reads |
 //! | `reduced` | one state for all those with the same future, for a protocol that implements `Reducible` |
 //! | `scout` | random walks beside a large search |
 //! | `strategy` | hands a large search over to the symbolic engine |
@@ -23,6 +24,7 @@
 mod audit;
 mod cached;
 mod encoded;
+mod forgetting;
 mod hasher;
 mod pass;
 mod reduced;
@@ -51,9 +53,9 @@ pub use strategy::Strategy;
 pub use tree::ones;
 
 pub use super::symbolic::Hints;
-pub(crate) use super::symbolic::Lean;
 pub(crate) use cached::stepper::play;
 pub(crate) use encoded::{Encodable, Reader, Writer};
+pub(crate) use forgetting::{Forget, Forgetter, Forgetting, Needs, Piece, bits_of, facts_for};
 pub(crate) use hasher::Collector;
 pub(crate) use reduced::Reducible;
 
@@ -64,6 +66,7 @@ use super::runs::{Cost, Counted, Shortest};
 use super::symbolic::{Findings, Symbolic};
 use super::world::{World, WorldState};
 use cached::reads::{UNDECLARED, declares_all};
+use forgetting::Forgetful;
 use reduced::Reduction;
 use replayed::Replayed;
 use scout::{Scout, Walker};
@@ -90,6 +93,8 @@ pub struct StateSpace {
     explicit: Box<dyn Searchable>,
     /// The error says why the symbolic search does not apply.
     symbolic: Result<Symbolic, &'static str>,
+    /// The explicit search for a [`Request`] that forgets.
+    forgetful: Option<Box<dyn Forgetful>>,
     /// The lean search of a [`Reducible`] protocol.
     reduced: Option<Box<dyn Searchable>>,
     /// True if a budget never runs out, so that every search uses `reduced`.
@@ -106,7 +111,13 @@ trait Searchable {
 
 impl<S: Space> Searchable for S {
     fn search(&self, request: &Request<'_>, survey: &mut Survey) {
-        pass::run(self.initial(), self, self.has_budgets(), &|| Box::new(self.expander()), request, survey);
+        let open = match *request {
+            Request { properties, forgets: true, .. } => facts_for(&self.world().protocol, properties),
+            Request { properties, stops_at: 0, .. } => Facts { failed: properties, applied: properties },
+            // A verdict also needs the conditions that the run has left.
+            Request { properties, .. } => Facts { failed: properties, applied: u64::MAX },
+        };
+        pass::run(self.initial(), self, self.has_budgets(), &|| Box::new(self.expander()), open, request, survey);
         survey.ignored = self.world().control.ignored.get().cloned();
     }
 
@@ -121,7 +132,7 @@ impl<S: Space> Searchable for S {
 
 impl StateSpace {
     fn new(explicit: Box<dyn Searchable>, symbolic: Result<Symbolic, &'static str>) -> Self {
-        Self { explicit, symbolic, reduced: None, is_unlimited: false, walker: None }
+        Self { explicit, symbolic, forgetful: None, reduced: None, is_unlimited: false, walker: None }
     }
 
     /// States are identified by 64-bit fingerprints, and every handler runs at every step.
@@ -140,8 +151,13 @@ impl StateSpace {
     }
 
     /// For one actor whose steps cost more than decoding its state.
-    pub(crate) fn encoded<P: Encodable>(protocol: &P) -> Self {
-        Self::new(Box::new(encoded::Encoded(World::new(protocol.clone()))), Err(ONE_ACTOR))
+    pub(crate) fn encoded<P: Encodable + Reads>(protocol: &P) -> Self {
+        Self {
+            forgetful: forgetting::spaces(protocol, |world, forgetter| {
+                Box::new(encoded::Encoded(world, Some(forgetter)))
+            }),
+            ..Self::new(Box::new(encoded::Encoded(World::new(protocol.clone()), None)), Err(ONE_ACTOR))
+        }
     }
 
     /// Interned local states with exact keys. Handlers and properties are cached as far as [`Reads`] allows.
@@ -150,16 +166,21 @@ impl StateSpace {
     /// If the protocol has a lossy network or more than six actors.
     pub fn cached<P: Reads>(protocol: &P) -> Self {
         let symbolic = if declares_all(protocol) { Symbolic::new(protocol) } else { Err(UNDECLARED) };
-        Self::new(Box::new(cached::Tables::new(World::new(protocol.clone()))), symbolic)
+        Self {
+            forgetful: forgetting::spaces(protocol, |world, forgetter| {
+                Box::new(cached::Tables::new(world, Some(forgetter)))
+            }),
+            ..Self::new(Box::new(cached::Tables::new(World::new(protocol.clone()), None)), symbolic)
+        }
     }
 
     /// Like [`Self::replayed`], with the symbolic search and a lean explicit one. It suits actors whose states rarely repeat.
     pub(crate) fn reducible<P: Reads + Reducible>(protocol: &P) -> Self {
-        if !declares_all(protocol) {
+        let Some(forgetter) = Forgetter::new(protocol, u64::MAX) else {
             assert!(!protocol.is_unlimited(), "a budget of `any` needs the lean search, but {UNDECLARED}");
             return Self { symbolic: Err(UNDECLARED), ..Self::replayed(protocol) };
-        }
-        let reduced = Some(Box::new(Replayed::new(protocol, Some(Reduction::new()), LONG_QUEUE_BYTES)) as _);
+        };
+        let reduced = Some(Box::new(Replayed::new(protocol, Some(Reduction::new(forgetter)), LONG_QUEUE_BYTES)) as _);
         Self {
             reduced,
             is_unlimited: protocol.is_unlimited(),
@@ -180,7 +201,7 @@ impl StateSpace {
     }
 
     /// Compares the successors, labels and property results of the first `states` states with the uncached ones, and
-    /// tests the protocol's [`Hints`] on those states. Returns the number of states compared, or the first difference.
+    /// tests the protocol's [`Hints`] on as many. Returns the number of states compared, or the first difference.
     pub fn audit(self, states: usize) -> Result<usize, String> {
         self.audit_both(states, false)
     }
@@ -194,6 +215,7 @@ impl StateSpace {
     fn audit_both(&self, states: usize, rest: bool) -> Result<usize, String> {
         let states = if self.is_unlimited && states == usize::MAX { UNLIMITED_AUDIT_STATES } else { states };
         let compared = self.explicit.audit(states, rest)?;
+        self.forgetful.iter().try_for_each(|forgetful| forgetful.audit(compared))?;
         let Ok(symbolic) = &self.symbolic else { return Ok(compared) };
         let (limits, within) = (Limits::default(), RefCell::new(Vec::new()));
         let enough = |survey: &Survey| {
@@ -212,18 +234,25 @@ impl StateSpace {
         if let Some(unchecked) = symbolic.lean
             && explicit.complete
         {
-            let mut lean = Survey::default();
-            self.run(
-                &Request { strategy: Strategy::Symbolic, lean: true, ..Request::new(&limits, &Silent) },
-                None,
-                &mut lean,
-            );
-            let [explicit, lean] = [explicit, lean].map(|survey| survey.counted());
-            if ((explicit.failed ^ lean.failed) | (explicit.applied ^ lean.applied)) & !unchecked != 0 {
-                return Err("the lean search has other property results; it drops data that a step reads".to_owned());
+            let symbolic = Request { strategy: Strategy::Symbolic, ..Request::new(&limits, &Silent) };
+            self.compare_results(&explicit, &Request { lean: true, ..symbolic }, !unchecked)?;
+            let selections = self.forgetful.iter().flat_map(|forgetful| forgetful.selections());
+            for properties in selections.filter(|properties| properties & unchecked == 0) {
+                self.compare_results(&explicit, &Request { properties, forgets: true, ..symbolic }, properties)?;
             }
         }
         Ok(compared)
+    }
+
+    /// Checks that a search which drops data has the results of the `full` one for these properties.
+    fn compare_results(&self, full: &Survey, request: &Request<'_>, properties: u64) -> Result<(), String> {
+        let mut lean = Survey::default();
+        self.run(request, None, &mut lean);
+        let [full, lean] = [full, &lean].map(Survey::counted);
+        if ((full.failed ^ lean.failed) | (full.applied ^ lean.applied)) & properties != 0 {
+            return Err("the lean search has other property results; it drops data that a step reads".to_owned());
+        }
+        Ok(())
     }
 
     /// Why the symbolic search cannot explore this configuration.
@@ -282,7 +311,7 @@ impl StateSpace {
 
 /// The settings of one breadth-first search.
 #[doc(hidden)]
-#[expect(clippy::exhaustive_structs, reason = "hidden")]
+#[expect(clippy::exhaustive_structs, clippy::struct_excessive_bools, reason = "hidden, and the flags are independent")]
 pub struct Request<'a> {
     /// The properties to check, one bit each.
     pub properties: u64,
@@ -300,6 +329,9 @@ pub struct Request<'a> {
     pub strategy: Strategy,
     /// True if the search may merge states that differ only in data that no later step reads.
     pub lean: bool,
+    /// True if the caller wants only the results of `properties` and of the conditions, and no count or label. The search
+    /// then forgets all data that those do not need, and still finds the counterexamples of the full one.
+    pub forgets: bool,
     /// True to take random walks beside a large search. Their violations count only if a limit ends it.
     pub walks: bool,
     pub limits: &'a Limits,
@@ -318,6 +350,7 @@ impl<'a> Request<'a> {
             spare_threads: None,
             strategy: Strategy::Explicit,
             lean: false,
+            forgets: false,
             walks: false,
             limits,
             observer,

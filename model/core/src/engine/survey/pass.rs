@@ -64,6 +64,7 @@ pub(super) fn run<'a, N: Clone + Send>(
     model: &dyn Searchable,
     has_budgets: bool,
     new_expander: &dyn Fn() -> Box<dyn Expand<N> + 'a>,
+    open: Facts,
     request: &Request<'_>,
     survey: &mut Survey,
 ) {
@@ -73,11 +74,6 @@ pub(super) fn run<'a, N: Clone + Send>(
     let (mut level, mut deeper) = (Level::from([vec![initial]]), Level::new());
     let (mut workers, mut tasks) = (Vec::<Worker<N>>::new(), Vec::<Task<N>>::new());
     let (mut expanded, mut watch_at) = (0, 0);
-    // A verdict also needs the conditions that the run has left.
-    let open = Facts {
-        failed: request.properties,
-        applied: if request.stops_at == 0 { request.properties } else { u64::MAX },
-    };
     while !level.is_empty() && !(request.enough)(survey) {
         if expanded >= watch_at {
             watch_at = expanded + WATCH_STATES;

@@ -3,17 +3,15 @@
 //! It also skips a state if an earlier one differed only in having at least as much of every budget. That state can take
 //! the same steps, no later. So the search finds the same violations as the full one, by the same paths.
 
+use super::forgetting::Forgetter;
 use super::hasher::Collector;
 use super::space::Key;
 use super::visited::with_budgets;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::WorldState;
 
-/// A model whose states have data that no later step needs.
+/// A model that forgets data in whole states ([`Piece::Whole`](super::Piece::Whole)), and whose budgets can be compared.
 pub(crate) trait Reducible: Protocol {
-    /// Removes that data. The result must have the same actions, in the same order, and the same results of every
-    /// property, antecedent and condition. The same must be true of its successors.
-    fn reduce(&self, state: &mut WorldState<Self>);
     /// A hash of everything but the budgets, and those at four bits each. `None` if no budget can run out. More budget
     /// must only add actions, and change no result of a property, an antecedent or a condition.
     fn identify(&self, reduced: &WorldState<Self>, hasher: &mut Collector) -> (u64, Option<u64>);
@@ -23,16 +21,16 @@ pub(crate) trait Reducible: Protocol {
 
 /// What makes a search lean.
 pub(super) struct Reduction<P: Protocol> {
-    pub(super) reduce: fn(&P, &mut WorldState<P>),
+    pub(super) forgetter: Forgetter<P>,
     pub(super) key: fn(&P, &WorldState<P>, &mut Collector) -> Key,
 }
 
 impl<P: Reducible> Reduction<P> {
-    pub(super) fn new() -> Self {
+    pub(super) fn new(forgetter: Forgetter<P>) -> Self {
         let key = |protocol: &P, reduced: &WorldState<P>, hasher: &mut Collector| {
             let (hash, budgets) = protocol.identify(reduced, hasher);
             budgets.map_or(hash.into(), |budgets| with_budgets(hash, budgets))
         };
-        Self { reduce: P::reduce, key }
+        Self { forgetter, key }
     }
 }

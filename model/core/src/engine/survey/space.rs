@@ -141,6 +141,15 @@ pub struct Facts {
 }
 
 impl Facts {
+    pub(crate) fn add(&mut self, other: Self) {
+        self.failed |= other.failed;
+        self.applied |= other.applied;
+    }
+
+    pub(crate) fn without(self, other: Self) -> Self {
+        Self { failed: self.failed & !other.failed, applied: self.applied & !other.applied }
+    }
+
     /// Evaluates in `state` the violations and preconditions whose bits are set in `self`, and returns those that are
     /// true.
     pub(crate) fn of<P: Protocol>(self, world: &World<P>, state: &WorldState<P>) -> Self {

@@ -5,9 +5,9 @@
 //! the time. No change of engine drops a violation or a completed depth.
 
 use super::scout::Scout;
-use super::{Request, StateSpace, Survey};
+use super::{Facts, Request, Searchable, StateSpace, Survey};
 use crate::engine::limits::{Cut, Limits};
-use crate::engine::symbolic::{Findings, Share, Symbolic};
+use crate::engine::symbolic::{Findings, Share, Symbolic, Task};
 
 /// Up to this many states, the explicit search is repeated if its count would differ from the symbolic one.
 const RECOUNT_STATES: u64 = 20_000_000;
@@ -27,24 +27,26 @@ pub enum Strategy {
 impl StateSpace {
     pub(super) fn run(&self, request: &Request<'_>, scout: Option<&Scout<'_>>, survey: &mut Survey) {
         if let Some(reduced) = &self.reduced
-            && (request.lean || self.is_unlimited)
+            && (request.lean || request.forgets || self.is_unlimited)
         {
             survey.is_reduced = true;
             return reduced.search(request, survey);
         }
+        let forgetful = self.forgetful.as_ref().filter(|_| request.forgets).map(|all| all.space(request.properties));
+        let explicit = forgetful.as_deref().unwrap_or(self.explicit.as_ref());
         // A user who sets a state limit wants the first states in breadth-first order, so do not switch to the symbolic
         // search.
         let pays = |symbolic: &Symbolic| symbolic.pays && request.limits.states.is_none();
         let (symbolic, first_states) = match (&self.symbolic, request.strategy) {
             (Ok(symbolic), Strategy::Symbolic) => (symbolic, 0),
             (Ok(symbolic), Strategy::Beyond(states)) if pays(symbolic) => (symbolic, states),
-            _ => return self.explicit.search(request, survey),
+            _ => return explicit.search(request, survey),
         };
         let forced = request.strategy == Strategy::Symbolic;
         // Only the explicit search collects coverage labels, so it must visit at least `label_states` states first.
         let first_states = first_states.max(request.label_states as u64);
         let enough = |survey: &Survey| survey.progress.unique > first_states || (request.enough)(survey);
-        self.explicit.search(&Request { enough: &enough, ..*request }, survey);
+        explicit.search(&Request { enough: &enough, ..*request }, survey);
         if survey.cut.is_some() || !forced && (survey.complete || (request.enough)(survey)) {
             return;
         }
@@ -52,7 +54,8 @@ impl StateSpace {
         // The symbolic search has no count until it ends, so the walks learn here that the question is large.
         request.observer.progress(survey.progress);
         // If the user has chosen the symbolic search, it finds its own counterexamples.
-        let known = if forced { 0 } else { survey.with_paths() };
+        let known =
+            if forced { Facts::default() } else { Facts { failed: survey.with_paths(), applied: survey.applied } };
         // A lean search is too large for the explicit one to repeat.
         let last = forced || request.lean;
         let limits = if last { request.limits.clone() } else { leaving_room(request.limits) };
@@ -70,14 +73,13 @@ impl StateSpace {
             _ if request.expects_violations => Share::Half,
             _ => Share::Tenth,
         };
-        let mut search = || {
-            symbolic.run((request.properties, known), &portion, &limits, request.observer, &mut findings, &mut found)
-        };
+        let task = Task { properties: request.properties, known, forgets: request.forgets };
+        let mut search = || symbolic.run(task, &portion, &limits, request.observer, &mut findings, &mut found);
         let cut = match scout.zip(request.spare_threads) {
             Some((scout, spare)) => scout.beside(spare, search),
             None => search(),
         };
-        let is_miscounted = findings.complete && findings.unmarked && request.stops_at == 0;
+        let is_miscounted = findings.complete && findings.unmarked && request.stops_at == 0 && !request.forgets;
         let recount = is_miscounted && findings.progress.unique <= RECOUNT_STATES;
         let satisfied = cut.is_none() && (request.enough)(survey);
         let falls_back = !last && !satisfied && cut.map_or(recount, |cut| cut == Cut::Memory);
@@ -85,26 +87,25 @@ impl StateSpace {
         survey.cut = cut;
         survey.progress = findings.progress;
         survey.proven = findings.facts.failed;
-        let applied = if forced { 0 } else { survey.applied };
-        survey.applied = (applied | findings.facts.applied) & !findings.lean.unwrap_or(0);
+        survey.applied = (known.applied | findings.facts.applied) & !findings.lean.unwrap_or(0);
         survey.ignored = survey.ignored.take().or(findings.ignored.take());
         let complete = findings.complete;
         survey.symbolic = Some(findings);
         if falls_back {
-            self.fall_back(request, survey, complete, recount);
+            Self::fall_back(explicit, request, survey, complete, recount);
         }
     }
 
     /// Repeats the search with the explicit engine. If the symbolic search has decided every property, and is right about
     /// the count, this one only looks for the missing counterexamples.
-    fn fall_back(&self, request: &Request<'_>, survey: &mut Survey, decided: bool, recount: bool) {
+    fn fall_back(explicit: &dyn Searchable, request: &Request<'_>, survey: &mut Survey, decided: bool, recount: bool) {
         let Survey { proven, announced, .. } = *survey;
         let has_all_paths = |again: &Survey| proven & !again.with_paths() == 0;
         let enough = |again: &Survey| decided && !recount && has_all_paths(again) || (request.enough)(again);
         let again = Survey { kept: survey.kept.clone(), proven, announced, ..Survey::default() };
         // The search writes to `survey`, so that its violations outlive a panic too.
         let first = std::mem::replace(survey, again);
-        self.explicit.search(&Request { enough: &enough, ..*request }, survey);
+        explicit.search(&Request { enough: &enough, ..*request }, survey);
         if decided && !survey.complete {
             survey.keep_violations();
             let cut = if has_all_paths(survey) { None } else { survey.cut };

@@ -5,15 +5,14 @@
 //! depend on two levels, so it keeps a copy of that actor's state instead. With `Reads::PRUNES`, the copy has only the
 //! entries that the reader still needs, and the last actor itself has none.
 
-use std::borrow::Cow;
-
 use smallvec::SmallVec;
 use stateright::Model;
 
 use super::diagram::UNKNOWN;
+use super::levels::{Level, read_by};
 use super::memory::numbered_growth;
 use super::{Hints, Numbered, narrow, number};
-use crate::engine::survey::{Facts, Reads, Scope};
+use crate::engine::survey::{Facts, Forget, Forgetter, Needs, Piece, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 
 /// An actor's state, and its copy of the actor that its timers read ([`UNKNOWN`] if there is none).
@@ -23,11 +22,15 @@ pub(super) struct Local {
     pub(super) copy: u32,
 }
 
+impl Local {
+    const NONE: Self = Self { state: UNKNOWN, copy: UNKNOWN };
+}
+
 /// A state of the whole system, with its actor states and messages replaced by their numbers.
 #[derive(Default)]
 pub(super) struct Parts {
-    /// Each actor's state, indexed by the actor's level in the decision diagram.
-    pub(super) locals: SmallVec<[Local; 6]>,
+    /// Each actor's state, indexed by the actor's level in the decision diagram. A channel has [`Local::NONE`].
+    pub(super) locals: SmallVec<[Local; 8]>,
     /// The messages in flight, each as the number of the event that delivers it.
     pub(super) messages: SmallVec<[u32; 16]>,
     pub(super) violated: u32,
@@ -37,10 +40,10 @@ pub(super) struct Parts {
 pub(super) struct Event {
     /// The decision diagram level of the actor that handles the event.
     pub(super) level: usize,
-    /// For a message, the level that stores it: the lower one of its sender's and its receiver's.
+    /// For a message, the level that stores it: its channel's, or else the lower one of its sender's and its receiver's.
     pub(super) home: Option<usize>,
     /// The other levels that decide whether this step violates a property, one bit each.
-    pub(super) reads: u8,
+    pub(super) reads: u16,
 }
 
 pub(super) struct Step {
@@ -54,7 +57,7 @@ pub(super) struct Step {
 }
 
 pub(super) trait Actors {
-    /// The number of actors.
+    /// The number of actors and channels.
     fn levels(&self) -> usize;
     /// Returns the level of the actor whose state the actor at `level` keeps a copy of, if any.
     fn source(&self, level: usize) -> Option<usize>;
@@ -83,46 +86,22 @@ pub(super) trait Actors {
     fn violations(&self, state: &Parts, event: u32) -> (u32, u64);
     /// The state after the actions with these indices.
     fn parts_after(&mut self, path: &[usize]) -> Parts;
-    /// The number of actions after a path, and the properties that fail there.
-    fn after(&self, path: &[usize]) -> (usize, u64);
+    /// The number of actions after a path, and those of `properties` that fail there.
+    fn after(&self, path: &[usize], properties: u64) -> (usize, u64);
     fn describe(&self, state: &Parts) -> String;
     fn ignored(&self) -> Option<String>;
     /// The bytes that the tables will soon allocate at once.
     fn growth(&self) -> usize;
 }
 
-/// The actor whose state or entries the actor `id` needs a copy of.
-pub(super) fn read_by<P: Reads>(protocol: &P, id: u8) -> Option<u8> {
-    let last = u8::try_from(protocol.actors().len() - 1).expect("an actor's index fits a byte");
-    if P::PRUNES && id != last { Some(last) } else { protocol.timers_read(id).filter(|other| *other != id) }
-}
-
-/// Orders the actors into the levels of the decision diagram. A step changes only its own level and those below, so an
-/// actor comes before those that read it.
-pub(super) fn order<P: Reads>(protocol: &P) -> Result<Vec<u8>, &'static str> {
-    let ids = (0..).take(protocol.actors().len());
-    if protocol.actors().len() < 2 {
-        return Err("it has only one actor");
-    }
-    let reads_entries =
-        |id| protocol.timers_read(id).is_none_or(|other| other == id || read_by(protocol, id) == Some(other));
-    if P::PRUNES && (protocol.hints().merge_entries.is_none() || !ids.clone().all(reads_entries)) {
-        return Err("it prunes entries without declaring how to merge them");
-    }
-    let mut order = Vec::new();
-    let placeable =
-        |order: &[u8], id: &u8| !order.contains(id) && read_by(protocol, *id).is_none_or(|read| order.contains(&read));
-    while let Some(id) = ids.clone().find(|id| placeable(&order, id)) {
-        order.push(id);
-    }
-    if order.len() == protocol.actors().len() { Ok(order) } else { Err("its actors' timers read each other") }
-}
-
 pub(super) struct Typed<P: Reads> {
     world: World<P>,
     hints: Hints<P>,
     initial: WorldState<P>,
-    order: Vec<u8>,
+    levels: Vec<Level>,
+    forgetter: Option<Forgetter<P>>,
+    /// The model's function, if it also gets each `Piece::Backlog`.
+    lean: Option<Forget<P>>,
     states: Numbered<P::ActorState>,
     actions: Numbered<ActionOf<P>>,
     events: Vec<Event>,
@@ -132,20 +111,31 @@ pub(super) struct Typed<P: Reads> {
 }
 
 impl<P: Reads> Typed<P> {
-    pub(super) fn new(world: World<P>, order: Vec<u8>, lean: bool) -> Self {
-        let mut hints = world.protocol.hints();
-        if !lean {
-            hints.lean = None;
-        }
-        let initial = world.initial();
-        let mut blank = world.protocol.actor_state(&initial.actors, order[0]);
+    pub(super) fn new(world: World<P>, levels: Vec<Level>, forgetter: Option<Forgetter<P>>, lean: bool) -> Self {
+        let hints = world.protocol.hints();
+        let lean = hints.forgetting.forget.filter(|_| lean);
+        let initial = forgetter.as_ref().map_or_else(|| world.initial(), |forgetter| forgetter.initial(&world));
+        let mut blank = world.protocol.actor_state(&initial.actors, levels[0].actor().expect("an actor is on top"));
         P::prune(&mut blank, u32::MAX);
         let (states, actions, views) = (Numbered::default(), Numbered::default(), Numbered::default());
-        Self { hints, world, initial, order, states, actions, events: Vec::new(), views, blank }
+        Self { hints, world, initial, levels, forgetter, lean, states, actions, events: Vec::new(), views, blank }
     }
 
     fn level(&self, id: u8) -> usize {
-        self.order.iter().position(|other| *other == id).expect("a message goes to an actor")
+        self.position(Level::Actor(id)).expect("a message goes to an actor")
+    }
+
+    fn position(&self, level: Level) -> Option<usize> {
+        self.levels.iter().position(|other| *other == level)
+    }
+
+    fn id(&self, level: usize) -> u8 {
+        self.levels[level].actor().expect("a channel has no state and takes no step")
+    }
+
+    /// The step properties that this search records, one bit each.
+    fn marks(&self) -> u32 {
+        self.forgetter.as_ref().map_or(u32::MAX, |forgetter| forgetter.marks)
     }
 
     fn state(&self, number: u32) -> &P::ActorState {
@@ -156,12 +146,15 @@ impl<P: Reads> Typed<P> {
         let event = number(&mut self.actions, action);
         if event == narrow(self.events.len()) {
             let level = self.level(action.actor());
-            let home =
-                if let Action::Deliver(message) = action { Some(level.max(self.level(message.src))) } else { None };
+            let home = if let Action::Deliver(Envelope { src, dst, .. }) = action {
+                self.position(Level::channel(src, dst)).or(Some(level.max(self.level(src))))
+            } else {
+                None
+            };
             let reads = match self.world.protocol.step_reads(&action) {
                 Scope::Own => 0,
                 Scope::Actor(other) => 1 << self.level(other),
-                Scope::Everything => (1 << self.order.len()) - 1,
+                Scope::Everything => (1 << self.levels.len()) - 1,
             };
             self.events.push(Event { level, home, reads: reads & !(1 << level) });
         }
@@ -187,7 +180,7 @@ impl<P: Reads> Typed<P> {
     /// in `state`.
     fn copy(&mut self, level: usize, state: u32, mut source: P::ActorState) -> u32 {
         if P::PRUNES {
-            let unneeded = P::unneeded(self.order[level], self.state(state), &source);
+            let unneeded = P::unneeded(self.id(level), self.state(state), &source);
             P::prune(&mut source, unneeded);
         }
         number(&mut self.states, source)
@@ -195,31 +188,32 @@ impl<P: Reads> Typed<P> {
 
     /// In a lean search, clears the data that no later step reads.
     fn cleared(&mut self, level: usize, local: Local) -> Local {
-        let Some(lean) = &self.hints.lean else { return local };
+        let Some(forget) = self.lean else { return local };
         if local.copy == UNKNOWN {
             return local;
         }
         let (mut state, mut copy) = (self.state(local.state).clone(), self.state(local.copy).clone());
-        (lean.clear)(&self.world.protocol, self.order[level], &mut state, &mut copy);
+        forget(&self.world.protocol, Needs::ALL, Piece::Backlog(self.id(level), &mut state, &mut copy));
         Local { state: number(&mut self.states, state), copy: number(&mut self.states, copy) }
     }
 
     /// The initial state with one actor replaced. It serves for functions that read only that actor.
     fn alone(&self, level: usize, state: &P::ActorState) -> WorldState<P> {
         let mut whole = WorldState { actors: self.initial.actors.clone(), network: Network::new(), violated: 0 };
-        self.world.protocol.set_actor_state(&mut whole.actors, self.order[level], state.clone());
+        self.world.protocol.set_actor_state(&mut whole.actors, self.id(level), state.clone());
         whole
     }
 
     fn assemble(&self, parts: &Parts) -> WorldState<P> {
         let mut actors = self.initial.actors.clone();
         // The top actor comes last, because setting it drops the entries that the others do not need.
-        for (level, local) in parts.locals.iter().enumerate().rev() {
+        for (level, local) in parts.locals.iter().enumerate().rev().filter(|(_, local)| **local != Local::NONE) {
             let mut state = self.state(local.state).clone();
             if P::PRUNES && level == 0 {
-                state = parts.locals[1..].iter().fold(state, |state, other| self.merged(state, self.state(other.copy)));
+                let readers = parts.locals[1..].iter().filter(|other| **other != Local::NONE);
+                state = readers.fold(state, |state, other| self.merged(state, self.state(other.copy)));
             }
-            self.world.protocol.set_actor_state(&mut actors, self.order[level], state);
+            self.world.protocol.set_actor_state(&mut actors, self.id(level), state);
         }
         WorldState { actors, network: self.network(&parts.messages), violated: parts.violated }
     }
@@ -228,18 +222,21 @@ impl<P: Reads> Typed<P> {
         path.iter().fold(self.initial.clone(), |state, index| {
             let mut actions = Vec::new();
             self.world.actions(&state, &mut actions);
-            self.world.next_state(&state, actions[*index]).expect("a listed action can be taken")
+            match &self.forgetter {
+                Some(forgetter) => forgetter.step(&self.world, &state, &actions[*index]),
+                None => self.world.next_state(&state, actions[*index]).expect("a listed action can be taken"),
+            }
         })
     }
 }
 
 impl<P: Reads> Actors for Typed<P> {
     fn levels(&self) -> usize {
-        self.order.len()
+        self.levels.len()
     }
 
     fn source(&self, level: usize) -> Option<usize> {
-        read_by(&self.world.protocol, *self.order.get(level)?).map(|id| self.level(id))
+        read_by(&self.world.protocol, self.levels.get(level)?.actor()?).map(|id| self.level(id))
     }
 
     fn events(&self) -> &[Event] {
@@ -247,9 +244,10 @@ impl<P: Reads> Actors for Typed<P> {
     }
 
     fn timers(&mut self, level: usize, local: Local) -> (Vec<u32>, bool) {
-        let (id, mut whole, mut timers) = (self.order[level], self.alone(level, self.state(local.state)), Vec::new());
+        let Some(id) = self.levels[level].actor() else { return (Vec::new(), false) };
+        let (mut whole, mut timers) = (self.alone(level, self.state(local.state)), Vec::new());
         if let Some(source) = self.source(level) {
-            self.world.protocol.set_actor_state(&mut whole.actors, self.order[source], self.state(local.copy).clone());
+            self.world.protocol.set_actor_state(&mut whole.actors, self.id(source), self.state(local.copy).clone());
         }
         self.world.protocol.timers(&whole.actors, id, &mut |timer| timers.push(timer));
         let busy = timers.iter().any(self.hints.is_busy);
@@ -259,13 +257,16 @@ impl<P: Reads> Actors for Typed<P> {
     fn step(&mut self, local: Local, event: u32) -> Step {
         let (action, Event { level, reads, .. }) = (self.actions[event as usize], self.event(event));
         let (old, mut sent) = (self.state(local.state), Network::new());
-        let mut new = Cow::into_owned(self.world.react(old, &action, |envelope| sent.push(envelope)));
+        let mut new = match &self.forgetter {
+            Some(forgetter) => forgetter.react(&self.world, old, &action, &mut |envelope| sent.push(envelope)),
+            None => self.world.react(old, &action, |envelope| sent.push(envelope)).into_owned(),
+        };
         let mut violated = 0;
-        if reads == 0 && self.world.protocol.may_violate(old, &action) {
+        if reads == 0 && self.marks() != 0 && self.world.protocol.may_violate(old, &action) {
             let (mut before, mut after) = (self.alone(level, old), self.alone(level, &new));
             before.network.extend(if let Action::Deliver(envelope) = action { Some(envelope) } else { None });
             sent.iter().for_each(|envelope| after.send(*envelope));
-            violated = self.world.protocol.step_violations(&before, &action, &after);
+            violated = self.world.protocol.step_violations(&before, &action, &after) & self.marks();
         }
         let mut published = UNKNOWN;
         if P::PRUNES && level == 0 {
@@ -295,11 +296,11 @@ impl<P: Reads> Actors for Typed<P> {
     }
 
     fn progress(&self, local: Local) -> u32 {
-        (self.hints.progress)(self.state(local.state))
+        if local == Local::NONE { 0 } else { (self.hints.progress)(self.state(local.state)) }
     }
 
     fn actor_view(&mut self, local: Local) -> Option<u32> {
-        let view = self.world.protocol.actor_view(self.state(local.state))?;
+        let view = self.world.protocol.actor_view(self.states.get_index(local.state as usize)?)?;
         Some(number(&mut self.views, view))
     }
 
@@ -326,20 +327,25 @@ impl<P: Reads> Actors for Typed<P> {
         }
         let before = WorldState { violated: 0, ..self.assemble(state) };
         let after = self.world.next_state(&before, self.actions[event as usize]).expect("the event is enabled");
-        (after.violated, Facts { failed: after.violated.into(), applied: 0 }.of(&self.world, &after).failed)
+        let marks = after.violated & self.marks();
+        (marks, Facts { failed: marks.into(), applied: 0 }.of(&self.world, &after).failed)
     }
 
     fn parts_after(&mut self, path: &[usize]) -> Parts {
         let whole = self.walk(path);
         let mut parts = Parts { violated: whole.violated, ..Parts::default() };
-        for level in 0..self.order.len() {
-            let mut own = self.world.protocol.actor_state(&whole.actors, self.order[level]);
+        for level in 0..self.levels.len() {
+            let Some(id) = self.levels[level].actor() else {
+                parts.locals.push(Local::NONE);
+                continue;
+            };
+            let mut own = self.world.protocol.actor_state(&whole.actors, id);
             if P::PRUNES && level == 0 {
                 P::prune(&mut own, u32::MAX);
             }
             let state = number(&mut self.states, own);
             let copy = self.source(level).map_or(UNKNOWN, |source| {
-                let source = self.world.protocol.actor_state(&whole.actors, self.order[source]);
+                let source = self.world.protocol.actor_state(&whole.actors, self.id(source));
                 let source = if P::PRUNES { self.merged(self.blank.clone(), &source) } else { source };
                 self.copy(level, state, source)
             });
@@ -349,10 +355,10 @@ impl<P: Reads> Actors for Typed<P> {
         parts
     }
 
-    fn after(&self, path: &[usize]) -> (usize, u64) {
+    fn after(&self, path: &[usize], properties: u64) -> (usize, u64) {
         let (state, mut actions) = (self.walk(path), Vec::new());
         self.world.actions(&state, &mut actions);
-        (actions.len(), Facts { failed: u64::MAX, applied: 0 }.of(&self.world, &state).failed)
+        (actions.len(), Facts { failed: properties, applied: 0 }.of(&self.world, &state).failed)
     }
 
     fn describe(&self, state: &Parts) -> String {

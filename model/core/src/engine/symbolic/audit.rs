@@ -2,8 +2,7 @@
 
 use super::judge::Judged;
 use super::shortest::Breadth;
-use super::values::Values;
-use super::{Search, Stop, Symbolic};
+use super::{Kind, Search, Stop, Symbolic};
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::survey::Facts;
 
@@ -11,7 +10,7 @@ impl Symbolic {
     /// `within` has the explicit search's number of states within each depth. Returns the first difference in those depths.
     pub(crate) fn audit(&self, within: &[u64]) -> Result<(), String> {
         let (limits, found) = (Limits::default(), &mut |_, _, _| false);
-        let mut search = Search::new(Values::new((self.start)(false)), &limits, &Silent, found);
+        let mut search = Search::new(self.values(Kind::default()), &limits, &Silent, found);
         let Ok(difference) = search.first_difference(within) else { unreachable!("the audit has no limits") };
         difference.map_or(Ok(()), Err)
     }
@@ -19,7 +18,7 @@ impl Symbolic {
 
 impl Search<'_> {
     fn first_difference(&mut self, within: &[u64]) -> Result<Option<String>, Stop> {
-        let (mut breadth, mut judged, mut counts_agree) = (Breadth::new(None), Judged::default(), true);
+        let (mut breadth, mut judged, mut counts_agree) = (Breadth::new(None, self.focus), Judged::default(), true);
         for (depth, expected) in within.iter().enumerate() {
             let (layer, states) = self.next_layer(&mut breadth)?;
             if counts_agree && states != *expected {

@@ -1,6 +1,7 @@
 //! What a protocol can declare to make the symbolic search faster.
 
 use crate::engine::protocol::Protocol;
+use crate::engine::survey::Forgetting;
 
 type Merge<S> = fn(&mut S, &S);
 
@@ -19,19 +20,32 @@ pub struct Hints<P: Protocol> {
     /// Adds the entries of the second state to the first, in their order and without duplicates. A protocol that
     /// [prunes](crate::engine::survey::Reads::PRUNES) needs it, and the other actors' timers may read only those entries.
     pub merge_entries: Option<Merge<P::ActorState>>,
-    pub(crate) lean: Option<Lean<P>>,
-}
-
-/// A reduction that merges states which differ only in data that no later step reads.
-pub(crate) struct Lean<P: Protocol> {
-    /// Clears such data in the state of an actor, and in its copy of the last actor's entries.
-    pub(crate) clear: fn(&P, u8, &mut P::ActorState, &mut P::ActorState),
-    /// The ids of the properties that read the data, and so cannot be checked.
-    pub(crate) unchecked: &'static [&'static str],
+    /// The number of first actors between which many different sets of messages can be in flight. Saturation gives each
+    /// pair of them a level.
+    pub(crate) peers: u8,
+    /// The properties that [`Protocol::step_violations`] can return, one bit each.
+    pub(crate) step_properties: u32,
+    /// The ids of the properties that hold or fail by the actors' views alone, separated by spaces. If there is one, the
+    /// same must be true of every condition. An antecedent may read more.
+    pub(crate) by_actors: &'static str,
+    /// The ids of the properties that read only the first actor and one message at a time, separated by spaces. If there is
+    /// one, a condition may be left only in a state without a message and without a busy timer.
+    pub(crate) one_by_one: &'static str,
+    pub(crate) forgetting: Forgetting<P>,
 }
 
 impl<P: Protocol> Default for Hints<P> {
     fn default() -> Self {
-        Self { network_views_combine: false, is_busy: |_| false, progress: |_| 0, merge_entries: None, lean: None }
+        Self {
+            network_views_combine: false,
+            is_busy: |_| false,
+            progress: |_| 0,
+            merge_entries: None,
+            peers: 0,
+            step_properties: u32::MAX,
+            by_actors: "",
+            one_by_one: "",
+            forgetting: Forgetting::default(),
+        }
     }
 }

@@ -11,6 +11,7 @@ use smallvec::SmallVec;
 
 use super::actors::Event;
 use super::diagram::{EMPTY, END, Node, UNKNOWN};
+use super::focus::Focus;
 use super::values::Values;
 use super::{Search, Stop, narrow};
 use crate::engine::survey::{Facts, ones};
@@ -45,7 +46,8 @@ impl Judged {
 type ViewKey = (usize, [Result<u32, u32>; 2], bool);
 
 #[derive(Default)]
-struct Views {
+pub(super) struct Views {
+    focus: Focus,
     /// For each value, the first value that the properties cannot tell apart from it. [`UNKNOWN`] until it is computed.
     representatives: Vec<u32>,
     by_view: HashMap<ViewKey, u32>,
@@ -54,6 +56,10 @@ struct Views {
 }
 
 impl Views {
+    pub(super) fn new(focus: Focus) -> Self {
+        Self { focus, ..Self::default() }
+    }
+
     fn representative(&mut self, values: &mut Values, value: u32) -> u32 {
         self.representatives.resize(values.len(), UNKNOWN);
         if self.representatives[value as usize] == UNKNOWN {
@@ -65,7 +71,12 @@ impl Views {
                 let messages = values.list(mail).to_vec();
                 values.actors.mail_view(&messages)
             });
-            let key = (level, [actor.flatten().ok_or(local.state), messages.ok_or(mail)], values.is_busy(value));
+            let (actor, messages) = (actor.flatten().ok_or(local.state), messages.ok_or(mail));
+            let key = match self.focus {
+                Focus::Everything => (level, [actor, messages], values.is_busy(value)),
+                Focus::Actors => (level, [actor, Ok(0)], false),
+                Focus::OneByOne => (level, [if level == 0 { actor } else { Ok(0) }, messages], false),
+            };
             self.representatives[value as usize] = *self.by_view.entry(key).or_insert(value);
         }
         self.representatives[value as usize]
@@ -74,7 +85,7 @@ impl Views {
 
 /// Classifies the steps that read a second actor. It holds the decision diagram levels of the acting actor, of the
 /// timer or message, and of the actors that are read (one bit each).
-type Group = (usize, usize, u8);
+type Group = (usize, usize, u16);
 
 /// Returns the timers and messages in `value` (one actor's state and messages) whose steps belong to `wanted`.
 fn events(values: &Values, value: u32, wanted: Group) -> SmallVec<[u32; 2]> {
@@ -94,8 +105,8 @@ impl Search<'_> {
         let found = &mut judged.found;
         let mut note = |values: &Values, tuple: &[u32]| {
             let facts = values.actors.facts(&values.decode(tuple), open);
-            *found = Facts { failed: found.failed | facts.failed, applied: found.applied | facts.applied };
-            open = Facts { failed: open.failed & !facts.failed, applied: open.applied & !facts.applied };
+            found.add(facts);
+            open = open.without(facts);
         };
         let views = self.project(states, &mut judged.views);
         let new = self.diagram.minus(views, judged.seen);
@@ -132,6 +143,9 @@ impl Search<'_> {
     /// Finds violations by steps that read a second actor. Maps each violated one of `properties` to the states in
     /// which such a step starts.
     pub(super) fn wide_violations(&mut self, states: Node, properties: u64) -> Result<BTreeMap<usize, Node>, Stop> {
+        if properties == 0 {
+            return Ok(BTreeMap::new());
+        }
         let groups = self.values.actors.events().iter().filter(|event| event.reads != 0).map(|event| group(*event));
         let groups: BTreeSet<_> = groups.collect();
         let mut violations = BTreeMap::new();
@@ -190,7 +204,7 @@ impl Search<'_> {
         Ok(self.diagram.restrict(states, chosen, &mut |value| image(&mut self.values, value)))
     }
 
-    fn project(&mut self, states: Node, views: &mut Views) -> Node {
+    pub(super) fn project(&mut self, states: Node, views: &mut Views) -> Node {
         self.diagram.project(states, &mut |value| Some(views.representative(&mut self.values, value)))
     }
 

@@ -1,4 +1,4 @@
-//! An exhaustive search on sets of states, which are stored in a decision diagram with one level per actor.
+//! An exhaustive search on sets of states, which are stored in a decision diagram with a level per actor.
 //!
 //! Given the leader and the controller, followers are almost independent. The explicit search pays for the product of
 //! their states, and a diagram pays for little more than the sum. The handlers are the model's own, and no state is left
@@ -11,10 +11,12 @@
 //! | module | subject |
 //! |---|---|
 //! | `diagram` | sets of states, and their union and difference |
+//! | `levels` | the order of the actors, and the levels for the messages between brokers |
 //! | `actors` | numbers the protocol's states and events, and calls its functions |
 //! | `values` | the value of one level, and what a step does to each level |
 //! | `saturation` | all reachable states |
 //! | `judge` | evaluates the properties once per combination of views |
+//! | `focus` | does that with fewer combinations, if the wanted properties read little |
 //! | `shortest` | a breadth-first search on sets, for the counterexamples |
 //! | `watch` | enforces the limits, and gives the breadth-first search its turns |
 //! | `memory` | predicts the growth of tables |
@@ -23,8 +25,10 @@
 mod actors;
 mod audit;
 mod diagram;
+mod focus;
 mod hints;
 mod judge;
+mod levels;
 mod memory;
 mod saturation;
 mod shortest;
@@ -32,28 +36,55 @@ mod values;
 mod watch;
 
 pub use hints::Hints;
-pub(crate) use hints::Lean;
 pub(crate) use watch::Share;
 
+use super::effort;
 use super::limits::{Cut, Limits, Observer, Progress};
 use super::path::Indices;
-use super::survey::{Facts, Reads};
+use super::survey::{Facts, Forgetter, Reads, bits_of, facts_for};
 use super::world::World;
 use actors::{Actors, Typed};
 use diagram::{Diagram, Node};
+use focus::{Focus, Focused};
 use judge::Judged;
 use shortest::Breadth;
 use values::Values;
 
 /// A configuration that the symbolic search can explore.
 pub(crate) struct Symbolic {
-    /// Its argument is true for a lean search.
-    start: Box<dyn Fn(bool) -> Box<dyn Actors>>,
+    start: Box<dyn Fn(Kind) -> Box<dyn Actors>>,
+    /// True if saturation gives the messages between two actors a level of their own.
+    has_channels: bool,
+    /// These sets have a bit for each property, as [`Hints`] declares them.
+    step_properties: u64,
+    by_actors: u64,
+    one_by_one: u64,
+    /// The bits of the conditions in [`Facts::applied`].
+    conditions: u64,
     /// If a lean search applies, the properties that it cannot check, one bit each.
     pub(crate) lean: Option<u64>,
     /// True if this search is expected to be faster than the state-by-state search, because the actors are mostly
     /// independent.
     pub(crate) pays: bool,
+}
+
+/// How the values of one search represent states. The default keeps all data, and has only the actors' levels.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct Kind {
+    /// The properties whose data it keeps, if it forgets the rest.
+    kept_for: Option<u64>,
+    is_lean: bool,
+    has_channels: bool,
+}
+
+/// What the symbolic search is to find. Sets of properties have one bit for each.
+#[derive(Clone, Copy)]
+pub(crate) struct Task {
+    pub(crate) properties: u64,
+    /// The properties that already have a counterexample, and those that are known to be exercised.
+    pub(crate) known: Facts,
+    /// See `Request::forgets`.
+    pub(crate) forgets: bool,
 }
 
 /// What the symbolic search has established.
@@ -84,36 +115,66 @@ enum Stop {
 impl Symbolic {
     /// The error says why the search does not apply.
     pub(crate) fn new<P: Reads>(protocol: &P) -> Result<Self, &'static str> {
-        let (order, protocol) = (actors::order(protocol)?, protocol.clone());
+        let (order, protocol) = (levels::order(protocol)?, protocol.clone());
         // An actor whose timers read another has a whole copy of it, unless only a list of entries is shared.
-        let pays = order.len() > 2 && (P::PRUNES || order.iter().all(|id| actors::read_by(&protocol, *id).is_none()));
-        let bits = |ids: &[&str]| {
-            let claims = protocol.properties().iter().enumerate();
-            claims.filter(|(_, claim)| ids.contains(&claim.id)).map(|(index, _)| 1 << index).sum()
+        let pays = order.len() > 2 && (P::PRUNES || order.iter().all(|id| levels::read_by(&protocol, *id).is_none()));
+        let hints = protocol.hints();
+        let lean = hints.forgetting.backlog_readers.map(|ids| bits_of(&protocol, ids));
+        let [by_actors, one_by_one] = [hints.by_actors, hints.one_by_one].map(|ids| bits_of(&protocol, ids));
+        let conditions = facts_for(&protocol, 0).applied;
+        let (peers, step_properties) = (hints.peers, hints.step_properties.into());
+        let start = move |Kind { kept_for, is_lean, has_channels }| {
+            let levels = levels::with_channels(&order, if has_channels { peers } else { 0 });
+            let forgetter = kept_for.and_then(|properties| Forgetter::new(&protocol, properties));
+            Box::new(Typed::new(World::new(protocol.clone()), levels, forgetter, is_lean)) as _
         };
-        let lean = protocol.hints().lean.map(|lean| bits(lean.unchecked));
-        let start = move |lean| Box::new(Typed::new(World::new(protocol.clone()), order.clone(), lean)) as _;
-        Ok(Self { start: Box::new(start), lean, pays })
+        Ok(Self {
+            start: Box::new(start),
+            has_channels: peers > 1,
+            step_properties,
+            by_actors,
+            one_by_one,
+            conditions,
+            lean,
+            pays,
+        })
     }
 
-    /// Checks `properties`, and passes a counterexample for each violated one that is not among `known` to `found`. If a
+    fn values(&self, kind: Kind) -> Values {
+        Values::new((self.start)(kind))
+    }
+
+    /// Checks the task's properties, and passes a counterexample for each violated one that is not known to `found`. If a
     /// limit stops the search, `findings` has a lower bound of the state count, and the violations proven so far. The
     /// search is lean if `findings.lean` is set, and `findings.progress` starts as that of the explicit search.
     pub(crate) fn run(
         &self,
-        (properties, known): (u64, u64),
+        Task { properties, known, forgets }: Task,
         share: &dyn Fn() -> Share,
         limits: &Limits,
         observer: &dyn Observer,
         findings: &mut Findings,
         found: Found<'_>,
     ) -> Option<Cut> {
-        let (lean, properties) = (findings.lean.is_some(), properties & !findings.lean.unwrap_or(0));
-        let breadth = || Box::new(Breadth::new(lean.then(|| Values::new((self.start)(false)))));
-        let mut search = Search::new(Values::new((self.start)(lean)), limits, observer, found);
-        (search.early, search.open, search.share) = (Some(breadth()), properties & !known, share);
+        let properties = properties & !findings.lean.unwrap_or(0);
+        let for_paths = Kind { kept_for: forgets.then_some(properties), ..Kind::default() };
+        let is_lean =
+            findings.lean.is_some() || forgets && self.lean.is_some_and(|unchecked| unchecked & properties == 0);
+        // Other levels would change a hunt's count of its work, and so the searches that it draws.
+        let for_verdicts = Kind { is_lean, has_channels: self.has_channels && !effort::counts_diagrams(), ..for_paths };
+        let focus = match () {
+            () if forgets && properties & !self.by_actors == 0 => Focus::Actors,
+            () if forgets && properties & !self.one_by_one == 0 => Focus::OneByOne,
+            () => Focus::Everything,
+        };
+        let breadth = || Box::new(Breadth::new((for_paths != for_verdicts).then(|| self.values(for_paths)), focus));
+        let mut search = Search::new(self.values(for_verdicts), limits, observer, found);
+        (search.early, search.open, search.share) = (Some(breadth()), properties & !known.failed, share);
         (search.least_states, search.progress.depth) = (findings.progress.unique, findings.progress.depth);
-        let result = search.decide(properties, findings).and_then(|wide| {
+        (search.step_properties, search.focus) = (self.step_properties, focus);
+        // The data that other properties' antecedents read may be forgotten.
+        let antecedents = if forgets { properties & !self.conditions & !known.applied } else { !self.conditions };
+        let result = search.decide(properties, [antecedents, self.conditions], findings).and_then(|wide| {
             search.diagram = Diagram::new();
             search.open &= findings.facts.failed;
             let mut breadth = search.early.take().unwrap_or_else(breadth);
@@ -139,6 +200,9 @@ struct Search<'a> {
     share: &'a dyn Fn() -> Share,
     /// The properties whose counterexample is still wanted.
     open: u64,
+    /// The properties that a step can violate.
+    step_properties: u64,
+    focus: Focus,
     /// The properties that the breadth-first search has seen fail.
     proven: u64,
     found: Found<'a>,
@@ -164,6 +228,8 @@ impl<'a> Search<'a> {
             early,
             share: &|| Share::Tenth,
             open: 0,
+            step_properties: u64::MAX,
+            focus: Focus::Everything,
             proven: 0,
             found,
             limits,
@@ -179,8 +245,14 @@ impl<'a> Search<'a> {
         Progress { unique: self.progress.unique.max(self.least_states), ..self.progress }
     }
 
-    /// Fills in `findings`. Returns the properties violated by a step that reads a second actor.
-    fn decide(&mut self, properties: u64, findings: &mut Findings) -> Result<u64, Stop> {
+    /// Fills in `findings`, also for these bits of [`Facts::applied`]. Returns the properties violated by a step that reads a
+    /// second actor.
+    fn decide(
+        &mut self,
+        properties: u64,
+        [antecedents, conditions]: [u64; 2],
+        findings: &mut Findings,
+    ) -> Result<u64, Stop> {
         self.tick()?;
         let initial = self.initial();
         let reachable = self.saturate(0, initial)?;
@@ -188,18 +260,38 @@ impl<'a> Search<'a> {
         self.progress.generated = self.steps_from(reachable).saturating_add(1);
         self.limits.exceeded(self.progress.unique).map_or(Ok(()), |cut| Err(Stop::Cut(cut)))?;
 
-        let mut judged = Judged::default();
-        let result = self.facts(reachable, Facts { failed: self.open, applied: u64::MAX }, &mut judged);
-        findings.facts = judged.found;
-        result?;
-        drop(judged);
-        let wide = self.wide_violations(reachable, properties)?;
+        self.judge(reachable, [antecedents, conditions], &mut findings.facts)?;
+        let wide = self.wide_violations(reachable, properties & self.step_properties)?;
         findings.unmarked = !wide.is_empty();
         let by_wide_steps = wide.keys().map(|property| 1 << property).sum::<u64>();
         findings.facts.failed |= by_wide_steps;
         findings.facts.applied |= by_wide_steps;
         findings.complete = true;
         Ok(by_wide_steps)
+    }
+
+    /// Adds the open properties that fail in `states` to `found`, and those of the antecedents and conditions that are met.
+    fn judge(&mut self, states: Node, [antecedents, conditions]: [u64; 2], found: &mut Facts) -> Result<(), Stop> {
+        let (failed, focused) = (self.open, &mut Focused::new(self.focus));
+        let rest = match self.focus {
+            Focus::Everything => Facts { failed, applied: antecedents | conditions },
+            Focus::Actors => {
+                *found = self.focused_facts(states, Facts { failed, applied: conditions }, focused)?;
+                if antecedents == 0 {
+                    return Ok(());
+                }
+                Facts { failed: 0, applied: antecedents }
+            }
+            Focus::OneByOne => {
+                *found = self.focused_facts(states, Facts { failed, applied: antecedents }, focused)?;
+                found.add(self.facts_when_idle(states, Facts { failed: 0, applied: conditions })?);
+                return Ok(());
+            }
+        };
+        let mut judged = Judged::default();
+        let result = self.facts(states, rest, &mut judged);
+        found.add(judged.found);
+        result
     }
 
     fn initial(&mut self) -> Node {

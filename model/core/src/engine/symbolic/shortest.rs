@@ -6,6 +6,7 @@
 use foldhash::HashMap;
 
 use super::diagram::{Diagram, EMPTY, END, Node};
+use super::focus::{Focus, Focused};
 use super::judge::Judged;
 use super::values::{NOTHING, Values};
 use super::{Search, Stop};
@@ -18,22 +19,32 @@ const ANY_STEP: u32 = u32::MAX;
 /// A breadth-first search that advances by one depth at a time, so that it can take turns with saturation.
 pub(super) struct Breadth {
     pub(super) diagram: Diagram,
-    /// A counterexample must be a path of the whole model, so it cannot use the values of a lean search. Otherwise they are
-    /// shared, and neither search repeats the other's calls of the handlers.
+    /// A counterexample must be a path of the whole model, so it cannot use the values of a lean search. Channels would slow
+    /// it down. Without either, the values are shared, and neither search repeats the other's calls of the handlers.
     own_values: Option<Values>,
     /// The states at each depth.
     layers: Vec<Node>,
     visited: Node,
     judged: Judged,
+    focused: Focused,
     images: HashMap<Node, Node>,
     /// The work that the last depth took.
     last_work: u64,
 }
 
 impl Breadth {
-    pub(super) fn new(own_values: Option<Values>) -> Self {
+    pub(super) fn new(own_values: Option<Values>, focus: Focus) -> Self {
         let (diagram, judged, images) = (Diagram::new(), Judged::default(), HashMap::default());
-        Self { diagram, own_values, layers: Vec::new(), visited: EMPTY, judged, images, last_work: 0 }
+        Self {
+            diagram,
+            own_values,
+            layers: Vec::new(),
+            visited: EMPTY,
+            judged,
+            focused: Focused::new(focus),
+            images,
+            last_work: 0,
+        }
     }
 
     pub(super) fn has_visited_all(&self) -> bool {
@@ -81,9 +92,12 @@ impl Search<'_> {
 
     fn check_next_layer(&mut self, breadth: &mut Breadth, wide: u64) -> Result<(), Stop> {
         let (frontier, states) = self.next_layer(breadth)?;
-        let Breadth { layers, judged, .. } = breadth;
+        let Breadth { layers, judged, focused, .. } = breadth;
         self.least_states = self.least_states.max(states);
-        self.facts(frontier, Facts { failed: self.open, applied: 0 }, judged)?;
+        let open = Facts { failed: self.open, applied: 0 };
+        if self.focus == Focus::Everything || self.focused_facts(frontier, open, focused)?.failed != 0 {
+            self.facts(frontier, open, judged)?;
+        }
         for property in ones(judged.found.failed & self.open) {
             self.proven |= 1 << property;
             let ends = self.violating(frontier, property, judged)?;
@@ -94,7 +108,7 @@ impl Search<'_> {
             for (property, sources) in self.wide_violations(frontier, self.open & wide)? {
                 self.proven |= 1 << property;
                 let mut path = self.path_to(layers, sources)?;
-                self.extend(&mut path, |search, path| search.values.actors.after(path).1 >> property & 1 == 1);
+                self.extend(&mut path, |search, path| search.values.actors.after(path, 1 << property).1 != 0);
                 self.report(property, path, states)?;
             }
         }
@@ -196,7 +210,7 @@ impl Search<'_> {
 
     /// Appends the first action after which the path is `wanted`.
     fn extend(&mut self, path: &mut Vec<usize>, wanted: impl Fn(&mut Self, &[usize]) -> bool) {
-        for action in 0..self.values.actors.after(path).0 {
+        for action in 0..self.values.actors.after(path, 0).0 {
             path.push(action);
             if wanted(self, path) {
                 return;

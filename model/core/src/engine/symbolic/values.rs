@@ -1,6 +1,6 @@
-//! The values in the decision diagram, which has one level per actor, and what a step does to each level.
+//! The values in the decision diagram, which has one level per actor or channel, and what a step does to each level.
 //!
-//! A value is an actor's state with the messages between that actor and the actors above it. So a step changes its own
+//! A value is an actor's state with the messages that its level stores, which no actor below it sends or receives. So a step changes its own
 //! level, and applies an *operation* (one change per level) to the levels below. The last level holds the bits of
 //! `WorldState::violated`.
 

@@ -43,7 +43,7 @@ impl Search<'_> {
         // During its turn, `early` is `None`.
         if let Some(mut breadth) = self.early.take() {
             while self.open != 0 && !breadth.has_visited_all() && breadth.next_work() <= self.breadth_budget() {
-                self.deepen(&mut breadth, u64::MAX)?;
+                self.deepen(&mut breadth, self.step_properties)?;
             }
             self.early = Some(breadth);
         }

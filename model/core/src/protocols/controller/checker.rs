@@ -18,7 +18,7 @@ use crate::engine::condition::Condition;
 use crate::engine::events::Events;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
-use crate::engine::survey::{Reads, Scope};
+use crate::engine::survey::{Forgetting, Hints, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 
 impl Protocol for Controller {
@@ -217,5 +217,12 @@ impl Reads for Controller {
 
     fn network_view(&self, network: &[Envelope<Update>]) -> Option<bool> {
         Some(network.is_empty())
+    }
+
+    fn hints(&self) -> Hints<Self> {
+        Hints {
+            forgetting: Forgetting { forget: Some(super::lean::forget), ..Forgetting::default() },
+            ..Hints::default()
+        }
     }
 }

@@ -16,7 +16,7 @@ use super::metadata::{Image, MOST_BROKERS, Set};
 use super::quorum::Quorum;
 use super::resend::Request;
 use super::setting::{ClusterBudget, ControllerBudget, is_any};
-use crate::engine::survey::{Collector, Reducible};
+use crate::engine::survey::{Collector, Needs, Piece, Reducible};
 use crate::engine::world::WorldState;
 
 struct Reduced<'a> {
@@ -26,29 +26,30 @@ struct Reduced<'a> {
     sent: Option<(Step, Option<Error>)>,
 }
 
-impl Reducible for Controller {
-    #[inline]
-    fn reduce(&self, state: &mut WorldState<Self>) {
-        let (quorum, brokers) = &mut state.actors;
-        assert!(state.network.len() <= 1, "the controller waits for its last update");
-        let sent = state.network.first().map(|sent| as_received(sent.msg.cause, sent.msg.error));
-        let mut reduced = Reduced { quorum, brokers, sent };
-        // `turn` only makes the brokers' image differ while an update is in flight.
-        (reduced.quorum.image.turn, reduced.brokers.latest.turn) = (false, sent.is_some());
-        // Each further entry repeats a record, which only raises the epochs again.
-        reduced.quorum.stale_entries = reduced.quorum.stale_entries.map(|entries| entries.min(1));
-        reduced.brokers.history.faults.forget_losses_beyond_promise();
-        // A broker with a failed disk neither leads nor fetches until it restarts.
-        reduced.brokers.all.iter_mut().filter(|broker| broker.failed).for_each(|broker| broker.leader_epoch = 0);
-        reduced.rank_epochs();
-        if is_any(self.setting.bounds.cluster.disk_failures) {
-            reduced.rank_disks();
-        }
-        if let Some((cause, error)) = reduced.sent {
-            state.network[0].msg = Update { image: reduced.quorum.image, cause, error };
-        }
+/// Ranks compare the data of both actors, so this needs the whole state.
+pub(super) fn forget(model: &Controller, _: Needs, piece: Piece<'_, Controller>) {
+    let Piece::Whole(state) = piece else { return };
+    let (quorum, brokers) = &mut state.actors;
+    assert!(state.network.len() <= 1, "the controller waits for its last update");
+    let sent = state.network.first().map(|sent| as_received(sent.msg.cause, sent.msg.error));
+    let mut reduced = Reduced { quorum, brokers, sent };
+    // `turn` only makes the brokers' image differ while an update is in flight.
+    (reduced.quorum.image.turn, reduced.brokers.latest.turn) = (false, sent.is_some());
+    // Each further entry repeats a record, which only raises the epochs again.
+    reduced.quorum.stale_entries = reduced.quorum.stale_entries.map(|entries| entries.min(1));
+    reduced.brokers.history.faults.forget_losses_beyond_promise();
+    // A broker with a failed disk neither leads nor fetches until it restarts.
+    reduced.brokers.all.iter_mut().filter(|broker| broker.failed).for_each(|broker| broker.leader_epoch = 0);
+    reduced.rank_epochs();
+    if is_any(model.setting.bounds.cluster.disk_failures) {
+        reduced.rank_disks();
     }
+    if let Some((cause, error)) = reduced.sent {
+        state.network[0].msg = Update { image: reduced.quorum.image, cause, error };
+    }
+}
 
+impl Reducible for Controller {
     #[inline]
     fn identify(&self, reduced: &WorldState<Self>, hasher: &mut Collector) -> (u64, Option<u64>) {
         let (bounds, (quorum, brokers)) = (&self.setting.bounds, &reduced.actors);

@@ -1,5 +1,7 @@
 //! Computes what the caches do not have, by calling the protocol.
 
+use std::borrow::Cow;
+
 use foldhash::HashMap;
 use smallvec::SmallVec;
 
@@ -54,9 +56,9 @@ impl<'a, P: Reads> Misses<'a, P> {
     pub(super) fn new(tables: &'a Tables<P>) -> Self {
         Self {
             tables,
-            state: tables.world.initial(),
+            state: tables.first_state(),
             loaded: Parts::default(),
-            after: tables.world.initial(),
+            after: tables.first_state(),
             after_loaded: Parts::default(),
             timer_lists: HashMap::default(),
         }
@@ -115,18 +117,22 @@ impl<P: Reads> Compute for Misses<'_, P> {
         let (protocol, action) = (&tables.world.protocol, tables.action(event));
         let (old, mut local) = (tables.local_state(node, action.actor()), node[event.actor()]);
         let mut sent = Events::new();
-        let new = tables.world.react(old, action, |envelope| sent.push(tables.event(Action::Deliver(envelope))));
-        if let std::borrow::Cow::Owned(new) = new
+        let mut output = |envelope| sent.push(tables.event(Action::Deliver(envelope)));
+        let (new, marks) = match &tables.forgetter {
+            Some(forgetter) => (Cow::Owned(forgetter.react(&tables.world, old, action, &mut output)), forgetter.marks),
+            None => (tables.world.react(old, action, output), u32::MAX),
+        };
+        if let Cow::Owned(new) = new
             && new != *old
         {
             local = tables.local(action.actor(), new);
         }
-        let (may_violate, mut violated) = (!tables.is_declared || protocol.may_violate(old, action), 0);
+        let (may_violate, mut violated) = (!tables.is_declared || marks != 0 && protocol.may_violate(old, action), 0);
         if labels.wanted || may_violate {
             self.load_step(node, event, local, &sent);
         }
         if may_violate {
-            violated = protocol.step_violations(&self.state, action, &self.after);
+            violated = protocol.step_violations(&self.state, action, &self.after) & marks;
             self.after.violated |= violated;
         }
         let footprint = tables.footprint(event).given(local != node[event.actor()]);

@@ -15,6 +15,7 @@ pub(super) mod stepper;
 
 use smallvec::SmallVec;
 
+use super::forgetting::Forgetter;
 use super::space::{Expand, Key, Space};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 use event::Event;
@@ -44,6 +45,7 @@ pub(super) struct Node {
 
 pub(super) struct Tables<P: Reads> {
     world: World<P>,
+    forgetter: Option<Forgetter<P>>,
     /// False if a property may read more than [`Reads`] declares.
     is_declared: bool,
     bits: KeyBits<8>,
@@ -57,12 +59,13 @@ pub(super) struct Tables<P: Reads> {
 }
 
 impl<P: Reads> Tables<P> {
-    pub(super) fn new(world: World<P>) -> Self {
+    pub(super) fn new(world: World<P>, forgetter: Option<Forgetter<P>>) -> Self {
         let actors = world.protocol.actors().len();
         assert!(actors <= NETWORK && !world.protocol.lossy(), "caching needs at most six actors and no message loss");
         let tables = Self {
             is_declared: declares_all(&world.protocol),
             world,
+            forgetter,
             bits: KeyBits::new(),
             locals: (0..actors).map(|_| Interner::default()).collect(),
             networks: Interner::default(),
@@ -71,7 +74,7 @@ impl<P: Reads> Tables<P> {
             views: Interner::default(),
         };
         // Every part of the initial state gets the number 0.
-        let initial = tables.world.initial();
+        let initial = tables.first_state();
         for actor in tables.actors() {
             tables.local(actor, tables.world.protocol.actor_state(&initial.actors, actor));
         }
@@ -79,6 +82,11 @@ impl<P: Reads> Tables<P> {
         tables.network(&messages.collect::<Events>());
         tables.outputs.intern(Events::new());
         tables
+    }
+
+    /// The state in which every part has the number 0.
+    fn first_state(&self) -> WorldState<P> {
+        self.forgetter.as_ref().map_or_else(|| self.world.initial(), |forgetter| forgetter.initial(&self.world))
     }
 
     fn actors(&self) -> std::ops::Range<u8> {
@@ -179,7 +187,7 @@ impl<P: Reads> Space for Tables<P> {
     }
 
     fn state(&self, node: &Node) -> WorldState<P> {
-        let mut state = self.world.initial();
+        let mut state = self.first_state();
         self.rebuild(&mut state, &Parts::default(), &node.parts);
         state
     }

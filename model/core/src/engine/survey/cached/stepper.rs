@@ -5,23 +5,26 @@ use stateright::Model;
 use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
 use super::reads::Reads;
-use super::{NETWORK, Parts, Tables, VIOLATED};
+use super::{Events, NETWORK, Parts, Tables, VIOLATED};
 use crate::engine::limits::Limits;
 use crate::engine::path::walk;
 use crate::engine::plot::{self, Move, Obstacle, Played, Plot, Stepper, Verbs};
+use crate::engine::survey::forgetting::{Forgetter, Piece};
 use crate::engine::survey::space::{Facts, LabelSets};
-use crate::engine::world::{ActionOf, World, WorldState};
+use crate::engine::world::{Action, ActionOf, World, WorldState};
 
-/// Searches the runs that tell a story, and verifies each violation without the caches.
+/// Searches the runs that tell a story, and verifies each violation in the full model, without the caches.
 pub(crate) fn play<P: Reads>(protocol: &P, plot: &Plot<'_>, limits: &Limits) -> Played {
-    let (tables, verbs) = (Tables::new(World::new(protocol.clone())), P::VERBS.expect("the model has stories"));
+    let forgetter = Forgetter::for_story(protocol).filter(Forgetter::has_function);
+    let (tables, verbs) =
+        (Tables::new(World::new(protocol.clone()), forgetter), P::VERBS.expect("the model has stories"));
     let mut stepper = Cached {
         tables: &tables,
         misses: Misses::new(&tables),
         unlimited: World::new((verbs.unlimited)(protocol)),
         verbs,
         parts: Parts::default(),
-        state: tables.world.initial(),
+        state: tables.first_state(),
         actions: Vec::new(),
         unlimited_actions: Vec::new(),
         facts: Memo::default(),
@@ -36,6 +39,26 @@ pub(crate) fn play<P: Reads>(protocol: &P, plot: &Plot<'_>, limits: &Limits) -> 
         assert!(states.iter().any(|(state, _)| !holds(&tables.world, state)), "a cached violation is a real one");
     }
     played
+}
+
+impl<P: Reads> Tables<P> {
+    /// Forgets data in the messages from and to the actor that has taken the last step.
+    fn forget_in_flight(&self, forgetter: &Forgetter<P>, state: &mut Parts, actor: usize) {
+        let (messages, mut changed) = (self.networks.value(state[NETWORK]), None);
+        for (at, old) in messages.iter().map(|event| self.envelope(*event)).enumerate() {
+            if ![old.src, old.dst].map(usize::from).contains(&actor) {
+                continue;
+            }
+            let (mut new, [sender, receiver]) = (*old, [old.src, old.dst].map(|id| self.local_state(state, id)));
+            forgetter.forget(&self.world.protocol, Piece::InFlight { envelope: &mut new, sender, receiver });
+            if new != *old {
+                changed.get_or_insert_with(|| Events::from_slice(messages))[at] = self.event(Action::Deliver(new));
+            }
+        }
+        if let Some(messages) = changed {
+            state[NETWORK] = self.network(&messages);
+        }
+    }
 }
 
 /// The caches have the keys that `expander` describes.
@@ -84,6 +107,9 @@ impl<P: Reads> Stepper for Cached<'_, P> {
         if event.delivered() | step.output != 0 {
             let key = [parts[NETWORK], event.delivered(), step.output];
             next[NETWORK] ^= self.networks.get(key, || misses.network(key));
+        }
+        if let Some(forgetter) = &tables.forgetter {
+            tables.forget_in_flight(forgetter, &mut next, event.actor());
         }
         if P::PRUNES {
             let last = tables.actors().end - 1;

@@ -16,6 +16,7 @@ use std::sync::Arc;
 
 use stateright::Model;
 
+use super::forgetting::Piece;
 use super::hasher::Collector;
 use super::reduced::Reduction;
 use super::space::{Expand, Facts, Key, LabelSets, Recent, Space, Successors};
@@ -43,7 +44,7 @@ impl<P: Protocol> Replayed<P> {
 
     fn reduce(&self, state: &mut WorldState<P>) {
         if let Some(reduction) = &self.reduction {
-            (reduction.reduce)(&self.world.protocol, state);
+            reduction.forgetter.forget(&self.world.protocol, Piece::Whole(state));
         }
     }
 

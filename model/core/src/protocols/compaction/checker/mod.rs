@@ -2,6 +2,7 @@
 
 mod encoding;
 pub(super) mod events;
+mod forget;
 mod hashing;
 pub mod labels;
 mod reads;

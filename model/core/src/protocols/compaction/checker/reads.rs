@@ -1,5 +1,6 @@
 //! What the timers and properties read, so that the search can cache their results.
 
+use super::forget;
 use crate::engine::survey::{Hints, Reads, Scope, StateSpace};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::compaction::Compaction;
@@ -7,6 +8,7 @@ use crate::protocols::compaction::actors::ActorState;
 use crate::protocols::compaction::bounds::MAX_KEYS;
 use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::message::Msg;
+use crate::protocols::compaction::monitor::bit;
 use crate::protocols::compaction::properties::wrong_fetch;
 
 impl Compaction {
@@ -68,6 +70,12 @@ impl Reads for Compaction {
     }
 
     fn hints(&self) -> Hints<Self> {
-        Hints { network_views_combine: true, progress, ..Hints::default() }
+        Hints {
+            network_views_combine: true,
+            progress,
+            step_properties: bit::S3 | bit::S3_FULL | bit::S19,
+            forgetting: forget::DECLARATION,
+            ..Hints::default()
+        }
     }
 }

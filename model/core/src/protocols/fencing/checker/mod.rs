@@ -1,6 +1,7 @@
 //! Connects the fencing actors to the checker: the packed state, its hash, and the coverage labels.
 
 pub(super) mod events;
+mod forget;
 mod hashing;
 pub mod labels;
 mod reads;

@@ -1,9 +1,9 @@
 //! Connects the replication actors to the checker: the packed state, its hash, and the coverage labels.
 
 pub(super) mod events;
+pub(super) mod forget;
 mod hashing;
 pub mod labels;
-mod lean;
 pub(super) mod reads;
 pub(super) mod verbs;
 

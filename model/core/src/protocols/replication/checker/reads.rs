@@ -1,15 +1,16 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use super::lean;
-use crate::engine::survey::{Hints, Lean, Reads, Scope};
+use super::forget;
+use crate::engine::survey::{Hints, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::actors::ActorState;
+use crate::protocols::replication::bounds::Bounds;
 use crate::protocols::replication::controller::Image;
 use crate::protocols::replication::enabled::can_apply;
 use crate::protocols::replication::log::{Epoch, Log, MAX_BROKERS, MAX_OFFSETS, Offset, Record};
 use crate::protocols::replication::message::{Msg, Timer};
-use crate::protocols::replication::properties::{is_owed, is_periodic, may_truncate};
+use crate::protocols::replication::properties::{STEP_PROPERTIES, is_owed, is_periodic, may_truncate};
 use crate::protocols::replication::replica_state::Role;
 
 /// What the properties read while a message is in flight.
@@ -32,6 +33,16 @@ pub enum View {
         fetch_epochs: [u16; MAX_BROKERS],
         may_truncate: bool,
     },
+}
+
+/// The properties that read no message and do not test for quiescence.
+pub(in crate::protocols::replication) const BY_ACTORS: &str = "P1a P1b P1c P1d P2a P2b P3 P4b P4c P4d P4e P6a P6b P7b";
+
+/// Only a crash or a timeout leaves messages of several connections in flight. Without one, levels for them cost more than
+/// they save.
+pub(in crate::protocols::replication) fn peers(bounds: &Bounds) -> u8 {
+    let mut faults = bounds.crashes.iter().zip(bounds.fails).take(bounds.brokers.into());
+    if faults.any(|(crashes, fails)| *crashes > 0 || fails > 0) { bounds.brokers } else { 0 }
 }
 
 /// Combines an actor's counters that only rise into one measure of progress, with the slowest counter first.
@@ -117,7 +128,11 @@ impl Reads for Replication {
             is_busy: if self.added.details.settles { |timer| is_owed(*timer) } else { |timer| !is_periodic(*timer) },
             progress,
             merge_entries: Some(merge_entries),
-            lean: lean::applies(self).then_some(Lean { clear: lean::clear, unchecked: &["P6c"] }),
+            peers: peers(&self.setting.bounds),
+            step_properties: STEP_PROPERTIES,
+            by_actors: BY_ACTORS,
+            one_by_one: "",
+            forgetting: forget::declaration(self),
         }
     }
 

@@ -14,17 +14,18 @@ use crate::engine::path::States;
 use crate::engine::plot::Verbs;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
-use crate::engine::survey::{Hints, Reads, Scope, play};
+use crate::engine::survey::{Forgetting, Hints, Reads, Scope, play};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 use crate::protocols::replication::checker::events::Event;
-use crate::protocols::replication::checker::reads::{View, merge_entries, progress};
+use crate::protocols::replication::checker::forget;
+use crate::protocols::replication::checker::reads::{BY_ACTORS, View, merge_entries, peers, progress};
 use crate::protocols::replication::checker::verbs::{VERBS, name_with};
 use crate::protocols::replication::display::{harm, scene, text};
 use crate::protocols::replication::labels::Label;
 use crate::protocols::replication::leader::ReadFetch;
 use crate::protocols::replication::message::{Msg, Timer};
 use crate::protocols::replication::properties::{
-    CLAIMS, CONDITIONS, FAIRNESS, Observed, is_owed, is_periodic, step_violations,
+    CLAIMS, CONDITIONS, FAIRNESS, Observed, STEP_PROPERTIES, is_owed, is_periodic, step_violations,
 };
 use crate::protocols::replication::step::Input;
 use crate::protocols::replication::{Done, Replication};
@@ -377,7 +378,11 @@ impl Reads for Detailed {
             },
             progress: |state| progress(&state.actor),
             merge_entries: Some(|to, from| merge_entries(&mut to.actor, &from.actor)),
-            lean: None,
+            peers: peers(&self.model().setting.bounds),
+            step_properties: STEP_PROPERTIES,
+            by_actors: BY_ACTORS,
+            one_by_one: "",
+            forgetting: Forgetting { forget: Some(Self::forget), readers: forget::READERS, backlog_readers: None },
         }
     }
 

@@ -49,6 +49,10 @@ mod bit_of {
     pub(super) const P8C: u32 = 1 << 21;
 }
 
+/// The properties that are checked on steps, one bit each.
+pub(super) const STEP_PROPERTIES: u32 =
+    bit_of::P3_EXACT | bit_of::P4A | bit_of::P6C | bit_of::P8A | bit_of::P8B | bit_of::P8C;
+
 const CL: &str = "clean elections, and no record lost by a crash";
 const LOSSY: &str = "clean elections; a replica that lost records was out of the in-sync set before it came back";
 
