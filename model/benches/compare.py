@@ -103,14 +103,19 @@ SIZES = {
 }
 # The KIPs' tables with larger bounds.
 TABLES = [
+    "KIP-101 --set=brokers=3 --set=min.insync.replicas=2",
+    "KIP-279 --set=brokers=3 --set=min.insync.replicas=2",
     "KIP-279 --set=brokers=3",
     "KIP-279 --set=epochs=3 --set=chosen=3",
     "KIP-320 --set=brokers=3",
+    "KIP-320 --set=crashes=1,0,0 --set=unfences=1 --set=epochs=3",
     "KIP-534 --set=offsets=5",
+    "KIP-534 --set=replicas=2",
     "KIP-534 --set=keys=3",
     "KIP-1251 --set=members=3",
     "KIP-1251 --set=targets=3",
     "KIP-1251 --set=partitions=3",
+    "KIP-1251 --set=members=3 --set=partitions=3",
 ]
 CELLS = [
     "KIP-101 --set=brokers=3 --violates=no-acked-record-lost --column=with",
@@ -143,6 +148,11 @@ STORY = """configuration: replication/fixed
 timing: any
 set: {start.records: 1}
 steps: [produce A, elect C, produce C, elect B, produce B, elect A]
+"""
+SHORT_STORY = """configuration: replication/kafka-4.4
+timing: any
+set: {start.records: 1, min.insync.replicas: 2}
+steps: [produce A, elect C, produce C, elect B]
 """
 FIRST_SECONDS = 12
 SPIN_SETTINGS = ["", "-DNOCOMP", "-DBFS"]
@@ -269,8 +279,9 @@ class Bench:
 
     def tables(self) -> None:
         """A report would ask for the full search. A state limit keeps the search of `show` explicit."""
-        for line in TABLES:
-            arguments = ["check", "--threads=1", "--format=summary", *line.split()]
+        (self.folder / "story.yaml").write_text(SHORT_STORY)
+        for line in [*TABLES, "story.yaml"]:
+            arguments = ["check", "--threads=1", "--format=summary", "--memory-limit=16000", *line.split()]
             self.compare(line, {build: [str(program), *arguments] for build, program in self.builds().items()})
         for line in CELLS:
             show = [str(self.options.program.resolve()), "show", *line.split()]

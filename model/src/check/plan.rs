@@ -279,7 +279,9 @@ impl Job<'_> {
         }
         self.is_over = !goes_on(&results);
         if let Some(look) = earlier {
-            rows.iter().for_each(|rows| results.add_others(&look, rows.shown));
+            if let Some(rows) = rows {
+                results.add_others(&look, rows.shown);
+            }
             results.add_look(look);
         }
         self.result = Some((results, decider));
