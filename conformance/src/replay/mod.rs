@@ -20,6 +20,7 @@ pub(crate) mod regression;
 pub(crate) mod relay;
 pub mod replayer;
 pub mod runner;
+pub(crate) mod second_plays;
 pub mod selection;
 pub mod smoke;
 pub(crate) mod standard;

@@ -254,7 +254,7 @@ impl<'a> Regression<'a> {
             return Presence::Absent;
         }
         let compared = allowed.iter().filter(|it| it.expected == *expected).map(|it| &it.design);
-        self.controls(view, &Vec::from_iter(compared)).judge(&[observed]).0
+        self.controls(view, &compared.collect::<Vec<_>>()).judge(&[observed]).0
     }
 }
 

@@ -8,42 +8,20 @@
 //!
 //! Kafka ends a response at a size limit or with a segment, so a client can get aborted records without their marker,
 //! and a marker without its records. Other bugs need several batches at once, so the first play stays. A trace cannot
-//! state a size limit. The second play is therefore the same trace under an id in [`FOLDER`].
+//! state a size limit. The second play is therefore the same trace under another id.
 
 use std::path::Path;
-use std::sync::LazyLock;
 
-use fencepost_fixtures::open::{Fixture, corpus};
+use fencepost_fixtures::ReadError;
+use fencepost_fixtures::open::Fixture;
 use fencepost_fixtures::reader::Reader;
-use fencepost_fixtures::{ReadError, TraceId};
 
-use super::TRANSACTION_TRACES;
 use super::script::Script;
 use crate::pattern;
 use crate::replay::bugs::names_bugs;
+use crate::replay::second_plays::{built_in, id_of};
 use crate::replay::selection::{names_built_in_traces, select_open};
 use crate::report::Subjects;
-
-const FOLDER: &str = "consumer/batch-by-batch/";
-
-pub(super) fn is_second_play(id: &TraceId) -> bool {
-    id.as_str().starts_with(FOLDER)
-}
-
-/// The id of the second play of a consumer trace. Returns `None` for a second play, and if the id would be too long.
-pub(crate) fn id_of(first: &str) -> Option<TraceId> {
-    let rest = first.strip_prefix("consumer/").filter(|_| !first.starts_with(FOLDER))?;
-    format!("{FOLDER}{rest}").parse().ok()
-}
-
-/// The ids of the built-in second plays, each after the id of its trace.
-pub(crate) fn built_in() -> &'static [(&'static str, TraceId)] {
-    static IDS: LazyLock<Vec<(&str, TraceId)>> = LazyLock::new(|| {
-        let traces = corpus::ids().filter(|id| pattern::matches(TRANSACTION_TRACES, id));
-        traces.filter_map(|id| Some((id, id_of(id)?))).collect()
-    });
-    &IDS
-}
 
 /// The built-in traces whose second plays `argument` matches. An existing path takes precedence.
 fn traces_behind(argument: &str) -> Vec<String> {

@@ -45,6 +45,7 @@ use crate::protocols::panics::contain;
 use crate::replay::annotation::Annotations;
 use crate::replay::replayer::{Breakdown, Verdict};
 use crate::replay::runner::{Run, TraceResult};
+use crate::replay::second_plays::TRANSACTION_TRACES;
 use crate::targets::{Fault, FaultKind, Hello, Kind, Place};
 
 /// Reports leave out the command line, because it may contain secrets.
@@ -81,7 +82,6 @@ pub(crate) const DEFAULT_TRACES: [&str; 23] = [
     TRANSACTION_TRACES,
     "consumer/batch-by-batch/transactions/*",
 ];
-const TRANSACTION_TRACES: &str = "consumer/transactions/*";
 /// `--tombstones` adds these to the default.
 pub(crate) const TOMBSTONE_TRACES: &str = "consumer/tombstones/*";
 

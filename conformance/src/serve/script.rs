@@ -17,9 +17,9 @@ use fencepost_reference::client::record::{Entry, Record};
 use fencepost_reference::client::rules::Rules;
 
 use super::batch::is_blank;
-use super::batch_by_batch::is_second_play;
 use super::phase::{Leader, Phase, Replica, Start, log_end};
 use crate::protocols::consumer::adapter::{change_broker, convert};
+use crate::replay::second_plays::is_second_play;
 
 /// The value of the last record. Once a program prints it, all its earlier output has arrived.
 pub(super) const LAST_VALUE: &str = "(end)";

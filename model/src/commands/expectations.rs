@@ -45,6 +45,9 @@ pub(super) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
         }
         let title = subject.property_title(property.id);
         match (cut, names.filter(|_| is_named)) {
+            (Some(cut), _) if !expected.verdicts.contains_key(&index) => warn(&format!(
+                "the search for {title} was cut short ({cut}), so the file does not expect it to fail, and its full check will fail"
+            )),
             // An incomplete list could fail a file that passes now.
             (Some(cut), _) => {
                 warn(&format!("the search for the causes of {title} was cut short ({cut}), so the file names none"));

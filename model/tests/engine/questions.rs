@@ -210,3 +210,9 @@ fn a_kips_table_in_other_bounds_names_what_fails_and_what_tests_nothing() {
     let text = expect(&Folder::new(), "check KIP-534 --set delete.retention.ms=0", 2, &parts);
     assert!(!text.contains("Nothing failed"), "{text}");
 }
+
+#[test]
+fn a_printed_file_that_a_limit_has_left_incomplete_gets_a_warning() {
+    let command = "check compaction/kafka-4.4/reader-and-crash --print-config --state-limit 1000";
+    expect(&Folder::new(), command, 0, &["the file does not expect it to fail"]);
+}

@@ -9,10 +9,9 @@ use fencepost_fixtures::TraceId;
 use fencepost_fixtures::open::corpus;
 use serde::{Deserialize, Serialize};
 
-use crate::replay::pattern;
 use crate::replay::runner::TraceResult;
+use crate::replay::{pattern, second_plays};
 use crate::scenarios;
-use crate::serve::batch_by_batch;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -65,7 +64,7 @@ impl Pins {
     ///
     /// That release also added the trace's second play, which only `serve` has in its `run`.
     pub(super) fn has_joined(&self, id: &str, run: &BTreeSet<&TraceId>) -> bool {
-        let second = batch_by_batch::built_in().iter().find(|(first, _)| *first == id);
+        let second = second_plays::built_in().iter().find(|(first, _)| *first == id);
         second.is_some_and(|(_, second)| run.contains(second) && self.is_new(second.as_str())) && !self.requires(id)
     }
 
@@ -103,8 +102,8 @@ impl Pins {
 /// A scenario that aims at a race is left out, because it may be reached in one run and not in the next.
 fn built_in_ids<'a>() -> impl Iterator<Item = &'a str> {
     let certain = scenarios::built_in().iter().filter(|scenario| scenario.reached_if.is_none());
-    let second_plays = batch_by_batch::built_in().iter().map(|(_, id)| id.as_str());
-    corpus::ids().chain(certain.map(|scenario| scenario.id.as_str())).chain(second_plays).map(|id| -> &'a str { id })
+    let repeated = second_plays::built_in().iter().map(|(_, id)| id.as_str());
+    corpus::ids().chain(certain.map(|scenario| scenario.id.as_str())).chain(repeated).map(|id| -> &'a str { id })
 }
 
 fn protocol(id: &str) -> &str {

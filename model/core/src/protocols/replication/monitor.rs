@@ -33,6 +33,14 @@ pub(super) fn rounds(epochs: &Epochs) -> u8 {
     u8::try_from(epochs.len()).unwrap_or(u8::MAX) + 1
 }
 
+/// Clears the verdicts on a broker, for a search that does not judge their properties.
+pub(super) fn forget_verdicts(broker: &mut Broker, keeps_that_of_fetches: bool) {
+    broker.wrong &= !(wrong::P1A | wrong::P4E | wrong::P7B);
+    if !keeps_that_of_fetches {
+        broker.wrong &= !wrong::P3;
+    }
+}
+
 /// Records one step of a broker.
 pub(super) fn observe_broker(rules: &Rules, before: &Broker, input: Input, output: &mut Effect, after: &mut Broker) {
     let has_new_metadata = after.up && after.index != before.index;

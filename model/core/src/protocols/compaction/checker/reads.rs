@@ -8,8 +8,7 @@ use crate::protocols::compaction::actors::ActorState;
 use crate::protocols::compaction::bounds::MAX_KEYS;
 use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::message::Msg;
-use crate::protocols::compaction::monitor::bit;
-use crate::protocols::compaction::properties::wrong_fetch;
+use crate::protocols::compaction::properties::{STEP_PROPERTIES, wrong_fetch};
 
 impl Compaction {
     pub(crate) fn state_space(&self) -> StateSpace {
@@ -73,7 +72,7 @@ impl Reads for Compaction {
         Hints {
             network_views_combine: true,
             progress,
-            step_properties: bit::S3 | bit::S3_FULL | bit::S19,
+            step_properties: STEP_PROPERTIES,
             forgetting: forget::DECLARATION,
             ..Hints::default()
         }

@@ -29,6 +29,9 @@ use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
 use crate::engine::world::{World, WorldState};
 
+/// The properties that are checked on steps, one bit each.
+pub(super) const STEP_PROPERTIES: u32 = bit::S3 | bit::S3_FULL | bit::S19;
+
 type State = WorldState<Compaction>;
 
 /// Returns true if no replica's monitor has recorded the violation `bit`.

@@ -7,7 +7,7 @@ use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::ActorState;
 use crate::protocols::fencing::coordinator::Coordinator;
 use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
-use crate::protocols::fencing::properties::{bit, is_owed};
+use crate::protocols::fencing::properties::{STEP_PROPERTIES, is_owed};
 
 /// What the properties read while a message is in flight.
 #[derive(PartialEq, Eq, Hash)]
@@ -44,7 +44,7 @@ impl Reads for Fencing {
                 (u32::from(broker.now.script_version) + u32::try_from(broker.now.group_epoch).unwrap_or(0)) << 8
                     | epochs.sum::<u32>()
             },
-            step_properties: bit::ALL,
+            step_properties: STEP_PROPERTIES,
             one_by_one: "S3 S3' S4 S11 S20",
             forgetting: Forgetting { forget: Some(forget), ..Forgetting::default() },
             ..Hints::default()

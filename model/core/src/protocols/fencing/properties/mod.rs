@@ -61,8 +61,11 @@ pub mod bit {
     pub(crate) const S18: u32 = 1 << 25;
     /// The bit for `client-follows-responses`.
     pub(crate) const S19: u32 = 1 << 26;
-    pub(crate) const ALL: u32 = S2 | S6 | S8 | S9 | S10 | S12 | S13 | L6 | S14 | S15 | S16 | S17 | S18 | S19;
+    pub(super) const ALL: u32 = S2 | S6 | S8 | S9 | S10 | S12 | S13 | L6 | S14 | S15 | S16 | S17 | S18 | S19;
 }
+
+/// The properties that are checked on steps, one bit each.
+pub(super) const STEP_PROPERTIES: u32 = bit::ALL;
 
 const QUIET: &str = "no message is in flight, no fault or target change remains, and heartbeats change nothing";
 

@@ -13,7 +13,7 @@ use crate::protocols::replication::controller::{Image, NOBODY};
 use crate::protocols::replication::epochs::EpochEnd;
 use crate::protocols::replication::log::{Epoch, Log, MAX_BROKERS, Record, UNDEFINED};
 use crate::protocols::replication::message::{Fetched, Msg, Refusal, Sent};
-use crate::protocols::replication::monitor::wrong;
+use crate::protocols::replication::monitor;
 use crate::protocols::replication::mutant::Mutant;
 use crate::protocols::replication::replica_state::Role;
 use crate::protocols::replication::rules::{Fence, ReplyMatch};
@@ -74,13 +74,10 @@ fn in_broker(model: &Replication, me: u8, broker: &mut Broker) {
 }
 
 fn in_history(model: &Replication, needs: Needs, me: u8, broker: &mut Broker) {
-    broker.wrong &= !(wrong::P1A | wrong::P4E | wrong::P7B);
+    monitor::forget_verdicts(broker, needs.reads(FETCHED_LOGS));
     broker.entry.rounds = 0;
     if !model.setting.rules(me).compares() {
         broker.entry.last = UNDEFINED;
-    }
-    if !needs.reads(FETCHED_LOGS) {
-        broker.wrong &= !wrong::P3;
     }
     if !needs.reads(ACKNOWLEDGEMENTS) {
         broker.acked = 0;

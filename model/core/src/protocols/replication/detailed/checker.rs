@@ -14,7 +14,7 @@ use crate::engine::path::States;
 use crate::engine::plot::Verbs;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene, last_step};
-use crate::engine::survey::{Forgetting, Hints, Reads, Scope, play};
+use crate::engine::survey::{Forgetting, Hints, Needs, Piece, Reads, Scope, play};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 use crate::protocols::replication::checker::events::Event;
 use crate::protocols::replication::checker::forget;
@@ -337,6 +337,23 @@ impl Eventful for Detailed {
             (on_first_connection(&action), WorldState { actors, network, violated: state.violated })
         };
         self.model().look_ahead(&whole_walk(walk), property).into_iter().map(wrapped).collect()
+    }
+}
+
+impl Detailed {
+    /// Forgets what the plain model does. The details read none of that.
+    fn forget(&self, needs: Needs, piece: Piece<'_, Self>) {
+        let forget = |piece: Piece<'_, Replication>| forget::forget(self.model(), needs, piece);
+        match piece {
+            Piece::Actor(id, local) => forget(Piece::Actor(id, &mut local.actor)),
+            Piece::Sent { cause, msg } => forget(Piece::Sent { cause: &plain(cause), msg: &mut msg.msg }),
+            Piece::InFlight { envelope: Envelope { src, dst, msg: packet }, sender, receiver } => {
+                let envelope = &mut Envelope { src: *src, dst: *dst, msg: packet.msg };
+                forget(Piece::InFlight { envelope, sender: &sender.actor, receiver: &receiver.actor });
+                packet.msg = envelope.msg;
+            }
+            Piece::Backlog(..) | Piece::Whole(_) => {}
+        }
     }
 }
 

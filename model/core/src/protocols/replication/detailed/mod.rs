@@ -25,14 +25,12 @@ use self::resend::Channel;
 pub(super) use self::resend::{Packet, on_first_connection, plain};
 use super::actors::{ActorState, Actors};
 use super::broker::Effect;
-use super::checker::forget::forget;
 use super::leader::ReadFetch;
 use super::message::Timer;
 use super::step::Input;
 use super::{Done, Replication};
 use crate::engine::events::Events;
 use crate::engine::protocol::Protocol;
-use crate::engine::survey::{Needs, Piece};
 use crate::engine::world::{Action, ActionOf, Envelope, World, index_of, to};
 
 #[derive(Clone)]
@@ -59,21 +57,6 @@ impl Detailed {
 
     fn model(&self) -> &Replication {
         &self.whole.protocol
-    }
-
-    /// Forgets what the plain model does. The details read none of that.
-    fn forget(&self, needs: Needs, piece: Piece<'_, Self>) {
-        let forget = |piece: Piece<'_, Replication>| forget(self.model(), needs, piece);
-        match piece {
-            Piece::Actor(id, local) => forget(Piece::Actor(id, &mut local.actor)),
-            Piece::Sent { cause, msg } => forget(Piece::Sent { cause: &plain(cause), msg: &mut msg.msg }),
-            Piece::InFlight { envelope: Envelope { src, dst, msg: packet }, sender, receiver } => {
-                let envelope = &mut Envelope { src: *src, dst: *dst, msg: packet.msg };
-                forget(Piece::InFlight { envelope, sender: &sender.actor, receiver: &receiver.actor });
-                packet.msg = envelope.msg;
-            }
-            Piece::Backlog(..) | Piece::Whole(_) => {}
-        }
     }
 }
 
