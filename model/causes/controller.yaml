@@ -62,3 +62,6 @@ limits:
       Start a broker that has lost a disk only when all replicated partitions of that disk have a leader, or every
       record can be lost. If one has none although its other replicas run, hold an unclean election first. That elects
       the first running replica and loses what it lacks, so reorder the replicas to put the most complete log first.
+      If that replica fails before the election, Kafka elects the next one, unless you have stopped the others.
+      If you remove the disk from log.dirs, also delete .kafka_cleanshutdown from the remaining disks before the start,
+      which takes the broker out of the ELR of all its partitions.

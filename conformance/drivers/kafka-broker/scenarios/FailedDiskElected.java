@@ -1,3 +1,4 @@
+import harness.Network.Hold;
 import harness.Scenario;
 import harness.Topic;
 import harness.Wait;
@@ -21,10 +22,11 @@ public final class FailedDiskElected extends Scenario {
         Topic control = cluster.createTopic("control", Map.of(MINIMUM, 2), 2, 3);
         bug.moveToDisk(1, "b");
         control.moveToDisk(2, "b");
+        bug.write(1000);
         cluster.stop(3);
 
         // The network to the controller recovers only after the disk has failed.
-        cluster.network.lose(message -> message.isRequest(ApiKeys.BROKER_HEARTBEAT)
+        Hold heartbeats = cluster.network.lose(message -> message.isRequest(ApiKeys.BROKER_HEARTBEAT)
                 && message.request() instanceof BrokerHeartbeatRequestData heartbeat
                 && heartbeat.brokerId() == 1 && heartbeat.offlineLogDirs().isEmpty());
         cluster.awaitFencing(1);
@@ -42,5 +44,23 @@ public final class FailedDiskElected extends Scenario {
         control(control.state().leader() != 2, "broker 3 is back: " + control.state());
         cluster.stop(1);
         workaround(bug.state().leader() == control.state().leader(), "broker 1 has shut down: " + bug.state());
+        heartbeats.drop();
+        restartWithoutDisk(bug);
+        reportWorkaround(bug);
+    }
+
+    /** The new leader crashes before broker 1 has copied the log. After a clean start, broker 1 would be elected from the ELR. */
+    private void restartWithoutDisk(Topic topic) throws Exception {
+        // Only a release without ELR needs this election.
+        topic.electUncleanly();
+        cluster.node(1).useDisks("a");
+        cluster.node(1).forgetCleanShutdown();
+        Hold copy = cluster.holdFetches(1);
+        cluster.start(1);
+        cluster.crash(3);
+        say("broker 1 is back without the disk and without .kafka_cleanshutdown, and broker 3 has crashed", topic);
+        copy.drop();
+        cluster.start(3);
+        topic.awaitIsr(1, 3);
     }
 }
