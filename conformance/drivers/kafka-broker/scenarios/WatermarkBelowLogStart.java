@@ -21,8 +21,18 @@ public final class WatermarkBelowLogStart extends Scenario {
         Topic bug = regainLeadership("bug", 1);
         bug(!replicates(bug), describe(bug));
         logged("Cannot increment the log start offset").ifPresent(System.out::println);
+
+        // An election of a stopped follower would lose this record. One follower crashes instead of shutting down.
+        bug.writeToLeader("during the stall", "");
+        cluster.crash(3);
+        cluster.start(3);
+        cluster.stop(2);
+        cluster.start(2);
+        bug.awaitIsr(1, 2, 3);
+        workaround(replicates(bug), "after the followers' restarts, " + describe(bug));
         bug.lead(2, 1, 3);
-        workaround(replicates(bug), "after another election, " + describe(bug));
+        boolean isKept = bug.read().stream().anyMatch(record -> record.key().equals("during the stall"));
+        workaround(isKept, "broker 2 leads, and " + (isKept ? "has" : "lacks") + " the record that was written during the stall");
     }
 
     private Topic regainLeadership(String name, long logStart) throws Exception {
