@@ -15,19 +15,22 @@ import org.apache.kafka.clients.admin.NewTopic;
 public final class MinimumOfPartitionZero extends Scenario {
     @Override
     protected void run() throws Exception {
-        // Broker 4 only passes the operator's requests on.
+        // Broker 4 passes the operator's requests on while the others are down.
         cluster.start(1, 2, 3, 4);
         cluster.setFeature(Cluster.ELR, 1);
         Topic bug = withThreeReplicas("bug", 1);
         Topic control = withThreeReplicas("control", 0);
         Topic workaround = withThreeReplicas("workaround", 1);
-        Topic zero = cluster.topic(workaround.name());
-        zero.reassign(1, 2);
-        zero.awaitIsr(1, 2);
+        Topic late = withThreeReplicas("late", 1);
+        addReplicaOfPartitionZero(workaround, 2);
         cluster.stop(3, 2);
-        say("the followers are down", bug, control, workaround);
+        addReplicaOfPartitionZero(late, 4);
+        cluster.stop(Cluster.CONTROLLER);
+        cluster.start();
+        say("the followers are down, topic late got the workaround only then, and the controller has restarted",
+                bug, control, workaround, late);
 
-        List<Path> folders = Stream.of(bug, control, workaround).map(topic -> topic.log(1).orElseThrow().folder()).toList();
+        List<Path> folders = Stream.of(bug, control, workaround, late).map(topic -> topic.log(1).orElseThrow().folder()).toList();
         cluster.crash(1);
         for (Path folder : folders) {
             Files.write(folder.resolve("00000000000000000000.log"), new byte[0]);
@@ -36,11 +39,19 @@ public final class MinimumOfPartitionZero extends Scenario {
         say("the leader is back after a crash, without its unflushed records", bug, control, workaround);
 
         cluster.start(2, 3);
-        for (Topic topic : List.of(bug, control, workaround)) {
+        for (Topic topic : List.of(bug, control, workaround, late)) {
             topic.awaitIsr(1, 2, 3);
         }
         say("the followers are back", bug, control, workaround);
         reportLosses(bug, control, workaround);
+        int lost = late.lost();
+        bug(lost > 0, "topic late has lost " + lost + " of " + late.acknowledged() + " acknowledged records");
+    }
+
+    private void addReplicaOfPartitionZero(Topic topic, int broker) throws Exception {
+        Topic zero = cluster.topic(topic.name());
+        zero.reassign(1, broker);
+        zero.awaitIsr(1, broker);
     }
 
     /** Creates two partitions with one replica each, and raises the replication factor of only one. */
