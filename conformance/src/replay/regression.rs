@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use fencepost_fixtures::TraceId;
 use fencepost_fixtures::open::Document;
+use fencepost_fixtures::trace::Body;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::{Design, Fix};
 
@@ -122,7 +123,9 @@ impl<'a> Regression<'a> {
         for Allowed { design, expected, is_likely } in self.allowed(view, chosen) {
             let recorded =
                 expected.as_ref().map_or_else(|| Some(self.twin.clone()), |it| record(self.twin, &it.design));
-            let Some(trace) = recorded else { continue };
+            // A recording ends where its design has no use for an input. Its pass must not hide a later failure.
+            let failed_at = furthest(attempts.iter()).map_or(0, |at| at.step);
+            let Some(trace) = recorded.filter(|trace| length(trace) >= failed_at) else { continue };
             let controls = self.controls(view, &[&design]);
             let is_deciding = controls.can_rule_out(&trace, view.hello);
             // In an old design, another bug can have this one's outcome. Only a later step can then clear the target.
@@ -256,6 +259,10 @@ impl<'a> Regression<'a> {
         let compared = allowed.iter().filter(|it| it.expected == *expected).map(|it| &it.design);
         self.controls(view, &compared.collect::<Vec<_>>()).judge(&[observed]).0
     }
+}
+
+fn length(trace: &Document) -> usize {
+    with_trace!(trace, |trace| if let Body::Behaviour(behaviour) = &trace.body { behaviour.steps.len() } else { 0 })
 }
 
 /// The latest step at which one of the attempts has failed.
