@@ -208,3 +208,16 @@ fn a_reason_against_a_design_names_its_source_or_is_marked_as_ours() {
         "{text}"
     );
 }
+
+#[test]
+fn typed_steps_keep_the_length_of_their_own_run() {
+    let bounds = "offsets=3:deletable=0:producers=1:rolls=2:clock=2:truncations=1:expiry=1:snapshots=true";
+    let steps =
+        "a client writes,rolls,producer p writes,aborts,clock,p expires,truncated to offset 2,rolls,cleaner runs";
+    let steps = steps.split(',').map(|step| format!("--step '{step}'")).collect::<Vec<_>>().join(" ");
+    let show = format!("fencepost-model show compaction/kafka-4.4/general:{bounds} --violates latest-value-kept");
+    for (flags, length) in [(steps.as_str(), "fails in 9 steps"), ("", "fails in 8 steps")] {
+        let output = Folder::new().shell(&format!("{show} {flags}")).output().expect("it starts");
+        assert!(String::from_utf8_lossy(&output.stdout).contains(length), "{output:?}");
+    }
+}
