@@ -333,7 +333,7 @@ impl Arguments {
                 let mistake = property.and_then(|property| mistake(&lab, subject, path, property));
                 let mut text = title.as_ref().map(|title| format!("{title}\n")).unwrap_or_default();
                 // In a story, and in the steps that the user has typed, the length is that of the told run.
-                let is_told = chosen.story.is_some() || !self.steps.is_empty();
+                let is_told = !self.steps.has_path() && (chosen.story.is_some() || !self.steps.is_empty());
                 let is_shortest = |id| is_told || length::shortest(subject, id, registry) == Some(path.steps());
                 let claim = property.map(|id| Claim { id, is_shortest: is_shortest(id) });
                 text += &steps::text(subject, path, claim, self.detail(), mistake.as_ref(), headings)
