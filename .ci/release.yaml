@@ -5,6 +5,7 @@
 # Each comment estimates the entry's seconds while another item runs beside it. Keep their sum below 13,000.
 
 models/story-laws: --count 30                  # 950
+models/pinned-hunts:                           # 770
 seeds/questions-fresh: --count 50              # 500
 seeds/agreement-fresh: --count 80              # 900
 seeds/kafka-paths-fresh:                       # 500
@@ -17,7 +18,6 @@ targets/own-release/4.2.1:                     # 330
 models/slow-tests:                             # 520
 sweeps/all-proofs:                             # 20
 
-models/pinned-hunts:                           # 770
 models/recipe:                                 # 1250
 models/recipe-settings:                        # 240
 release/installed:                             # 820

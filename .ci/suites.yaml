@@ -76,7 +76,7 @@ models:
     guards: No hunt finds a bug under a setting that is said to rule it out.
     needs: [tests]
     run: |
-      cargo test --release --workspace --lib refutation:: -- --ignored --nocapture
+      SEED=$SEED cargo test --release --workspace --lib refutation:: -- --ignored --nocapture
   compared-rules:
     guards: Within the large bounds, each proposed rule has an effect, and no cost that is not listed.
     was: [slow-tests]

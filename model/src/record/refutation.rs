@@ -43,9 +43,9 @@ fn pinned(case: &Case, condition: &str) -> Option<String> {
     Some(pins.join(":"))
 }
 
-fn hunt(registry: &Registry, name: &str) -> Vec<Entry> {
+fn hunt(registry: &Registry, name: &str, seed: u64) -> Vec<Entry> {
     let options = Options {
-        seed: 0,
+        seed,
         threads: 1,
         limits: Limits::default(),
         effort: Some(EFFORT),
@@ -79,14 +79,14 @@ fn shows(entry: &Entry, bug: Known) -> bool {
 }
 
 /// Returns the number of claims that a model can express, and the refuted ones with their configurations.
-fn refuted(claims: impl Iterator<Item = (Known, &'static str)>) -> (usize, Vec<String>) {
+fn refuted(claims: impl Iterator<Item = (Known, &'static str)>, seed: u64) -> (usize, Vec<String>) {
     let registry = Registry::shipped();
     let (checker, mut hunts) = (checker(&registry), HashMap::new());
     let (mut tried, mut refuted) = (0, Vec::new());
     for (bug, condition) in claims {
         let case = lines().into_iter().rev().find_map(|line| checker.case(bug, line));
         let Some(name) = case.and_then(|case| pinned(&case, condition)) else { continue };
-        let entries = hunts.entry(name).or_insert_with_key(|name| hunt(&registry, name));
+        let entries = hunts.entry(name).or_insert_with_key(|name| hunt(&registry, name, seed));
         tried += 1;
         refuted.extend(entries.iter().find(|entry| shows(entry, bug)).map(|Entry { case, .. }| {
             format!("{} although {condition}: {} in {}", bug.name(), case.property_id(), case.custom.subject.name())
@@ -103,8 +103,9 @@ fn no_hunt_finds_a_bug_that_its_settings_rule_out() {
             move |&(condition, effect): &_| effect == Effect::RulesOut && !bug.checked_on(condition, effect).is_empty();
         bug.claims().into_iter().filter(is_printed).map(move |(condition, _)| (bug, condition))
     });
-    let (tried, refuted) = refuted(printed);
-    println!("{tried} claims");
+    let seed = std::env::var("SEED").map_or(0, |seed| seed.parse().expect("SEED is a number"));
+    let (tried, refuted) = refuted(printed, seed);
+    println!("{tried} claims, seed {seed}");
     assert!(refuted.is_empty() && tried > 50, "{refuted:#?}");
 }
 
@@ -112,5 +113,5 @@ fn no_hunt_finds_a_bug_that_its_settings_rule_out() {
 #[ignore = "runs in the regression run"]
 fn a_hunt_refutes_a_claim_that_holds_in_the_bugs_own_bounds() {
     let bug = Known::named("epoch-of-an-emptied-marker").expect("a finding");
-    assert_eq!(refuted([(bug, "transaction.version is 1")].into_iter()).1.len(), 1);
+    assert_eq!(refuted([(bug, "transaction.version is 1")].into_iter(), 0).1.len(), 1);
 }
