@@ -74,6 +74,16 @@ fn a_target_that_cannot_play_the_twin_gets_another_command() {
 }
 
 #[test]
+fn a_pass_says_if_the_bug_needs_a_race_that_no_trace_causes() {
+    for (name, needs_race) in [("KAFKA-20634", true), ("KIP-1251", false)] {
+        let command = format!("fencepost-conformance replay {name} {}", target("kafka-4.4", &json!({})));
+        let report = Sandbox::new().run(&command, 0);
+        assert_contains(&report, &format!("{name} is absent"));
+        assert_eq!(report.contains("needs a race"), needs_race, "{report}");
+    }
+}
+
+#[test]
 fn files_on_standard_input_are_judged_alike() {
     let files = format!("(cat {FOLDER}/replication/kafka-6361.yaml; echo ---; cat {FOLDER}/replication/*-twin.yaml)");
     let command = format!("{files} | fencepost-conformance replay - {}", target("kafka-4.4", &json!({})));

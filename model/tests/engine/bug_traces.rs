@@ -77,6 +77,16 @@ fn a_check_fails_for_a_twin_that_was_cut_or_names_another_design() {
 }
 
 #[test]
+fn a_check_says_which_stored_traces_it_has_not_compared() {
+    let folder = Folder::new();
+    expect(&folder, "export KIP-1251 --directory t", 0, &[]);
+    expect(&folder, "export --directory t --check", 1, &["`export BUG --check`"]);
+    let file = "t/fencing/bugs/stale-join.yaml";
+    fs::write(folder.0.path().join(file), read(&folder, COUNTEREXAMPLE)).expect("written");
+    expect(&folder, "export stale-join --directory t --check", 2, &[&format!("{file}: the model no longer has")]);
+}
+
+#[test]
 fn a_name_and_a_glob_share_a_directory() {
     let folder = Folder::new();
     expect(&folder, "export KIP-1251 'consumer/lost-suffix/*' --directory t", 0, &[TWIN, "t/consumer/lost-suffix/"]);
