@@ -39,7 +39,7 @@ pub(super) fn behaviour(setting: &Setting, requests: &[Step]) -> Behaviour<Repli
         {
             steps.push(step(Control::ExpireSession(name(broker)), &quorum.image, None));
         }
-        let update = quorum.handle(setting, request, &mut Labels::default());
+        let update = quorum.handle(setting, as_handled(&quorum.image, request), &mut Labels::default());
         steps.push(step(control(request, &update.image), &update.image, update.error));
     }
     let configure = Configure {
@@ -66,6 +66,13 @@ fn arriving(image: &Image, step: Step) -> Option<Step> {
     } else {
         Some(step)
     }
+}
+
+/// The controller ignores a failed disk that it already knows. A path reports one twice only after a late registration,
+/// which a trace leaves out.
+fn as_handled(image: &Image, request: Step) -> Step {
+    let Step::Heartbeat { broker, failed } = request else { return request };
+    Step::Heartbeat { broker, failed: failed.filter(|disk| image.broker(broker).disks.has(*disk)) }
 }
 
 /// False for a request that no broker or operator of the model would send to this controller. Other rules than those of
