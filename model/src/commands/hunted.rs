@@ -93,7 +93,7 @@ impl Hunted {
         let (variant, bounds) = given.base.rsplit_once('/').unwrap_or((&given.base, ""));
         let mut hunted = Self::named(variant, registry)?;
         let is_setting = |name: &str| custom.bounds.iter().any(|key| key.has_kafka_name(name));
-        let (settings, others): (Vec<_>, Vec<_>) = given.bounds.iter().cloned().partition(|(name, _)| is_setting(name));
+        let settings: Vec<_> = given.bounds.iter().filter(|(name, _)| is_setting(name)).cloned().collect();
         hunted.label.design += &(flags("set", &settings) + &flags("rule", &own_rules(given, registry)));
         hunted.label.name = file.iter().map(|file| printable(&file.display().to_string())).collect();
         hunted.question.bounds.extend(settings);
@@ -102,7 +102,12 @@ impl Hunted {
 
         let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() })?;
         let is_changed = |name: &str, value: &_| start.bound(name).as_ref() != Some(value);
-        let keys = custom.bounds.iter().filter(|key| others.iter().any(|(name, _)| key.is_named(name)));
+        // If the file has a key under two names, only the last one counts.
+        let keys = custom.bounds.iter().filter(|key| {
+            let in_rules = given.rules.iter().filter(|(name, _)| key.has_kafka_name(name));
+            let last = given.bounds.iter().filter(|(name, _)| key.is_named(name)).chain(in_rules).next_back();
+            last.is_some_and(|(name, _)| !is_setting(name))
+        });
         let keys: Vec<_> = keys.filter(|key| is_changed(&key.name, &key.value)).collect();
         let mut ignored =
             vec![if check.story.is_some() { "`steps`".to_owned() } else { format!("the bounds `{bounds}`") }];

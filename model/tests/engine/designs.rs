@@ -24,6 +24,20 @@ set: {controlled.shutdown.enable: false, min_isr: 2, chosen: 1}";
 }
 
 #[test]
+fn a_hunt_does_not_ask_for_kafkas_name_of_a_key_that_the_file_already_uses() {
+    for (keys, is_ignored) in [
+        ("set: {min_isr: 2, min.insync.replicas: 2}", false),
+        ("set: {min_isr: 2}\nrules: {min.insync.replicas: 2}", false),
+        ("set: {min.insync.replicas: 1, min_isr: 2}", true),
+    ] {
+        let folder = with_files(&[("q.yaml", &format!("configuration: replication/fixed/starter-2\n{keys}"))]);
+        expect(&folder, &format!("hunt q.yaml {HUNT}"), 0, &[]);
+        let ignored = folder.report()["ignored"].to_string();
+        assert_eq!(ignored.contains("`min_isr`"), is_ignored, "{keys}: {ignored}");
+    }
+}
+
+#[test]
 fn a_cause_that_the_file_expects_is_not_new() {
     let question = "configuration: fencing/kafka-4.4/starter-2\nrules: {KIP-1251: undone}\n";
     for (expected, code) in [("", 1), ("expect: {S4: fails because KIP-1251}", 0), ("expect: {S4: fails}", 0)] {
