@@ -193,9 +193,12 @@
       guards: Kafka's classes and the reference pass a few seeded random paths of each model.
       needs: [classes, programs]
       run: |
-        python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" \
-          --target "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $drivers/kafka/target-$($drivers/newest-kafka)/fencepost-kafka-driver.jar" \
-          --seed 1 --paths 32
+        kafka="java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $drivers/kafka/target-$($drivers/newest-kafka)/fencepost-kafka-driver.jar"
+        python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --target "$kafka" --seed 1 --paths 32
+        # Few paths restart a leader while another broker is fenced.
+        trace=conformance/tests/data/restart-forgets-fenced-broker.yaml
+        fencepost-conformance replay $trace
+        fencepost-conformance replay $trace --target "$kafka"
     routes-sample:
       guards: Kafka's log still shows each known difference between its routes, and no other in those histories.
       needs: [java]

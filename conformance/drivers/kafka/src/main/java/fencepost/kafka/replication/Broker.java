@@ -266,7 +266,7 @@ final class Broker {
         if (how.hasNonNull("epoch_checkpoint")) {
             disk.damageEpochs(how.get("epoch_checkpoint").asText());
         }
-        cluster.register(id, brokerEpoch);
+        cluster.restart(id, brokerEpoch);
         boot();
     }
 
@@ -304,7 +304,6 @@ final class Broker {
     }
 
     private void boot() {
-        cluster.forgetTopic();
         scheduler = new InlineScheduler();
         metadataCache = ReplicaRelease.newMetadataCache(id);
         ReplicaRelease.setImage(metadataCache, cluster.image());

@@ -28,8 +28,8 @@ final class ClusterImage {
 
     private final BrokerNames names;
     private MetadataImage image = MetadataImage.EMPTY;
-    /** What there is beside the partition: what a broker knows that has just come up. */
-    private MetadataImage withoutTopic;
+    /** What a broker knows before its first metadata: every broker is unfenced, with its first broker epoch. */
+    private final MetadataImage initial;
     private long version;
 
     ClusterImage(BrokerNames names) {
@@ -39,22 +39,16 @@ final class ClusterImage {
             .setFeatureLevel(MetadataVersion.LATEST_PRODUCTION.featureLevel()));
         names.ids().forEach(id -> delta.replay(registration(id, FIRST_BROKER_EPOCH)));
         apply(delta);
-        withoutTopic = image;
+        initial = image;
     }
 
     MetadataImage image() {
         return image;
     }
 
-    /** The broker comes up, and has yet to hear of the partition. */
-    void forgetTopic() {
-        image = withoutTopic;
-    }
-
     /** Records of the controller, as one delta. */
     Change change(JsonNode records, int knownPartitionEpoch) {
         MetadataDelta delta = KafkaRelease.newDelta(image);
-        MetadataDelta beside = KafkaRelease.newDelta(withoutTopic);
         PartitionRegistration known = partition();
         if (known == null && hasPartition(records)) {
             delta.replay(new TopicRecord().setName(Topic.NAME).setTopicId(Topic.ID));
@@ -67,22 +61,19 @@ final class ClusterImage {
                         .setFenced(record.path("fenced").asBoolean())
                         .setInControlledShutdown(record.path("shutting_down").asBoolean());
                 delta.replay(registration);
-                beside.replay(registration);
             } else {
                 partitionEpoch = record.path("partition_epoch").asInt(partitionEpoch + 1);
                 delta.replay(partition(record, partitionEpoch));
             }
         }
-        withoutTopic = beside.apply(provenance());
         return apply(delta);
     }
 
-    /** The broker's own registration, which it made itself. */
-    void register(int id, long epoch) {
-        MetadataDelta delta = KafkaRelease.newDelta(withoutTopic);
+    /** A new process has none of the previous one's metadata. It only knows the registration that it has made itself. */
+    void restart(int id, long epoch) {
+        MetadataDelta delta = KafkaRelease.newDelta(initial);
         delta.replay(registration(id, epoch));
-        withoutTopic = delta.apply(provenance());
-        image = withoutTopic;
+        apply(delta);
     }
 
     /** True if the partition is known, and has no replica on this broker. */
