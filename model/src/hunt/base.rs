@@ -11,6 +11,7 @@ use super::searches::internal;
 use super::stored::Stored;
 use super::triage::name;
 use crate::cause::{Case, Cause, Repair, repaired};
+use crate::engine::keys::text;
 use crate::engine::script::Script;
 use crate::findings::Finding;
 use crate::registry::custom::{Custom, Question};
@@ -103,7 +104,7 @@ impl Hunt<'_> {
         loop {
             let other = match self.lab.shortest(&question, case.property, &self.lab.limits) {
                 Ok(Some(other)) => other,
-                Ok(None) => return false,
+                Ok(None) => return self.is_behind_a_fixed_failure(cause, case),
                 Err(_) => return self.base_has_stored(cause, case),
             };
             let found = self.lab.diagnose(&other).cause;
@@ -117,6 +118,21 @@ impl Hunt<'_> {
             question = repaired(&question, [&repair]);
             applied.push(repair);
         }
+    }
+
+    /// True for a limit that the base has in other bounds, if it misses it in these only because of a known failure that the
+    /// design has fixed. For example, a member that no longer gets a fatal error lives long enough to meet the limit.
+    fn is_behind_a_fixed_failure(&self, cause: &Cause, case: &Case) -> bool {
+        if cause.limit().is_none() || cause.reported_finding().is_some() || !self.base_has_stored(cause, case) {
+            return false;
+        }
+        let base = self.base.within(&case.question);
+        let is_in_design =
+            |fix: &Repair| case.custom.rules.iter().any(|rule| *fix == Repair::rule(&rule.name, &text(&rule.value)));
+        let failures = self.lab.violations(&base, &self.lab.limits);
+        let known = failures.iter().map(|failure| self.lab.diagnose(failure).cause).filter(|cause| !cause.is_new());
+        let mut fixes = known.filter_map(|cause| cause.repair()).filter(is_in_design);
+        fixes.any(|fix| self.lab.moved(case, repaired(&base, [&fix])).is_some())
     }
 
     /// True if a stored path of the cause, or of the finding that it stands for, shows that cause in the base.

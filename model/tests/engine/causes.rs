@@ -249,6 +249,16 @@ fn a_fix_that_adds_a_zombie_commit_gets_a_warning_and_fails_a_hunt() {
 }
 
 #[test]
+fn a_fix_is_not_blamed_for_a_limit_that_only_its_own_bug_has_hidden() {
+    // Without a session timeout, Kafka gives the returning static member a fatal error before H6 can happen.
+    let pins = "--set sessions=0 --set members=1 --set interval=false";
+    for rule in ["static_rejoin=accepted", "commit_check=assignment-epoch-owned"] {
+        let hunt = format!("hunt fencing/kafka-4.4 --rule {rule} {pins} --effort 1 --fail-on new");
+        expect(&Folder::new(), &hunt, 0, &["Known limit: H6"]);
+    }
+}
+
+#[test]
 fn the_name_of_a_deleted_limit_is_still_accepted() {
     let (folder, name) = (Folder::new(), "limit-a-commit-with-the-current-member");
     let rejoin = "fencing/kafka-4.4/general:targets=1:commits=1:leaves=1:returns=1:interval=true";
