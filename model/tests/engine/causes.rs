@@ -186,6 +186,9 @@ fn each_way_to_miscount_a_tiered_log_has_its_own_finding() {
         let name = format!("tiering/4.4.0/{bounds}:rule.waits_for_log_start=true");
         assert_eq!(cause(&folder, &name, "log-start-justified"), finding, "{bounds}");
     }
+    // After a crash has lowered the log start offset, the deleted records count again.
+    let name = "tiering/4.4.0/general:uploaded=1:writes=1:rolls=1:retention_size=1:shrinks=1:crashes=2";
+    assert_eq!(cause(&folder, name, "log-start-justified"), "size-counted-twice");
     let name = "tiering/4.4.0/size-after-upload";
     expect(&folder, &format!("check {name} --rule counted-in-both-tiers=applied"), 0, &[]);
     expect(&folder, &format!("check {name} --rule size-counted-twice=applied"), 1, &["counted-in-both-tiers"]);
