@@ -189,6 +189,10 @@ fn each_way_to_miscount_a_tiered_log_has_its_own_finding() {
     // After a crash has lowered the log start offset, the deleted records count again.
     let name = "tiering/4.4.0/general:uploaded=1:writes=1:rolls=1:retention_size=1:shrinks=1:crashes=2";
     assert_eq!(cause(&folder, name, "log-start-justified"), "size-counted-twice");
+    // Without that, they count in a local segment whose remote copy is gone.
+    let rules = "rule.checkpoints_log_start=true:rule.waits_for_log_start=true:rule.forgets_deleted_uploads=true";
+    let show = format!("show {name}:{rules} --violates log-start-justified --path 0/0/4/0/5/5/1/0/5/0/0/3/5/4");
+    expect(&folder, &show, 0, &["the log's real size is 1", "Cause: finding size-counted-twice"]);
     let name = "tiering/4.4.0/size-after-upload";
     expect(&folder, &format!("check {name} --rule counted-in-both-tiers=applied"), 0, &[]);
     expect(&folder, &format!("check {name} --rule size-counted-twice=applied"), 1, &["counted-in-both-tiers"]);

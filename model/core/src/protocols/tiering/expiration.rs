@@ -140,11 +140,21 @@ fn remote_surplus(log: &Log, view: &View<'_>) -> u8 {
     segments().map(Segment::size).sum::<u8>() - stored
 }
 
+/// The size of the records below the log start offset that [`total_size`] counts in local segments without a remote copy.
+fn local_surplus(log: &Log, view: &View<'_>, setting: &Setting) -> u8 {
+    let uploaded = find_uploaded(log, view, &mut Context::new(setting)).max(log.uploaded);
+    log.ranges()
+        .filter(|(base, _)| *base >= uploaded)
+        .map(|(base, next)| next.min(log.start).saturating_sub(base))
+        .sum()
+}
+
 /// True if retention by size takes the segment. Kafka's `excess` can be too large in two ways, and each has its own fix.
 fn is_beyond_size(segment: &Segment, excess: u8, log: &Log, view: &View<'_>, context: &mut Context<'_>) -> bool {
     let Some(spare) = excess.checked_sub(segment.size()) else { return false };
     let TieringRules { counts_offsets_once, counts_tiers_once, .. } = *context.rules();
-    let (doubled, surplus) = (size_in_both_tiers(log, view, context.setting), remote_surplus(log, view));
+    let doubled = size_in_both_tiers(log, view, context.setting);
+    let surplus = remote_surplus(log, view) + local_surplus(log, view, context.setting);
     let is_taken = if counts_offsets_once {
         let left = size_from(segment.next(), log, view, context) + if counts_tiers_once { 0 } else { doubled };
         Some(left) >= context.setting.bounds.retention_size

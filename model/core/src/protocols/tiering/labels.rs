@@ -54,7 +54,7 @@ pub(crate) enum Label {
     ExpiresByStart,
     ExpiresByTime,
     ExpiresBySize,
-    /// Retention by size takes a segment only because its sum has remote records that are deleted, or that two segments share.
+    /// Retention by size takes a segment only because its sum has records that are deleted, or that two segments share.
     SurplusCounted,
     /// It does so because the log's highest uploaded offset is outdated, so that a segment counts in both tiers.
     OutdatedUploadTrusted,
