@@ -18,11 +18,15 @@ const PAIRS: [[&str; 2]; 6] = [
     ["late-commit-after-second-revocation", "late-commit-after-smaller-subscription"],
 ];
 
-/// The second bug's fix builds on that of the first, so a design with the first has both.
-const IMPLIED: [[&str; 2]; 1] = [["early-stamp", "length-of-the-round"]];
+/// The second bug's fix builds on that of the first, so a design with the first has both. For example, a cleaner that
+/// keeps no empty batch also leaves a gap below an open transaction.
+const IMPLIED: [[&str; 2]; 2] = [["early-stamp", "length-of-the-round"], ["KAFKA-17076", "gap-below-open-transaction"]];
 
 /// The fix of `size-counted-twice` checks each deletion by size again, and hides these bugs. So they are planted with that one.
 const MISCOUNTS: [&str; 3] = ["KAFKA-17062", "KAFKA-20977", "PR-13561"];
+
+/// Undoes that fix. Unlike `--rule`, the name of a design must list each of its parts.
+const MISCOUNTING: &str = ":rule.counts_offsets_once=false:rule.counts_tiers_once=false";
 
 /// Its fix changes the client's requests, which are a trace's inputs.
 const UNDECIDABLE: [&str; 1] = ["late-heartbeat-takes-the-revocation-with-it"];
@@ -54,7 +58,7 @@ fn only_the_planted_bug_is_present(model: &str) {
         // Their other traces pass, which can only clear them. So a sample makes this test faster, and no easier.
         let played = &sample(&suspects) | &bug.traces;
         let miscounts = MISCOUNTS.contains(&bug.name);
-        let design = bug.design.clone() + if miscounts { ":rule.counts_offsets_once=false" } else { "" };
+        let design = bug.design.clone() + if miscounts { MISCOUNTING } else { "" };
         let target = skipping_target(&design, &json!({}), move |id, _| !played.contains(id));
         let present = with_result("present", &suspects, &target);
         let is_right = |other: &&PlantedBug| {
@@ -100,6 +104,7 @@ fn operations_of(bug: &PlantedBug) -> &'static [&'static str] {
     match (bug.model, bug.name) {
         (_, "KAFKA-18202" | "KIP-890" | "horizon-of-a-client") => &["append", "append_bytes"],
         (_, "KIP-1228" | "KAFKA-20090") => &["end_transaction"],
+        (_, "follower-hides-abort") => &["fetch"],
         (_, "reopened-transaction") => &["truncate", "restart", "crash"],
         (_, "KAFKA-19233" | "KAFKA-20601") => &["heartbeat"],
         (_, "KAFKA-20442" | "static-return") => &["heartbeat", "leave", "leave_group", "expire", "advance_ms"],
