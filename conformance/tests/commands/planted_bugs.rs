@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use fencepost_conformance::open::{PlantedBug, planted_bugs};
 use serde_json::{Value, json};
 
-use crate::reference_driver::skipping_target;
+use crate::reference_driver::{skipping_target, target};
 use crate::sandbox::Sandbox;
 
 /// Each pair shares one rule and its value, so no trace tells them apart.
@@ -77,6 +77,20 @@ fn only_the_planted_bug_is_present(model: &str) {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// KAFKA-20977 also counts a segment in both tiers, but only one with a single record.
+#[test]
+fn another_miscount_is_not_taken_for_an_outdated_upload_offset() {
+    let all = planted_bugs();
+    let finding: Vec<_> = all.iter().filter(|bug| bug.name == "counted-in-both-tiers").collect();
+    for bug in all.iter().filter(|bug| MISCOUNTS.contains(&bug.name)) {
+        // With both mistakes in one step, the finding may stay undecided.
+        for (rules, wrong) in [(":rule.counts_offsets_once=false", "present"), (MISCOUNTING, "absent")] {
+            let design = bug.design.clone() + rules;
+            assert!(with_result(wrong, &finding, &target(&design, &json!({}))).is_empty(), "{design}: {wrong}");
+        }
+    }
 }
 
 macro_rules! for_models {
