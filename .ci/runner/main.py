@@ -21,7 +21,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor, as_completed
+from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
 from contextlib import contextmanager
 from functools import partial
 
@@ -76,8 +76,12 @@ class Run:
     def side_by_side(self, tasks: Sequence[Callable[[], None]], jobs: int) -> None:
         with ThreadPoolExecutor(jobs) as pool:
             try:
-                for future in as_completed([pool.submit(task) for task in tasks]):
-                    future.result()
+                waiting = {pool.submit(task) for task in tasks}
+                while waiting:
+                    # Only this thread runs signal handlers, and a signal does not always wake it.
+                    ended, waiting = wait(waiting, timeout=0.2, return_when=FIRST_EXCEPTION)
+                    for future in ended:
+                        future.result()
             except BaseException:
                 pool.shutdown(wait=False, cancel_futures=True)
                 self.shell.stop()

@@ -174,6 +174,12 @@ class PassTest(Scratch):
                 (self.root / "steer/a").unlink()
                 self.assertEqual(self.expect(TAG, 0, "5 passed"), ["a", "c"])
 
+    def test_a_signal_that_does_not_wake_the_main_thread_still_stops_the_item(self):
+        # Linux offers a signal first to the thread whose ID it was sent to.
+        worker = "$(ls /proc/$PPID/task | grep -vx $PPID)"
+        self.write({"steer/a": f"sleep 1; kill -TERM {worker}; sleep 20"})
+        self.assertEqual(self.expect(TAG, 130), ["dice", "guide", "b"])
+
     def test_a_truncated_mark_counts_as_none(self):
         self.expect(TAG, 0)
         mark = self.root / "target/ci/small/file/a.mark"
