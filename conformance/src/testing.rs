@@ -1,0 +1,5 @@
+//! The internals that this crate's test binaries use. They are not part of the public API.
+
+pub use crate::protocols::reference::Reference;
+pub use crate::replay::planted::{PlantedBug, failing_traces, planted_bugs};
+pub use crate::verify_log::{Directory, Report, Rule, pass};
