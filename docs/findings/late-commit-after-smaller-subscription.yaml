@@ -1,11 +1,11 @@
-schema: 0
+schema: 1
 id: fencing/findings/late-commit-after-smaller-subscription
 title: A member's late commit for a topic that it unsubscribed from overwrites the new owner's offset
 protocol: fencing
 variant: kafka-4.4
 holds_for: [kafka-4.3, kafka-4.4]
 origin:
-  written: {source: docs/fencing.md 2.5 STRIP}
+  written: {source: docs/protocols/fencing.md 2.5 STRIP}
 rests_on: [KIP-848, KAFKA-19431, CurrentAssignmentBuilder#updateCurrentAssignment]
 decisive: 7
 configure:

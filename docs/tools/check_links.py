@@ -1,12 +1,11 @@
 #!/usr/bin/env python3
 """Check the manual's references, without using the network.
 
-Links and anchors must resolve, and every page but a pointer must be linked from another.
+Links and anchors must resolve, and every page must be linked from another.
 Traces and configurations that a page names must exist. So must the pages and
 numbered sections that code and traces cite, as in `docs/protocols/fencing.md 3.3`.
-Released traces cite the specifications by their first paths, where a pointer to the new
-place stands, but a comment must cite that place itself. A cited section may be on a page
-that the cited one links to in a paragraph that starts with "The numbering continues".
+A cited section may be on a page that the cited one links to in a paragraph that starts with
+"The numbering continues". The samples of earlier releases keep the citations of their time.
 No page may exceed 5,000 words.
 
 A link to a Rust file whose text is a lower-case name in backticks must lead to a function
@@ -24,6 +23,7 @@ from pathlib import Path
 import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
+SAMPLES = ROOT / ".ci/released"
 CODE_BLOCK = re.compile(r"^```.*?^```", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)")
 FUNCTION_LINK = re.compile(r"\[`([a-z_][a-z0-9_]*)`\]\((?!https?:)([^)#]+\.rs)\)")
@@ -32,15 +32,8 @@ NAME = re.compile(r"[` ]((?:fencing|compaction|replication|consumer)/[a-z0-9][a-
 CITATION = re.compile(
     r"\b(docs/(?:protocols/|internals/)?[a-z-]+\.md|docs/findings/[a-z]+-[a-z-]+\.md)`?(?: (\d+(?:\.\d+)?)\b)?"
 )
-POINTER = re.compile(r"\AMoved to \[[^]]+\]\(([^)#]+)[^)]*\)\.\n\Z")
 CONTINUATION = re.compile(r"^The numbering continues.*(?:\n.+)*", re.MULTILINE)
 EXCERPT = re.compile(r'^```\w+ source="([^"]+)"\n(.*?)^```', re.MULTILINE | re.DOTALL)
-# Each pattern also matches a string on one line, so that a comment's marker within it starts no comment.
-STRING = r'"(?:\\.|[^"\\\n])*"'
-SLASHES = re.compile(rf"{STRING}|(?P<comment>//.*|(?<![^\s(])/\*(?s:.*?)\*/)")
-HASHES = re.compile(rf'(?P<comment>(?<!\S)#.*|"""(?s:.*?)""")|{STRING}' + r"|'[^'\n]*'")
-COMMENTS = dict.fromkeys([".rs", ".java", ".go", ".js", ".cjs"], SLASHES)
-COMMENTS |= dict.fromkeys([".py", ".sh", ".toml", ".yaml", ".yml"], HASHES)
 MAX_WORDS = 5000
 
 
@@ -58,8 +51,6 @@ def headings(page: Path) -> list[str]:
 @cache
 def sections(page: Path) -> set[str]:
     """Return the section numbers of a page and of the pages that continue it."""
-    if pointer := POINTER.match(read(page)):
-        return sections(page.parent / pointer[1])
     links = LINK.findall("".join(CONTINUATION.findall(read(page))))
     parts = [page, *(page.parent / path for path, _ in links)]
     return {heading.split()[0] for part in parts if part.is_file() for heading in headings(part)}
@@ -83,7 +74,7 @@ def link_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
             if target != page:
                 linked.add(target)
     for page in pages:
-        if page not in linked and page.is_relative_to(ROOT / "docs") and not POINTER.match(read(page)):
+        if page not in linked and page.is_relative_to(ROOT / "docs"):
             yield page, "no other page links to this one"
 
 
@@ -116,7 +107,7 @@ def excerpt_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
 def name_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
     """Find names that are neither a trace, a configuration, nor a group of them."""
     known: set[str] = set()
-    for folder in (ROOT / "fixtures" / home for home in ("generated", "generated-v1", "written", "written-v1")):
+    for folder in (ROOT / "fixtures" / home for home in ("generated", "written")):
         known.update(str(path.relative_to(folder).with_suffix("")) for path in folder.rglob("*.yaml"))
     # Any variant can be combined with any named bounds of its protocol.
     for matrix in ROOT.glob("model/matrix/*.yaml"):
@@ -143,30 +134,6 @@ def citation_errors(files: list[Path]) -> Iterator[tuple[Path, str]]:
                 yield file, f"no such section: {page} {section}"
 
 
-def moved_to(page: str) -> str | None:
-    """Return the new place of a page that only says where it has moved. Both paths start at the repository's root."""
-    file = ROOT / page
-    pointer = POINTER.match(read(file)) if file.is_file() else None
-    return (file.parent / pointer[1]).resolve().relative_to(ROOT).as_posix() if pointer else None
-
-
-def comment_pattern(file: Path) -> re.Pattern[str] | None:
-    """Return the pattern of a source file's comments. The samples of earlier releases must not change."""
-    is_sample = ROOT / ".ci/released" in file.parent.parents
-    is_script = not file.suffix and read(file).startswith("#!")
-    return None if is_sample else HASHES if is_script else COMMENTS.get(file.suffix)
-
-
-def moved_errors(files: list[Path]) -> Iterator[tuple[Path, str]]:
-    """Find comments that cite a page which has moved."""
-    for file in files:
-        pattern = comment_pattern(file)
-        comments = (match["comment"] or "" for match in pattern.finditer(read(file))) if pattern else []
-        for page, _ in CITATION.findall("\n".join(comments)):
-            if target := moved_to(page):
-                yield file, f"a comment cites {page}, which has moved to {target}"
-
-
 def length_errors(pages: list[Path]) -> Iterator[tuple[Path, str]]:
     """Find pages that are too long. Words are counted as by `wc -w`."""
     for page in pages:
@@ -185,8 +152,7 @@ def main() -> int:
         *definition_errors(pages),
         *excerpt_errors(pages),
         *name_errors(pages),
-        *citation_errors(files),
-        *moved_errors(files),
+        *citation_errors([file for file in files if SAMPLES not in file.parent.parents]),
         *length_errors(pages),
     ]
     for file, error in errors:

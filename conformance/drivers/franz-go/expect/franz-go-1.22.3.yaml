@@ -181,15 +181,15 @@
 - trace: consumer/s15/replaced-record-reset-earliest
   step: '4'
   message: 'sends l1: expected to L: ListOffsets: earliest, leader epoch 4, got to L: fetch at 3, leader epoch 4'
-  reason: the epoch of the answer is not compared with the one asked for (README 2; S15 of docs/consumers.md)
+  reason: the epoch of the answer is not compared with the one asked for (README 2; S15 of docs/protocols/consumers.md)
 - trace: consumer/s15/replaced-record-reset-latest
   step: '4'
   message: 'sends l1: expected to L: ListOffsets: latest, leader epoch 4, got to L: fetch at 3, leader epoch 4'
-  reason: the epoch of the answer is not compared with the one asked for (README 2; S15 of docs/consumers.md)
+  reason: the epoch of the answer is not compared with the one asked for (README 2; S15 of docs/protocols/consumers.md)
 - trace: consumer/s15/replaced-record-seen
   step: '4'
   message: 'answer: expected LogTruncationException at 3, not known where, got no answer; sends: expected nothing, got to L: fetch at 3, leader epoch 4'
-  reason: the epoch of the answer is not compared with the one asked for (README 2; S15 of docs/consumers.md)
+  reason: the epoch of the answer is not compared with the one asked for (README 2; S15 of docs/protocols/consumers.md)
 - trace: consumer/s20/truncation-is-seen
   step: '5'
   message: 'sends: expected nothing, got to C: fetch at 3, leader epoch 2'

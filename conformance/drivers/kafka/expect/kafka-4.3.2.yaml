@@ -2,7 +2,7 @@
 - trace: compaction/admission/retry-blocks-the-next-batch-repaired
   step: '4'
   message: 'answer: expected offsets 2 to 2, got error OUT_OF_ORDER_SEQUENCE_NUMBER'
-  reason: The verification of a retried batch stays pending, and rejects higher sequence numbers (ProducerAppendInfo#checkSequence; docs/compaction-producers.md).
+  reason: The verification of a retried batch stays pending, and rejects higher sequence numbers (ProducerAppendInfo#checkSequence; docs/protocols/compaction-producers.md).
 - trace: compaction/another-replica-waits-for-a-follower
   step: '6'
   message: 'log: expected [0..0: 0 k=(null)] [1..1: 1 x=1] [2..2: 2 x=2], got [0..0 horizon 5050: 0 k=(null)] [1..1: 1 x=1] [2..2: 2 x=2]'
@@ -26,7 +26,7 @@
 - trace: compaction/checkpoint-pair-marker-never-goes-repaired
   step: '5'
   message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/checkpoint-pair-tombstone-never-goes-repaired
   step: '7'
   message: 'log: expected [0..0: 0 k=(null)] [1..1: 1 x=1] [2..2: 2 x=2] [3..3: 3 x=3], got [0..0 horizon 5100: 0 k=(null)] [1..1: 1 x=1] [2..2: 2 x=2] [3..3: 3 x=3]'
@@ -34,7 +34,7 @@
 - trace: compaction/data-outlive-their-marker-on-a-follower-repaired
   step: '12'
   message: 'log: expected [3..3: 3 k=v3] [4..4 of p transactional ABORT horizon 5050], got [3..3: 3 k=v3] [4..4 of p transactional emptied marker]'
-  reason: no release waits for the other replicas before a removal (docs/compaction.md 6.2)
+  reason: no release waits for the other replicas before a removal (docs/protocols/compaction.md 6.2)
 - trace: compaction/deleted-key-comes-back-after-partial-round-protocol-1-repaired
   step: '8'
   message: 'log: expected [0..0: 0 k=v] [2..2 of p transactional ABORT] [3..3 of p transactional: 3 k=(null)] [4..4 of p transactional COMMIT], got [0..0: 0 k=v] [2..2 of p transactional ABORT] [3..3 of p transactional horizon 5100: 3 k=(null)] [4..4 of p transactional COMMIT]'
@@ -58,7 +58,7 @@
 - trace: compaction/file-age-idle-log-repaired
   step: '8'
   message: 'log: expected [2..2: 2 k=v2] [4..4 of p transactional ABORT], got [2..2: 2 k=v2] [3..3 of p transactional] [4..4 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/fuzz/reopened-transaction-is-aborted-repaired
   step: '14'
   message: 'answer: expected 0 a=v, 2 b=v, got 2 b=v'
@@ -90,7 +90,7 @@
 - trace: compaction/kafka-8522-marker-never-goes-repaired
   step: '5'
   message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/kafka-8522-tombstone-never-goes-repaired
   step: '5'
   message: 'log: expected [0..0: 0 k=(null)] [1..1: 1 x=1], got [0..0 horizon 5050: 0 k=(null)] [1..1: 1 x=1]'
@@ -118,7 +118,7 @@
 - trace: compaction/record-header-marker-never-goes-repaired
   step: '5'
   message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/records-never-mapped-after-lost-end-repaired
   step: '6'
   message: 'first dirty offset: expected 0, got 2'
@@ -170,11 +170,11 @@
 - trace: compaction/row/2.4-a-gap-at-a-segments-end-is-skipped
   step: '7'
   message: 'log: expected [0..0: 0 k=v] [1..1: 1 k=v1] [3..3 of p transactional ABORT], got [0..0: 0 k=v] [1..1: 1 k=v1] [2..2 of p transactional] [3..3 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/row/2.5-segments-are-merged
   step: '5'
   message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/row/2.7-a-truncation-lowers-the-checkpoint
   step: '5'
   message: 'first dirty offset: expected 0, got 1'
@@ -182,11 +182,11 @@
 - trace: compaction/row/2.8-a-crash-old-segments-come-back
   step: '9'
   message: 'log: expected [0..0: 0 k=v] [1..1 of p transactional: 1 k=v1] [2..2 of p transactional ABORT], got [0..0: 0 k=v] [1..1 of p transactional] [2..2 of p transactional ABORT]; segments: expected 0 1 2, got 0 2'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/row/3.2-a-marker-goes-and-that-of-an-earlier-transaction-stays
   step: '7'
   message: 'log: expected [0..0 of p transactional: 0 k=v] [1..1 of p transactional COMMIT] [3..3 of p transactional ABORT], got [0..0 of p transactional: 0 k=v] [1..1 of p transactional COMMIT] [2..2 of p transactional] [3..3 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/row/4.1-the-age-of-the-file-keeps-it
   step: '4'
   message: 'log: expected [0..0: 0 k=(null)], got [0..0 horizon 5050: 0 k=(null)]'
@@ -202,11 +202,11 @@
 - trace: compaction/slip/filtered-twice/s1/repaired
   step: '7'
   message: 'log: expected [0..0 of p transactional: 0 k=v] [1..1 of p transactional COMMIT] [3..3 of p transactional ABORT], got [0..0 of p transactional: 0 k=v] [1..1 of p transactional COMMIT] [2..2 of p transactional] [3..3 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/slip/gap-not-skipped/l5/repaired
   step: '10'
   message: 'log: expected [0..0: 0 k=v] [2..2: 2 k=v2], got [0..0: 0 k=v] [1..1] [2..2: 2 k=v2]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/slip/horizon-renewed/s5/repaired
   step: '5'
   message: 'log: expected [0..0: 0 k=(null)] [1..1: 1 x=1], got [0..0 horizon 5100: 0 k=(null)] [1..1: 1 x=1]'
@@ -214,15 +214,15 @@
 - trace: compaction/slip/old-files-deleted-last-first/s15/repaired
   step: '11'
   message: 'log: expected [2..2: 2 k=(null)] [3..3: 3 k=v3], got [2..2] [3..3: 3 k=v3]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/slip/old-files-deleted-last-first/s2/repaired
   step: '11'
   message: 'log: expected [2..2: 2 k=(null)] [3..3: 3 x=3], got [2..2] [3..3: 3 x=3]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/slip/old-files-deleted-last-first/s7/repaired
   step: '6'
   message: 'log: expected [0..0: 0 k=(null)], got [0..0]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/slip/stays-at-the-horizon/l2/repaired
   step: '5'
   message: 'log: expected [0..0: 0 k=(null)] [1..1: 1 x=1], got [0..0 horizon 5050: 0 k=(null)] [1..1: 1 x=1]'
@@ -270,7 +270,7 @@
 - trace: compaction/tombstones-only-marker-never-goes-repaired
   step: '5'
   message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: consumer/clean-elections/kip-320/violates-p5-zombie-twin
   step: '8'
   message: 'answer: expected no answer, got records 1:r0-1/e0; state of the consumer: expected fetches, at 1, behind epoch 0, leader B, leader epoch 1, got fetches, at 2, behind epoch 0, leader B, leader epoch 1'
@@ -330,35 +330,35 @@
 - trace: consumer/topic-created-anew/franz-go/violates-p5-java-twin
   step: '11'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: OffsetForLeaderEpoch: epoch 1, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 3, behind epoch 1, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/franz-go/violates-p5-told-twin
   step: '10'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 1, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 1; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 1'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/kip-320/violates-p5-alo-twin
   step: '5'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 0, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/kip-320/violates-p5-calm-twin
   step: '6'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 1, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 1; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 1'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/kip-320/violates-p5-told-twin
   step: '8'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 0, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/leader-epoch-alone/violates-p5-alo-twin
   step: '5'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 0, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/leader-epoch-alone/violates-p5-zombie-twin
   step: '7'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got nothing; state of the consumer: expected waits for an offset to reset to, got fetches, at 2, behind epoch 0, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/strict/8-metadata-of-another-topic-is-accepted
   step: '4'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2; state of the consumer: expected waits for an offset to reset to, got fetches, at 2, behind epoch 0, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: fencing/late-commit-after-second-revocation-refused
   step: '6'
   message: 'answer: expected error STALE_MEMBER_EPOCH, got committed t-0'
@@ -410,7 +410,7 @@
   step: '4'
   message: 'answer: expected error STALE_MEMBER_EPOCH, got error ILLEGAL_GENERATION'
   reason: A transactional commit says STALE_MEMBER_EPOCH, and GROUP_ID_NOT_FOUND, from 4.4 on (KIP-1319); before, ILLEGAL_GENERATION.
-  link: docs/fencing.md
+  link: docs/protocols/fencing.md
 - trace: fencing/slip/commit-without-ownership/s3-refused
   step: '1'
   message: 'answer: expected error STALE_MEMBER_EPOCH, got committed t-0'
@@ -590,32 +590,32 @@
   step: '5'
   message: 'log: expected [0..0: 0 k=v] [1..1: 1 k=(null)], got [0..0: 0 k=v] [1..1 horizon 5100: 1 k=(null)]'
   reason: 'N1: a tombstone above what the round has mapped is stamped all the same (MemoryRecords#filterTo).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: compaction/finding-n2-stale-abort-entry-repaired
   step: '11'
   message: 'answer: expected from 3, bound 5, cleaned to 5, keys mapped: 1, got from 3, bound 5, cleaned to 5, keys mapped: 0'
   reason: 'N2: while the map is built, the aborted transactions of the whole segment count, also those that ended below the first dirty offset (Cleaner#buildOffsetMap).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: compaction/finding-n3-length-of-the-round-repaired
   step: '9'
   message: 'log: expected [1..1: 1 k=(null)], got [1..1 horizon 5100: 1 k=(null)]'
   reason: 'N3: the horizon is counted from the start of the round that drops the value (Cleaner#doClean).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: compaction/finding-n5-epoch-of-an-emptied-marker-repaired
   step: '17'
   message: 'producers: expected 7: epoch 4, last data -1, last sequence -1, got 7: epoch -1, last data -1, last sequence -1'
   reason: 'N5: the epoch in an emptied marker is not learnt when the log is replayed (ProducerAppendInfo#append).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: compaction/finding-n6-horizon-of-a-client-repaired
   step: '2'
   message: 'log: expected [0..0: 0 k=v] [1..1: 1 k=(null)], got [0..0: 0 k=v] [1..1 horizon 5: 1 k=(null)]'
   reason: 'N6: a horizon that a client has set is kept (LogValidator).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: compaction/finding-n8-checkpoint-above-a-truncation-repaired
   step: '15'
   message: 'answer: expected from 0, bound 4, cleaned to 4, keys mapped: 3, got from 3, bound 4, cleaned to 4, keys mapped: 1'
   reason: 'N8: a truncation lowers the checkpoint only while the policy contains compact (LogCleanerManager#maybeTruncateCheckpoint).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: consumer/commit/epoch-before-any-metadata-kept
   step: '2'
   message: 'state of the consumer: expected validates, at 3, behind epoch 2, leader epoch 2, got fetches, at 3, behind epoch 2'
@@ -647,11 +647,11 @@
 - trace: consumer/topic/created-anew-is-told
   step: '6'
   message: 'answer: expected LogTruncationException at 3, not known where, got no answer; sends: expected nothing, got to A: fetch at 3, leader epoch 0, topic id 2'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic/created-anew-resets
   step: '6'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 3, leader epoch 0, topic id 2; state of the consumer: expected waits for an offset to reset to, got fetches, at 3, behind epoch 0, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/validation-reply/row-6-strict-at-the-position
   step: '1'
   message: 'outcome: expected throws LogTruncationException, not known where, got fetches'
@@ -668,7 +668,7 @@
   step: '1'
   message: 'answer: expected error GROUP_ID_NOT_FOUND, got error ILLEGAL_GENERATION'
   reason: A transactional commit says STALE_MEMBER_EPOCH, and GROUP_ID_NOT_FOUND, from 4.4 on (KIP-1319); before, ILLEGAL_GENERATION.
-  link: docs/fencing.md
+  link: docs/protocols/fencing.md
 - trace: fencing/commit/stamped-anew-is-refused
   step: '6'
   message: 'answer: expected error STALE_MEMBER_EPOCH, got committed t-1; committed: expected t-1 = 100, got t-1 = 50'
@@ -693,22 +693,22 @@
   step: '1'
   message: 'outcome: expected error STALE_MEMBER_EPOCH, got error ILLEGAL_GENERATION'
   reason: A transactional commit says STALE_MEMBER_EPOCH, and GROUP_ID_NOT_FOUND, from 4.4 on (KIP-1319); before, ILLEGAL_GENERATION.
-  link: docs/fencing.md
+  link: docs/protocols/fencing.md
 - trace: fencing/commit-check/older-epoch-transactional-version-6
   step: '1'
   message: 'outcome: expected error STALE_MEMBER_EPOCH, got error ILLEGAL_GENERATION'
   reason: A transactional commit says STALE_MEMBER_EPOCH, and GROUP_ID_NOT_FOUND, from 4.4 on (KIP-1319); before, ILLEGAL_GENERATION.
-  link: docs/fencing.md
+  link: docs/protocols/fencing.md
 - trace: fencing/regression/instance-id-left-behind
   step: '1.1'
   message: 'answer: expected error UNKNOWN_MEMBER_ID, got epoch 2, no assignment sent'
   reason: Before 4.4 the static index keeps an instance id that its member no longer has.
-  link: docs/fencing.md
+  link: docs/protocols/fencing.md
 - trace: fencing/regression/orphan-in-the-static-index
   step: '1.1'
   message: 'answer: expected error UNKNOWN_MEMBER_ID, got error FENCED_INSTANCE_ID'
   reason: Before 4.4 the static index keeps an instance id that its member no longer has.
-  link: docs/fencing.md
+  link: docs/protocols/fencing.md
 - trace: fencing/regression/slow-handler-commits-with-the-newest-epoch
   step: '6'
   message: 'answer: expected error STALE_MEMBER_EPOCH, got committed t-1; committed: expected t-1 = 3, got t-1 = 2'
@@ -718,7 +718,7 @@
   step: '4'
   message: 'answer: expected error STALE_MEMBER_EPOCH, got error ILLEGAL_GENERATION'
   reason: A transactional commit says STALE_MEMBER_EPOCH, and GROUP_ID_NOT_FOUND, from 4.4 on (KIP-1319); before, ILLEGAL_GENERATION.
-  link: docs/fencing.md
+  link: docs/protocols/fencing.md
 - trace: replication/finding-known-record-keeps-proposal
   step: '16'
   message: 'state of A: expected leads epoch 0, partition epoch 1, log 0:r0/e0 1:r1/e0, high watermark 2, ISR {A, C}, proposed ISR {A, B, C}, remote ends {B: 2, C: 2}, got leads epoch 0, partition epoch 1, log 0:r0/e0 1:r1/e0, high watermark 2, ISR {A, C}, remote ends {B: 2, C: 2}'
@@ -726,7 +726,7 @@
 - trace: consumer/topic/late-records-of-another-topic
   step: '5'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2'
-  reason: 'a position outlives its topic (docs/consumers.md 8)'
+  reason: 'a position outlives its topic (docs/protocols/consumers.md 8)'
 - trace: replication/disk-away/proposal-kept/2.10-a-future-replica-takes-the-current-ones-place
   step: '3'
   message: 'state of B: expected leads epoch 0, partition epoch 0, log empty, high watermark 0, ISR {A, B}, remote ends {A: 0}, epochs {e0 from 0}, fetcher not failed, got leads epoch 0, partition epoch 0, log empty, high watermark 0, ISR {A, B}, remote ends {A: 0}, epochs {}, fetcher not failed'
@@ -802,7 +802,7 @@
 - trace: replication/gaps/crash-forgets-log-start-twin
   step: '9'
   message: 'state of B: expected leads epoch 2, log empty, log start 1, log end 1, high watermark 1, ISR {B}, remote ends {A: -1}, epochs {e2 from 1}, fetcher not failed, got leads epoch 2, log 0:x0e1/e1, log start 0, log end 1, high watermark 1, ISR {B}, remote ends {A: -1}, epochs {e2 from 1}, fetcher not failed'
-  reason: Kafka does not checkpoint a new log start offset at once (docs/gaps.md)
+  reason: Kafka does not checkpoint a new log start offset at once (docs/protocols/gaps.md)
 - trace: replication/gaps/deleted-records-rejoin-twin
   step: '6'
   message: 'state of A: expected leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed, got leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A, B}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed'
@@ -942,11 +942,11 @@
 - trace: compaction/row/a7-an-emptied-marker-gone
   step: '5'
   message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/row/a7-an-emptied-marker-kept
   step: '5'
   message: 'log: expected [1..1 of p transactional ABORT], got [0..0 of p transactional] [1..1 of p transactional ABORT]'
-  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/compaction.md 0.1)
+  reason: up to 4.3 the last batch of each round is kept, emptied (KAFKA-20452; docs/protocols/compaction.md 0.1)
 - trace: compaction/aborted-record-returned-after-a-catch-up-repaired
   step: '6'
   message: 'aborted transactions: expected p 0..1 (last stable offset 2), got p 0..1 (last stable offset 3)'

@@ -59,35 +59,35 @@
 - trace: consumer/topic-created-anew/franz-go/violates-p5-java-twin
   step: '11'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: OffsetForLeaderEpoch: epoch 1, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 3, behind epoch 1, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/franz-go/violates-p5-told-twin
   step: '10'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 1, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 1; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 1'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/kip-320/violates-p5-alo-twin
   step: '5'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 0, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/kip-320/violates-p5-calm-twin
   step: '6'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 1, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 1; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 1'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/kip-320/violates-p5-told-twin
   step: '8'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 0, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/leader-epoch-alone/violates-p5-alo-twin
   step: '5'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 0, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/leader-epoch-alone/violates-p5-zombie-twin
   step: '7'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got nothing; state of the consumer: expected waits for an offset to reset to, got fetches, at 2, behind epoch 0, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/strict/8-metadata-of-another-topic-is-accepted
   step: '4'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2; state of the consumer: expected waits for an offset to reset to, got fetches, at 2, behind epoch 0, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/commit/epoch-before-any-metadata-kept
   step: '2'
   message: 'state of the consumer: expected validates, at 3, behind epoch 2, leader epoch 2, got fetches, at 3, behind epoch 2'
@@ -115,11 +115,11 @@
 - trace: consumer/topic/created-anew-is-told
   step: '6'
   message: 'answer: expected LogTruncationException at 3, not known where, got no answer; sends: expected nothing, got to A: fetch at 3, leader epoch 0, topic id 2'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic/created-anew-resets
   step: '6'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 3, leader epoch 0, topic id 2; state of the consumer: expected waits for an offset to reset to, got fetches, at 3, behind epoch 0, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/validation-reply/row-6-strict-at-the-position
   step: '1'
   message: 'outcome: expected throws LogTruncationException, not known where, got fetches'
@@ -135,7 +135,7 @@
 - trace: consumer/topic/late-records-of-another-topic
   step: '5'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2'
-  reason: 'a position outlives its topic (docs/consumers.md 8)'
+  reason: 'a position outlives its topic (docs/protocols/consumers.md 8)'
 - pinned:
     count: 440
     subjects_shown: true

@@ -5,7 +5,7 @@
 - trace: compaction/admission/retry-blocks-the-next-batch-repaired
   step: '4'
   message: 'answer: expected offsets 2 to 2, got error OUT_OF_ORDER_SEQUENCE_NUMBER'
-  reason: The verification of a retried batch stays pending, and rejects higher sequence numbers (ProducerAppendInfo#checkSequence; docs/compaction-producers.md).
+  reason: The verification of a retried batch stays pending, and rejects higher sequence numbers (ProducerAppendInfo#checkSequence; docs/protocols/compaction-producers.md).
 - trace: compaction/another-replica-waits-for-a-follower
   step: '6'
   message: 'log: expected [0..0: 0 k=(null)] [1..1: 1 x=1] [2..2: 2 x=2], got [0..0 horizon 5050: 0 k=(null)] [1..1: 1 x=1] [2..2: 2 x=2]'
@@ -33,7 +33,7 @@
 - trace: compaction/data-outlive-their-marker-on-a-follower-repaired
   step: '12'
   message: 'log: expected [3..3: 3 k=v3] [4..4 of p transactional ABORT horizon 5050], got [3..3: 3 k=v3] [4..4 of p transactional emptied marker]'
-  reason: no release waits for the other replicas before a removal (docs/compaction.md 6.2)
+  reason: no release waits for the other replicas before a removal (docs/protocols/compaction.md 6.2)
 - trace: compaction/deleted-key-comes-back-after-partial-round-protocol-1-repaired
   step: '8'
   message: 'log: expected [0..0: 0 k=v] [2..2 of p transactional ABORT] [3..3 of p transactional: 3 k=(null)] [4..4 of p transactional COMMIT], got [0..0: 0 k=v] [2..2 of p transactional ABORT] [3..3 of p transactional horizon 5100: 3 k=(null)] [4..4 of p transactional COMMIT]'
@@ -285,35 +285,35 @@
 - trace: consumer/topic-created-anew/franz-go/violates-p5-java-twin
   step: '11'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: OffsetForLeaderEpoch: epoch 1, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 3, behind epoch 1, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/franz-go/violates-p5-told-twin
   step: '10'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 1, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 1; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 1'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/kip-320/violates-p5-alo-twin
   step: '5'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 0, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/kip-320/violates-p5-calm-twin
   step: '6'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 1, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 1; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 1'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/kip-320/violates-p5-told-twin
   step: '8'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 0, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/leader-epoch-alone/violates-p5-alo-twin
   step: '5'
   message: 'sends l1: expected to B: ListOffsets: earliest, leader epoch 0, got to B: OffsetForLeaderEpoch: epoch 0, leader epoch 0; state of the consumer: expected waits for an offset to reset to, got validates, at 2, behind epoch 0, leader B, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/leader-epoch-alone/violates-p5-zombie-twin
   step: '7'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got nothing; state of the consumer: expected waits for an offset to reset to, got fetches, at 2, behind epoch 0, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic-created-anew/strict/8-metadata-of-another-topic-is-accepted
   step: '4'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2; state of the consumer: expected waits for an offset to reset to, got fetches, at 2, behind epoch 0, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: fencing/late-commit-after-second-revocation-refused
   step: '6'
   message: 'answer: expected error STALE_MEMBER_EPOCH, got committed t-0'
@@ -540,32 +540,32 @@
   step: '5'
   message: 'log: expected [0..0: 0 k=v] [1..1: 1 k=(null)], got [0..0: 0 k=v] [1..1 horizon 5100: 1 k=(null)]'
   reason: 'N1: a tombstone above what the round has mapped is stamped all the same (MemoryRecords#filterTo).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: compaction/finding-n2-stale-abort-entry-repaired
   step: '11'
   message: 'answer: expected from 3, bound 5, cleaned to 5, keys mapped: 1, got from 3, bound 5, cleaned to 5, keys mapped: 0'
   reason: 'N2: while the map is built, the aborted transactions of the whole segment count, also those that ended below the first dirty offset (Cleaner#buildOffsetMap).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: compaction/finding-n3-length-of-the-round-repaired
   step: '9'
   message: 'log: expected [1..1: 1 k=(null)], got [1..1 horizon 5100: 1 k=(null)]'
   reason: 'N3: the horizon is counted from the start of the round that drops the value (Cleaner#doClean).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: compaction/finding-n5-epoch-of-an-emptied-marker-repaired
   step: '17'
   message: 'producers: expected 7: epoch 4, last data -1, last sequence -1, got 7: epoch -1, last data -1, last sequence -1'
   reason: 'N5: the epoch in an emptied marker is not learnt when the log is replayed (ProducerAppendInfo#append).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: compaction/finding-n6-horizon-of-a-client-repaired
   step: '2'
   message: 'log: expected [0..0: 0 k=v] [1..1: 1 k=(null)], got [0..0: 0 k=v] [1..1 horizon 5: 1 k=(null)]'
   reason: 'N6: a horizon that a client has set is kept (LogValidator).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: compaction/finding-n8-checkpoint-above-a-truncation-repaired
   step: '15'
   message: 'answer: expected from 0, bound 4, cleaned to 4, keys mapped: 3, got from 3, bound 4, cleaned to 4, keys mapped: 1'
   reason: 'N8: a truncation lowers the checkpoint only while the policy contains compact (LogCleanerManager#maybeTruncateCheckpoint).'
-  link: docs/compaction.md
+  link: docs/protocols/compaction.md
 - trace: consumer/commit/epoch-before-any-metadata-kept
   step: '2'
   message: 'state of the consumer: expected validates, at 3, behind epoch 2, leader epoch 2, got fetches, at 3, behind epoch 2'
@@ -597,11 +597,11 @@
 - trace: consumer/topic/created-anew-is-told
   step: '6'
   message: 'answer: expected LogTruncationException at 3, not known where, got no answer; sends: expected nothing, got to A: fetch at 3, leader epoch 0, topic id 2'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/topic/created-anew-resets
   step: '6'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 3, leader epoch 0, topic id 2; state of the consumer: expected waits for an offset to reset to, got fetches, at 3, behind epoch 0, leader A, leader epoch 0'
-  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/consumers.md 8)'
+  reason: 'a position outlives its topic: OffsetsForLeaderEpoch names no topic id (docs/protocols/consumers.md 8)'
 - trace: consumer/validation-reply/row-6-strict-at-the-position
   step: '1'
   message: 'outcome: expected throws LogTruncationException, not known where, got fetches'
@@ -646,7 +646,7 @@
 - trace: consumer/topic/late-records-of-another-topic
   step: '5'
   message: 'sends l1: expected to A: ListOffsets: earliest, leader epoch 0, got to A: fetch at 2, leader epoch 0, topic id 2'
-  reason: 'a position outlives its topic (docs/consumers.md 8)'
+  reason: 'a position outlives its topic (docs/protocols/consumers.md 8)'
 - trace: replication/disk-away/proposal-kept/2.10-a-future-replica-takes-the-current-ones-place
   step: '3'
   message: 'state of B: expected leads epoch 0, partition epoch 0, log empty, high watermark 0, ISR {A, B}, remote ends {A: 0}, epochs {e0 from 0}, fetcher not failed, got leads epoch 0, partition epoch 0, log empty, high watermark 0, ISR {A, B}, remote ends {A: 0}, epochs {}, fetcher not failed'
@@ -722,7 +722,7 @@
 - trace: replication/gaps/crash-forgets-log-start-twin
   step: '9'
   message: 'state of B: expected leads epoch 2, log empty, log start 1, log end 1, high watermark 1, ISR {B}, remote ends {A: -1}, epochs {e2 from 1}, fetcher not failed, got leads epoch 2, log 0:x0e1/e1, log start 0, log end 1, high watermark 1, ISR {B}, remote ends {A: -1}, epochs {e2 from 1}, fetcher not failed'
-  reason: Kafka does not checkpoint a new log start offset at once (docs/gaps.md)
+  reason: Kafka does not checkpoint a new log start offset at once (docs/protocols/gaps.md)
 - trace: replication/gaps/deleted-records-rejoin-twin
   step: '6'
   message: 'state of A: expected leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed, got leads epoch 0, log empty, log start 1, log end 1, high watermark 1, ISR {A, B}, remote ends {B: 1}, epochs {e0 from 1}, fetcher not failed'

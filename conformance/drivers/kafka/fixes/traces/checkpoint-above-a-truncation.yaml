@@ -1,4 +1,4 @@
-schema: 0
+schema: 1
 id: compaction/fixed/checkpoint-above-a-truncation
 title: 'With the fix: a truncation under cleanup.policy=delete does not bring a deleted key back'
 protocol: compaction

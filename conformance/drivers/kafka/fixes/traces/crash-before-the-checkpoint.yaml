@@ -1,4 +1,4 @@
-schema: 0
+schema: 1
 id: compaction/fixed/crash-before-the-checkpoint
 title: 'With the fix: a crash before the cleaner writes its checkpoint does not bring a deleted key back'
 protocol: compaction

@@ -5,7 +5,7 @@ protocol: replication
 variant: kafka-4.4
 holds_for: []
 origin: {written: {source: docs/findings/deleted-topic-blocks-heartbeat.md}}
-rests_on: [docs/controller.md, ReplicationControlManager#handleDirectoriesOffline]
+rests_on: [docs/protocols/controller.md, ReplicationControlManager#handleDirectoriesOffline]
 decisive: 7
 configure: {brokers: [A, B, C], min_isr: 2, elr: true, spare_brokers: [D], log_directories: 2}
 setup: []

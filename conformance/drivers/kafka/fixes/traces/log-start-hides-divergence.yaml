@@ -5,7 +5,7 @@ protocol: replication
 variant: proposal-kept
 holds_for: [proposal-kept]
 origin: {written: {source: docs/findings/log-start-hides-divergence.md}}
-rests_on: [docs/gaps.md, ReplicaFetcherThread#processPartitionData]
+rests_on: [docs/protocols/gaps.md, ReplicaFetcherThread#processPartitionData]
 decisive: 8
 configure: {brokers: [A, B], min_isr: 1}
 setup: []

@@ -1,4 +1,4 @@
-schema: 0
+schema: 1
 id: replication/fixed/resent-proposal
 title: 'With the fix: the controller rejects a late copy of a proposal that it has rejected before'
 protocol: replication

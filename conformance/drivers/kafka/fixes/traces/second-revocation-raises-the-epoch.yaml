@@ -1,4 +1,4 @@
-schema: 0
+schema: 1
 id: fencing/fixed/second-revocation-raises-the-epoch
 title: A member gets a new epoch between two revocations, so its late commit is rejected
 protocol: fencing

@@ -1,4 +1,4 @@
-schema: 0
+schema: 1
 id: compaction/fixed/stale-abort-entry
 title: 'With the fix: an abort below the first dirty offset does not bring a deleted key back'
 protocol: compaction

@@ -1,4 +1,4 @@
-schema: 0
+schema: 1
 id: replication/fixed/stale-future-replica
 title: 'With the fix: a move between log directories keeps the acknowledged record'
 protocol: replication

@@ -1,4 +1,4 @@
-schema: 0
+schema: 1
 id: fencing/fixed/static-return
 title: "With the fix: a static member's stale commit is still rejected after it returns with the same id"
 protocol: fencing

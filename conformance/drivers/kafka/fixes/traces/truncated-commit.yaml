@@ -1,4 +1,4 @@
-schema: 0
+schema: 1
 id: compaction/finding/truncated-commit
 title: A COMMIT marker is truncated during a round, and the cleaner deletes the committed value
 protocol: compaction
