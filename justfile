@@ -79,7 +79,7 @@ broker:
 # Test the example driver in Python.
 [group('drivers')]
 python:
-    cargo run --release -p fencepost-conformance -- smoke --target 'python3 conformance/drivers/python/fencing_functions.py'
+    cargo run --release -p fencepost-conformance -- test --target 'python3 conformance/drivers/python/fencing_functions.py'
 
 # Replay the traces on franz-go, against its expectation list.
 [group('drivers')]

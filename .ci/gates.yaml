@@ -172,7 +172,7 @@
       guards: The example driver in Python passes.
       needs: [programs]
       run: |
-        fencepost-conformance smoke --target "python3 $drivers/python/fencing_functions.py"
+        fencepost-conformance test --target "python3 $drivers/python/fencing_functions.py"
         fencepost-conformance replay --target "python3 $drivers/python/fencing_functions.py"
     kafka:
       guards: The classes of the newest Kafka match their expectation lists, and the drivers' scripts pass their tests.

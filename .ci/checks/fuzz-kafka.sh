@@ -8,7 +8,7 @@ jar=$driver/target-$version/fencepost-kafka-driver.jar
 target="java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar $jar"
 # The traces of Kafka's own bugs must still show them. An ordinary replay checks only their fixed twins.
 mapfile -t bugs < <(find fixtures/written/compaction/fuzz -name '*.yaml' ! -name '*-repaired.yaml'
-  find fixtures/{written,generated}-v1/replication/tiering -name '*.yaml' -exec grep -lx 'variant: kafka-4.4' {} +)
+  find fixtures/{written,generated}/replication/tiering -name '*.yaml' -exec grep -lx 'variant: kafka-4.4' {} +)
 "$FENCEPOST_CONFORMANCE" replay --step-timeout 60 --target "$target" --hold-against all "${bugs[@]}"
 count=${1:-200}
 # A sequence of tiering starts brokers, which costs about ten times as much.

@@ -84,7 +84,7 @@ class Route:
 
     def __init__(self, bin_dir: Path, pages: Path) -> None:
         self.bin_dir, self.pages = bin_dir, pages
-        self.generated = [header_of(path.read_text()) for path in sorted(Path("fixtures").glob("generated*/**/*.yaml"))]
+        self.generated = [header_of(path.read_text()) for path in sorted(Path("fixtures").glob("generated/**/*.yaml"))]
         self.untraced = {line.split()[0] for line in UNTRACED.read_text().splitlines() if not line.startswith("#")}
         self.index: dict[str, dict[str, object]] = {}
         self.exported: list[str] = []

@@ -141,7 +141,7 @@ def row_cell(row: str, scripted: dict[str, str], real: dict[str, str]) -> str:
 
 def source(row: str) -> Path:
     name = row.removeprefix("batch-by-batch/").removesuffix("/") if row.endswith("/") else f"{row}.yaml"
-    return next(HERE.parents[1].glob(f"fixtures/written*/consumer/{name}")).relative_to(HERE.parents[1])
+    return next(HERE.parents[1].glob(f"fixtures/written/consumer/{name}")).relative_to(HERE.parents[1])
 
 
 def render(scripted: Outcomes, real: Outcomes) -> str:

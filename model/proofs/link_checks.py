@@ -93,7 +93,9 @@ class LinkChecks:
         loader = yaml.CBaseLoader if yaml.__with_libyaml__ else yaml.BaseLoader
         origins = (yaml.load(file.read_bytes(), loader)["origin"].get("counterexample") for file in files)
         found = [origin for origin in origins if origin and origin["property"] in self.link.proof.covered]
-        wanted = {(origin["configuration"], origin["path"]): origin["property"] for origin in found}
+        # The folder also has the traces of other models, such as those of `tiering` under replication.
+        own = [origin for origin in found if origin["configuration"].startswith(f"{self.link.protocol}/")]
+        wanted = {(origin["configuration"], origin["path"]): origin["property"] for origin in own}
         if not wanted:
             yield "no generated trace violates a property that the theorems cover"
         for (name, path), violated in wanted.items():

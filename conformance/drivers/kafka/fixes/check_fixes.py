@@ -55,7 +55,7 @@ def traces_of(model: str) -> str:
     """A private model exports its traces to a folder of the protocol that they belong to."""
     if (ROOT / "fixtures/generated" / model).is_dir():
         return model
-    return next(ROOT.glob(f"fixtures/generated-v1/*/{model}*/")).parent.name
+    return next(ROOT.glob(f"fixtures/generated/*/{model}*/")).parent.name
 
 
 def scope_of(fix: str) -> Scope:

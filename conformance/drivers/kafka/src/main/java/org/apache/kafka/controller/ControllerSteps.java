@@ -161,7 +161,7 @@ public final class ControllerSteps {
         }
     }
 
-    /** The operations of format version 0. Their broker has other partitions too, so its shutdown is always a controlled one. */
+    /** The operations other than `control`. Their broker has other partitions too, so its shutdown is always a controlled one. */
     private Errors event(String kind, JsonNode body) {
         if (kind.equals("elect")) {
             return elect(body);
