@@ -57,7 +57,7 @@ impl Case {
 
     /// The names of the events in the initial state, and then in each step up to the property's verdict.
     pub(crate) fn events(&self) -> Vec<Vec<String>> {
-        self.custom.subject.internal().map(|internal| internal.events_on(&self.path, self.property)).unwrap_or_default()
+        self.custom.subject.events_on(&self.path, self.property)
     }
 
     /// True if the path has the finding's trigger, and the bounds meet its conditions. In a shrunk case, the bounds allow
@@ -106,14 +106,14 @@ impl<'a> Lab<'a> {
     pub(crate) fn case(&self, question: Question, property: usize, script: &Script) -> Option<Case> {
         let custom =
             self.registry.customize(&Question { walks: Some(Question::EXHAUSTIVE), ..question.clone() }).ok()?;
-        let path = custom.subject.internal()?.follow(script, property)?;
-        let script = custom.subject.internal()?.script(&path);
+        let path = custom.subject.follow(script, property)?;
+        let script = custom.subject.script(&path);
         Some(Case { question, custom, property, path, shortest: false, script })
     }
 
     /// The violation of the property with this id at which the path arrives.
     pub(crate) fn case_at(&self, subject: &dyn Subject, path: &Indices, property: &str) -> Option<Case> {
-        let (question, script) = (Question::parse(subject.name()).ok()?, subject.internal()?.script(path));
+        let (question, script) = (Question::parse(subject.name()).ok()?, subject.script(path));
         self.case(question, subject.find_property(property).ok()?, &script)
     }
 
@@ -125,7 +125,7 @@ impl<'a> Lab<'a> {
     /// The violations that the path has of the properties whose ids pass `is_wanted`. If its own passes too, they must
     /// come before its last step.
     pub(super) fn earlier_violations(&self, case: &Case, is_wanted: &dyn Fn(&'static str) -> bool) -> Vec<Case> {
-        let Some(model) = case.custom.subject.internal() else { return Vec::new() };
+        let model = &case.custom.subject;
         let steps = case.path.steps() + usize::from(!is_wanted(case.property_id()));
         let is_earlier = |property| model.follow(&case.script, property).is_some_and(|path| path.steps() < steps);
         let properties = case.custom.subject.properties();
@@ -151,7 +151,7 @@ impl<'a> Lab<'a> {
         let question =
             case.question.unconditional.then(|| Question { unconditional: false, ..case.question.clone() })?;
         let subject = self.registry.customize(&question).ok()?.subject;
-        let facts = subject.internal()?.facts_after(&case.script);
+        let facts = subject.facts_after(&case.script);
         let mut left = (subject.properties().len()..).zip(subject.conditions());
         let (_, condition) =
             left.find(|(bit, one)| facts.applied >> bit & 1 == 1 && one.properties.contains(&case.property_id()))?;
@@ -180,8 +180,8 @@ impl<'a> Lab<'a> {
             Some(space) => space.survey(&request).shortest(property),
             None => custom.subject.shortest(property, limits, &Silent),
         };
-        let Some((path, model)) = path.zip(custom.subject.internal()) else { return cut.map_or(Ok(None), Err) };
-        let (question, script) = (question.clone(), model.script(&path));
+        let Some(path) = path else { return cut.map_or(Ok(None), Err) };
+        let (question, script) = (question.clone(), custom.subject.script(&path));
         if !is_exhaustive {
             return Ok(self.case(question, property, &script));
         }
@@ -191,10 +191,10 @@ impl<'a> Lab<'a> {
     /// The shortest violation of each property that one search finds within `limits`.
     pub(crate) fn violations(&self, question: &Question, limits: &Limits) -> Vec<Case> {
         let Ok(Custom { subject, .. }) = self.registry.customize(question) else { return Vec::new() };
-        let (Some(space), Some(internal)) = (subject.state_space(), subject.internal()) else { return Vec::new() };
+        let Some(space) = subject.state_space() else { return Vec::new() };
         let strategy = Strategy::Beyond(EXPERIMENT_STATES);
         let survey = space.survey(&Request { strategy, ..Request::new(limits, &Silent) });
-        let case = |property| self.case(question.clone(), property, &internal.script(&survey.violation(property)?));
+        let case = |property| self.case(question.clone(), property, &subject.script(&survey.violation(property)?));
         (0..subject.properties().len()).filter_map(case).collect()
     }
 
@@ -207,10 +207,8 @@ impl<'a> Lab<'a> {
     pub(super) fn lowered_while(&self, mut case: Case, is_alike: &dyn Fn(&Case) -> bool) -> Case {
         let same_repair = self.same_repair(&case);
         let same_cause = |other: &Case| same_repair(other) && is_alike(other);
-        if let Some(internal) = case.custom.subject.internal() {
-            let script = internal.shortened(&case.script, case.property);
-            case = self.case(case.question.clone(), case.property, &script).filter(&same_cause).unwrap_or(case);
-        }
+        let script = case.custom.subject.shortened(&case.script, case.property);
+        case = self.case(case.question.clone(), case.property, &script).filter(&same_cause).unwrap_or(case);
         self.lower(case, &|case, question| self.moved(case, question).filter(&same_cause))
     }
 

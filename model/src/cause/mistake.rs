@@ -65,7 +65,7 @@ pub(crate) struct Told<'a> {
 impl Mistake {
     pub(crate) fn of(registry: &Registry, told: Told<'_>, diagnosis: Option<&Diagnosis>) -> Self {
         let Told { subject, path, property, story } = told;
-        let script = subject.internal().map(|internal| internal.script(path));
+        let script = subject.script(path);
         let case = Lab::quick(registry).case_at(subject, path, property);
         // Without a bug to name, the steps are only compared with those under the repair.
         let cause = diagnosis.and_then(|one| one.known().cloned().or_else(|| one.cause.repair().map(Cause::Design)));
@@ -73,9 +73,9 @@ impl Mistake {
         let name = diagnosis.filter(|one| one.came_later || cause.reported_finding().is_some());
         let name = name.and_then(|one| one.words(Length::Short));
         let with_one_change = || {
-            let (repair, script) = (cause.repair()?, script.as_ref()?);
+            let repair = cause.repair()?;
             let subject = registry.customize(&repaired(&case.as_ref()?.question, [&repair])).ok()?.subject;
-            let (story, facts) = subject.internal().map(|one| (one.repeated(script), one.facts_after(script)))?;
+            let (story, facts) = (subject.repeated(&script), subject.facts_after(&script));
             let design = match (cause.kafka_bug(), &repair) {
                 (Some(bug), Repair::Mutant(_)) if !bug.is_withdrawn() => format!("with the fix for {}", bug.id),
                 _ => repair.to_string(),
@@ -200,9 +200,8 @@ fn rejection(case: &Case, cause: &Cause) -> Option<Rejection> {
 fn condition_left(registry: &Registry, case: &Case, when: &str) -> Option<usize> {
     let claimed = registry.customize(&Question { unconditional: false, ..case.question.clone() }).ok()?.subject;
     let bit = claimed.properties().len() + claimed.conditions().iter().position(|one| one.outside == when)?;
-    let (own, other) = (case.custom.subject.internal()?, claimed.internal()?);
-    let prefix = |step: usize| own.script(&Indices(case.path.0[..=step].to_vec()));
-    (0..=case.path.steps()).find(|step| other.facts_after(&prefix(*step)).applied >> bit & 1 == 1)
+    let prefix = |step: usize| case.custom.subject.script(&Indices(case.path.0[..=step].to_vec()));
+    (0..=case.path.steps()).find(|step| claimed.facts_after(&prefix(*step)).applied >> bit & 1 == 1)
 }
 
 fn summary(protocol: &str, mutant: &str) -> Option<String> {

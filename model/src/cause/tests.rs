@@ -13,7 +13,7 @@ use crate::registry::custom::Question;
 fn all_names_exist(registry: &Registry, protocol: &str) {
     let question = Question { base: format!("{protocol}/fixed/general"), ..Question::default() };
     let model = registry.customize(&question).expect("a configuration").subject;
-    let events = model.internal().expect("it is built in").event_names();
+    let events = model.event_names();
     let check = |owner: &str, names: Vec<&str>, rules: &[Option<&Repair>]| {
         assert!(!names.is_empty(), "{owner} has no trigger");
         for name in names {
@@ -27,7 +27,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
     let own = registry.subjects().filter(|subject| subject.name().starts_with(&format!("{protocol}/")));
     let fullest = own.chain([&model]).max_by_key(|subject| subject.properties().len()).expect("a configuration");
     let mut properties: Vec<_> = fullest.properties().iter().map(|one| fullest.property_name(one.id)).collect();
-    properties.extend(model.internal().expect("it is built in").has_goals().then_some(fair::NAME));
+    properties.extend(model.has_goals().then_some(fair::NAME));
     let mut listed: Vec<_> = harms.values().flatten().collect();
     properties.sort_unstable();
     listed.sort_unstable();
@@ -54,7 +54,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
     for finding in FINDINGS.iter().filter(|finding| finding.notes.protocol == protocol) {
         check(finding.name, trigger_of(finding).names().collect(), &[Repair::of(finding).as_ref()]);
         let model = registry.resolve(finding.configuration).expect("a configuration");
-        let script = model.internal().expect("it is built in").script(&finding.path.parse().expect("a path"));
+        let script = model.script(&finding.path.parse().expect("a path"));
         let question = Question::parse(finding.configuration).expect("a name");
         let property = model.find_property(finding.properties[0]).expect("a property");
         let case = Lab::quick(registry).case(question, property, &script).expect("a violation");
@@ -85,7 +85,7 @@ fn a_limit_explains_no_worse_harm_than_its_own() {
 
 fn case_of(lab: &Lab<'_>, name: &str, property: &str, path: &str) -> Case {
     let subject = lab.registry.resolve(name).expect("a configuration");
-    let script = subject.internal().expect("it is built in").script(&path.parse().expect("a path"));
+    let script = subject.script(&path.parse().expect("a path"));
     let property =
         if property == fair::NAME { fair::PROPERTY } else { subject.find_property(property).expect("a property") };
     lab.case(Question::parse(name).expect("a name"), property, &script).expect("a violation")
@@ -111,7 +111,7 @@ fn fair_runs_find_the_stall_of_the_high_watermark_and_name_it() {
     let name = "replication/fixed/general:writes=1,0,0,0:crashes=0,1,0,0:restarts=false:fences=1:fenced=B:unfences=1";
     let registry = Registry::shipped();
     let (lab, subject) = (Lab::quick(&registry), registry.resolve(name).expect("a configuration"));
-    let runs = subject.internal().expect("it is built in").fair_runs(&mut Random::new(0, 0), 10_000, &lab.limits);
+    let runs = subject.fair_runs(&mut Random::new(0, 0), 10_000, &lab.limits);
     let (cause, _) = lab.lowered_with_cause(&case_of(&lab, name, fair::NAME, &runs.stalls[0].to_string()));
     assert!(limit_of(&cause).starts_with("The high watermark waits"), "{cause:?}");
 }

@@ -204,8 +204,8 @@ pub(crate) fn against(
         let own = own.iter().find(|own| Arc::ptr_eq(&own.custom.subject, &item.subject));
         let named = items.len() == 1 || options.globs.iter().any(|glob| glob == item.subject.name());
         let first = runs.last().map_or(0, |run| run.verdicts.end);
-        let panicked = item.subject.internal().filter(|_| results.cut() == Some(Cut::Panicked));
-        let failed_assertion = panicked.and_then(|model| model.failed_assertion(&options.limits));
+        let panicked = results.cut() == Some(Cut::Panicked);
+        let failed_assertion = panicked.then(|| item.subject.failed_assertion(&options.limits)).flatten();
         let search = (item, results, decider, tellings.remove(&runs.len()));
         let mut run = Run { failed_assertion, ..run_of(search, own, named, first, known, &mut report) };
         if method.rows_of(item).is_some_and(|rows| results.cut().is_none() && rows.have_failed(results.failed())) {

@@ -114,8 +114,8 @@ impl OwnCheck {
         let Some(story) = &self.story else { return lab.shortest(question, property, limits) };
         let Ok(Custom { subject, .. }) = lab.registry.customize(question) else { return Ok(None) };
         let played = story.play(subject.as_ref(), limits);
-        match played.violations.get(&property).zip(subject.internal()) {
-            Some((run, model)) => Ok(lab.case(question.clone(), property, &model.script(&run.path))),
+        match played.violations.get(&property) {
+            Some(run) => Ok(lab.case(question.clone(), property, &subject.script(&run.path))),
             None => played.counted.cut.map_or(Ok(None), Err),
         }
     }

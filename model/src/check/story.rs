@@ -122,7 +122,7 @@ fn is_newly_seen(check: &OwnCheck, story: &Storyline, property: usize, run: &Run
         .filter(|index| expects_failure(check, *index))
         .map(|index| subject.properties()[index].id)
         .filter(|id| since(id).is_some_and(|since| since <= step));
-    let moves = subject.internal().expect("a story has a model").moves_on(&run.path);
+    let moves = subject.moves_on(&run.path);
     let at_end = moves.get(run.starts.get(story.lines().count()).copied().unwrap_or(step)..step).unwrap_or_default();
     let expires = at_end.iter().any(|one| one.verb == "expire" && !one.is_routine);
     earlier.any(|named| expires || TWINS.contains(&[subject.property_name(named), subject.property_name(id)]))

@@ -28,7 +28,7 @@ pub(super) fn on_own_steps(
     let (lab, subject, BugRun { property, path, .. }) = (Lab::quick(registry), &run.subject, &bug.shortest);
     let violation = || {
         let shortest = verdicts.iter().find(|one| one.property == *property)?.path.as_ref()?.parse().ok()?;
-        let script = subject.internal()?.stored_script(path.as_ref().unwrap_or(&shortest)).ok()?;
+        let script = subject.stored_script(path.as_ref().unwrap_or(&shortest)).ok()?;
         lab.case(Question::parse(subject.name()).ok()?, subject.find_property(property).ok()?, &script)
     };
     let case = violation().ok_or("does not appear")?;

@@ -1,6 +1,6 @@
 //! `fencepost-model export`.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Args;
 use fencepost_fixtures::program::ledger::Conclusion;
@@ -9,7 +9,7 @@ use super::limits::{LimitArgs, Watchdog, threads};
 use super::{CliError, checkout, print, warn};
 use crate::bugs::Known;
 use crate::export::verify::{Prove, verify};
-use crate::export::{self, bugs, convergence};
+use crate::export::{self, bugs};
 use crate::registry::{Registry, UnknownName, matches};
 use crate::render::unmodelled::mentions;
 use crate::route::bugs_named;
@@ -19,9 +19,8 @@ use crate::route::bugs_named;
 #[command(after_help = "\
 Examples:
   fencepost-model export --directory traces KIP-1251                   # a bug's counterexample and regression test
-  fencepost-model export --directory traces                            # write all schema 0 traces
+  fencepost-model export --directory traces                            # write all traces
   fencepost-model export --directory traces 'consumer/lost-suffix/*'   # write some and remove none
-  fencepost-model export --directory traces 'fencing/classic-group/*'  # these have schema 1
   fencepost-model export --directory traces 'consumer/lost-suffix/*' --check --prove-all")]
 #[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct ExportArgs {
@@ -78,7 +77,8 @@ pub(super) fn run(args: &ExportArgs, registry: &Registry) -> Result<Conclusion, 
     let has_goals = named.is_empty() || !options.globs.is_empty();
     let mut report = export::Report::default();
     if has_goals {
-        report = of_goals(args, &options, is_checkout.then_some(&resolved), registry)?;
+        let prove = if args.prove_all { Prove::All } else { Prove::Smoke };
+        report = if args.check { verify(registry, &options, prove) } else { export::export(registry, &options) }?;
     }
     let mut usage = String::new();
     if !named.is_empty() && !report.cut {
@@ -122,44 +122,4 @@ impl<'a> Arguments<'a> {
         }
         Ok(sorted)
     }
-}
-
-/// Exports or checks the traces of the goals. `checkout` is the full path of the directory, if it is the checkout's.
-fn of_goals(
-    args: &ExportArgs,
-    options: &export::Options,
-    checkout: Option<&Path>,
-    registry: &Registry,
-) -> Result<export::Report, CliError> {
-    let is_checkout = checkout.is_some();
-    let prove = if args.prove_all { Prove::All } else { Prove::Smoke };
-    let run = |registry, options: &export::Options| {
-        if args.check { verify(registry, options, prove) } else { export::export(registry, options) }
-    };
-    // Released readers reject traces of format version 1. So the checkout keeps them in their own folder, and any other
-    // directory gets them only for a glob that selects nothing else.
-    let open = registry.with_open_goals();
-    let selects = |registry: &Registry, glob: &str| {
-        registry.protocols.iter().flat_map(|entry| &entry.goals).any(|goal| matches(glob, goal.id.as_str()))
-    };
-    let globs =
-        |keep: &dyn Fn(&str) -> bool| options.globs.iter().filter(|glob| keep(glob)).cloned().collect::<Vec<_>>();
-    let selects_cases = |glob: &str| convergence::selects(registry, glob);
-    let old_globs = globs(&|glob| selects(registry, glob) || !selects(&open, glob) && !selects_cases(glob));
-    let case_globs = globs(&|glob| selects_cases(glob) && (is_checkout || !selects(registry, glob)));
-    let new_globs = globs(&|glob| selects(&open, glob) && (is_checkout || !selects(registry, glob)));
-    let mut report = export::Report::default();
-    if args.globs.is_empty() || !old_globs.is_empty() {
-        report = run(registry, &export::Options { globs: old_globs, ..options.clone() })?;
-    }
-    let directory = checkout.map_or_else(|| options.directory.clone(), |path| path.with_file_name("generated-v1"));
-    let open_options = |globs| export::Options { globs, directory: directory.clone(), ..options.clone() };
-    let is_whole = is_checkout && args.globs.is_empty();
-    if !report.cut && (!new_globs.is_empty() || is_whole && !open.protocols.is_empty()) {
-        report.add(run(&open, &open_options(new_globs))?);
-    }
-    if !report.cut && (!case_globs.is_empty() || is_whole && selects_cases("*")) {
-        report.add(convergence::run(&open_options(case_globs), args.check)?);
-    }
-    Ok(report)
 }

@@ -82,7 +82,7 @@ fn choose(subject: &dyn Subject, path: &Indices, words: &str, registry: &Registr
     let advice = || {
         let bounds = allowing_bounds(subject, path, &wanted, registry)
             .map(|flags| format!("\nIt needs other bounds: add{flags}"));
-        bounds.or_else(|| Some(format!("\nNote that {}.", subject.internal()?.limit_after(path)?)))
+        bounds.or_else(|| Some(format!("\nNote that {}.", subject.limit_after(path)?)))
     };
     let advice = if matching.is_empty() && wanted.parse::<usize>().is_err() { advice() } else { None };
     Err(CliError::invalid(format!("step {step}, \"{words}\", {problem}{}", advice.unwrap_or_default())))
@@ -90,7 +90,7 @@ fn choose(subject: &dyn Subject, path: &Indices, words: &str, registry: &Registr
 
 /// The flags for one or two bounds with which the same steps run, and an action with these words can follow.
 fn allowing_bounds(subject: &dyn Subject, path: &Indices, wanted: &str, registry: &Registry) -> Option<String> {
-    let (question, script) = (Question::parse(subject.name()).ok()?, subject.internal()?.script(path));
+    let (question, script) = (Question::parse(subject.name()).ok()?, subject.script(path));
     let keys = registry.customize(&question).ok()?.bounds;
     let raised: Vec<_> =
         keys.iter().flat_map(|key| wider(key).into_iter().map(|value| (key.name.clone(), value))).collect();
@@ -101,8 +101,8 @@ fn allowing_bounds(subject: &dyn Subject, path: &Indices, wanted: &str, registry
     singles.chain(pairs).find_map(|changes| {
         let bounds = [&question.bounds[..], &changes].concat();
         let other = registry.customize(&Question { bounds, ..question.clone() }).ok()?.subject;
-        let repeated = Some(other.internal()?.replayed(&script)).filter(|own| own.steps() == path.steps())?;
-        let actions = other.internal()?.next_actions(&repeated).ok()?;
+        let repeated = Some(other.replayed(&script)).filter(|own| own.steps() == path.steps())?;
+        let actions = other.next_actions(&repeated).ok()?;
         actions.iter().find(|action| has_phrase(&format!("the {}", normalized(action)), wanted))?;
         Some(changes.iter().flat_map(|(key, value)| [" --set ", key, "=", value]).collect())
     })

@@ -169,9 +169,7 @@ impl Scenario {
             return Ok(Self { property, ..Self::new(own, path) });
         }
         let subject = registry.resolve(&overrides.name(own.name(), registry)?)?;
-        let (old, new) =
-            own.internal().zip(subject.internal()).ok_or(CliError::Usage("this model cannot repeat a path"))?;
-        let repeated = new.replayed(&old.script(&path));
+        let repeated = subject.replayed(&own.script(&path));
         let (step, next) = (repeated.steps() + 1, scenario::next_actions(subject.as_ref(), &repeated)?);
         let problem = own.story(&path).filter(|_| step <= path.steps()).map(|story| {
             let instead = if next.is_empty() {

@@ -51,7 +51,7 @@ pub(super) fn run(args: &SimulateArgs, registry: &Registry) -> Result<u8, CliErr
     let subject = registry.resolve(&args.config)?;
     let mut out = std::io::BufWriter::new(std::io::stdout().lock());
     for number in 0..args.count {
-        let document = subject.any_simulated(args.seed, number, args.depth as usize)?;
+        let document = subject.simulated(args.seed, number, args.depth as usize)?;
         let text = document.to_yaml().map_err(|error| CliError::Yaml(error.message))?;
         let separator = if number > 0 { "---\n" } else { "" };
         let written = write!(out, "{separator}{text}");

@@ -28,12 +28,8 @@ pub(crate) fn serve(subject: &dyn Subject) -> io::Result<()> {
         let _ = io::copy(&mut io::stdin(), &mut io::sink());
         std::process::exit(0)
     });
-    serve_at(subject, address);
+    subject.serve(address);
     Ok(())
-}
-
-fn serve_at(subject: &dyn Subject, address: SocketAddr) {
-    subject.internal().map_or_else(|| subject.serve(address), |internal| internal.serve_with_scope(address));
 }
 
 /// Where Stateright's servers run.
@@ -127,7 +123,7 @@ impl Backend {
 
     fn in_thread(subject: Arc<dyn Subject>) -> io::Result<Self> {
         let (configuration, address) = (subject.name().to_owned(), TcpListener::bind("127.0.0.1:0")?.local_addr()?);
-        let thread = std::thread::spawn(move || serve_at(subject.as_ref(), address));
+        let thread = std::thread::spawn(move || subject.serve(address));
         Ok(Self { configuration, address, is_running: Box::new(move || Ok(!thread.is_finished())) })
     }
 

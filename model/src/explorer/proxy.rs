@@ -98,10 +98,7 @@ impl View {
         let violations = || story.iter().flat_map(|story| &story.frames).flat_map(|frame| &frame.violations);
         let examples = status["properties"].as_array().into_iter().flatten().skip(self.subject.properties().len());
         let applied = examples.enumerate().map(|(bit, example)| u64::from(!example[2].is_null()) << bit).sum();
-        let rest = self
-            .subject
-            .internal()
-            .map(|_| Unviolated::new(self.subject.as_ref(), Facts { failed: 0, applied }, false));
+        let rest = Unviolated::new(self.subject.as_ref(), Facts { failed: 0, applied }, false);
         let mut properties = Vec::new();
         for (index, property) in self.subject.properties().iter().enumerate() {
             let found = match violations().find(|violation| violation.id == property.id) {
@@ -109,7 +106,7 @@ impl View {
                 None => status["properties"][index][2].take(),
             };
             if !found.is_null() || status["done"] == true {
-                properties.push(self.entry(property.id, &found, rest.as_ref(), ""));
+                properties.push(self.entry(property.id, &found, Some(&rest), ""));
             }
         }
         status["properties"] = properties.into();
@@ -145,8 +142,8 @@ impl View {
         );
         let mut properties = self.subject.properties();
         properties.sort_by_key(|property| !violated.contains(property));
-        let internal = if story.is_some() { self.subject.internal() } else { None };
-        let facts = internal.map(|internal| Facts { failed: 0, ..internal.facts_after(&internal.script(path)) });
+        let facts =
+            story.is_some().then(|| Facts { failed: 0, ..self.subject.facts_after(&self.subject.script(path)) });
         let rest = facts.map(|facts| Unviolated::new(self.subject.as_ref(), facts, false));
         state["properties"] = properties
             .iter()

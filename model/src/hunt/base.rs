@@ -7,7 +7,6 @@
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
 use super::Hunt;
-use super::searches::internal;
 use super::stored::Stored;
 use super::triage::name;
 use crate::cause::{Case, Cause, Repair, repaired};
@@ -82,7 +81,7 @@ impl Hunt<'_> {
     /// Shrinks a result of [`Self::beyond_base`], and returns it with its cause unless the base has that.
     pub(super) fn missing_in_base(&self, case: &Case) -> Option<(Cause, Case)> {
         // A long walk can fail to repeat because of steps that have nothing to do with its violation.
-        let model = internal(&case.custom);
+        let model = &case.custom.subject;
         let script = model.shortened(&model.script(&case.path), case.property);
         let short = self.beyond_base(&self.lab.case(case.question.clone(), case.property, &script)?)?;
         let (cause, lowered) = self.lab.lowered_with_cause(&short);
@@ -96,7 +95,7 @@ impl Hunt<'_> {
         }
         let mut question = self.base.within(&case.question);
         // Without a later fix, the same mistake on the same steps can do a milder harm.
-        let model = internal(&case.custom);
+        let model = &case.custom.subject;
         if cause.finding().is_some_and(|finding| self.does_harm(finding, &model.script(&case.path), &question)) {
             return true;
         }

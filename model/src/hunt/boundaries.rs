@@ -6,7 +6,6 @@
 use fencepost_fixtures::yaml;
 use serde::Deserialize;
 
-use super::searches::internal;
 use crate::engine::path::Indices;
 use crate::registry::custom::Custom;
 use crate::registry::names::Name;
@@ -38,7 +37,7 @@ impl Boundary {
     pub(super) fn path(&self, custom: &Custom) -> Option<Indices> {
         let mut path = Indices(vec![0]);
         for step in self.steps.iter().chain(&self.then) {
-            let offered = internal(custom).next_actions(&path).ok()?;
+            let offered = custom.subject.next_actions(&path).ok()?;
             let Some(index) = offered.iter().position(|action| action == step) else { break };
             path.0.push(index);
         }
@@ -63,7 +62,7 @@ mod tests {
             let property = custom.subject.find_property(property).expect("a property");
             let path = boundary.path(&custom).filter(|path| path.steps() == steps.len());
             let path = path.unwrap_or_else(|| panic!("`{about}` no longer applies; see model/hunt/README.md"));
-            let model = internal(&custom);
+            let model = &custom.subject;
             assert_eq!(model.follow(&model.script(&path), property), None, "{about}");
         }
     }

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::Hunt;
 use super::ladder::Ladder;
 use super::plan::Change;
-use super::searches::{Searched, internal};
+use super::searches::Searched;
 use crate::cause::Case;
 use crate::check::scope::{Unviolated, idleness};
 use crate::engine::events::Observed;
@@ -240,7 +240,7 @@ impl Coverage {
         let all = of_model.flat_map(|entry| &entry.subjects).map(|one| &**one).chain([subject]);
         let fullest = all.max_by_key(|one| one.properties().len()).unwrap_or(subject);
         let unchecked = fullest.properties().into_iter().filter(|property| !tally.checked.contains(property.id));
-        let goals = (internal(&hunt.design).has_goals() && tally.fair_runs == 0).then_some(fair::NAME);
+        let goals = (hunt.design.subject.has_goals() && tally.fair_runs == 0).then_some(fair::NAME);
         Self {
             never_varied: constant.collect(),
             never_checked: unchecked.map(|property| fullest.property_name(property.id)).chain(goals).collect(),

@@ -6,7 +6,6 @@
 
 use std::cell::Cell;
 
-use super::searches::internal;
 use crate::cause::{Case, Lab};
 use crate::engine::keys::{About, text};
 use crate::engine::script::Likeness;
@@ -72,8 +71,8 @@ fn varied(lab: &Lab<'_>, small: &Case, question: &Question) -> Option<Case> {
         settled.bounds.push((SETTLES.to_owned(), true.to_string()));
     }
     let custom = lab.registry.customize(&settled).ok()?;
-    let (model, property) = (internal(&custom), custom.subject.find_property(small.property_id()).ok()?);
-    let (script, left) = (internal(&small.custom).script(&small.path), Cell::new(STEPS));
+    let (model, property) = (&custom.subject, custom.subject.find_property(small.property_id()).ok()?);
+    let (script, left) = (small.custom.subject.script(&small.path), Cell::new(STEPS));
     let mut attempts = (0..STEPS).take_while(|_| left.get() > 0 && lab.limits.stopped().is_none());
     let path = attempts.find_map(|number| {
         let mut attempt = Attempt::new(number.into(), small.path.steps());

@@ -212,9 +212,6 @@ impl<'a> Hunt<'a> {
     pub(crate) fn new(registry: &'a Registry, mut question: Question, options: Options) -> Result<Self, QuestionError> {
         question.walks = Some(Question::EXHAUSTIVE);
         let least = registry.customize(&Question { bounds: Vec::new(), rules: Vec::new(), ..question.clone() })?;
-        if least.subject.internal().is_none() {
-            return Err(QuestionError::Invalid(format!("{} does not support hunt", question.base)));
-        }
         plan::pin(&mut question, &least);
         let pinned = question.bounds.iter().map(|(key, _)| key.clone()).collect();
         let build = |size: &Change| {

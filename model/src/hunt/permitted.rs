@@ -4,7 +4,7 @@
 
 use super::Hunt;
 use super::plan::Permit;
-use super::searches::{SAMPLE_STEPS, Task, internal};
+use super::searches::{SAMPLE_STEPS, Task};
 use super::triage::Care;
 use crate::engine::path::Indices;
 use crate::engine::simulate::Random;
@@ -34,8 +34,8 @@ impl Hunt<'_> {
         let (_, custom) = self.with_fixes(&own, &fixes);
         let property = custom.subject.find_property(&permit.property).expect("the plan names a property");
         let search = move |custom: &Custom| {
-            let sample = internal(custom).sample(&Indices(vec![0]), &mut random, SAMPLE_STEPS, 0, &self.limits);
-            self.lab.case(own, property, &internal(custom).script(sample.violations.get(&property)?))
+            let sample = custom.subject.sample(&Indices(vec![0]), &mut random, SAMPLE_STEPS, 0, &self.limits);
+            self.lab.case(own, property, &custom.subject.script(sample.violations.get(&property)?))
         };
         Task::new(custom, self.sample_time(), search, move |_, case| {
             let permitted = case.filter(|case| self.lab.permitted(case).is_some());

@@ -6,7 +6,6 @@ use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 use serde_json::{Value, json};
 
 use super::base::Regression;
-use super::searches::internal;
 use super::{Entry, Label, Outcome, conclusion};
 use crate::cause::{Case, Cause, Diagnosis, Length};
 use crate::check::verdict::Answer;
@@ -206,7 +205,7 @@ fn description(entry: &Entry, with_harm: bool) -> String {
 }
 
 fn stall(case: &Case) -> Option<Stall> {
-    case.is_stall().then(|| internal(&case.custom).stall(&case.path))?
+    case.is_stall().then(|| case.custom.subject.stall(&case.path))?
 }
 
 fn endless_steps(Stall { repeated_steps, last_state, .. }: &Stall) -> String {
@@ -398,7 +397,7 @@ mod tests {
         let stored = paths.iter().find(|path| path.about.starts_with("limit-a-move")).expect("a stored path");
         let question = Question::parse(&stored.configuration).expect("a name");
         let script =
-            internal(&registry.customize(&question).expect("valid")).script(&stored.path.parse().expect("a path"));
+            registry.customize(&question).expect("valid").subject.script(&stored.path.parse().expect("a path"));
         let case = lab.case(question, fair::PROPERTY, &script).expect("a stall");
         assert!(!lab.survives(&case, [&Repair::rule("moved_epoch", "kept")]));
         let entry = Entry::new(Cause::Unknown, case);

@@ -12,7 +12,6 @@ use crate::engine::path::Indices;
 use crate::engine::runs::Counted;
 use crate::engine::simulate::Random;
 use crate::engine::survey::{Facts, Request, Strategy, Survey, ones};
-use crate::registry::Internal;
 use crate::registry::custom::{Custom, Question};
 
 /// The steps of the walks on one set of bounds.
@@ -85,7 +84,7 @@ impl Hunt<'_> {
         self.work().tally.note(custom, Facts { failed, applied });
         match cut {
             Some(Cut::Panicked) => {
-                self.panicked(custom.subject.name(), internal(custom).failed_assertion(&self.limits));
+                self.panicked(custom.subject.name(), custom.subject.failed_assertion(&self.limits));
             }
             Some(Cut::Memory) => self.out_of_memory(),
             _ => {}
@@ -148,7 +147,7 @@ impl Hunt<'_> {
             from.and_then(|case| self.lab.moved(case, question.clone())).map_or(Indices(vec![0]), |case| case.path);
         let unmet = self.work().tally.unmet(&custom);
         let search =
-            move |custom: &Custom| internal(custom).sample(&start, &mut random, SAMPLE_STEPS, unmet, &self.limits);
+            move |custom: &Custom| custom.subject.sample(&start, &mut random, SAMPLE_STEPS, unmet, &self.limits);
         Task::new(custom, self.sample_time(), search, move |custom, sample| {
             let failed = sample.violations.keys().map(|property| 1 << property).sum();
             let mut work = self.work();
@@ -189,11 +188,7 @@ impl Hunt<'_> {
         paths.sort_by_key(|(property, _)| harm_rank(custom.protocol, properties[*property].id));
         let mut cases = paths
             .iter()
-            .filter_map(|(property, path)| self.lab.case(question.clone(), *property, &internal(custom).script(path)));
+            .filter_map(|(property, path)| self.lab.case(question.clone(), *property, &custom.subject.script(path)));
         cases.any(|case| self.triage(&case, fixes))
     }
-}
-
-pub(super) fn internal(custom: &Custom) -> &dyn Internal {
-    custom.subject.internal().expect("`Hunt::new` has refused the other protocols")
 }

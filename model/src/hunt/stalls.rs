@@ -1,7 +1,7 @@
 //! Looks for endless work in a fixed variant, with [fair runs](crate::engine::fair) from the states of random walks.
 
 use super::Hunt;
-use super::searches::{SAMPLE_STEPS, Task, internal};
+use super::searches::{SAMPLE_STEPS, Task};
 use crate::engine::fair;
 use crate::engine::simulate::Random;
 use crate::registry::custom::Custom;
@@ -12,7 +12,7 @@ const FEWER: u16 = 20;
 impl Hunt<'_> {
     /// Other variants have stalls whose causes are not recorded.
     pub(super) fn takes_fair_runs(&self) -> bool {
-        self.base.is_fixed_variant && internal(&self.design).has_goals()
+        self.base.is_fixed_variant && self.design.subject.has_goals()
     }
 
     /// Returns `None` if the drawn bounds are invalid.
@@ -26,11 +26,11 @@ impl Hunt<'_> {
             (question, custom) = self.with_fixes(&question, &fixes);
         }
         let steps = SAMPLE_STEPS / usize::from(FEWER);
-        let search = move |custom: &Custom| internal(custom).fair_runs(&mut random, steps, &self.limits);
+        let search = move |custom: &Custom| custom.subject.fair_runs(&mut random, steps, &self.limits);
         Some(Task::new(custom, 2 * self.sample_time() / FEWER.into(), search, move |custom, runs| {
             self.work().tally.fair_runs += runs.decided;
             for path in &runs.stalls {
-                let case = self.lab.case(question.clone(), fair::PROPERTY, &internal(custom).script(path));
+                let case = self.lab.case(question.clone(), fair::PROPERTY, &custom.subject.script(path));
                 self.triage(&case.expect("a fair run can be repeated"), &fixes);
             }
         }))

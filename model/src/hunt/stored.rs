@@ -11,7 +11,7 @@ use super::base::Regression;
 use super::boundaries::Boundary;
 use super::enlarged::enlarged;
 use super::plan::Change;
-use super::searches::{Task, internal};
+use super::searches::Task;
 use super::{Entry, Hunt};
 use crate::cause::{Case, Lab, Repair};
 use crate::embedded::{Model, records};
@@ -77,7 +77,7 @@ impl Stored {
             let custom = build(configuration);
             let raised = custom.bounds.iter().zip(&general.bounds).filter(|(own, least)| own.value != least.value);
             // A mistake can break an invariant in the path's own design, which need not be the hunted one.
-            let script = catch_unwind(AssertUnwindSafe(|| internal(&custom).stored_script(&path(&custom)?).ok()));
+            let script = catch_unwind(AssertUnwindSafe(|| custom.subject.stored_script(&path(&custom)?).ok()));
             Self {
                 about: about.to_owned(),
                 origin: Question::parse(configuration).expect("a built-in name is valid"),
@@ -119,9 +119,8 @@ impl Stored {
     /// The other properties that the path violates in `custom`.
     fn other_violations<'a>(&'a self, custom: &'a Custom) -> impl Iterator<Item = usize> {
         let others = (0..custom.subject.properties().len()).filter(|property| *property != self.property);
-        others.filter(|property| {
-            self.script.as_ref().is_some_and(|own| internal(custom).follow(own, *property).is_some())
-        })
+        others
+            .filter(|property| self.script.as_ref().is_some_and(|own| custom.subject.follow(own, *property).is_some()))
     }
 }
 

@@ -10,7 +10,6 @@ use std::time::Duration;
 use super::Hunt;
 use super::base::Regression;
 use super::plan::Change;
-use super::searches::internal;
 use crate::cause::{Case, Cause, Diagnosis, Limit, Repair, harm_rank, repaired, trigger_of};
 use crate::check::causes::bugs_of_model;
 use crate::engine::events::Observed;
@@ -146,7 +145,7 @@ fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
         .map(|finding| finding.name)
         .chain(repairs.iter().map(String::as_str))
         .chain(properties.iter().map(|property| custom.subject.property_name(property.id)))
-        .chain(internal(custom).has_goals().then_some(fair::NAME))
+        .chain(custom.subject.has_goals().then_some(fair::NAME))
         .chain(["new"])
         .collect();
     if known.contains(&name) || name.starts_with("limit-") || name.starts_with("permitted-") {

@@ -37,13 +37,12 @@ pub(super) fn completed(text: &str, registry: &Registry) -> Result<(String, Vec<
 /// another property.
 fn search(lab: &Lab<'_>, about: &str, question: &Question, property: usize) -> Option<Case> {
     let subject = lab.registry.customize(question).ok()?.subject;
-    let model = subject.internal()?;
     let is_limit = about.starts_with("limit-");
-    let sample = |seed| model.sample(&Indices(vec![0]), &mut Random::new(0, seed), SAMPLE_STEPS, 0, &lab.limits);
+    let sample = |seed| subject.sample(&Indices(vec![0]), &mut Random::new(0, seed), SAMPLE_STEPS, 0, &lab.limits);
     let violations =
         (0..SAMPLES).flat_map(|seed| sample(seed).violations).filter(|(own, _)| is_limit || *own == property);
     let walked = violations
-        .filter_map(|(own, path)| lab.case(question.clone(), own, &model.shortened(&model.script(&path), own)));
+        .filter_map(|(own, path)| lab.case(question.clone(), own, &subject.shortened(&subject.script(&path), own)));
     let shortest = lab.searched(question.clone(), property, &Limits { states: Some(STATES), ..Limits::default() });
     let fits = |case: &Case| !is_limit || Limit::fitting(case).any(|limit| limit.name() == about);
     shortest.into_iter().chain(walked).find(fits)

@@ -64,7 +64,7 @@ fn limit_shown(limit: &Limit, steps: &Record, release: KafkaRelease, registry: &
     let base = Name { variant: &version, ..Name::of(&stored.base) }.to_string();
     let question = Question { base, rules: Release::of(protocol, &version)?.fixes(), ..stored };
     let property = subject.find_property(&steps.property).ok()?;
-    let script = subject.internal()?.script(&steps.path.parse().ok()?);
+    let script = subject.script(&steps.path.parse().ok()?);
     let limits = Limits { states: Some(EVIDENCE_STATES), ..Limits::default() };
     let case = lab.case(question.clone(), property, &script).or_else(|| lab.searched(question, property, &limits))?;
     let fits = Limit::fitting(&case).any(|other| other.name() == limit.name());
@@ -81,7 +81,7 @@ pub(super) fn shown(finding: &Finding, release: KafkaRelease, registry: &Registr
         (registry.find(finding.configuration).ok()?, Lab::quick(registry), release.to_string());
     let base = Name { variant: &version, ..Name::of(finding.configuration) }.to_string();
     let property = subject.find_property(finding.properties[0]).ok()?;
-    let script = subject.internal()?.script(&finding.path.parse().expect("a finding has a valid path"));
+    let script = subject.script(&finding.path.parse().expect("a finding has a valid path"));
     // Another bug of the release could hide this one, or cause the same violation.
     let rules = Release::of(finding.notes.protocol, &version)?.fixes();
     let question = Question { base, rules, ..Question::default() };

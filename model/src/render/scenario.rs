@@ -33,8 +33,7 @@ pub(crate) fn main_violation(subject: &dyn Subject, path: &Indices, preferred: O
 
 /// The actions that can follow `path`, each with its index.
 pub(crate) fn next_actions(subject: &dyn Subject, path: &Indices) -> Result<Vec<(usize, String)>, RenderError> {
-    let unlisted = || RenderError::Trace(format!("{} does not list its actions", subject.name()));
-    let all = subject.internal().ok_or_else(unlisted)?.next_actions(path)?;
+    let all = subject.next_actions(path)?;
     // Two messages can differ only in what their text leaves out, such as the connection that they belong to.
     let distinct = |(index, action): (usize, &String)| {
         let count = |some: &[String]| some.iter().filter(|other| *other == action).count();
@@ -62,12 +61,12 @@ pub(crate) fn results(subject: &dyn Subject, path: &Indices) -> Vec<String> {
 
 /// Says if the path violates nothing, and which properties an event has switched off.
 pub(crate) fn unviolated(subject: &dyn Subject, path: &Indices) -> Vec<String> {
-    let Some((story, internal)) = subject.story(path).zip(subject.internal()) else { return Vec::new() };
+    let Some(story) = subject.story(path) else { return Vec::new() };
     let (mut sentences, violated) = (Vec::new(), first_violations(&story));
     if violated.is_empty() {
         sentences.push("This path violates no property.".to_owned());
     }
-    let rest = Unviolated::new(subject, Facts { failed: 0, ..internal.facts_after(&internal.script(path)) }, false);
+    let rest = Unviolated::new(subject, Facts { failed: 0, ..subject.facts_after(&subject.script(path)) }, false);
     let mut unchecked = BTreeMap::<_, Vec<_>>::new();
     for property in subject.properties().iter().filter(|property| !violated.contains_key(property.id)) {
         if let Standing::Conditional(when) | Standing::NotChecked(when) = rest.standing(property.id) {

@@ -71,8 +71,8 @@ pub(crate) fn question_named(name: &str, registry: &Registry) -> Result<Question
 pub(crate) fn mistake_in(registry: &Registry, told: Told<'_>, diagnosis: Option<&Diagnosis>) -> Mistake {
     let (mistake, Told { subject, path, property, .. }) = (Mistake::of(registry, told, diagnosis), told);
     let has_no_spare_step = || {
-        subject.internal().zip(subject.find_property(property).ok()).is_some_and(|(model, index)| {
-            model.replayed(&model.shortened(&model.script(path), index)).steps() >= path.steps()
+        subject.find_property(property).is_ok_and(|index| {
+            subject.replayed(&subject.shortened(&subject.script(path), index)).steps() >= path.steps()
         })
     };
     let is_run_of = |bug: &NamedBug, run: &BugRun| {

@@ -47,7 +47,7 @@ impl NamedBug {
         let newer = release.bugs().filter(|other| other.protocol == *protocol && !other.affects(start));
         let newer = newer.filter(|other| Repair::of_bug(other).is_some() && !other.is_withdrawn());
         question.rules.extend(newer.map(|other| (other.id.clone(), "undone".to_owned())));
-        let script = own.internal()?.stored_script(&path).ok()?;
+        let script = own.stored_script(&path).ok()?;
         Lab::quick(registry).case(question, own.find_property(shortest.property).ok()?, &script)
     }
 }

@@ -50,8 +50,9 @@ impl Storyline {
                 let step = self.step_named(*index);
                 format!("{step} is played as in Kafka {release}. Before that, {before}, so later steps can differ.")
             }));
-            let model = subject.internal().filter(|_| played.stuck.is_none());
-            warnings.extend(model.and_then(|model| model.left_undone(&played.calm.path)));
+            if played.stuck.is_none() {
+                warnings.extend(subject.left_undone(&played.calm.path));
+            }
         }
         Told { played, impossible, limit, warnings }
     }
@@ -109,14 +110,14 @@ impl Storyline {
         subject: &dyn Subject,
         Played { calm, .. }: &Played,
     ) -> Option<Impossible> {
-        let (model, event) = (subject.internal()?, self.steps[index].event()?);
+        let event = self.steps[index].event()?;
         let needs_leader = matches!(event.verb, "produce" | "shrink_isr" | "finish_fetch" | "elect");
         let broker = *event.arguments.first().filter(|_| needs_leader)?;
-        let moves = model.moves_on(&calm.path);
+        let moves = subject.moves_on(&calm.path);
         let at = moves.iter().rposition(|step| step.verb == "elect" || step.effect.is_some())?;
         let election = moves[at].effect.as_deref().filter(|election| election.has_rival(broker))?;
         let tells = |(start, step): (&usize, &Step)| *start == at && step.event().is_some_and(|one| one.fits(election));
-        let is_refused = matches!(model.why_not(&calm.path, event.verb, &event.arguments)?.by, By::Check(_));
+        let is_refused = matches!(subject.why_not(&calm.path, event.verb, &event.arguments)?.by, By::Check(_));
         (is_refused && !calm.starts.iter().zip(&self.steps).any(tells)).then(|| {
             let reason = format!(
                 "its controller chose {} among several replicas, in alphabetical order. `elect: {broker}` chooses another",
@@ -128,15 +129,15 @@ impl Storyline {
     }
 
     fn forbidden(&self, index: usize, subject: &dyn Subject, played: &Played) -> Impossible {
-        let (model, path) = (subject.internal().expect("a story has a model"), &played.calm.path);
+        let path = &played.calm.path;
         let event = self.steps[index].event().expect("only an event can be impossible");
-        let obstacle = model.why_not(path, event.verb, &event.arguments).expect("the model has stories");
+        let obstacle = subject.why_not(path, event.verb, &event.arguments).expect("the model has stories");
         let check = match obstacle.by {
             By::Check(method) => Some(format!("Current Kafka refuses step {} in `{method}`.", index + 1)),
             By::Story => None,
             By::Limit | By::NoEffect => unreachable!("the search has dealt with every other obstacle"),
         };
-        let moves = model.next_moves(path);
+        let moves = subject.next_moves(path);
         let effects = moves.iter().filter(|one| one.is_routine).filter_map(|one| one.effect.as_deref());
         let possible: IndexSet<_> =
             effects.chain(&moves).map(|one| format!("`{}`", self.vocabulary.written(one))).collect();
@@ -172,7 +173,7 @@ impl Storyline {
     }
 
     fn idle_events(&self, subject: &dyn Subject, Played { calm, idle: skipped, .. }: &Played) -> Vec<String> {
-        let moves = subject.internal().expect("a story has a model").moves_on(&calm.path);
+        let moves = subject.moves_on(&calm.path);
         let events = calm
             .starts
             .iter()

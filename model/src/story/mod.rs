@@ -221,7 +221,7 @@ impl Retelling for Storyline {
         let question = self.in_bounds(design);
         let subject = lab.registry.customize(&question).ok()?.subject;
         let run = self.play(subject.as_ref(), &lab.limits).violations.remove(&property)?;
-        Some((question, subject.internal()?.script(&run.path)))
+        Some((question, subject.script(&run.path)))
     }
 }
 

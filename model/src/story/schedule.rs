@@ -84,7 +84,7 @@ impl Storyline {
             turn: &|index, step| schedule.turn(index, step),
             release: oldest_release(&self.given),
         };
-        let played = subject.internal().and_then(|model| model.play(&plot, limits));
+        let played = subject.play(&plot, limits);
         let (used_holds, waits) = (schedule.used_holds.take(), schedule.waits.take());
         Play { played: played.expect("a model with verbs plays stories"), used_holds, waits, ended }
     }

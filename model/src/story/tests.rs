@@ -118,10 +118,8 @@ fn every_step_of_a_model_reads_back_as_itself() {
         let (mut moves, mut bounds) = (IndexSet::new(), IndexSet::new());
         let own = registry.subjects().filter(|one| one.name().starts_with(&format!("{model}/")));
         for subject in own.filter(|one| bounds.insert(one.name().rsplit('/').next())) {
-            let internal = subject.internal().expect("a model");
-            let path = internal.random_path(1, 0, 25);
-            moves
-                .extend((1..=path.0.len()).flat_map(|length| internal.next_moves(&Indices(path.0[..length].to_vec()))));
+            let path = subject.random_path(1, 0, 25);
+            moves.extend((1..=path.0.len()).flat_map(|length| subject.next_moves(&Indices(path.0[..length].to_vec()))));
         }
         assert!(moves.len() > vocabulary.verbs.len());
         for one in moves {

@@ -31,8 +31,7 @@ fn a_check_reports_the_shortest_steps() {
 fn the_panic_of_a_walk_has_its_configuration_and_its_steps() {
     WRONG_DESK.set(Rule::Naive);
     let subject = registry().resolve("toy/careless/one-ask").expect("a configuration");
-    let model = subject.internal().expect("a model");
-    let walks = || model.sample(&Indices(vec![0]), &mut Random::new(0, 0), 1000, 0, &Limits::default()).walks;
+    let walks = || subject.sample(&Indices(vec![0]), &mut Random::new(0, 0), 1000, 0, &Limits::default()).walks;
     let failed = FailedAssertion::of(&*catch_unwind(AssertUnwindSafe(walks)).expect_err("the assertion fails"));
     assert_eq!(failed.configuration, subject.name());
     assert!(failed.steps.len() >= 4 && failed.steps[failed.steps.len() - 1].starts_with("Ask of"), "{failed}");

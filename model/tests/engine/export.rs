@@ -1,5 +1,6 @@
 //! `export` and `export --check` on the toy protocol.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -244,4 +245,68 @@ fn a_check_without_any_trace_fails() {
     let directory = tempfile::tempdir().expect("a directory");
     let report = verify(&Registry::default(), &options(directory.path()), Prove::Smoke).expect("checked");
     assert_eq!(report.exit_code(), 1);
+}
+
+#[test]
+fn the_check_ignores_citations_and_the_schema_number_but_not_the_title() {
+    let directory = exported();
+    let file = trace(directory.path(), "refused");
+    let text = fs::read_to_string(&file).expect("a file");
+    assert!(text.contains("schema: 1") && text.contains("a toy"), "{text}");
+    let stored = text.replace("schema: 1", "schema: 0").replace("a toy", "another page");
+    fs::write(&file, &stored).expect("written");
+    assert_eq!(check(directory.path()).faults, Vec::<String>::new());
+
+    fs::write(&file, stored.replace("title: refused", "title: other")).expect("written");
+    let faults = check(directory.path()).faults;
+    assert!(
+        faults.len() == 1 && faults[0].contains("refused.yaml:") && faults[0].contains("title: other"),
+        "{faults:?}"
+    );
+}
+
+/// The files that `export --check` misses in an empty directory, which are those that the glob selects.
+fn selected(registry: &Registry, glob: Option<&str>) -> BTreeSet<String> {
+    let directory = tempfile::tempdir().expect("a directory");
+    let (root, globs) = (directory.path().to_owned(), glob.into_iter().map(str::to_owned).collect());
+    let options = Options { globs, directory: root.clone(), goals: root, ..options(directory.path()) };
+    let faults = verify(registry, &options, Prove::Smoke).expect("checked").faults;
+    let prefix = format!("{}/", directory.path().display());
+    faults.iter().filter_map(|fault| Some(fault.strip_prefix(&prefix)?.split_once(".yaml")?.0.to_owned())).collect()
+}
+
+#[test]
+fn a_wider_pattern_selects_all_that_a_narrower_one_does() {
+    let registry = Registry::shipped();
+    let all = selected(&registry, None);
+    for patterns in [
+        ["fencing/classic-group/*rejoining*", "fencing/*rejoining*", "fencing"],
+        ["replication/*finding/elr-on*", "replication/*finding*", "*finding*"],
+        ["replication/convergence/clean/*-hw-0", "replication/convergence/*-0", "replication/*"],
+        ["replication/gaps/*-twin", "*-twin", "*"],
+    ] {
+        let [narrow, wide, widest] = patterns.map(|glob| selected(&registry, Some(glob)));
+        assert!(!narrow.is_empty() && narrow.is_subset(&wide), "{patterns:?}");
+        assert!(wide.is_subset(&widest) && widest.is_subset(&all), "{patterns:?}");
+    }
+}
+
+#[test]
+fn one_pattern_writes_and_checks_the_traces_of_several_models_and_the_cases() {
+    let (registry, directory) = (Registry::shipped(), tempfile::tempdir().expect("a directory"));
+    let ids = [
+        "replication/controller/model/finding/elr-on-strands-partition",
+        "replication/convergence/clean/leader-0-follower-00-hw-0",
+    ];
+    let globs =
+        ["replication/*finding/elr-on*", "replication/*/clean/leader-0-follower-00-*"].map(str::to_owned).into();
+    let options = Options { globs, ..options(directory.path()) };
+    assert_eq!(export::export(&registry, &options).expect("exported").exit_code(), 0);
+    assert_eq!(verify(&registry, &options, Prove::Smoke).expect("checked").exit_code(), 0);
+    for id in ids {
+        let file = options.directory.join(format!("{id}.yaml"));
+        let text = fs::read_to_string(&file).expect("it was written");
+        fs::write(&file, text.replace("title: ", "title: An edit of ")).expect("written");
+    }
+    assert_eq!(verify(&registry, &options, Prove::Smoke).expect("checked").faults.len(), ids.len());
 }

@@ -356,7 +356,7 @@ impl<const DEAD: bool> Catalogue for AnyToy<DEAD> {
     }
 }
 
-fn document<P: Protocol>(id: &TraceId, title: &str, origin: Origin, world: &World<P>, walk: &Walk<P>) -> Document {
+fn document<P: Protocol>(header: Header, world: &World<P>, walk: &Walk<P>) -> Document {
     let steps: Vec<_> = walk
         .windows(2)
         .filter_map(|pair| {
@@ -376,17 +376,10 @@ fn document<P: Protocol>(id: &TraceId, title: &str, origin: Origin, world: &Worl
         .collect();
     Document::Fencing(Trace {
         header: Header {
-            // The trace format accepts only the real protocols, so toy traces use fencing ids.
-            id: if id.as_str().starts_with("fencing/") { id.clone() } else { self::id(&format!("fencing/{id}")) },
-            title: title.to_owned(),
-            protocol: TraceProtocol::Fencing,
             variant: "kafka-4.4".to_owned(),
-            mutant: None,
-            holds_for: Vec::new(),
-            origin,
-            twin: None,
-            rests_on: Vec::new(),
+            holds_for: vec!["kafka-4.4".to_owned()],
             decisive: Some(steps.len()),
+            ..header
         },
         body: Body::Behaviour(Behaviour {
             configure: Configure {
@@ -402,36 +395,19 @@ fn document<P: Protocol>(id: &TraceId, title: &str, origin: Origin, world: &Worl
     })
 }
 
-fn unset() -> Origin {
-    Origin::Written { source: "set by the exporter".to_owned() }
-}
-
 impl<const DEAD: bool> Exported for AnyToy<DEAD> {
+    // The trace format accepts only the real protocols.
+    const TRACES: TraceProtocol = TraceProtocol::Fencing;
+    const ERRORS: &'static [KafkaError] = &[KafkaError::StaleMemberEpoch];
+
     fn unreached(label: &str) -> Option<&'static str> {
         (label == "message lost").then_some("nobody looks for it")
     }
-    fn errors() -> &'static [KafkaError] {
-        &[KafkaError::StaleMemberEpoch]
+    fn trace(header: Header, _: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        Ok(document(header, world, walk))
     }
-    fn trace(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
-        Ok(document(&goal.id, &goal.title, unset(), world, walk))
-    }
-    fn twin(goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
-        let twin = goal.twin.as_ref().ok_or("no twin")?;
+    fn twin(header: Header, goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
         let origin = Origin::Twin { of: goal.id.clone(), configuration: "toy/polite/one-ask".to_owned() };
-        Ok(document(twin, &goal.title, origin, world, &walk[..walk.len() - 1]))
-    }
-    fn holds_for(_: &Document) -> Vec<String> {
-        vec!["kafka-4.4".to_owned()]
-    }
-    fn behaviour(
-        id: TraceId,
-        _: &str,
-        _: u64,
-        _: u64,
-        world: &World<Self>,
-        walk: &Walk<Self>,
-    ) -> Result<Document, String> {
-        Ok(document(&id, "a random behaviour", unset(), world, walk))
+        Ok(document(Header { origin, ..header }, world, &walk[..walk.len() - 1]))
     }
 }

@@ -22,7 +22,7 @@ static REGISTRY: LazyLock<Registry> = LazyLock::new(Registry::shipped);
 
 fn graph(name: &str) -> Graph {
     let subject = REGISTRY.resolve(name).unwrap_or_else(|error| panic!("{name}: {error}"));
-    subject.internal().expect("it is built in").graph(MOST_STATES).unwrap_or_else(|| panic!("{name} is too large"))
+    subject.graph(MOST_STATES).unwrap_or_else(|| panic!("{name} is too large"))
 }
 
 /// Compares a configuration with the same one under these changes, such as `:rule.elr_drains=true`.

@@ -2,6 +2,7 @@
 //! the steps of a trace in `fixtures/written`, which fencepost's reference implementation also replays.
 
 use fencepost_fixtures::trace::Trace;
+use fencepost_fixtures::trace::{Header, Origin};
 use fencepost_fixtures::{Document, corpus};
 use fencepost_model::engine::protocol::Exported;
 use fencepost_model::engine::world::World;
@@ -80,7 +81,9 @@ fn assert_gives(id: &str, variant: &'static str, bounds: Bounds, script: &str) {
     walk.push((state, None));
     let id = format!("consumer/{id}").parse().expect("a valid id");
     let written = corpus::find(&id).expect("a written trace").document;
-    let made = Consumer::behaviour(id, &format!("consumer/{variant}/script"), 0, 0, &world, &walk).expect("a trace");
+    let configuration = format!("consumer/{variant}/script");
+    let origin = Origin::Simulation { configuration, seed: 0, behaviour: 0, path: String::new() };
+    let made = Consumer::trace(Header { origin, ..written.header().clone() }, None, &world, &walk).expect("a trace");
     let body = |document| match document {
         Document::Consumer(Trace { body, .. }) => body,
         _ => panic!("not a consumer trace"),

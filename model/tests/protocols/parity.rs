@@ -46,8 +46,8 @@ fn every_configuration_steps_alike_in_an_actor_model_or_is_refused() {
     for entry in Registry::shipped().protocols {
         let shares_state = ["replication", "consumer", "controller"].contains(&entry.name);
         for (subject, seed) in entry.subjects.iter().flat_map(|subject| (0..12).map(move |seed| (subject, seed))) {
-            let model = subject.internal().expect("it is built in");
-            let result = model.compare_with_actor_model(&model.random_path(seed, 0, if shares_state { 1 } else { 40 }));
+            let result =
+                subject.compare_with_actor_model(&subject.random_path(seed, 0, if shares_state { 1 } else { 40 }));
             let is_refused = result.as_ref().is_err_and(|error| error.contains("cannot express"));
             assert!(if shares_state { is_refused } else { result.is_ok() }, "{}: {result:?}", subject.name());
         }

@@ -3,9 +3,9 @@
 
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
-use fencepost_model::engine::protocol::Exported as _;
 use fencepost_model::protocols::compaction::{self, mutant::Mutant};
 use fencepost_model::protocols::fencing::Fencing;
+use fencepost_model::registry::Registry;
 
 fn trace(id: &str) -> Document {
     corpus::find(&id.parse().expect("a valid id")).expect("a trace of the corpus").document
@@ -30,9 +30,17 @@ fn the_compaction_model_gives_kafkas_results() {
     }
 }
 
+fn passing_variants(document: &Document) -> Vec<&'static str> {
+    let registry = Registry::shipped();
+    let passes = |variant: &&str| {
+        registry.resolve(&format!("fencing/{variant}/general")).expect("a design").passes_trace(document) == Some(true)
+    };
+    fencepost_fixtures::variants::of(document.header().protocol).map(|variant| variant.name).filter(passes).collect()
+}
+
 #[test]
 fn only_the_fixed_variant_accepts_a_repeated_static_join() {
-    assert_eq!(Fencing::holds_for(&trace("fencing/static/static-member-repeats-its-join")), ["assignment-epoch-owned"]);
+    assert_eq!(passing_variants(&trace("fencing/static/static-member-repeats-its-join")), ["assignment-epoch-owned"]);
 }
 
 #[test]
@@ -44,6 +52,6 @@ fn the_fencing_model_gives_the_results_of_fail_overs_with_other_events() {
         "fencing/fail-over/current-epoch-without-a-revocation-epoch",
     ] {
         let document = trace(id);
-        assert_eq!(Fencing::holds_for(&document), document.header().holds_for, "{id}");
+        assert_eq!(passing_variants(&document), document.header().holds_for, "{id}");
     }
 }

@@ -1,5 +1,6 @@
 //! A configuration of any protocol, as the commands see it.
 
+use std::any::Any;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
@@ -7,19 +8,28 @@ use fencepost_fixtures::Document;
 use timely::worker::Worker;
 
 use super::UnknownName;
-use super::internal::Handle;
+use super::custom::{Custom, Question, QuestionError};
+use super::own_question::Wanted;
+use crate::engine::assertion::FailedAssertion;
+use crate::engine::comparison::Graph;
 use crate::engine::condition::ConditionScope;
 use crate::engine::distributed::fingerprint::Width;
 use crate::engine::distributed::live::{Live, Stopped};
 use crate::engine::distributed::settle::Explored;
+use crate::engine::events::Observed;
+use crate::engine::fair::{Runs, Stall};
 use crate::engine::goals::{AimError, MissError, Sought};
 use crate::engine::limits::{Limits, Observer};
 use crate::engine::path::{Indices, PathError};
+use crate::engine::plot::{Move, Obstacle, Played, Plot};
 use crate::engine::protocol::{Aim, Claim, Goal, Protocol, Tier, Walks};
 use crate::engine::runs::{Counted, Order, Shortest};
+use crate::engine::script::{Script, Steering};
 use crate::engine::search::Labels;
+use crate::engine::simulate::Random;
 use crate::engine::story::{FixedStory, Story};
-use crate::engine::survey::StateSpace;
+use crate::engine::survey::{Facts, StateSpace};
+use crate::engine::swarm::Sample;
 
 /// The description of a property, for reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +49,11 @@ impl Property {
     }
 }
 
-/// A configuration of any protocol, as a trait object.
+/// A configuration of any protocol, with the protocol's type hidden.
+///
+/// The commands reach a model only through this trait, so each search is compiled once per model, in this optimised crate.
+/// A path is the [`Indices`] of its actions in one configuration. A [`Script`] holds the actions themselves, and so can be
+/// repeated in another configuration of the same model. A property is given by its index in [`Self::properties`].
 pub trait Subject: Send + Sync {
     /// Returns the full name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
     fn name(&self) -> &str;
@@ -86,55 +100,98 @@ pub trait Subject: Send + Sync {
     ///
     /// The processes of a distributed search compare it, to check that they have the same model.
     fn identity(&self) -> u64;
-    /// Serves Stateright's explorer, and blocks while it runs.
+    /// Serves Stateright's explorer, and blocks while it runs. After the properties, the status has an example for each bit
+    /// of [`Facts::applied`].
     fn serve(&self, address: SocketAddr);
-
     /// The descriptive name of the property with this id.
-    fn property_name(&self, id: &'static str) -> &'static str {
-        id
-    }
+    fn property_name(&self, id: &'static str) -> &'static str;
     /// A path with the picture of each state. Returns `None` if the path does not fit.
-    fn story(&self, _path: &Indices) -> Option<Story> {
-        None
-    }
+    fn story(&self, path: &Indices) -> Option<Story>;
     /// Repeats a path's actions in the fixed variant, if the protocol has one.
-    fn fixed_story(&self, _path: &Indices) -> Option<FixedStory> {
-        None
-    }
+    fn fixed_story(&self, path: &Indices) -> Option<FixedStory>;
     /// Returns the state representation for fencepost's own breadth-first search. With `None`, a check uses
     /// [`Self::count`] and [`Self::shortest`].
-    fn state_space(&self) -> Option<StateSpace> {
-        None
-    }
+    fn state_space(&self) -> Option<StateSpace>;
     /// Like [`Self::shortest`], but with Stateright's checker.
-    fn shortest_by_stateright(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest {
-        self.shortest(property, limits, observer)
-    }
+    fn shortest_by_stateright(&self, property: usize, limits: &Limits, observer: &dyn Observer) -> Shortest;
     /// Returns a copy of this configuration called `name`. It is checked by `walks`, or by an exhaustive search if that
     /// is `None`.
-    fn with_walks(&self, name: String, walks: Option<Walks>) -> Option<Arc<dyn Subject>> {
-        let _ = (name, walks);
-        None
-    }
+    fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn Subject>;
     /// Returns the events after which some properties are not checked, in the order of their bits in
     /// [`Counted::applied`].
-    fn conditions(&self) -> Vec<ConditionScope> {
-        Vec::new()
-    }
-    /// The same configuration under another name, with every property claimed in every state.
-    fn without_conditions(&self, name: String) -> Option<Arc<dyn Subject>> {
-        let _ = name;
-        None
-    }
-    /// Gives fencepost's own commands access to the model.
-    #[doc(hidden)]
-    fn handle(&self) -> Option<Handle<'_>> {
-        None
-    }
+    fn conditions(&self) -> Vec<ConditionScope>;
+    /// The same configuration under another name, with every property claimed in every state. `None` if the model keeps
+    /// its conditions.
+    fn without_conditions(&self, name: String) -> Option<Arc<dyn Subject>>;
     /// The faults that its bounds rule out, in words.
-    fn impossible_faults(&self) -> Vec<&'static str> {
-        Vec::new()
+    fn impossible_faults(&self) -> Vec<&'static str>;
+    /// The actions of a stored path, which may not fit an edited model.
+    fn stored_script(&self, path: &Indices) -> Result<Script, PathError>;
+    /// The actions of a path that this run has found.
+    fn script(&self, path: &Indices) -> Script {
+        self.stored_script(path).expect("the path comes from this configuration")
     }
+    /// The actions that can follow a path, in the explorer's words and order.
+    fn next_actions(&self, path: &Indices) -> Result<Vec<String>, PathError>;
+    /// The same actions in the words of a story, if the model has stories.
+    fn next_moves(&self, path: &Indices) -> Vec<Move>;
+    /// The actions of the path itself in those words.
+    fn moves_on(&self, path: &Indices) -> Vec<Move>;
+    /// Why a story's event cannot follow a path. `None` if the model has no stories.
+    fn why_not(&self, path: &Indices, verb: &str, arguments: &[&str]) -> Option<Obstacle>;
+    /// Any limit of the model that the path has reached.
+    fn limit_after(&self, path: &Indices) -> Option<String>;
+    /// See `Protocol::left_undone`.
+    fn left_undone(&self, path: &Indices) -> Option<String>;
+    /// See `Exported::passes_trace`.
+    fn passes_trace(&self, trace: &fencepost_fixtures::Document) -> Option<bool>;
+    /// Searches the runs that tell a story. `None` if the model has no stories.
+    fn play(&self, plot: &Plot<'_>, limits: &Limits) -> Option<Played>;
+    /// The path of a script, up to its first action that does not exist here.
+    fn replayed(&self, script: &Script) -> Indices;
+    /// See `Registry::shortest_path`.
+    fn shortest_path(&self, limits: &Limits, wanted: Wanted<'_>) -> Shortest;
+    /// See `Script::follow`.
+    fn follow(&self, script: &Script, property: usize) -> Option<Indices>;
+    /// See `Script::steer`.
+    fn steer(&self, script: &Script, property: usize, steering: &mut Steering<'_>) -> Option<Indices>;
+    /// See `Script::shortened`.
+    fn shortened(&self, script: &Script, property: usize) -> Script;
+    /// Repeats a script with the same step numbers.
+    fn repeated(&self, script: &Script) -> Story;
+    /// Takes weighted walks; see `swarm::sample`. `unmet` has the bits of [`Facts::applied`] to look for.
+    fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample;
+    /// True if the model states goals for fair runs.
+    fn has_goals(&self) -> bool;
+    /// Takes weighted walks, and starts fair runs from their states.
+    fn fair_runs(&self, random: &mut Random, steps: usize, limits: &Limits) -> Runs;
+    /// The fair run after a path, if it does not meet a goal.
+    fn stall(&self, path: &Indices) -> Option<Stall>;
+    /// After a search has panicked, looks for the steps that lead there.
+    fn failed_assertion(&self, limits: &Limits) -> Option<FailedAssertion>;
+    /// The faults and the work in all steps that were taken in this configuration. `None` if the model records none.
+    fn observed(&self) -> Option<Observed>;
+    /// Every name that a trigger can use.
+    fn event_names(&self) -> Vec<String>;
+    /// The names of the events in the initial state of a path, and then in each step up to the property's verdict.
+    fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>>;
+    /// The violations, preconditions and left conditions in the state to which a script leads.
+    fn facts_after(&self, script: &Script) -> Facts;
+    /// See `simulate::random_path`.
+    fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices;
+    /// See `parity::compare_path`.
+    fn compare_with_actor_model(&self, path: &Indices) -> Result<(), String>;
+    /// Like [`Self::twin`], with the responses of `fixed` instead of the fixed variant's. `None` if no trace has those steps,
+    /// or if the results are the same.
+    fn twin_in(&self, fixed: &dyn Subject, goal: &Goal, path: &Indices) -> Result<Option<Document>, RenderError>;
+    /// See `Exported::continued_twin`.
+    fn continued_twin(&self, fixed: &dyn Subject, twin: &Document, path: &Indices) -> Option<Document>;
+    /// The model with its rules and bounds.
+    fn protocol(&self) -> &dyn Any;
+    /// All states, for a comparison with other rules. `None` if there are more than `most`.
+    fn graph(&self, most: usize) -> Option<Graph>;
+    /// Changes the bounds of a protocol from another crate.
+    fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError>;
 }
 
 impl dyn Subject + '_ {
@@ -170,4 +227,10 @@ pub enum RenderError {
     /// The protocol cannot express the path as a trace.
     #[error("{0}")]
     Trace(String),
+}
+
+impl From<String> for RenderError {
+    fn from(reason: String) -> Self {
+        Self::Trace(reason)
+    }
 }

@@ -1,5 +1,6 @@
 //! Makes a [`Subject`] of any protocol's configuration.
 
+use std::any::Any;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
@@ -8,26 +9,34 @@ use fencepost_fixtures::trace::Origin;
 use stateright::{Model, Property as Always};
 use timely::worker::Worker;
 
-use super::internal::Handle;
+use super::custom::{self, Custom, Question, QuestionError};
+use super::own_question::{self, Wanted};
 use super::subject::{Property, RenderError, Subject};
-use super::traces::origin;
+use super::traces;
 use crate::drawing::diagram;
+use crate::engine::assertion::{self, FailedAssertion, within};
+use crate::engine::comparison::{Graph, graph_of};
 use crate::engine::condition::ConditionScope;
-use crate::engine::distributed;
 use crate::engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
 use crate::engine::distributed::live::{Live, Stopped};
 use crate::engine::distributed::settle::{Explored, united};
+use crate::engine::events::Observed;
+use crate::engine::fair::{self, Runs, Stall};
 use crate::engine::goals::{self, AimError, MissError, Sought};
 use crate::engine::limits::{Limits, Observer};
 use crate::engine::path::{Indices, PathError, States, walk};
+use crate::engine::plot::{Move, Obstacle, Played, Plot};
 use crate::engine::protocol::{Aim, Claim, Configuration, Exported, Goal, Protocol, Tier, Walks};
+use crate::engine::repeat::Repetition;
 use crate::engine::runs::{self, Counted, Order, Shortest};
+use crate::engine::script::{Script, Steering};
 use crate::engine::search::{self, Labels, Number, Visit};
-use crate::engine::simulate::random_path;
+use crate::engine::simulate::{Random, random_path};
 use crate::engine::story::{FixedStory, Story};
-use crate::engine::survey::{Request, StateSpace, Survey};
-use crate::engine::walks;
+use crate::engine::survey::{Facts, Request, StateSpace, Survey};
+use crate::engine::swarm::{self, Choice, Sample};
 use crate::engine::world::{World, WorldState};
+use crate::engine::{distributed, parity, walks};
 
 /// The number of states that [`Subject::identity`] hashes.
 const FIRST_STATES: usize = 300;
@@ -36,20 +45,24 @@ const FIRST_STATES: usize = 300;
 pub(super) struct Typed<P>(pub(super) Configuration<P>, pub(super) fn(&P) -> StateSpace);
 
 impl<P: Protocol> Typed<P> {
+    fn world(&self) -> World<P> {
+        World::new(self.0.protocol.clone())
+    }
+
     fn walked(&self, path: &Indices) -> Result<(World<P>, States<P>), PathError> {
-        let world = World::new(self.0.protocol.clone());
+        let world = self.world();
         let states = walk(&world, path)?;
         Ok((world, states))
     }
 
     /// Has each property as `always`, and then each precondition and each condition as `sometimes`. Callers rely on this
     /// order.
-    pub(super) fn observing_world(&self) -> World<P> {
+    fn observing_world(&self) -> World<P> {
         let claims = || self.0.protocol.properties().iter();
         let hold = claims().map(|claim| Always::always(claim.id, claim.holds));
         let apply = claims().map(|claim| Always::sometimes(claim.id, claim.applies));
         let leave = self.0.protocol.conditions().iter().map(|one| Always::sometimes(one.scope.outside, one.is_left));
-        World { properties: hold.chain(apply).chain(leave).collect(), ..World::new(self.0.protocol.clone()) }
+        World { properties: hold.chain(apply).chain(leave).collect(), ..self.world() }
     }
 }
 
@@ -93,8 +106,8 @@ impl<P: Exported> Subject for Typed<P> {
         self.0.walks.is_none().then(|| self.1(&self.0.protocol).with_walker(&self.0.protocol))
     }
 
-    fn with_walks(&self, name: String, walks: Option<Walks>) -> Option<Arc<dyn Subject>> {
-        Some(Arc::new(Self(Configuration { name, walks, ..self.0.clone() }, self.1)))
+    fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn Subject> {
+        Arc::new(Self(Configuration { name, walks, ..self.0.clone() }, self.1))
     }
 
     fn conditions(&self) -> Vec<ConditionScope> {
@@ -105,10 +118,6 @@ impl<P: Exported> Subject for Typed<P> {
         let protocol = self.0.protocol.without_conditions();
         let dropped = protocol.conditions().is_empty();
         dropped.then(|| Arc::new(Self(Configuration { name, protocol, ..self.0.clone() }, self.1)) as _)
-    }
-
-    fn handle(&self) -> Option<Handle<'_>> {
-        Some(Handle(self))
     }
 
     fn impossible_faults(&self) -> Vec<&'static str> {
@@ -185,30 +194,35 @@ impl<P: Exported> Subject for Typed<P> {
 
     fn trace(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError> {
         let (world, states) = self.walked(path)?;
-        let mut document = P::trace(goal, &world, &states).map_err(RenderError::Trace)?;
-        let header = document.header_mut();
-        header.twin.clone_from(&goal.twin);
-        header.origin = origin(goal, &self.0.name, path);
-        document.header_mut().holds_for = P::holds_for(&document);
-        Ok(document)
+        Ok(P::trace(traces::of_goal::<P>(goal, path)?, Some(goal), &world, &states)?)
     }
 
     fn twin(&self, goal: &Goal, path: &Indices) -> Result<Document, RenderError> {
         let (world, states) = self.walked(path)?;
-        let mut document = P::twin(goal, &world, &states).map_err(RenderError::Trace)?;
-        document.header_mut().holds_for = P::holds_for(&document);
-        Ok(document)
+        Ok(P::twin(traces::of_twin::<P>(goal)?, goal, &world, &states)?)
+    }
+
+    fn twin_in(&self, fixed: &dyn Subject, goal: &Goal, path: &Indices) -> Result<Option<Document>, RenderError> {
+        let other =
+            fixed.protocol().downcast_ref::<P>().ok_or_else(|| "the fix belongs to another model".to_owned())?;
+        let (world, states) = self.walked(path)?;
+        let header = traces::of_twin_in::<P>(fixed.name(), goal, path)?;
+        let mut twin = P::twin_in(&World::new(other.clone()), header, goal, &world, &states)?;
+        if let Some(twin) = &mut twin {
+            twin.header_mut().origin = Origin::Twin { of: goal.id.clone(), configuration: fixed.name().to_owned() };
+        }
+        Ok(twin)
+    }
+
+    fn continued_twin(&self, fixed: &dyn Subject, twin: &Document, path: &Indices) -> Option<Document> {
+        let (world, states) = self.walked(path).ok()?;
+        P::continued_twin(&World::new(fixed.protocol().downcast_ref::<P>()?.clone()), twin, &world, &states)
     }
 
     fn simulated(&self, seed: u64, number: u64, depth: usize) -> Result<Document, RenderError> {
-        let path = random_path(&self.0.protocol, seed, number, depth);
+        let path = self.random_path(seed, number, depth);
         let (world, states) = self.walked(&path)?;
-        let id = (self as &dyn Subject).behaviour_id(seed, number)?;
-        let mut document = P::behaviour(id, &self.0.name, seed, number, &world, &states).map_err(RenderError::Trace)?;
-        document.header_mut().origin =
-            Origin::Simulation { configuration: self.0.name.clone(), seed, behaviour: number, path: path.to_string() };
-        document.header_mut().holds_for = P::holds_for(&document);
-        Ok(document)
+        Ok(P::trace(traces::of_random_path::<P>(self.name(), seed, number, &path)?, None, &world, &states)?)
     }
 
     fn spread(&self, worker: &mut Worker, width: Width, live: &Live) -> Result<Explored, Stopped> {
@@ -236,14 +250,167 @@ impl<P: Exported> Subject for Typed<P> {
         let ids = self.0.protocol.properties().iter().map(|claim| claim.id).collect::<Vec<_>>();
         let mut first =
             First(format!("{} {:?} {ids:?}", self.0.name, self.0.protocol).into_bytes(), Encoder::default());
-        search::search(&World::new(self.0.protocol.clone()), FIRST_STATES, &Limits::default(), &mut first);
+        search::search(&self.world(), FIRST_STATES, &Limits::default(), &mut first);
         <u64 as Fingerprint>::of(&first.0)
     }
 
+    fn stored_script(&self, path: &Indices) -> Result<Script, PathError> {
+        Script::of(&self.world(), path)
+    }
+
+    fn next_actions(&self, path: &Indices) -> Result<Vec<String>, PathError> {
+        let (world, mut actions) = (self.world(), Vec::new());
+        world.actions(&walk(&world, path)?[path.steps()].0, &mut actions);
+        Ok(actions.iter().map(|action| world.format_action(action)).collect())
+    }
+
+    fn next_moves(&self, path: &Indices) -> Vec<Move> {
+        let Some(verbs) = P::VERBS else { return Vec::new() };
+        let (world, mut actions) = (self.world(), Vec::new());
+        let state = &walk(&world, path).expect("the path comes from this configuration")[path.steps()].0;
+        world.actions(state, &mut actions);
+        actions.iter().map(|action| (verbs.name)(&world, state, action)).filter(|step| !step.is_blocked).collect()
+    }
+
+    fn moves_on(&self, path: &Indices) -> Vec<Move> {
+        let (Some(verbs), world) = (P::VERBS, self.world()) else { return Vec::new() };
+        let states = walk(&world, path).expect("the path comes from this configuration");
+        states.iter().filter_map(|(state, action)| Some((verbs.name)(&world, state, action.as_ref()?))).collect()
+    }
+
+    fn why_not(&self, path: &Indices, verb: &str, arguments: &[&str]) -> Option<Obstacle> {
+        Some(P::VERBS?.why_not(&self.0.protocol, &walk(&self.world(), path).ok()?[path.steps()].0, verb, arguments))
+    }
+
+    fn limit_after(&self, path: &Indices) -> Option<String> {
+        let obstacle =
+            (P::VERBS?.obstacle)(&self.0.protocol, &walk(&self.world(), path).ok()?[path.steps()].0, "", &[]);
+        obstacle.map(|obstacle| obstacle.reason)
+    }
+
+    fn left_undone(&self, path: &Indices) -> Option<String> {
+        self.0.protocol.left_undone(&walk(&self.world(), path).ok()?[path.steps()].0.actors)
+    }
+
+    fn passes_trace(&self, trace: &fencepost_fixtures::Document) -> Option<bool> {
+        self.0.protocol.passes_trace(trace)
+    }
+
+    fn play(&self, plot: &Plot<'_>, limits: &Limits) -> Option<Played> {
+        Some((P::VERBS?.play)(&self.0.protocol, plot, limits))
+    }
+
+    fn replayed(&self, script: &Script) -> Indices {
+        let world = self.world();
+        let index = |(state, action): (_, Option<_>)| {
+            let mut enabled = Vec::new();
+            world.actions(&state, &mut enabled);
+            enabled.iter().position(|other| Some(*other) == action)
+        };
+        let states = Repetition::aligned(&world, &script.actions(&self.0.protocol));
+        Indices([0].into_iter().chain(states.into_iter().map_while(index)).collect())
+    }
+
+    fn shortest_path(&self, limits: &Limits, wanted: Wanted<'_>) -> Shortest {
+        own_question::shortest_path(&self.world(), limits, wanted)
+    }
+
+    fn follow(&self, script: &Script, property: usize) -> Option<Indices> {
+        within(&self.0.name, || script.follow(&self.world(), property))
+    }
+
+    fn steer(&self, script: &Script, property: usize, steering: &mut Steering<'_>) -> Option<Indices> {
+        within(&self.0.name, || script.steer(&self.world(), property, steering))
+    }
+
+    fn shortened(&self, script: &Script, property: usize) -> Script {
+        within(&self.0.name, || script.shortened(&self.world(), property))
+    }
+
+    fn repeated(&self, script: &Script) -> Story {
+        Story::new(&self.0.protocol, &Repetition::aligned(&self.world(), &script.actions(&self.0.protocol)))
+    }
+
+    fn sample(&self, start: &Indices, random: &mut Random, steps: usize, unmet: u64, limits: &Limits) -> Sample {
+        let wanted = Facts { failed: u64::MAX, applied: unmet };
+        within(&self.0.name, || swarm::sample(&self.world(), (start, Choice::Weighted), random, steps, wanted, limits))
+    }
+
+    fn has_goals(&self) -> bool {
+        P::FAIRNESS.is_some()
+    }
+
+    fn fair_runs(&self, random: &mut Random, steps: usize, limits: &Limits) -> Runs {
+        let (world, start) = (self.world(), (&Indices(vec![0]), Choice::Weighted));
+        within(&self.0.name, || {
+            let walks = swarm::sample(&world, start, random, steps, Facts::default(), limits).paths;
+            fair::sample(&world, &walks, random)
+        })
+    }
+
+    fn stall(&self, path: &Indices) -> Option<Stall> {
+        let world = self.world();
+        fair::describe(&world, &walk(&world, path).ok()?[path.steps()].0)
+    }
+
+    fn failed_assertion(&self, limits: &Limits) -> Option<FailedAssertion> {
+        assertion::find(&self.world(), &self.0.name, limits)
+    }
+
+    fn observed(&self) -> Option<Observed> {
+        self.0.protocol.events().map(|events| events.observed(&self.0.protocol))
+    }
+
+    fn event_names(&self) -> Vec<String> {
+        self.0.protocol.events().map(|events| events.names(&self.0.protocol)).unwrap_or_default()
+    }
+
+    fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>> {
+        let states = walk(&self.world(), path).expect("the path comes from this configuration");
+        let model = &self.0.protocol;
+        let id = if property == fair::PROPERTY { fair::NAME } else { model.properties()[property].id };
+        model.events().map(|events| events.of_path(model, &states, id)).unwrap_or_default()
+    }
+
+    fn facts_after(&self, script: &Script) -> Facts {
+        let world = self.world();
+        let states = Repetition::aligned(&world, &script.actions(&self.0.protocol));
+        Facts { failed: u64::MAX, applied: u64::MAX }.of(&world, &states[states.len() - 1].0)
+    }
+
     fn serve(&self, address: SocketAddr) {
-        let mut world = World::new(self.0.protocol.clone());
-        let claims = self.0.protocol.properties().iter();
-        world.properties = claims.map(|claim| Always::always(claim.id, claim.holds)).collect();
+        let mut world = self.observing_world();
+        // Stateright finds a property's result by its name. The process serves one model, so this leaks only once.
+        for (index, example) in world.properties.iter_mut().enumerate().skip(self.0.protocol.properties().len()) {
+            example.name = format!("example {index}").leak();
+        }
         world.checker().serve(address);
+    }
+
+    fn random_path(&self, seed: u64, number: u64, depth: usize) -> Indices {
+        random_path(&self.0.protocol, seed, number, depth)
+    }
+
+    fn protocol(&self) -> &dyn Any {
+        &self.0.protocol
+    }
+
+    fn compare_with_actor_model(&self, path: &Indices) -> Result<(), String> {
+        parity::compare_path(&self.0.protocol, path)
+    }
+
+    fn graph(&self, most: usize) -> Option<Graph> {
+        graph_of(&self.0.protocol, most)
+    }
+
+    fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError> {
+        let (mut protocol, mut name) = (self.0.protocol.clone(), self.0.name.clone());
+        custom::apply(question, &mut protocol.adjustable(), &mut [])?;
+        let bounds = custom::about(protocol.adjustable());
+        custom::append_changes(&mut name, "", &custom::about(self.0.protocol.clone().adjustable()), &bounds);
+        let protocol = protocol.adjusted().map_err(QuestionError::Invalid)?;
+        let tier = if name == self.0.name { self.0.tier } else { Tier::Full };
+        let subject = Arc::new(Self(Configuration { name, tier, protocol, ..self.0.clone() }, self.1));
+        Ok(Custom::without_rules(subject, P::NAME, bounds))
     }
 }

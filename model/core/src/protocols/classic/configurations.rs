@@ -110,9 +110,8 @@ impl Catalogue for Classic {
         })
     }
 
-    /// The traces have format version 1, so [`Tunable::open_goals`] lists them.
     fn goals() -> Vec<Goal> {
-        Vec::new()
+        super::export::goals()
     }
 }
 
@@ -141,10 +140,6 @@ impl Tunable for Classic {
                 rules: json!(KAFKA_RULES),
             },
         ]
-    }
-
-    fn open_goals() -> Vec<Goal> {
-        super::export::goals()
     }
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {

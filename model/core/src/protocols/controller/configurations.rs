@@ -133,9 +133,8 @@ impl Catalogue for Controller {
         })
     }
 
-    /// The traces have format version 1, so [`Tunable::open_goals`] lists them.
     fn goals() -> Vec<Goal> {
-        Vec::new()
+        super::export::goals()
     }
 }
 
@@ -161,10 +160,6 @@ impl Tunable for Controller {
                 rules: json!(ControllerRules::FIXED),
             },
         ]
-    }
-
-    fn open_goals() -> Vec<Goal> {
-        super::export::goals()
     }
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {

@@ -119,9 +119,8 @@ impl Catalogue for Gaps {
         })
     }
 
-    /// The traces have format version 1, so [`Tunable::open_goals`] lists them.
     fn goals() -> Vec<Goal> {
-        Vec::new()
+        super::export::goals()
     }
 }
 
@@ -147,10 +146,6 @@ impl Tunable for Gaps {
                 rules: json!(Rules::FIXED),
             },
         ]
-    }
-
-    fn open_goals() -> Vec<Goal> {
-        super::export::goals()
     }
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {

@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 
 use crate::engine::events::Fault;
 use crate::engine::keys::Key;
-use crate::engine::protocol::{Configuration, Exported, Goal};
+use crate::engine::protocol::{Configuration, Exported};
 
 pub trait Tunable: Exported {
     type Bounds;
@@ -29,10 +29,6 @@ pub trait Tunable: Exported {
     /// The configurations whose bounds a name can select.
     fn templates() -> Vec<Configuration<Self>> {
         Self::configurations()
-    }
-    /// Like `Catalogue::goals`, for traces of format version 1. Released programs expect only version 0 there.
-    fn open_goals() -> Vec<Goal> {
-        Vec::new()
     }
     /// Returns each planted bug (mutant) with its name and summary. The first entry stands for no bug.
     fn mutants() -> Vec<(Self::Mutant, String, &'static str)>;

@@ -196,9 +196,8 @@ impl Catalogue for Tiering {
         })
     }
 
-    /// The traces have format version 1, so [`Tunable::open_goals`] lists them.
     fn goals() -> Vec<Goal> {
-        Vec::new()
+        super::export::goals()
     }
 }
 
@@ -224,10 +223,6 @@ impl Tunable for Tiering {
                 rules: json!(Rules::FIXED),
             },
         ]
-    }
-
-    fn open_goals() -> Vec<Goal> {
-        super::export::goals()
     }
 
     fn mutants() -> Vec<(Mutant, String, &'static str)> {

@@ -8,7 +8,7 @@ use std::fmt::{self, Debug};
 use std::hash::Hash;
 
 use fencepost_fixtures::Document;
-use fencepost_fixtures::trace::TraceId;
+use fencepost_fixtures::trace::Header;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out};
@@ -216,13 +216,7 @@ impl<M: Module> Catalogue for Tla<M> {
 }
 
 impl<M: Module> Exported for Tla<M> {
-    fn trace(_: &Goal, _: &World<Self>, _: &Walk<Self>) -> Result<Document, String> {
-        Err(NO_TRACE.to_owned())
-    }
-    fn twin(_: &Goal, _: &World<Self>, _: &Walk<Self>) -> Result<Document, String> {
-        Err(NO_TRACE.to_owned())
-    }
-    fn behaviour(_: TraceId, _: &str, _: u64, _: u64, _: &World<Self>, _: &Walk<Self>) -> Result<Document, String> {
+    fn trace(_: Header, _: Option<&Goal>, _: &World<Self>, _: &Walk<Self>) -> Result<Document, String> {
         Err(NO_TRACE.to_owned())
     }
 }

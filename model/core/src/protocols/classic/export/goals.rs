@@ -94,7 +94,7 @@ fn goal(id: &str, configuration: &str, aim: Aim, title: &str) -> Goal {
         title: format!("Classic group: {title}"),
         configuration: format!("classic/{configuration}"),
         aim,
-        rests_on: vec!["docs/classic-groups.md".to_owned()],
+        rests_on: vec!["docs/protocols/classic-groups.md".to_owned()],
         twin: None,
     }
 }

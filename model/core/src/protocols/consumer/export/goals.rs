@@ -90,6 +90,6 @@ const ROWS: &Coverage<Label> = &[
 pub(crate) fn goals() -> Vec<Goal> {
     let mut list = GoalList::new("consumer");
     list.scenario_violations(BROKEN, UNREPAIRED, &Scenarios::of(ORACLE, &[mutant::scenarios]).violations());
-    list.cover_scenarios(ROWS, "docs/consumers.md");
+    list.cover_scenarios(ROWS, "docs/protocols/consumers.md");
     list.goals
 }

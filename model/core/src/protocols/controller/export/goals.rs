@@ -72,7 +72,7 @@ fn goal(id: &str, configuration: &str, aim: Aim, title: &str) -> Goal {
         title: title.to_owned(),
         configuration: format!("controller/{configuration}"),
         aim,
-        rests_on: vec!["docs/controller.md".to_owned()],
+        rests_on: vec!["docs/protocols/controller.md".to_owned()],
     }
 }
 

@@ -59,7 +59,7 @@ fn goal(id: &str, configuration: &str, aim: Aim, title: &str) -> Goal {
         title: format!("Log with gaps: {title}"),
         configuration: format!("gaps/{configuration}"),
         aim,
-        rests_on: vec!["docs/gaps.md".to_owned()],
+        rests_on: vec!["docs/protocols/gaps.md".to_owned()],
     }
 }
 

@@ -28,7 +28,7 @@ impl Exporter for Detailed {
     type Vocabulary = Vocabulary;
     const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Replication;
     const KIP: &'static str = Replication::KIP;
-    const ERRORS: &'static [KafkaError] = Replication::ERRORS;
+    const ERRORS: &'static [KafkaError] = <Replication as Exporter>::ERRORS;
 
     fn has_rules_of(&self, variant: &Variant) -> bool {
         self.model().has_rules_of(variant)
