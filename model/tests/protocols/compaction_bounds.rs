@@ -66,8 +66,8 @@ impl Run {
     }
 
     fn trace(&self) -> export::Behaved {
-        let any = fencepost_fixtures::corpus::find(&"compaction/checkpoint-above-a-lost-end".parse().unwrap()).unwrap();
-        match Compaction::trace(any.document.header().clone(), None, &self.world, &self.walk).unwrap() {
+        let any = fencepost_fixtures::corpus::find("compaction/checkpoint-above-a-lost-end").unwrap();
+        match Compaction::trace(any.header().clone(), None, &self.world, &self.walk).unwrap() {
             Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) => behaviour,
             other => panic!("not a compaction behaviour: {other:?}"),
         }

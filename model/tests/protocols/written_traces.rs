@@ -4,7 +4,6 @@
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
 use fencepost_model::protocols::compaction::{self, mutant::Mutant};
-use fencepost_model::protocols::fencing::Fencing;
 use fencepost_model::registry::Registry;
 
 fn trace(id: &str) -> Document {
