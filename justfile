@@ -36,25 +36,10 @@ finding NAME VERSION="":
 gallery:
     cargo run --release -p fencepost-model -- gallery --out target/gallery
 
-# Show a real broker accepting a late commit.
+# Show a bug on real brokers, such as zombie-commit, deleted-key, missed-deletion or lost-ack.
 [group('bugs in Kafka')]
-demo-zombie-commit:
-    conformance/drivers/kafka-broker/demo zombie-commit
-
-# Show a real broker's cleaner bringing a deleted key back.
-[group('bugs in Kafka')]
-demo-deleted-key:
-    conformance/drivers/kafka-broker/demo deleted-key
-
-# Show real consumers missing the deletion of a value that they read.
-[group('bugs in Kafka')]
-demo-missed-deletion:
-    conformance/drivers/kafka-broker/demo missed-deletion
-
-# Show three real brokers losing acknowledged records.
-[group('bugs in Kafka')]
-demo-lost-ack:
-    conformance/drivers/kafka-broker/demo lost-ack
+demo *ARGS:
+    conformance/drivers/kafka-broker/demo "$@"
 
 # Replay the traces on Kafka's classes, against their expectation list.
 [group('drivers')]
@@ -95,16 +80,6 @@ ci:
 [group('maintenance')]
 lint:
     bash .ci/run format scripts lint deny
-
-# Continue the release pass, and then the other long suites, for some minutes.
-[group('maintenance')]
-due MINUTES="45":
-    bash .ci/run due --minutes {{MINUTES}}
-
-# Run all long suites, which takes hours.
-[group('maintenance')]
-nightly:
-    bash .ci/run nightly
 
 # Regenerate the traces. Read the diff before you commit it.
 [group('maintenance')]

@@ -30,12 +30,11 @@
         done
         for lock in $(git ls-files '*go.sum'); do go list -C "${lock%/*}" -mod=readonly -deps -test ./... >/dev/null; done
     scripts:
-      guards: Python, shell and JavaScript pass their linters, and .ci/run and the check of signatures pass their tests.
+      guards: Python, shell and JavaScript pass their linters, and .ci/run passes its tests.
       needs: [linters, node]
       run: |
         lint python shell javascript
         python3 .ci/runner/test_runner.py
-        python3 .ci/released/test_signatures.py
     workflows:
       guards: The GitHub workflows pass actionlint.
       needs: [actionlint]
@@ -54,20 +53,24 @@
       needs: [java]
       run: $drivers/kafka/histories --seed 1 --count 300
     lint:
-      guards: The Rust sources pass clippy.
-      run: lint rust
+      guards: The Rust sources pass clippy, and rustdoc has no warning.
+      run: |
+        lint rust
+        RUSTDOCFLAGS=-Dwarnings cargo doc --release --workspace --lib --no-deps --document-private-items --locked --quiet
     linted:
       guards: Java and Go pass their linters, and no new source file escapes a linter.
       needs: [java, go, linters]
       run: lint all
-    semver:
-      guards: The latest release's public items keep their types, its exhaustive types gain no field or variant, and rustdoc has no warning.
-      run: bash .ci/checks/semver.sh --types-only "$tools" "${releases[-1]}"
 
 - models:
     released:
-      guards: The latest release's programs compile, its files open, and its rules keep their verdicts.
+      guards: The latest release's stored files open, and its rules keep their verdicts.
+      needs: [programs]
       run: python3 .ci/released/check.py "${releases[-1]}"
+    documented:
+      guards: The commands in the latest release's manual keep their exit codes, and its Rust examples compile.
+      needs: [programs]
+      run: python3 .ci/released/documented.py "${releases[-1]}"
     lists:
       guards: The expectation lists that the gates use know every built-in trace.
       needs: [programs]

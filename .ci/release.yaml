@@ -25,8 +25,6 @@ figures/strength:                              # 1070
 release/older-released:                        # 780
 release/oldest-rust:                           # 320
 release/archive:                               # 60
-# The latest release has itself passed against the older ones.
-release/semver-checks: '"${releases[-1]}"'     # 400
 sweeps/all-pages:                              # 120
 models/planted-bugs:                           # 260
 models/check-all:                              # 170

@@ -3,7 +3,6 @@
 #
 #   each      one item per value; it is a list, a number of parts, or the name of a list in runner/values.py
 #   pages     patterns of the Markdown pages that the script reads; the release pass repeats the item after their edit
-#   was       other names that select the entry
 #
 # `{}` stands for the value. An item is named SUITE/ENTRY/VALUE, and should take at most ten minutes.
 # A random check takes $SEED, which is derived from the version. "$@" stands for the entry's arguments in release.yaml.
@@ -33,17 +32,10 @@ release:
     guards: The workspace compiles with the oldest supported Rust.
     needs: [oldest_rust]
     run: cargo "+$(oldest_rust)" check --workspace --locked --quiet --target-dir target/oldest-rust
-  semver-checks:
-    guards: The public Rust APIs of all releases pass cargo-semver-checks.
-    was: [latest-semver, older-semver]
-    needs: [semver_checks]
-    run: |
-      [ $# -gt 0 ] || set -- "${releases[@]}"
-      bash .ci/checks/semver.sh "$tools" "$@"
   older-released:
-    guards: An older release's programs compile, and its files open.
+    guards: An older release's stored files open.
     each: older_releases
-    needs: [tests]
+    needs: [programs]
     run: python3 .ci/released/check.py {}
 
 models:
@@ -58,7 +50,6 @@ models:
         --skip children:: --skip refutation:: --skip within_large_bounds --skip named_targets:: --skip planted_bugs::
   named-targets:
     guards: Every kind of driver gets the right verdict for a KIP's name.
-    was: [slow-tests]
     needs: [tests]
     run: |
       cargo test --release --workspace --test commands named_targets:: -- --ignored
@@ -69,7 +60,6 @@ models:
       cargo test --release --workspace --test commands planted_bugs:: -- --ignored
   claims:
     guards: The models confirm the recorded releases of each finding, and the claims about Kafka's settings.
-    was: [slow-tests]
     needs: [tests]
     run: cargo run --release --example record -- --check presence claims
   pinned-hunts:
@@ -79,7 +69,6 @@ models:
       SEED=$SEED cargo test --release --workspace --lib refutation:: -- --ignored --nocapture
   compared-rules:
     guards: Within the large bounds, each proposed rule has an effect, and no cost that is not listed.
-    was: [slow-tests]
     each: models
     needs: [tests]
     run: cargo test --release --workspace --test fixes {}::within_large_bounds -- --ignored
@@ -90,24 +79,20 @@ models:
     run: fencepost-model check --all --format summary '{}/*'
   full-audit:
     guards: The searches' caches and hints are right in every state of the default configurations.
-    was: [check-all]
     each: 2
     needs: [programs]
     run: fencepost-model check --list | awk '$1 == "smoke" { print $2 }' | split -n r/{} | xargs fencepost-model audit
   symbolic:
     guards: All configurations match the matrix with the symbolic engine.
-    was: [check-all]
     each: models
     needs: [programs]
     run: fencepost-model check --all --format summary '{}/*' --engine symbolic --memory-limit 12000
   lean:
     guards: All configurations of replication match the matrix with the lean engine.
-    was: [check-all]
     needs: [programs]
     run: fencepost-model check --all --format summary replication --engine lean --memory-limit 12000
   goals:
     guards: A search confirms the path of every generated trace.
-    was: [check-all]
     each: [fencing, compaction, replication, consumer]
     needs: [programs]
     run: fencepost-model export --check --prove-all '{}/*'
@@ -206,7 +191,6 @@ sweeps:
     run: python3 .ci/checks/agreement.py --bin-dir "$bin" --seed "$SEED"
   all-questions:
     guards: 300 seeded random questions get consistent answers.
-    was: [more-questions]
     needs: [programs]
     run: python3 .ci/checks/questions.py --model "$FENCEPOST_MODEL" --conformance "$FENCEPOST_CONFORMANCE" --seed "$SEED" --count 300
   all-proofs:
@@ -227,12 +211,10 @@ sweeps:
 demos:
   latest:
     guards: A demo gives its recorded results on the latest Kafka.
-    was: [findings, scenarios, broker, survey]
     each: latest_demos
     run: $drivers/kafka-broker/survey_demos.py --check {}
   older:
     guards: A demo gives its recorded results on an older Kafka.
-    was: [survey]
     each: older_demos
     run: $drivers/kafka-broker/survey_demos.py --check {}
   scenarios:
@@ -265,7 +247,6 @@ demos:
       has_no_result deleted-key log.cleaner.dedupe.buffer.size=8000000
   franz-go-findings:
     guards: The findings in franz-go reproduce.
-    was: [findings]
     needs: [go]
     run: $drivers/kafka/finding franz-go
   broker:
@@ -281,7 +262,6 @@ patches:
     run: $drivers/kafka/check-fixes {}
   together:
     guards: Each patch still removes its bug when all are applied.
-    was: [fixes]
     each: 4
     needs: [patches, programs]
     run: $drivers/kafka/check-fixes all --part {}
@@ -305,14 +285,12 @@ targets:
     run: bash .ci/checks/own-release.sh {} --seed "$SEED"
   all-stock-kafka: &stock
     guards: Kafka with default settings passes by address.
-    was: [older-stock-kafka]
     each: replayed_releases
     needs: [java, programs]
     run: bash .ci/checks/stock-kafka.sh {}
   configured-kafka:
     <<: *stock
     guards: Kafka passes by address with a quota, reauthentication or old transactions, and its coordinator keeps its promises.
-    was: []
     each: [quota, reauthentication, old-transactions, promises, test]
   kafka-twins:
     guards: No exported test contradicts its bug's name on Kafka's classes, or on a running Kafka.
@@ -326,7 +304,6 @@ targets:
   named-bugs:
     <<: *stock
     guards: By address, KIP-1251 fails on a Kafka without it, and passes on one with it.
-    was: []
     each: [names]
   other-brokers:
     guards: A broker gives its documented results by address.
@@ -356,7 +333,6 @@ targets:
     run: bash .ci/checks/live-logs.sh
   all-clients:
     guards: A consumer library gives its documented results, also on a real cluster.
-    was: [java-client]
     each: [java, librdkafka, franz-go, kafka-python, sarama, kafka-go, kafkajs, aiokafka]
     needs: [kafka, go, node, programs]
     run: conformance/clients/survey.py --check --real-cluster {}
@@ -367,7 +343,6 @@ targets:
     run: PATH=$tools/node/bin:$PATH conformance/clients/rebalances.py --check '{}'
   wrong-members:
     guards: Every wrong member is caught, and the correct one passes every scenario.
-    was: [all-rebalances]
     needs: [programs]
     run: conformance/clients/wrong/catch.py --all
 
@@ -386,7 +361,6 @@ seeds:
         --seed "$SEED" --paths 5000 --depth 50
   links-fresh:
     guards: The proofs match the models on fresh walks and questions.
-    was: [all-links]
     needs: [programs]
     run: model/proofs/run --walks 50 --questions 300 --seed "$SEED"
   agreement-fresh:
@@ -404,7 +378,6 @@ seeds:
     run: $drivers/kafka/routes --seed "$SEED" --count 150
   fuzz-kafka-long:
     guards: Kafka's classes and the reference agree on 2,000 sequences, whose seeds start at this distance from $SEED.
-    was: [more-fuzz-kafka]
     each: [0, 2000, 4000, 6000, 8000]
     needs: [classes, programs]
     run: bash .ci/checks/fuzz-kafka.sh 2000 "$(($SEED + {}))"

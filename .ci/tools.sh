@@ -6,7 +6,7 @@ export PATH=$PATH:$tools/bin
 export CARGO_TERM_COLOR=never INSTA_UPDATE=no NO_COLOR=1 PYTHONDONTWRITEBYTECODE=1
 drivers=conformance/drivers
 nightly="nightly-2026-05-20"
-# The releases whose programs and files must keep working, the oldest first.
+# The releases whose stored files must open, the oldest first.
 # shellcheck disable=SC2034 # The gates read it.
 mapfile -t releases < <(sed -n 's/^\[\(.*\)\]$/\1/p' .ci/released/corrected.txt)
 
@@ -88,13 +88,6 @@ need_actionlint() {
 
 # The database is a public git repository, which not every network reaches.
 need_advisories() { cargo deny fetch db || lacks "the advisory database"; }
-
-# The version must understand the rustdoc output of the compiler in rust-toolchain.toml.
-need_semver_checks() {
-  # Optimising only the query engine keeps both the installation and the check short.
-  have cargo-semver-checks || cargo install --locked --quiet --root "$tools" cargo-semver-checks@0.47.0 \
-    --config profile.release.opt-level=0 --config profile.release.package.trustfall_rustdoc.opt-level=1
-}
 
 need_linters() {
   [ -x "$tools/python/bin/pip" ] || python3 -m venv "$tools/python"

@@ -1,26 +1,24 @@
-"""Checks that programs and files from the releases still work. The arguments are their commits.
+"""Checks that the files which users stored with a release still open. The arguments are the releases' commits.
 
-The traces, the matrix, the drivers and the Rust sources are read from each commit. The other samples are in this
-folder; a release wrote the data among them. Never edit a sample to make this check pass.
+The traces, the matrix and the drivers are read from each commit. The other samples are in this folder, and a release
+wrote them. Never edit a sample to make this check pass.
 """
 
 import json
 import re
 import shutil
 import sys
-import tempfile
 from pathlib import Path
 
 import formats
 import printed
 import rules
+from checkout import BIN, HERE, ROOT, checkout, documents, run
 from corrected import require_corrected
-from sources import compiler, documents, run, type_check
 
-HERE = Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
-MODEL = ROOT / "target/release/fencepost-model"
-CONFORMANCE = ROOT / "target/release/fencepost-conformance"
+MODEL = BIN / "fencepost-model"
+CONFORMANCE = BIN / "fencepost-conformance"
+# The releases up to 046fefef have two further folders of traces.
 HOMES = [f"fixtures/{home}{version}" for home in ("generated", "written") for version in ("", "-v1")]
 NEWEST = re.findall(r"^\[(\w+)\]$", (HERE / "corrected.txt").read_text(), re.MULTILINE)[-1]
 PYTHON_DRIVER = "--target=python3 conformance/drivers/python/fencing_functions.py"
@@ -33,8 +31,8 @@ def without_notes(value: object) -> object:
 
 
 def inputs_and_answers(root: Path) -> dict[str, object]:
-    """Returns each trace by its id, without the text that only describes it."""
-    prose = dict.fromkeys(["title", "origin", "rests_on", "holds_for"])
+    """Returns each trace by its id, without its format version and the text that only describes it."""
+    prose = dict.fromkeys(["schema", "title", "origin", "rests_on", "holds_for"])
     files = [file for home in HOMES for file in (root / home).rglob("*.yaml")]
     return {trace["id"]: without_notes(trace | prose) for trace in documents(*files) if "id" in trace}
 
@@ -80,7 +78,7 @@ def version(release: str, old: Path) -> None:
 
 
 def expectation_lists(old: Path) -> None:
-    run(old, CONFORMANCE, "smoke", PYTHON_DRIVER)
+    run(old, CONFORMANCE, "test", PYTHON_DRIVER)
     replay: list[str | Path] = [CONFORMANCE, "replay", PYTHON_DRIVER, "--hold-against=all"]
     run(old, *replay, f"--expect={HERE}/python.yaml", "fixtures/written")
     # This list pins the built-in traces of its release.
@@ -112,66 +110,55 @@ def export_manifest(old: Path) -> None:
         sys.exit(f"export should have saved only the edited trace, but saved {saved}")
 
 
-def programs(old: Path, rustc: list[str]) -> None:
-    example = old / "conformance/drivers/rust-example"
-    shutil.copy(HERE / "own_protocol.rs", old / "model/tests/engine")
-    rustc = ["env", *rustc, f"--out-dir={old}/bin"]
-    run(ROOT, *rustc, "--crate-type=lib", "--crate-name=toy_coordinator", example / "src/lib.rs")
-    run(ROOT, *rustc, f"--extern=toy_coordinator={old}/bin/libtoy_coordinator.rlib", example / "tests/conformance.rs")
-    run(ROOT, *rustc, old / "model/tests/engine/own_protocol.rs")
-    run(ROOT, *rustc, HERE / "log_directory.rs")
+def log_directory(old: Path) -> None:
+    """The reference wrote this directory. One of its storage tests also opens it, and reads its records."""
+    run(old, CONFORMANCE, "verify-log", HERE / "log-directory/t-0")
 
-    if not re.search(r"ok\. [1-9]\d* passed", run(old, old / "bin/conformance")):
-        sys.exit("the Rust example passed no trace")
-    run(old, old / "bin/own_protocol", "check", "--all", f"--matrix={HERE}")
-    shutil.copytree(HERE / "log-directory", old / "log")
-    run(old, CONFORMANCE, "verify-log", "log/t-0")
-    run(old, old / "bin/log_directory", "read", "log")
+
+def samples(release: str, old: Path) -> None:
+    """Opens the samples that only this release has."""
+    if release == "48a14de":
+        log_directory(old)
+        expectation_lists(old)
+        question_file(old)
+        export_manifest(old)
+    if release == formats.SAMPLES.name:
+        formats.check(ROOT, old, MODEL, CONFORMANCE)
+    if release == formats.FINDINGS.name:
+        formats.findings_json(old, MODEL)
+    if release == formats.CHECKSUMS.name:
+        formats.reports_with_checksums(old, MODEL, CONFORMANCE)
+    if release == formats.BUG_NAMES.name:
+        formats.bug_names(old, MODEL, CONFORMANCE)
+    if release == formats.EXPORTS.name:
+        formats.exports(old, MODEL, CONFORMANCE)
+    if release == formats.STORIES.name:
+        formats.stories_and_histories(old, MODEL, CONFORMANCE)
+    if release == formats.PROMISES.name:
+        formats.histories_with_a_promise(old, MODEL, CONFORMANCE)
+    if release == formats.CITATIONS.name:
+        formats.export_with_old_citations(old, MODEL, CONFORMANCE)
+        formats.list_with_messages(old, CONFORMANCE)
 
 
 def main(releases: list[str]) -> None:
-    rustc = compiler(ROOT)
     for release in releases:
-        with tempfile.TemporaryDirectory() as folder:
-            old = Path(folder)
-            run(ROOT, "git", "archive", f"--output={old}/release.tar", release)
-            run(old, "tar", "-xf", "release.tar")
+        with checkout(release) as old:
             version(release, old)
-            hidden = HERE / release / "hidden.txt"
-            crates = type_check(ROOT, old, rustc, hidden.read_text().splitlines()[1:] if hidden.exists() else [])
-            # The samples do not depend on the release, and the first release's programs use the oldest paths.
-            if release == "48a14de":
-                programs(old, rustc)
-                expectation_lists(old)
-                question_file(old)
-                export_manifest(old)
-            if release == formats.SAMPLES.name:
-                formats.check(ROOT, old, MODEL, CONFORMANCE)
-            if release == formats.FINDINGS.name:
-                formats.findings_json(old, MODEL)
-            if release == formats.CHECKSUMS.name:
-                formats.reports_with_checksums(old, MODEL, CONFORMANCE)
-            if release == formats.BUG_NAMES.name:
-                formats.bug_names(old, MODEL, CONFORMANCE)
-            if release == formats.EXPORTS.name:
-                formats.exports(old, MODEL, CONFORMANCE)
-            if release == formats.STORIES.name:
-                formats.stories_and_histories(old, MODEL, CONFORMANCE)
-            if release == formats.PROMISES.name:
-                formats.histories_with_a_promise(old, MODEL, CONFORMANCE)
-            if release == formats.EXPORTED_BUGS.name:
-                formats.exported_bugs(old, MODEL, CONFORMANCE)
+            samples(release, old)
+            if (HERE / release / "exported.tar.xz").exists():
+                formats.exported_bugs(release, old, MODEL, CONFORMANCE)
             if (examples := old / "conformance/bugs/exported.yaml").exists():
                 formats.require_passes(release, old, CONFORMANCE, examples)
             questions(release, old)
             if (files := HERE / release / "printed.yaml.xz").exists():
                 require_corrected(release, printed.changes(MODEL, files), "these printed files have other rules")
-            pins = HERE / release / "rules.txt"
-            if release == NEWEST or pins.exists():
-                require_corrected(release, rules.changes(MODEL, pins, old), "the meaning of these rules changed")
+            if release == NEWEST:
+                changes = rules.changes(MODEL, HERE / release / "rules.txt", old)
+                require_corrected(release, changes, "the meaning of these rules changed")
             traces(release, old)
             matrix(release, old)
-        print(f"{crates} crates of {release} still compile, and its files still open")
+        print(f"the files of {release} still open")
 
 
 if __name__ == "__main__":

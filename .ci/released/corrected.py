@@ -2,9 +2,8 @@
 
 import fnmatch
 import sys
-from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
+from checkout import HERE
 
 
 def require_corrected(release: str, changes: set[tuple[str, str]], what: str) -> None:

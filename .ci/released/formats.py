@@ -8,17 +8,17 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+from checkout import HERE, documents, run
 from corrected import require_corrected
-from sources import documents, run
 
-SAMPLES = Path(__file__).resolve().parent / "583cfd58"
+SAMPLES = HERE / "583cfd58"
 FINDINGS = SAMPLES.with_name("c39c6781")
 CHECKSUMS = SAMPLES.with_name("a3898ecd")
 BUG_NAMES = SAMPLES.with_name("cce64f4f")
 EXPORTS = SAMPLES.with_name("91345319")
 STORIES = SAMPLES.with_name("048afba7")
 PROMISES = SAMPLES.with_name("2fd3a43c")
-EXPORTED_BUGS = SAMPLES.with_name("ac1e8b74")
+CITATIONS = SAMPLES.with_name("046fefef")
 
 
 def keys(value: object, path: str = "") -> Iterator[str]:
@@ -70,8 +70,12 @@ def findings_json(old: Path, model: Path) -> None:
         return {bug["name"] for release in releases for key in ("findings", "fixed_later") for bug in release[key]}
 
     options = ["--release=3.9.1", "--release=4.4.0", "--config=server.properties", "--set=group.protocol=classic"]
-    # A released report may be replaced, so the program must still recognise it.
+    # This report has no checksum, so the program cannot tell whether the user has edited it.
     report = Path(shutil.copy(FINDINGS / "findings.json", old))
+    run(FINDINGS, model, "findings", *options, f"--json={report}", codes=(2,))
+    if report.read_bytes() != (FINDINGS / "findings.json").read_bytes():
+        sys.exit("`findings` has replaced a report without a checksum")
+    report.unlink()
     run(FINDINGS, model, "findings", *options, f"--json={report}")
     require_keys(FINDINGS / "findings.json", report)
     if lost := names(FINDINGS / "findings.json") - names(report):
@@ -144,16 +148,31 @@ def histories_with_a_promise(old: Path, model: Path, conformance: Path) -> None:
     require_keys(PROMISES / "test.json", old / "test.json")
 
 
-def exported_bugs(old: Path, model: Path, conformance: Path) -> None:
+def exported_bugs(release: str, old: Path, model: Path, conformance: Path) -> None:
     """The regression tests that `export BUG` wrote still match the model, and still tell each bug from its fix."""
     run(old, model, "check", "model/stories")
-    shutil.unpack_archive(EXPORTED_BUGS / "exported.tar.xz", folder := old / "exported")
+    shutil.unpack_archive(HERE / release / "exported.tar.xz", folder := old / "exported")
     bugs = [twin.name.removesuffix("-twin.yaml") for twin in sorted(folder.glob("*/bugs/*-twin.yaml"))]
     run(old, model, "export", *bugs, f"--directory={folder}", "--check")
-    require_passes(EXPORTED_BUGS.name, old, conformance, folder)
+    require_passes(release, old, conformance, folder)
     for bug in "KIP-1251", "KAFKA-7747", "stale-abort-entry", "lost-ack":
         [twin] = folder.glob(f"*/bugs/{bug.lower()}-twin.yaml")
         run(old, conformance, "replay", twin, f"--rule={bug}=undone", codes=(1,))
+
+
+def export_with_old_citations(old: Path, model: Path, conformance: Path) -> None:
+    """These traces have both format versions, and cite pages that no longer exist. They still match the models."""
+    shutil.unpack_archive(CITATIONS / "export.tar.xz", folder := old / "export")
+    goals = ["consumer/late-hearing/*", "fencing/classic-group/*rejoining*", "replication/controller/*mutant*"]
+    goals += ["replication/fast-fail-over/*", "replication/gaps/*"]
+    run(old, model, "export", *goals, f"--directory={folder}", "--check")
+    require_passes(CITATIONS.name, old, conformance, folder)
+
+
+def list_with_messages(old: Path, conformance: Path) -> None:
+    """An expectation list still accepts the failures whose wording it has stored."""
+    options = ["--protocol=fencing", "--variant=no-fencing", "--hold-against=all"]
+    run(old, conformance, "replay", *options, f"--expect={CITATIONS}/no-fencing.yaml")
 
 
 def require_passes(release: str, old: Path, conformance: Path, file: Path) -> None:

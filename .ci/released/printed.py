@@ -13,7 +13,7 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from sources import documents, run
+from checkout import documents, run
 
 SEPARATOR = "---\n"
 

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import yaml
-from sources import documents, run
+from checkout import documents, run
 
 SMALL_STATES = 15_000
 STATE_LIMIT = 60_000

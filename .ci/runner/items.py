@@ -19,7 +19,6 @@ class Check:
     needs: list[str] = field(default_factory=list)
     optional: bool = False
     pages: list[str] = field(default_factory=list)
-    was: list[str] = field(default_factory=list)
 
     @property
     def is_item(self) -> bool:
@@ -34,7 +33,7 @@ class Check:
         if not self.is_item:
             return name == self.name
         is_search = self.name.startswith("seeds/") or "/hunts/" in self.name
-        if name in [*self.was, "nightly", "searches" if is_search else "regression"]:
+        if name in ["nightly", "searches" if is_search else "regression"]:
             return True
         names = (self.name, self.name.partition("/")[2])
         return any(fnmatch.fnmatchcase(f"{own}/", f"{name.rstrip('/')}/*") for own in names)

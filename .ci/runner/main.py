@@ -7,11 +7,6 @@
 
 Random checks take a seed that is derived from the version. Outside the release pass, SEED sets another one.
 A check whose tools are missing fails if it was named, is in the release pass or CI is set, unless it is optional.
-
-These aliases skip such a check, and start no item after --minutes:
-
-  .ci/run blocking        the release pass
-  .ci/run due             the release pass, and then all other items; `oldest` does the same
 """
 
 import argparse
@@ -30,7 +25,6 @@ from items import Check, read_items, read_stages
 from release import Marks
 from shell import Shell
 
-ALIASES = ("blocking", "due", "oldest")
 EDITED = "A file other than prose has changed during the run, so the pass must start again."
 
 
@@ -68,10 +62,6 @@ class Run:
             self.check(gate, nice=10 if name == "models" else 0)
             if self.names["failed"]:
                 raise InterruptedError
-
-    def check_within(self, minutes: float, item: Check) -> None:
-        if time.monotonic() - self.start < 60 * minutes:
-            self.check(item)
 
     def side_by_side(self, tasks: Sequence[Callable[[], None]], jobs: int) -> None:
         with ThreadPoolExecutor(jobs) as pool:
@@ -142,21 +132,6 @@ def run_pass(items: list[Check], jobs: int) -> int:
     return 1 if marks.waiting() else 0
 
 
-def run_alias(items: list[Check], jobs: int, minutes: float) -> int:
-    marks, obstacles = Marks(items), release.obstacles()
-    if obstacles:
-        print(f"The results will not count for the release pass, because {', and '.join(obstacles)}.")
-    if not (waiting := items if obstacles else marks.waiting()):
-        print("No item is due.")
-        return 0
-    with running(is_strict=False, marks=None if obstacles else marks) as run:
-        run.side_by_side([partial(run.check_within, minutes, item) for item in waiting], jobs)
-    if not run.names["passed"] + run.names["failed"]:
-        print("No item ran: none started within these minutes, or this machine lacks their tools.")
-        return 2
-    return run.verdict()
-
-
 def listing(checks: list[Check], in_pass: set[str]) -> str:
     """One line per gate and entry, which says when it runs."""
     rows = []
@@ -173,7 +148,6 @@ def listing(checks: list[Check], in_pass: set[str]) -> str:
 def arguments() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(".ci/run", None, __doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME", help="`*` matches any text")
-    parser.add_argument("--minutes", type=float, help="an alias starts no item after this time (default: 45)")
     parser.add_argument("--jobs", type=int, help="items that run at once (default: 2 with --tag, otherwise 1)")
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--status", action="store_true", help="count the items that this code has passed")
@@ -186,14 +160,13 @@ def main() -> int:
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     parser = arguments()
     options = parser.parse_intermixed_args()
-    alias = options.names[0] if options.names and options.names[0] in ALIASES else None
-    names = options.names[1:] if alias else options.names
+    names = options.names
     jobs = (2 if options.tag else 1) if options.jobs is None else options.jobs
-    if jobs < 1 or (options.minutes is not None and (not alias or options.tag or not options.minutes > 0)):
-        parser.error("--jobs and --minutes must be positive, and --minutes needs `blocking`, `due` or `oldest`")
+    if jobs < 1:
+        parser.error("--jobs must be positive")
     stages, items = read_stages(), read_items()
     gates = [gate for stage in stages for lane in stage.values() for gate in lane]
-    is_resumable = alias or options.status or options.tag
+    is_resumable = options.status or options.tag
     known = items if is_resumable else gates + items
     if unknown := [name for name in names if not any(check.is_named(name) for check in known)]:
         parser.error(f"unknown name {', '.join(unknown)}; see .ci/run --list")
@@ -204,17 +177,13 @@ def main() -> int:
     if not is_resumable:
         return run_named(list(chosen.values()), jobs) if names else run_gates(stages)
 
-    in_pass = {item.name: item for item in release.items_of_pass(items) if not names or item.name in chosen}
-    own = list(in_pass.values())
-    others = [item for item in chosen.values() or items if item.name not in in_pass]
+    own = [item for item in release.items_of_pass(items) if not names or item.name in chosen]
+    if outside := [name for name in names if not any(item.is_named(name) for item in own)]:
+        parser.error(f"the release pass has no item of {', '.join(outside)}; run that without --tag or --status")
     if options.status:
-        print(Marks(own + others if names else own).status(each=bool(names)))
+        print(Marks(own).status(each=bool(names)))
         return 0
-    if options.tag:
-        if outside := [name for name in names if not any(item.is_named(name) for item in own)]:
-            parser.error(f"the release pass has no item of {', '.join(outside)}; run that without --tag")
-        return run_pass(own, jobs)
-    return run_alias(own if alias == "blocking" else own + others, jobs, options.minutes or 45)
+    return run_pass(own, jobs)
 
 
 if __name__ == "__main__":

@@ -27,7 +27,6 @@ def items_of_pass(items: list[Check]) -> list[Check]:
     """The items that the list names, with its arguments. The random ones come first, because they fail most often."""
     chosen: dict[str, Check] = {}
     for name, arguments in read(LIST).items():
-        # Only full names count, because a former name can select several entries.
         own = [item for item in items if f"{item.name}/".startswith(f"{name}/")]
         if not own:
             sys.exit(f"{LIST}: {name} is not in .ci/suites.yaml")

@@ -23,7 +23,7 @@ GATES = """
 # An item also runs its script in the ignored folder `steer`, so that a test can steer it without editing the code.
 SUITES = """
 small:
-  file: {guards: x, each: [a, b, c], run: 'source {}.txt; [ ! -e steer/{} ] || source steer/{}', was: [old]}
+  file: {guards: x, each: [a, b, c], run: 'source {}.txt; [ ! -e steer/{} ] || source steer/{}'}
   guide: {guards: x, pages: [guide*.md], run: 'true'}
 seeds:
   dice: {guards: x, run: 'echo $SEED "$@" >>steer/dice'}
@@ -93,7 +93,7 @@ class Scratch(unittest.TestCase):
 class GatesAndNamesTest(Scratch):
     def test_a_commit_stops_at_its_first_failure_and_ignores_the_items(self):
         self.write({"a.txt": "false"})
-        self.assertEqual(self.expect("old", 1, "FAILED: small/file/a"), list("abc"))
+        self.assertEqual(self.expect("file", 1, "FAILED: small/file/a"), list("abc"))
         self.assertEqual(self.expect("", 0, "SKIPPED extra (needs a tool)"), ["first", "extra", "last"])
         self.write({"broken": ""})
         self.assertEqual(self.expect("", 1, "FAILED: first"), ["first"])
@@ -109,11 +109,16 @@ class GatesAndNamesTest(Scratch):
         self.assertEqual(self.expect(TAG, 0), PASS)
         self.assertEqual(self.expect("file/a", 0), ["a"])
 
+    def test_regression_and_searches_divide_the_items_of_nightly(self):
+        self.write({"steer/tool": ""})
+        self.assertEqual(self.expect("searches", 0), ["dice"])
+        self.assertEqual(self.expect("regression", 0), [*"abc", "guide", "rare", "tool"])
+        self.assertEqual(len(self.expect("nightly", 0)), 7)
+
     def test_bad_input_is_named(self):
         self.expect("smal", 2, "unknown name smal")
         self.expect("--tag rare", 2, "no item of rare")
-        for wrong in ["--tag --minutes 5", "due --minutes 0", "--jobs 0"]:
-            self.expect(wrong, 2, "must be positive")
+        self.expect("--jobs 0", 2, "must be positive")
         self.commit({".ci/release.yaml": "small/fil:"})
         self.expect(TAG, 1, "small/fil is not in")
         self.commit({".ci/release.yaml": "small/file: --count 3"})
@@ -132,6 +137,7 @@ class PassTest(Scratch):
 
     def test_only_the_pass_gives_an_entry_its_arguments(self):
         self.expect("--tag dice", 0, "1 passed")
+        self.expect("--status", 0, "1 passed, 0 failed, 4 not run")
         self.expect("dice", 0)
         self.assertEqual([arguments for _, *arguments in self.dice()], [["--count", "3"], []])
 
@@ -229,44 +235,9 @@ class PassTest(Scratch):
             self.assertEqual(self.expect(TAG, 1, f"{name} is set", **{name: "1"}), [])
 
 
-class AliasTest(Scratch):
-    def test_blocking_is_the_pass(self):
-        self.assertEqual(self.expect("blocking file --minutes 45", 0), list("bac"))
-        self.expect("--status", 0, "3 passed, 0 failed, 2 not run")
-        self.assertEqual(self.expect("blocking --minutes 600", 0), ["dice", "guide"])
-        self.assertEqual(self.expect(TAG, 0), [])
-        self.expect("blocking --jobs 2", 0, "No item is due")
-
-    def test_due_and_oldest_go_on_to_the_other_items_and_skip_a_missing_tool(self):
-        self.assertEqual(self.expect("due --minutes 45", 0, "SKIPPED other/tool"), [*PASS, "rare", "tool"])
-        self.expect("--status other", 0, "1 passed, 0 failed, 1 not run")
-        self.expect("due", 2, "No item ran")
-        self.write({"steer/tool": ""})
-        self.assertEqual(self.expect("oldest --minutes 45", 0), ["tool"])
-
-    def test_an_alias_starts_no_item_after_its_minutes(self):
-        self.assertEqual(self.expect("due --minutes 1e-12", 2, "No item ran"), [])
-
-    def test_an_alias_also_runs_other_programs_but_leaves_no_mark(self):
-        self.assertEqual(self.expect("blocking", 0, FENCEPOST_BIN="elsewhere"), PASS)
-        self.expect("--status", 0, "5 not run")
-
-    def test_regression_and_searches_divide_the_items_of_nightly(self):
-        self.write({"steer/tool": ""})
-        self.assertEqual(self.expect("searches", 0), ["dice"])
-        self.assertEqual(self.expect("regression", 0), [*"abc", "guide", "rare", "tool"])
-        self.assertEqual(len(self.expect("nightly", 0)), 7)
-
-
 class RealTest(unittest.TestCase):
     suites = yaml.safe_load((ROOT / ".ci/suites.yaml").read_text())
     entries = {name: entry for own in suites.values() for name, entry in own.items()}
-
-    def test_every_released_name_still_selects_a_check(self):
-        table = subprocess.check_output(["git", "show", "a3898ecd:.ci/gates.txt"], cwd=ROOT, text=True)
-        names = re.findall(r"^[a-z-]+", table, re.MULTILINE)
-        done = run(ROOT, "--list", "nightly", "regression", "searches", *names)
-        self.assertEqual((len(names), done.returncode, done.stderr), (73, 0, ""))
 
     def test_the_pass_has_only_known_entries_whose_estimates_fit_its_budget(self):
         done = run(ROOT, "--status")

@@ -23,7 +23,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # The compatibility gates read the released commit.
+          # The gates `released` and `documented` read the latest release's commit.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:

@@ -23,7 +23,7 @@ EXAMPLES = ["own_protocol", "own_question", "compacting_log"]
 PROGRAMS = ["fencepost-model", "fencepost-conformance", *(f"examples/{name}" for name in EXAMPLES)]
 BLOCK = re.compile(r"^```([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
-EXIT_CODE = re.compile(r"^\[exit code -?\d+\]\n\Z", re.MULTILINE)
+EXIT_CODE = re.compile(r"^\[exit code (-?\d+)\]\n\Z", re.MULTILINE)
 # Parallel runs finish in any order, so the pages leave out these lines.
 PROGRESS = re.compile(r"\[\d+ of \d+\] ")
 

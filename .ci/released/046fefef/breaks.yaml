@@ -1,0 +1,5 @@
+# What this release's manual shows, and no longer works on purpose. A key is the name that the gate `documented` prints.
+# Its value is the upgrade step, in the same words as in CHANGELOG.md:
+#
+#   "docs/tutorial.md: fencepost-model check KIP-279": Replace `--old` with `--new`.
+#   model/examples/own_protocol.rs: Add the method `reads` to your `impl Protocol`.
