@@ -2,13 +2,13 @@
 
 /// True if `pattern` contains `*`.
 #[must_use]
-pub fn has_wildcard(pattern: &str) -> bool {
+pub(crate) fn has_wildcard(pattern: &str) -> bool {
     pattern.contains('*')
 }
 
 /// True if `pattern` matches the whole of `id`.
 #[must_use]
-pub fn matches(pattern: &str, id: &str) -> bool {
+pub(crate) fn matches(pattern: &str, id: &str) -> bool {
     let mut parts = pattern.split('*');
     let first = parts.next().unwrap_or_default();
     let Some(mut rest) = id.strip_prefix(first) else {

@@ -1,5 +1,8 @@
 //! The internals that this crate's test binaries use. They are not part of the public API.
 
+pub use crate::commands::Cli;
 pub use crate::protocols::reference::Reference;
+pub use crate::replay::fingerprint::oracle;
 pub use crate::replay::planted::{PlantedBug, failing_traces, planted_bugs};
+pub use crate::report::terminal::failure;
 pub use crate::verify_log::{Directory, Report, Rule, pass};

@@ -11,7 +11,7 @@ use crate::exit::Exit;
 ///   fencepost-conformance completions bash > fencepost-conformance.bash
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
-pub struct CompletionsArgs {
+pub(super) struct CompletionsArgs {
     /// The shell to generate the script for
     shell: clap_complete::Shell,
 }

@@ -4,22 +4,23 @@
 #![allow(clippy::doc_markdown)]
 
 mod bootstrap;
-pub(crate) mod completions;
+mod completions;
 mod fuzz;
 mod histories;
 mod input;
-pub(crate) mod list;
+mod list;
 mod named_bugs;
 mod output;
-pub(crate) mod replay;
+mod replay;
 mod reporting;
 mod serve;
-pub(crate) mod show;
-pub(crate) mod smoke;
+mod show;
 mod spinner;
 mod target;
 mod test;
-pub(crate) mod verify_log;
+mod verify_log;
+
+use std::process::ExitCode;
 
 use clap::{CommandFactory, Parser, Subcommand};
 use fencepost_fixtures::program::{ignore_closed_pipe, limit_shutdown};
@@ -59,15 +60,17 @@ enum Command {
     VerifyLog(verify_log::VerifyLogArgs),
     List(list::ListArgs),
     Show(show::ShowArgs),
-    #[command(hide = true)]
-    Smoke(smoke::SmokeArgs),
     Fuzz(fuzz::FuzzArgs),
     Completions(completions::CompletionsArgs),
 }
 
 /// Parses this process's arguments, runs the command, and returns its exit code.
 #[must_use]
-pub fn main() -> Exit {
+pub fn main() -> ExitCode {
+    run().number().into()
+}
+
+fn run() -> Exit {
     let cli = match Cli::try_parse() {
         Ok(cli) => cli,
         Err(error) => {
@@ -88,7 +91,6 @@ pub fn main() -> Exit {
         Command::Replay(arguments) => replay::replay(&arguments),
         Command::Serve(arguments) => serve::run(&arguments),
         Command::Fuzz(arguments) => fuzz::run(&arguments),
-        Command::Smoke(arguments) => smoke::run(&arguments),
         Command::VerifyLog(arguments) => verify_log::run(&arguments),
         // The others only print.
         Command::List(arguments) => return list::run(&arguments),

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 use fencepost_fixtures::program::ledger::Conclusion;
-use fencepost_fixtures::program::{Outputs, earlier_reports, write_interim_report, write_report};
+use fencepost_fixtures::program::{Outputs, earlier_reports, with_checksum, write_interim_report, write_report};
 
 use super::output::{cannot_write, color, fail, print, refuse_text};
 use crate::exit::Exit;
@@ -230,7 +230,7 @@ fn try_run(
             Err(error) => errors.push(error),
         }
     }
-    assessment.checked = Some(list.check_annotated(&planned, &annotations, filtered));
+    assessment.checked = Some(list.check(&planned, &annotations, filtered));
     // Traces newer than the expectation list normally cannot fail the run. With `--update-expect` they can, so that a
     // refused update does not exit with 0.
     let ids = assessment.run.results.iter().map(|result| &result.id);
@@ -280,10 +280,10 @@ fn check_arguments(arguments: &ReportArgs, traces: &[String]) -> Result<(), Stri
 
 fn render(format: Format, summary: &Summary<'_>, verbose: bool) -> String {
     match format {
-        Format::Terminal => terminal::render_summary(summary, Style { color: color(), verbose }),
-        Format::Json => json::render_summary(summary),
-        Format::Junit => junit::render_summary(summary),
-        Format::Markdown => markdown::render_summary(summary),
+        Format::Terminal => terminal::render(summary, Style { color: color(), verbose }),
+        Format::Json => json::render(summary),
+        Format::Junit => junit::render(summary),
+        Format::Markdown => markdown::render(summary),
     }
 }
 
@@ -299,7 +299,9 @@ fn report(arguments: &ReportArgs, files: &[(&Path, Format)], mut summary: Summar
     }
     let has_only_errors = known_errors > 0 && summary.assessment.run.results.is_empty();
     if !(has_only_errors && arguments.format == Format::Terminal) {
-        let printed = print(&render(arguments.format, &summary));
+        let text = render(arguments.format, &summary);
+        // The user may redirect the report to a file, and name that file in a later run.
+        let printed = print(&if arguments.format == Format::Terminal { text } else { with_checksum(&text) });
         summary.errors.extend(printed.err());
     }
     if summary.errors.len() > known_errors {

@@ -15,7 +15,7 @@ use crate::report::show::{Form, render};
 ///   fencepost-conformance show my-trace.yaml --format mermaid
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
-pub struct ShowArgs {
+pub(super) struct ShowArgs {
     /// A file, an id, or `-` for standard input
     #[arg(value_name = "FILE|ID")]
     trace: String,

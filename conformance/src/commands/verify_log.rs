@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use clap::Args;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 use fencepost_fixtures::program::{
-    Outputs, UNFINISHED, interruption_flag, printable, write_interim_report, write_report,
+    Outputs, UNFINISHED, interruption_flag, printable, with_checksum, write_interim_report, write_report,
 };
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
@@ -41,7 +41,7 @@ use crate::verify_log::log_dir::LogDir;
 /// Exit codes: 0 no violation, 1 violation or divergence, 2 usage or file error, 4 incomplete.
 #[derive(Debug, Args)]
 #[command(verbatim_doc_comment)]
-pub struct VerifyLogArgs {
+pub(super) struct VerifyLogArgs {
     /// A log.dirs folder, or one TOPIC-PARTITION directory in it
     #[arg(value_name = "DIR")]
     directory: PathBuf,
@@ -96,7 +96,7 @@ pub(super) fn run(arguments: &VerifyLogArgs) -> Conclusion {
         Some(path) => {
             write_report(path, &report).unwrap_or_else(|error| enter_error(&mut ledger, cannot_write(path, &error)));
         }
-        None if run.prints_json => print_or_enter(&mut ledger, &report),
+        None if run.prints_json => print_or_enter(&mut ledger, &with_checksum(&report)),
         None => {}
     }
     conclude(ledger)

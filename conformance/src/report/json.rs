@@ -5,16 +5,10 @@ use std::collections::BTreeMap;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use super::{Assessment, Summary};
+use super::Summary;
 use crate::replay::annotation::loss;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
-
-/// Renders an assessment as one JSON object, followed by a newline.
-#[must_use]
-pub fn render(assessment: &Assessment) -> String {
-    render_summary(&Summary::new(assessment))
-}
 
 #[derive(Serialize)]
 struct Report<'a> {
@@ -33,7 +27,8 @@ impl Serialize for Traces<'_> {
     }
 }
 
-pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
+/// Renders a run as one JSON object, followed by a newline.
+pub(crate) fn render(summary: &Summary<'_>) -> String {
     let assessment = summary.assessment;
     let run = &assessment.run;
     let causes = summary.causes().into_iter().map(|cause| {

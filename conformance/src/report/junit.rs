@@ -4,18 +4,13 @@ use fencepost_fixtures::Protocol;
 use fencepost_fixtures::program::printable;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 
-use super::{Assessment, Summary, printable_lines};
+use super::{Summary, printable_lines};
 use crate::replay::annotation::Source;
 use crate::replay::replayer::Verdict;
 use crate::replay::runner::TraceResult;
 
-/// Renders an assessment as a `JUnit` XML document.
-#[must_use]
-pub fn render(assessment: &Assessment) -> String {
-    render_summary(&Summary::new(assessment))
-}
-
-pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
+/// Renders a run as a `JUnit` XML document.
+pub(crate) fn render(summary: &Summary<'_>) -> String {
     let run = &summary.assessment.run;
     let mut report = Report::new(format!("fencepost-conformance: {}", printable(&run.hello.title())));
     report.set_time(run.elapsed);

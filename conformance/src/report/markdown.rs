@@ -5,7 +5,7 @@ use std::fmt::{self, Write as _};
 use fencepost_fixtures::program::printable;
 
 use super::causes::Cause;
-use super::{Assessment, Summary, Tested, some_ids};
+use super::{Summary, Tested, some_ids};
 use crate::exit::Exit;
 use crate::replay::annotation::Source;
 use crate::replay::replayer::Verdict;
@@ -15,13 +15,8 @@ const SECTION_LIMIT: usize = 128 << 10;
 /// The most characters in a table cell or list item.
 const CELL_LIMIT: usize = 600;
 
-/// Renders an assessment as Markdown.
-#[must_use]
-pub fn render(assessment: &Assessment) -> String {
-    render_summary(&Summary::new(assessment))
-}
-
-pub(crate) fn render_summary(summary: &Summary<'_>) -> String {
+/// Renders a run as Markdown.
+pub(crate) fn render(summary: &Summary<'_>) -> String {
     let mut text = String::new();
     // Writing to a string does not fail.
     let _ = write(&mut text, summary);

@@ -12,7 +12,7 @@ use crate::replay::replayer::expected_phrase;
 
 /// Renders a trace as a sequence diagram. A function trace is a single note.
 #[must_use]
-pub fn mermaid<V: Playable>(trace: &Trace<V>) -> String {
+pub(crate) fn mermaid<V: Playable>(trace: &Trace<V>) -> String {
     let mut diagram = Diagram::default();
     // Writing to a string does not fail.
     let _ = match &trace.body {

@@ -391,7 +391,9 @@ impl Stage {
             self.progress.has_raced |= traits.kinds.contains(&race.request) && error.name() == race.error.to_string();
         }
         if error == Some(ErrorCode::UnreleasedInstanceId) {
-            self.finish(End::not_reached("Kafka rejects a static member that repeats its join (docs/fencing.md 7)"));
+            self.finish(End::not_reached(
+                "Kafka rejects a static member that repeats its join (docs/protocols/fencing.md 7)",
+            ));
         }
     }
 }

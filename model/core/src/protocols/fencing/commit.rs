@@ -1,7 +1,7 @@
 //! Offset commits, transactional commits, transaction markers and offset fetches (`docs/protocols/fencing.md` 3;
 //! `ConsumerGroup#validateOffsetCommit`, `OffsetMetadataManager`).
 
-use fencepost_fixtures::kafka_error::KafkaError;
+use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::variants::added::{self, CurrentEpoch};
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
 

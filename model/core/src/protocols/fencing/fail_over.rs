@@ -8,7 +8,7 @@
 //! equivalent to an advance before the later writes. A fail-over loads the state at the high watermark, and waiting
 //! requests fail with `NOT_COORDINATOR`.
 
-use fencepost_fixtures::kafka_error::KafkaError;
+use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit, added};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;

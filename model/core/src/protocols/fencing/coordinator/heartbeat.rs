@@ -1,6 +1,6 @@
 //! Heartbeat handling (`docs/protocols/fencing.md` 2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
 
-use fencepost_fixtures::kafka_error::KafkaError;
+use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::variants::added::{self, RevocationSent, StaticRejoin};
 use fencepost_fixtures::variants::{FencingRules, Release};
 

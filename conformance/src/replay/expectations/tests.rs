@@ -3,12 +3,14 @@
 use std::path::Path;
 use std::time::Duration;
 
-use fencepost_conformance::expectations::{Checked, Expectations};
-use fencepost_conformance::replayable::Difference;
-use fencepost_conformance::replayer::{Counts, Failure, Verdict};
-use fencepost_conformance::runner::TraceResult;
-use fencepost_conformance::target::Place;
 use fencepost_fixtures::Protocol;
+
+use super::{Checked, Expectations};
+use crate::protocols::playable::Difference;
+use crate::replay::annotation::Annotations;
+use crate::replay::replayer::{Counts, Failure, Verdict};
+use crate::replay::runner::TraceResult;
+use crate::targets::Place;
 
 const LIST: &str = "\
 - trace: fencing/late-commit
@@ -53,7 +55,7 @@ fn list(text: &str) -> Expectations {
 }
 
 fn check(text: &str, results: &[TraceResult]) -> Checked {
-    list(text).check(&results.iter().collect::<Vec<_>>(), false)
+    list(text).check(&results.iter().collect::<Vec<_>>(), &Annotations::new(), false)
 }
 
 fn stale(text: &str, result: TraceResult) -> String {
@@ -96,7 +98,7 @@ fn an_entry_that_names_no_trace_is_stale() {
 #[test]
 fn an_entry_outside_a_filtered_run_is_ignored() {
     let results = [result("fencing/another", Verdict::Passed)];
-    let checked = list(LIST).check(&results.iter().collect::<Vec<_>>(), true);
+    let checked = list(LIST).check(&results.iter().collect::<Vec<_>>(), &Annotations::new(), true);
     assert_eq!(checked, Checked::default());
 }
 
@@ -135,11 +137,11 @@ fn an_updated_list_keeps_reasons_and_asks_for_the_missing_ones() {
         result("fencing/right", Verdict::Passed),
     ];
     let results: Vec<&TraceResult> = results.iter().collect();
-    let updated = list(LIST).updated(&results);
-    assert_eq!(updated.len(), 2);
-    let kept = updated.entry(&results[0].id).expect("it fails");
+    let updated = list(LIST).with_entries_for(&results, &Annotations::new(), false);
+    assert_eq!(updated.entries().count(), 2);
+    let kept = updated.index().get(&results[0].id).expect("it fails");
     assert_eq!((kept.step.as_str(), kept.reason.as_str()), ("6", "The fast path does not look at ownership."));
-    let checked = updated.check(&results, false);
+    let checked = updated.check(&results, &Annotations::new(), false);
     assert_eq!(checked.listed.len(), 2);
     assert_eq!(checked.stale, ["kafka.yaml: fencing/new: no reason is given"]);
 }
@@ -153,15 +155,17 @@ fn a_list_with_an_unknown_field_is_refused() {
 
 #[test]
 fn an_empty_file_is_an_empty_list() {
-    assert!(list("").is_empty());
-    assert!(list("# nothing deviates\n").is_empty());
+    assert_eq!(list("").entries().count(), 0);
+    assert_eq!(list("# nothing deviates\n").entries().count(), 0);
 }
 
 /// The text of a list after an update.
 fn rewritten(text: &str, results: &[TraceResult]) -> String {
     let file = tempfile::NamedTempFile::new().expect("a file");
     let list = Expectations::parse(file.path(), text).expect("a list");
-    list.updated(&results.iter().collect::<Vec<_>>()).write().expect("a writable file");
+    list.with_entries_for(&results.iter().collect::<Vec<_>>(), &Annotations::new(), false)
+        .write()
+        .expect("a writable file");
     std::fs::read_to_string(file.path()).expect("a readable file")
 }
 
