@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use fencepost_conformance::open::failing_traces;
+use fencepost_conformance::testing::failing_traces;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use crate::sandbox::Sandbox;

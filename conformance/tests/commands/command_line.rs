@@ -19,13 +19,15 @@ fn pinned(test: impl FnOnce()) {
     settings.add_filter(r"\d+\.\d s\b", "[seconds]");
     settings.add_filter(r#""seconds": [0-9.e-]+"#, r#""seconds": [seconds]"#);
     settings.add_filter(r#"time="[0-9.]+""#, r#"time="[seconds]""#);
+    // The checksum covers the durations.
+    settings.add_filter(r"\b[0-9a-f]{32}\b", "[checksum]");
     settings.bind(test);
 }
 
 #[test]
 fn help_says_what_each_command_is_for() {
     assert_snapshot!("help", run("--help", 0));
-    for command in ["test", "replay", "smoke", "list", "show", "completions"] {
+    for command in ["test", "replay", "list", "show", "completions"] {
         assert_snapshot!(format!("help_{command}"), run(&format!("{command} --help"), 0));
     }
 }
@@ -110,7 +112,9 @@ fn completions_are_printed_for_each_shell() {
 
 #[test]
 fn the_python_driver_passes_the_smoke_checks() {
-    assert_snapshot!("smoke_python", run(&format!("smoke {PYTHON_DRIVER}"), 0));
+    let checks = Sandbox::new().smoke_checks(&format!("fencepost-conformance test {PYTHON_DRIVER}"), 0);
+    assert!(checks.contains_key("fencing/smoke/a-function-call-returns-its-outcome"), "{checks:?}");
+    assert_eq!(checks.values().collect::<Vec<_>>(), ["passed"; 5]);
 }
 
 #[test]
@@ -125,6 +129,12 @@ fn the_python_driver_has_at_most_150_lines() {
 }
 
 #[test]
-fn smoke_gives_advice_for_a_driver_without_output() {
-    assert_snapshot!("smoke_nothing", run("smoke --target true", 1));
+fn a_failed_smoke_check_comes_with_advice() {
+    let target = "--target \"sh -c 'python3 $CRATE/drivers/python/fencing_functions.py; exit 3'\"";
+    assert_contains(&run(&format!("test {target}"), 1), "To fix: exit with code 0 on");
+}
+
+#[test]
+fn a_driver_without_output_is_an_error() {
+    assert_contains(&run("test --target true", 2), "instead of answering hello");
 }

@@ -1,7 +1,7 @@
 //! Every example in every `--help` succeeds exactly as printed.
 
 use clap::CommandFactory;
-use fencepost_conformance::cli::Cli;
+use fencepost_conformance::testing::Cli;
 
 use crate::sandbox::Sandbox;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_conformance::open::{PlantedBug, planted_bugs};
+use fencepost_conformance::testing::{PlantedBug, planted_bugs};
 use serde_json::{Value, json};
 
 use crate::reference_driver::{skipping_target, target};

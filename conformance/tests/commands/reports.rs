@@ -73,6 +73,37 @@ fn every_command_replaces_its_own_reports_and_nothing_else() {
 }
 
 #[test]
+fn a_report_from_standard_output_is_replaced_unless_it_was_edited() {
+    let sandbox = Sandbox::new();
+    sandbox.write("consumer.py", include_str!("../data/naive_consumer.py"));
+    let mut runs = vec![("verify-log kafka-logs", "--json -".to_owned(), "json", 0)];
+    for (command, exit) in [
+        ("replay my-trace.yaml", 0),
+        ("replay missing.yaml", 2),
+        ("test my-trace.yaml --saved-only --compatible-with 4.3 --target 'python3 faulty.py fence'", 2),
+        ("serve missing.yaml -- python3 consumer.py", 2),
+    ] {
+        runs.extend(["json", "junit", "markdown"].map(|format| (command, format!("--format {format}"), format, exit)));
+    }
+    for (command, prints, format, exit) in runs {
+        let run = |flags: &str, exit| {
+            sandbox.run(&format!("fencepost-conformance {}", command.replacen(' ', &format!(" {flags} "), 1)), exit)
+        };
+        run(&format!("{prints} > report"), exit);
+        let printed = sandbox.read("report");
+        let output = run(&format!("--{format} report"), exit);
+        assert!(printed.contains("checksum") && !output.contains("cannot write"), "{command} {prints}: {output}");
+
+        let older = printed.lines().filter(|line| !line.contains("checksum")).collect::<Vec<_>>().join("\n") + "\n";
+        for kept in [printed.replacen('\n', "\n \n", 1), older] {
+            sandbox.write("report", &kept);
+            assert_contains(&run(&format!("--{format} report"), 2), "not a fencepost report with a valid checksum");
+            assert_eq!(sandbox.read("report"), kept);
+        }
+    }
+}
+
+#[test]
 fn a_killed_run_or_a_rejected_command_line_leaves_no_earlier_result() {
     let sandbox = Sandbox::new();
     let killed = format!("fencepost-conformance replay --target 'python3 faulty.py kill' {PASSING} {REPORTS} || true");
@@ -113,7 +144,6 @@ fn a_failed_write_to_standard_output_is_an_error() {
         "replay my-trace.yaml",
         "show my-trace.yaml",
         "list my-trace.yaml",
-        "smoke",
         "completions bash",
         "verify-log kafka-logs/t-0",
         "--help",

@@ -1,9 +1,12 @@
 //! Runs shell command lines in a temporary directory, with the program on the `PATH`.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::LazyLock;
+
+use serde_json::Value;
 
 /// A function trace that the faulty driver passes in the mode `fence`.
 pub(crate) const PASSING: &str = "fencing/epoch-check/newer-epoch";
@@ -60,6 +63,16 @@ impl Sandbox {
         let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
         assert_eq!(output.status.code(), Some(exit), "{line}\n{text}");
         text
+    }
+
+    /// Runs a `test` command, and returns the verdicts of its smoke checks by id.
+    #[track_caller]
+    pub(crate) fn smoke_checks(&self, line: &str, exit: i32) -> BTreeMap<String, String> {
+        self.run(&format!("{line} --json smoke.json"), exit);
+        let report: Value = serde_json::from_str(&self.read("smoke.json")).expect("JSON");
+        let text = |value: &Value| value.as_str().expect("a string").to_owned();
+        let results = report["traces"].as_array().expect("a list").iter();
+        results.map(|it| (text(&it["id"]), text(&it["verdict"]))).filter(|(id, _)| id.contains("/smoke/")).collect()
     }
 
     /// Replays on the faulty driver.

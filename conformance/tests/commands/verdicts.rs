@@ -1,17 +1,15 @@
 //! A target passes a trace only if it shows the behaviour that the trace tests.
 
-use std::sync::atomic::AtomicBool;
-
-use fencepost_conformance::implementation::{FencingOnly, Implementation, Reference, replay_document};
-use fencepost_conformance::replayer::{Verdict, replay};
-use fencepost_conformance::runner::{self, Options, Totals};
+use fencepost_conformance::implementation::{
+    CompactionOnly, ConsumerOnly, FencingOnly, Implementation, ReplicationOnly, replay_document,
+};
+use fencepost_conformance::replayer::Verdict;
 use fencepost_conformance::target::{
     Answered, Fault, FaultKind, Hello, Input, Kind, Prepared, Ready, Reply, Reset, Settings, Target, Unseen,
 };
+use fencepost_conformance::testing::Reference;
 use fencepost_fixtures::trace::Vocabulary;
 use fencepost_fixtures::{Document, corpus, reader};
-
-use crate::sandbox::{PASSING, TRACE};
 
 const REFUSAL_AFTER_FOLLOWER_STEP: &str = "
 schema: 0
@@ -52,13 +50,12 @@ fn hello(kinds: &[Kind]) -> Hello {
 }
 
 fn built_in(id: &str) -> Document {
-    corpus::find(&id.parse().expect("an id")).expect("a built-in trace").document
+    corpus::find(id).expect("a built-in trace")
 }
 
-enum Useless {
-    DoesNothing,
-    TimesOut,
-}
+/// A target that does nothing, and gives this response to `reset`.
+#[derive(Default)]
+struct Useless(Prepared);
 
 impl<V: Vocabulary<State: Default>> Target<V> for Useless {
     fn hello(&mut self) -> Result<Hello, Fault> {
@@ -66,16 +63,11 @@ impl<V: Vocabulary<State: Default>> Target<V> for Useless {
     }
 
     fn reset(&mut self, _: &Reset<'_, V>) -> Result<Ready, Fault> {
-        Ok(Ready::Ok(Prepared::default()))
+        Ok(Ready::Ok(self.0.clone()))
     }
 
     fn step(&mut self, input: &Input<'_, V>) -> Result<Reply<V>, Fault> {
-        match self {
-            Self::DoesNothing => {
-                Ok(Reply { state: input.observe.then(Default::default), ..Reply::new(Answered::Nothing) })
-            }
-            Self::TimesOut => Err(Fault::new(FaultKind::TimedOut, "no response")),
-        }
+        Ok(Reply { state: input.observe.then(Default::default), ..Reply::new(Answered::Nothing) })
     }
 }
 
@@ -86,17 +78,17 @@ fn a_target_that_does_nothing_passes_no_trace() {
     let hellos = [&[Kind::Wire][..], &[Kind::State], &[Kind::Wire, Kind::State]]
         .map(|kinds| Hello { unseen: unseen.into(), ..hello(kinds) });
     let places = ["A", "B", "consumer"].map(|name| name.parse().expect("a name"));
-    let target = &mut Useless::DoesNothing;
     for fixture in corpus::all() {
+        let target: &mut dyn Implementation = match fixture.document {
+            Document::Fencing(_) => &mut FencingOnly(Useless::default()),
+            Document::Compaction(_) => &mut CompactionOnly(Useless::default()),
+            Document::Replication(_) => &mut ReplicationOnly(Useless::default()),
+            Document::Consumer(_) => &mut ConsumerOnly(Useless::default()),
+        };
         for hello in &hellos {
             for only in places.iter().map(Some).chain([None]) {
                 let settings = Settings { only, ..Settings::default() };
-                let replay = match &fixture.document {
-                    Document::Fencing(trace) => replay(trace, hello, target, settings),
-                    Document::Compaction(trace) => replay(trace, hello, target, settings),
-                    Document::Replication(trace) => replay(trace, hello, target, settings),
-                    Document::Consumer(trace) => replay(trace, hello, target, settings),
-                };
+                let replay = replay_document(&fixture.document, hello, target, settings);
                 assert_ne!(replay.verdict, Verdict::Passed, "{} with {:?} at {only:?}", fixture.id(), hello.kinds);
             }
         }
@@ -124,12 +116,13 @@ fn a_wire_only_target_passes_a_silent_decisive_step_if_the_result_is_on_the_wire
 }
 
 #[test]
-fn the_run_stops_after_five_timeouts_despite_inconclusive_traces_between_them() {
-    let (hanging, inconclusive) = (reader::document(TRACE).expect("a valid trace"), built_in(PASSING));
-    let launcher = || Ok(Box::new(FencingOnly(Useless::TimesOut)) as Box<dyn Implementation>);
-    let options = Options { variant: None, only: None, jobs: 1, cancelled: &AtomicBool::new(false) };
-    let run = runner::run(&[&hanging, &inconclusive].repeat(10), &launcher, &options).expect("the target starts");
-    let totals = Totals::of(&run.results);
-    assert_eq!((totals.broken, totals.inconclusive, totals.not_run), (5, 4, 11));
-    assert_eq!(run.gave_up.map(|fault| fault.kind), Some(FaultKind::TimedOut));
+fn only_hello_can_say_that_the_cleaner_is_unseen() {
+    let trace = built_in("compaction/black-box/latest-value-survives");
+    for unseen in [[Unseen::Cleaner].into(), [].into()] {
+        let mut target = CompactionOnly(Useless(Prepared { unseen: [Unseen::Cleaner].into(), first_epoch: None }));
+        let hello = Hello { unseen, ..hello(&[Kind::Wire]) };
+        let verdict = replay_document(&trace, &hello, &mut target, Settings::default()).verdict;
+        let Verdict::Broken(breakdown) = verdict else { panic!("{verdict:?}") };
+        assert_eq!((breakdown.at, breakdown.fault.kind), (None, FaultKind::Garbage));
+    }
 }

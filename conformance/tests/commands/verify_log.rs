@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 
-use fencepost_conformance::verify_log::{Directory, Report, Rule, pass};
+use fencepost_conformance::testing::{Directory, Report, Rule, pass};
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::control::Marker;
 use fencepost_reference::storage::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId, Sequence};

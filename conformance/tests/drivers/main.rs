@@ -9,24 +9,20 @@ use std::collections::BTreeSet;
 use std::io::{BufRead, Read, Write};
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
-use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
 use std::time::{Duration, Instant};
 
-use fencepost_conformance::driver::DriverCommand;
-use fencepost_conformance::reference_target::ReferenceTarget;
-use fencepost_conformance::replayer::{Breakdown, Verdict};
-use fencepost_conformance::runner::{self, Options, Run};
-use fencepost_conformance::target::{Action, Answered, FaultKind, Input, Place, Ready, Reset, Settings, Target};
+use fencepost_conformance::implementation::Implementation as _;
+use fencepost_conformance::target::{Action, Answered, FaultKind, Input, Kind, Place, Ready, Reset, Settings, Target};
+use fencepost_conformance::testing::Reference;
+use fencepost_fixtures::TraceId;
 use fencepost_fixtures::fencing::{Configure, Fencing, Operation};
-use fencepost_fixtures::{Document, TraceId, reader};
 use libtest_mimic::{Arguments, Failed, Trial};
 use serde_json::{Value, json};
 
 const EXAMPLE: &str = include_str!("../../../fixtures/tests/examples/fencing.yaml");
 
 /// Long enough for a busy machine to respond, and short enough for the tests of hanging drivers.
-const STEP_LIMIT: Duration = Duration::from_secs(3);
+const STEP_SECONDS: &str = "3";
 
 fn main() {
     suite::run_if_child();
@@ -62,41 +58,49 @@ fn main() {
         Trial::test("the_children_of_a_driver_are_killed_with_it", grandchildren_end),
         Trial::test("ctrl_c_ends_the_run_as_cut_short_and_leaves_no_process", ctrl_c),
         Trial::test("a_suite_that_compares_nothing_fails", suite::fails_without_comparisons),
-        Trial::test("the_suite_runs_each_protocol", suite::runs_each_protocol),
+        Trial::test("a_rust_target_with_all_features_runs_every_trace", suite::runs_every_trace_with_all_features),
+        Trial::test(
+            "the_suite_ignores_the_traces_of_a_missing_feature",
+            suite::ignores_the_traces_of_a_missing_feature,
+        ),
     ];
     libtest_mimic::run(&Arguments::from_args(), tests).exit();
 }
 
 // The tests.
 
-fn command(mode: &str) -> Result<DriverCommand, Failed> {
-    let own = std::env::current_exe()?;
-    let line = format!("'{}' drive {mode}", own.display());
-    Ok(DriverCommand::parse(&line, Duration::from_secs(30), STEP_LIMIT, Arc::new(AtomicBool::new(false)))?)
+fn target(mode: &str) -> Result<String, Failed> {
+    Ok(format!("'{}' drive {mode}", std::env::current_exe()?.display()))
 }
 
 fn example(id: &str) -> String {
     EXAMPLE.replace("id: fencing/late-commit-after-second-revocation\n", &format!("id: {id}\n"))
 }
 
-fn trace(id: &str) -> Result<Document, Failed> {
-    Ok(reader::document(&example(id))?)
-}
-
 /// The bad trace, with one command that is larger than a pipe's buffer.
-fn trace_with_a_long_line() -> Result<Document, Failed> {
+fn trace_with_a_long_line() -> String {
     let many: Vec<String> = (0..20_000).map(|partition| format!("t-{partition}")).collect();
-    let text = example("fencing/bad").replace("      a: []\n", &format!("      a: [{}]\n", many.join(", ")));
-    Ok(reader::document(&text)?)
+    example("fencing/bad").replace("      a: []\n", &format!("      a: [{}]\n", many.join(", ")))
 }
 
-fn run(mode: &str, ids: &[&str], jobs: usize) -> Result<Run, Failed> {
-    let document =
-        |id: &&str| if *id == "fencing/bad" && mode == "never-read" { trace_with_a_long_line() } else { trace(id) };
-    let documents = ids.iter().map(document).collect::<Result<Vec<_>, _>>()?;
-    let documents: Vec<&Document> = documents.iter().collect();
-    let cancelled = AtomicBool::new(false);
-    Ok(runner::run(&documents, &command(mode)?, &Options { variant: None, only: None, jobs, cancelled: &cancelled })?)
+/// Replays the example under each of the ids, and returns the JSON report.
+fn replay(target: &str, ids: &[&str], jobs: usize) -> Result<Value, Failed> {
+    let is_long = |id: &str| id == "fencing/bad" && target.ends_with("never-read");
+    let traces: Vec<_> =
+        ids.iter().map(|id| if is_long(id) { trace_with_a_long_line() } else { example(id) }).collect();
+    let file = tempfile::NamedTempFile::new()?;
+    std::fs::write(&file, traces.join("---\n"))?;
+    let output = Command::new(env!("CARGO_BIN_EXE_fencepost-conformance"))
+        .arg("replay")
+        .arg(file.path())
+        .args(["--target", target, "--step-timeout", STEP_SECONDS, "--jobs", &jobs.to_string(), "--format", "json"])
+        .output()?;
+    Ok(serde_json::from_slice(&output.stdout)?)
+}
+
+/// The value of `key` in each trace of a report.
+fn column<'a>(report: &'a Value, key: &str) -> Vec<&'a str> {
+    report["traces"].as_array().into_iter().flatten().filter_map(|trace| trace[key].as_str()).collect()
 }
 
 fn check(holds: bool, what: impl std::fmt::Debug) -> Result<(), Failed> {
@@ -104,59 +108,38 @@ fn check(holds: bool, what: impl std::fmt::Debug) -> Result<(), Failed> {
 }
 
 fn fails_only_its_own_trace(mode: &str, kind: FaultKind, says: &str) -> Result<(), Failed> {
-    let run = run(mode, &["fencing/good", "fencing/bad", "fencing/good-again"], 1)?;
-    let [before, bad, after] = run.results.as_slice() else {
-        return Err("three traces have three results".into());
-    };
-    check(before.verdict == Some(Verdict::Passed), &before.verdict)?;
-    check(after.verdict == Some(Verdict::Passed), &after.verdict)?;
-    match &bad.verdict {
-        Some(Verdict::Broken(breakdown)) => {
-            let Breakdown { fault, at } = breakdown.as_ref();
-            check(fault.kind == kind && fault.message.contains(says), fault)?;
-            // An extra response is detected at the following step.
-            let expected = if mode == "twice" { Place::step(4) } else { Place::step(3) };
-            check(*at == Some(expected), at)?;
-            check(fault.standard_error.contains("this is the end"), fault)
-        }
-        other => Err(format!("{other:#?}").into()),
-    }
+    let report = replay(&target(mode)?, &["fencing/good", "fencing/bad", "fencing/good-again"], 1)?;
+    check(column(&report, "verdict") == ["passed", "broken", "passed"], &report)?;
+    let why = &report["traces"][1]["why"];
+    let has = |key: &str, part: &str| why[key].as_str().is_some_and(|text| text.contains(part));
+    check(why["fault"] == json!(kind) && has("message", says), why)?;
+    // An extra response is detected at the following step.
+    check(why["at"] == json!(Place::step(if mode == "twice" { 4 } else { 3 })), why)?;
+    check(has("standard_error", "this is the end"), why)
 }
 
 fn passes(mode: &str) -> Result<(), Failed> {
-    let run = run(mode, &["fencing/good", "fencing/bad"], 1)?;
-    check(run.results.iter().all(|result| result.verdict == Some(Verdict::Passed)), &run)
+    let report = replay(&target(mode)?, &["fencing/good", "fencing/bad"], 1)?;
+    check(column(&report, "verdict") == ["passed"; 2], &report)
 }
 
 fn side_by_side() -> Result<(), Failed> {
     let ids = ["fencing/a", "fencing/bad", "fencing/b", "fencing/c", "fencing/d"];
-    let run = run("die", &ids, 3)?;
-    let in_order: Vec<&str> = run.results.iter().map(|result| result.id.as_str()).collect();
-    check(in_order == ids, in_order)?;
-    for result in &run.results {
-        let broken = matches!(result.verdict, Some(Verdict::Broken(_)));
-        check(broken == (result.id.as_str() == "fencing/bad"), result)?;
-    }
-    Ok(())
+    let report = replay(&target("die")?, &ids, 3)?;
+    check(column(&report, "id") == ids, &report)?;
+    check(column(&report, "verdict") == ["passed", "broken", "passed", "passed", "passed"], &report)
 }
 
 fn can_not_be_started() -> Result<(), Failed> {
-    let cancelled = Arc::new(AtomicBool::new(false));
-    let command = DriverCommand::parse("/there/is/no/such/program", STEP_LIMIT, STEP_LIMIT, Arc::clone(&cancelled))?;
-    let document = trace("fencing/good")?;
-    let options = Options { variant: None, only: None, jobs: 1, cancelled: &cancelled };
-    match runner::run(&[&document], &command, &options) {
-        Err(fault) => check(fault.kind == FaultKind::NotStarted, fault),
-        Ok(run) => Err(format!("{run:#?}").into()),
-    }
+    let report = replay("/there/is/no/such/program", &["fencing/good"], 1)?;
+    check(report["exit"] == 2 && report["problems"].to_string().contains("could not be started"), &report)
 }
 
 fn never_starts_again() -> Result<(), Failed> {
     let directory = tempfile::tempdir()?;
-    let mode = format!("once:{}", directory.path().join("started").display());
-    let run = run(&mode, &["fencing/bad", "fencing/a", "fencing/b", "fencing/c", "fencing/d", "fencing/e"], 1)?;
-    check(run.gave_up.is_some(), &run)?;
-    check(run.results.last().is_some_and(|result| result.verdict.is_none()), &run.results)
+    let target = target(&format!("once:{}", directory.path().join("started").display()))?;
+    let report = replay(&target, &["fencing/bad", "fencing/a", "fencing/b", "fencing/c", "fencing/d", "fencing/e"], 1)?;
+    check(column(&report, "verdict") == ["broken", "broken", "broken", "broken", "not run", "not run"], &report)
 }
 
 /// Waits up to 10 seconds for the process whose id is in `id_file` to disappear. An unreaped zombie counts as running.
@@ -181,8 +164,8 @@ fn ends(_: &std::path::Path) -> Result<bool, Failed> {
 fn grandchildren_end() -> Result<(), Failed> {
     let directory = tempfile::tempdir()?;
     let id_file = directory.path().join("grandchild");
-    let run = run(&format!("parent:{}", id_file.display()), &["fencing/bad"], 1)?;
-    check(matches!(run.results[0].verdict, Some(Verdict::Broken(_))), &run.results)?;
+    let report = replay(&target(&format!("parent:{}", id_file.display()))?, &["fencing/bad"], 1)?;
+    check(column(&report, "verdict") == ["broken"], &report)?;
     check(ends(&id_file)?, "the process that the driver started still runs")
 }
 
@@ -197,8 +180,7 @@ fn ctrl_c() -> Result<(), Failed> {
     let (own_id, grandchild_id) = (directory.path().join("driver"), directory.path().join("grandchild"));
     let bad = directory.path().join("bad.yaml");
     std::fs::write(&bad, example("fencing/bad"))?;
-    let own = std::env::current_exe()?;
-    let target = format!("'{}' drive waits:{}", own.display(), directory.path().display());
+    let target = target(&format!("waits:{}", directory.path().display()))?;
     let mut child = Command::new(env!("CARGO_BIN_EXE_fencepost-conformance"))
         .arg("replay")
         .arg(&bad)
@@ -240,7 +222,8 @@ fn driver(mode: &str) {
             std::process::exit(7);
         }
     }
-    let mut target = ReferenceTarget::new();
+    let mut reference = Reference::default();
+    let mut target = reference.fencing().expect("the reference has fencing");
     let mut out = std::io::stdout().lock();
     let mut lines = std::io::stdin().lock().lines();
     while let Some(Ok(line)) = lines.next() {
@@ -249,7 +232,7 @@ fn driver(mode: &str) {
         if bad && !misbehave(mode, &command, &mut out) {
             continue;
         }
-        let Some(answer) = answer(&mut target, &command) else {
+        let Some(answer) = answer(&mut *target, &command) else {
             return;
         };
         writeln!(out, "{answer}").expect("the replayer reads");
@@ -332,15 +315,14 @@ fn wait_for_ever() -> ! {
 }
 
 /// Returns the reference's response to a command, or `None` for `bye`.
-fn answer(target: &mut ReferenceTarget, command: &Value) -> Option<Value> {
+fn answer(target: &mut dyn Target<Fencing>, command: &Value) -> Option<Value> {
     let trace = command["trace"].as_str().map(|id| id.parse::<TraceId>().expect("an id"));
     match (command["cmd"].as_str(), trace) {
         (Some("hello"), _) => {
-            let mut hello = Target::<Fencing>::hello(target).expect("the reference is never broken");
+            let mut hello = target.hello().expect("the reference is never broken");
             hello.variants = Vec::new();
             // List no variants and no function kind: this driver runs one fixed release, and handles only steps.
-            hello.kinds =
-                BTreeSet::from([fencepost_conformance::target::Kind::Wire, fencepost_conformance::target::Kind::State]);
+            hello.kinds = BTreeSet::from([Kind::Wire, Kind::State]);
             Some(json!({ "hello": hello }))
         }
         (Some("reset"), Some(trace)) => {
