@@ -3,7 +3,7 @@
 
     python3 model/benches/spread.py [--rounds N] [--table PAGE] [CONFIGURATION..]
 
-Of each configuration: Stateright's breadth and depth first search with 1 and 2 threads, the dataflow with 1 and 2 workers,
+Of each configuration: Stateright's depth first search with 1 and 2 threads, the dataflow with 1 and 2 workers,
 and with 2 processes on this machine. The rounds go through all of them in turn, so that whatever else the machine does
 falls on each; of the rounds the fastest counts. How much else it did is told: what the processors worked in all, less what
 these processes took. Memory is the peak of all processes together, less that of one that
@@ -35,8 +35,7 @@ SIZES = [
     "replication/kafka-4.4/skipped-epoch-then-failure",
     "replication/tla-parity/kip-320/3-3-3-2",
 ]
-WAYS = ["depth first, 1 thread", "depth first, 2 threads", "breadth first, 1 thread", "breadth first, 2 threads",
-        "1 worker", "2 workers", "2 processes"]
+WAYS = ["depth first, 1 thread", "depth first, 2 threads", "1 worker", "2 workers", "2 processes"]
 
 
 def hosts(directory):
@@ -51,11 +50,10 @@ def hosts(directory):
 
 def commands(binary, configuration, way, directory):
     """What is started at once, and where each says what it counted."""
-    if "thread" in way:
-        order = ["--breadth-first"] if way.startswith("breadth") else []
-        return [[binary, "measure", configuration, "--threads", way.split()[-2], *order]]
     report = lambda number: ["--report", f"{directory}/{number}"]
     check = [binary, "check", configuration]
+    if "thread" in way:
+        return [[*check, "--engine", "stateright", "--threads", way.split()[-2], *report(0)]]
     if way == "2 processes":
         file = hosts(directory)
         return [[*check, "--hosts", file, "--process", str(number), *report(number)] for number in range(2)]
@@ -69,10 +67,9 @@ def worked():
 
 
 def run(started):
-    """Seconds, user CPU, the CPU of others meanwhile, and peak memory of processes, and what the first one wrote."""
+    """Seconds, user CPU, the CPU of others meanwhile, and peak memory of processes."""
     begin, before = time.monotonic(), worked()
-    running = [subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) for command in started]
-    texts = [process.stdout.read() for process in running]
+    running = [subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) for command in started]
     user = peak = ours = 0
     for process in running:
         _, _, usage = os.wait4(process.pid, 0)
@@ -80,16 +77,13 @@ def run(started):
         user += usage.ru_utime
         ours += usage.ru_utime + usage.ru_stime
         peak += usage.ru_maxrss * 1024
-    return time.monotonic() - begin, user, max(0, worked() - before - ours), peak, texts[0]
+    return time.monotonic() - begin, user, max(0, worked() - before - ours), peak
 
 
 def measure(binary, configuration, way):
     with tempfile.TemporaryDirectory() as directory:
-        seconds, user, others, peak, text = run(commands(binary, configuration, way, directory))
-        if "thread" in way:
-            said = json.loads(text)
-        else:
-            said = json.loads((pathlib.Path(directory) / "0").read_text())["verdicts"][0]
+        seconds, user, others, peak = run(commands(binary, configuration, way, directory))
+        said = json.loads((pathlib.Path(directory) / "0").read_text())["verdicts"][0]
     return {"seconds": seconds, "user": user, "others": others, "peak": peak, "counts": (said["unique"], said["generated"])}
 
 
@@ -114,7 +108,7 @@ def main():
     parser.add_argument("--table", type=pathlib.Path, metavar="PAGE")
     parser.add_argument("--binary", default=str(ROOT / "target/release/fencepost-model"))
     arguments = parser.parse_args()
-    _, _, _, empty, _ = run([[arguments.binary, "check", "--list"]])
+    _, _, _, empty = run([[arguments.binary, "check", "--list"]])
     every, results = [], []
     for configuration in arguments.configurations:
         rounds = {way: [] for way in WAYS}

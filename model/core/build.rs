@@ -1,5 +1,4 @@
-//! Turns the files in `findings` into Rust statics. The released `FINDINGS` is a static slice, so it cannot be parsed at
-//! run time.
+//! Turns the files in `findings` into Rust statics, so that no command has to parse them when it starts.
 //!
 //! Each key of a file becomes the field of the same name, so the compiler rejects an unknown key or a wrong type.
 
@@ -10,9 +9,6 @@ use std::{env, fs};
 
 use serde_json::{Map, Value};
 
-/// The keys that are fields of `Finding`. All others are fields of `Notes`.
-const OF_FINDING: [&str; 7] =
-    ["alias", "title", "impact", "configuration", "smaller_configuration", "properties", "path"];
 const REQUIRED: [&str; 7] = ["rank", "title", "impact", "protocol", "conditions", "cause", "fix"];
 /// The keys whose fields have the type `Option`.
 const OPTIONAL: &[&str] = &[
@@ -67,17 +63,17 @@ fn read(path: &Path) -> Result<(Option<u64>, bool, String), Box<dyn Error>> {
     if let Some(missing) = REQUIRED.iter().find(|key| !keys.contains_key(**key)) {
         return Err(format!("the key `{missing}` is missing").into());
     }
-    let [mut own, mut notes] = [String::new(), String::new()];
+    let mut fields = String::new();
     for (key, value) in &keys {
         let value = match value {
             Value::Array(pair) if key == "rule" || key == "patch_rule" => format!("({})", items(pair)),
             other => literal(other),
         };
         let value = if OPTIONAL.contains(&key.as_str()) { format!("Some({value})") } else { value };
-        write!(if OF_FINDING.contains(&key.as_str()) { &mut own } else { &mut notes }, "{key}: {value}, ")?;
+        write!(fields, "{key}: {value}, ")?;
     }
     let name = path.file_stem().unwrap_or_default().to_string_lossy();
-    let finding = format!("Finding {{ name: {name:?}, {own}notes: Notes {{ {notes}..EMPTY.notes }}, ..EMPTY }}");
+    let finding = format!("Finding {{ name: {name:?}, {fields}..EMPTY }}");
     Ok((keys["rank"].as_u64(), keys.contains_key("configuration"), finding))
 }
 

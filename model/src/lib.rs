@@ -1,56 +1,94 @@
 //! Stateright actor models of Kafka's epoch protocols, with a model checker and a trace exporter.
 //!
-//! This example finds a shortest path on which an in-sync replica lacks a committed record under the rules of KIP-101:
+//! This example finds a shortest path on which a running broker's high watermark falls under the rules of KIP-101:
 //!
 //! ```
-//! use fencepost_model::engine::limits::{Limits, Silent};
-//! use fencepost_model::registry::Registry;
+//! use fencepost_model::engine::{limits::Limits, world::WorldState};
+//! use fencepost_model::{protocols::replication::Replication, registry::Registry, render::show};
 //!
-//! let registry = Registry::shipped();
-//! let model = registry.find("replication/kip-101/fast-fail-over").expect("a built-in configuration");
-//! let index = model.properties().iter().position(|property| property.id == "P1c").expect("a property");
-//!
-//! let path = model.shortest(index, &Limits::default(), &Silent).path.expect("a counterexample");
-//! for step in model.narrate(&path).expect("a path of this model") {
-//!     println!("{step}");
+//! let falls = |before: &WorldState<Replication>, after: &WorldState<Replication>| {
+//!     before.actors.brokers().iter().zip(after.actors.brokers()).any(|(old, new)| new.up && new.high < old.high)
+//! };
+//! let name = "replication/kip-101/fast-fail-over";
+//! let (subject, found) = Registry::shipped().shortest_path(name, &Limits::default(), falls)?;
+//! if let Some(path) = found.path {
+//!     println!("{}", show::text(subject.as_ref(), &path, None)?);
 //! }
-//! let violated = model.violated(&path).expect("a path of this model");
-//! assert!(violated.iter().any(|property| property.id == "P1c"));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! | module | subject |
-//! |---|---|
-//! | [`engine`] | the `Protocol` trait and the searches |
-//! | [`protocols`] | fencing, compaction, replication, consumer, and the ports of the TLA+ modules |
-//! | [`registry`] | every configuration by name, behind one trait |
-//! | [`check`], [`matrix`] | runs configurations and compares the results with the expected verdicts |
-//! | [`export`] | writes and verifies the generated traces |
-//! | [`render`] | a path as text, diagram or trace |
-//! | [`measure`] | the time and memory that a configuration takes |
-//! | [`cli`] | the command line |
+//! `docs/proposal.md` explains such questions, and `docs/own-protocol.md` shows how to check a protocol of your own.
 
 mod assessment;
 mod bugs;
 mod cause;
-pub mod check;
-pub mod cli;
+mod check;
 mod commands;
 mod embedded;
 mod explorer;
-pub mod export;
+mod export;
 mod hunt;
-pub mod matrix;
-pub mod measure;
+mod matrix;
 mod question_file;
-#[doc(hidden)]
-pub mod record;
-mod released;
+mod record;
 pub mod render;
 mod route;
 mod settings;
 mod story;
+#[doc(hidden)]
+pub mod testing;
 
-use fencepost_core::drawing;
-#[doc(inline)]
-pub use fencepost_core::{engine, findings, protocols, registry};
-pub use released::*;
+/// The command line of `fencepost-model`, for programs that run it with their own protocols.
+pub mod cli {
+    pub use crate::commands::parser::main;
+}
+
+/// What a protocol implements and uses.
+pub mod engine {
+    /// Events after which some properties are no longer claimed.
+    pub mod condition {
+        pub use fencepost_core::engine::condition::Condition;
+    }
+
+    /// The bounds that `--set` can change.
+    pub mod keys {
+        pub use fencepost_core::engine::keys::Key;
+    }
+
+    /// The limits of a search.
+    pub mod limits {
+        pub use fencepost_core::engine::limits::{Cut, Limits};
+    }
+
+    /// The traits of a protocol, its properties and its configurations.
+    pub mod protocol {
+        pub use fencepost_core::engine::protocol::{
+            Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk, Walks,
+        };
+    }
+
+    /// A state as a table of named values.
+    pub mod scene {
+        pub use fencepost_core::engine::scene::{Harm, Row, Scene};
+    }
+
+    /// What a protocol declares to get a faster search.
+    pub mod survey {
+        pub use fencepost_core::engine::survey::{Hints, Reads, Scope};
+    }
+
+    /// The actors and their network, as a Stateright model.
+    pub mod world {
+        pub use fencepost_core::engine::world::{Action, ActionOf, Envelope, World, WorldState};
+    }
+}
+
+/// The models whose states a program can read.
+pub mod protocols {
+    pub use fencepost_core::protocols::{compaction, consumer, fencing, replication};
+}
+
+/// The protocols that the commands can run.
+pub mod registry {
+    pub use fencepost_core::registry::{Registry, Subject};
+}

@@ -7,12 +7,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use fencepost_core::engine::protocol::Walks;
 use fencepost_fixtures::error::Place;
 use fencepost_fixtures::program::{Outputs, write_file};
 use fencepost_fixtures::yaml;
 use serde::{Deserialize, Serialize};
-
-use crate::engine::protocol::Walks;
 
 /// The names of the configurations in the first release, one per line. Matrix files from that release have no rows for any
 /// others.
@@ -24,7 +23,6 @@ const RELEASED_PROPERTIES: &str = include_str!("../matrix/released-properties.tx
 /// The expected results of one protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Matrix {
     /// One row per configuration, in the order in which the protocol lists them.
     pub rows: Vec<Row>,
@@ -39,7 +37,6 @@ pub struct Matrix {
 /// The expected result of one configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Row {
     /// The configuration's name.
     pub configuration: String,
@@ -65,7 +62,6 @@ pub struct Row {
 
 /// An error from reading or writing a matrix file.
 #[derive(Debug, thiserror::Error)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum MatrixError {
     /// The file could not be read or written.
     #[error("{}: {source}", path.display())]

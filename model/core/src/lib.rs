@@ -1,8 +1,9 @@
 //! The part of `fencepost-model` that needs full optimisation: the searches, the actors, and the registry that compiles
 //! each search for each protocol.
 //!
-//! Depend on `fencepost-model`, which re-exports these modules. Only its paths are stable. Hidden items exist for its
-//! commands, and may change at any time.
+//! This crate has no public API. Depend on `fencepost-model`, which re-exports the names that the manual shows.
+
+#![allow(missing_docs, clippy::missing_panics_doc, reason = "`pub` only gives `fencepost-model` and the tests access")]
 
 pub mod drawing;
 pub mod engine;

@@ -3,13 +3,13 @@
 use std::borrow::Borrow;
 use std::fmt::Write;
 
+use fencepost_core::drawing::canvas::wrap;
 use indexmap::IndexMap;
 
 use super::advice;
 use super::text::{COLUMNS, by_feature, undecided};
 use super::{Assessment, Entry, Given, ReleaseSource, assumption};
 use crate::bugs::Known;
-use crate::drawing::canvas::wrap;
 use crate::render::check::{hanging, paragraph};
 
 /// The number of names in a line.

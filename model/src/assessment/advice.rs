@@ -3,12 +3,12 @@
 
 use std::fmt::Write;
 
+use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::IndexMap;
 
 use super::{Assessment, Entry};
 use crate::bugs::{Known, runs};
-use crate::findings::{Finding, Notes};
 use crate::render::check::hanging;
 use crate::settings::Effect;
 
@@ -54,7 +54,7 @@ pub(super) fn report(assessment: &Assessment) -> String {
 pub(super) fn omitted(assessment: &Assessment) -> (usize, usize) {
     let mut rest = likely(assessment);
     rest.retain(|entry| lines(entry.bug, assessment.release).is_empty());
-    let losses = rest.iter().filter(|entry| entry.finding().is_some_and(|finding| finding.notes.harm == "loss"));
+    let losses = rest.iter().filter(|entry| entry.finding().is_some_and(|finding| finding.harm == "loss"));
     let limits = rest.iter().filter(|entry| entry.applies() && matches!(entry.bug, Known::Limit(..)));
     (losses.count(), limits.count())
 }
@@ -72,7 +72,7 @@ fn likely(assessment: &Assessment) -> Vec<&Entry> {
 
 fn lines(bug: Known, release: KafkaRelease) -> Vec<(Heading, String)> {
     match bug {
-        Known::Finding(finding) if gets_a_line(&finding.notes) => of_finding(finding, release),
+        Known::Finding(finding) if gets_a_line(finding) => of_finding(finding, release),
         // A listed limit needs only ordinary faults, so it is not very rare.
         Known::Limit(limit, _) => {
             let loss = limit.report.iter().filter(|report| report.impact.starts_with("Acknowledged records are lost"));
@@ -87,28 +87,28 @@ fn lines(bug: Known, release: KafkaRelease) -> Vec<(Heading, String)> {
     }
 }
 
-fn gets_a_line(notes: &Notes) -> bool {
-    notes.likelihood == "common" || (notes.harm == "loss" && notes.likelihood != "very rare")
+fn gets_a_line(finding: &Finding) -> bool {
+    finding.likelihood == "common" || (finding.harm == "loss" && finding.likelihood != "very rare")
 }
 
 /// Its sentences of advice, or else what happens, with its workaround unless that has failed on this line of Kafka.
 fn of_finding(finding: &Finding, release: KafkaRelease) -> Vec<(Heading, String)> {
-    let Finding { name, title, impact, notes, .. } = finding;
-    let sentences = [(Heading::AnyTime, notes.at_any_time), (Heading::Outage, notes.in_outage)];
+    let Finding { name, title, impact, .. } = finding;
+    let sentences = [(Heading::AnyTime, finding.at_any_time), (Heading::Outage, finding.in_outage)];
     let sentences: Vec<_> =
         sentences.into_iter().filter_map(|(heading, text)| Some((heading, text?.to_owned()))).collect();
     if !sentences.is_empty() {
         return sentences;
     }
     let mut text = format!("{title}. Impact: {impact}.");
-    if notes.client && !title.contains("Java") {
+    if finding.client && !title.contains("Java") {
         text += " It is in the Java client.";
     }
-    if notes.takes.contains(&"an unclean election") && !title.contains("unclean election") {
+    if finding.takes.contains(&"an unclean election") && !title.contains("unclean election") {
         text += " It takes an unclean election.";
     }
     let has_failed = runs(name).any(|(ran, run)| ran.shares_branch(release) && run.workaround == Some(false));
-    vec![match notes.workaround.filter(|_| !has_failed) {
+    vec![match finding.workaround.filter(|_| !has_failed) {
         Some(workaround) => (Heading::Workaround, format!("{text} {workaround}")),
         None => (Heading::Unavoidable, text),
     }]
@@ -126,15 +126,15 @@ mod tests {
 
     #[test]
     fn any_finding_can_have_a_line_that_says_what_to_do_or_what_happens() {
-        for finding @ Finding { name, title, notes, .. } in Finding::all() {
+        for finding @ Finding { name, title, .. } in Finding::all() {
             let all = of_finding(finding, KafkaRelease::latest());
             assert!(!all.is_empty(), "{name}");
             for (heading, text) in all {
-                let is_advice = [notes.at_any_time, notes.in_outage].contains(&Some(text.as_str()));
+                let is_advice = [finding.at_any_time, finding.in_outage].contains(&Some(text.as_str()));
                 assert!(text.ends_with('.') && (is_advice || text.starts_with(title)), "{name}: {text}");
-                assert!(heading != Heading::Workaround || notes.workaround.is_some(), "{name}");
+                assert!(heading != Heading::Workaround || finding.workaround.is_some(), "{name}");
             }
-            assert!(notes.workaround.is_none_or(|text| !text.starts_with("None")), "{name} has no workaround");
+            assert!(finding.workaround.is_none_or(|text| !text.starts_with("None")), "{name} has no workaround");
         }
     }
 
@@ -150,7 +150,7 @@ mod tests {
     fn tiered_storage_that_is_off_gets_no_advice_in_any_release() {
         let mut given = Given::default();
         given.settings.set(Setting::named("remote.log.storage.system.enable").expect("a setting"), "false".to_owned());
-        let is_tiered = |bug: Known| matches!(bug, Known::Finding(finding) if finding.notes.protocol == "tiering");
+        let is_tiered = |bug: Known| matches!(bug, Known::Finding(finding) if finding.protocol == "tiering");
         for name in ["3.7.1", "4.0", "4.4"] {
             assert_ne!(report(&Assessment::new([release(name); 2], &Given::default(), &is_tiered)), "", "{name}");
             assert_eq!(report(&Assessment::new([release(name); 2], &given, &is_tiered)), "", "{name}");

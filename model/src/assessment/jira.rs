@@ -2,61 +2,60 @@
 
 use std::fmt::Write;
 
+use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use crate::bugs::{Known, Outcome, Presence, in_words, lines, runs};
-use crate::findings::Finding;
 use crate::render::bug::{same_cause, seen, tested};
 use crate::settings::{ASSUMPTION, Effect, Loss, exception};
 
 pub(crate) fn report(finding: &'static Finding) -> String {
-    let notes = &finding.notes;
     let mut out = String::new();
-    if notes.private {
+    if finding.private {
         out += "PRIVATE: one client can harm other tenants. Send this to security@kafka.apache.org, and do not file it in public.\n\n";
     }
-    let (kind, priority) = match (notes.kind, notes.harm) {
-        ("bug", "loss") if !notes.early_expiry => ("Bug", "Critical"),
+    let (kind, priority) = match (finding.kind, finding.harm) {
+        ("bug", "loss") if !finding.early_expiry => ("Bug", "Critical"),
         ("bug", "minor") => ("Bug", "Minor"),
         ("bug", _) => ("Bug", "Major"),
         _ => ("Improvement", "Minor"),
     };
     let _ = writeln!(out, "Summary: {}\nType: {kind}\nPriority: {priority}", finding.title);
-    let _ = writeln!(out, "Component: {}\nAffects versions: {}", notes.component, versions(finding));
-    out.extend(notes.introduced_by.map(|change| format!("Introduced by: {change}\n")));
-    if !notes.related.is_empty() {
-        let _ = writeln!(out, "Related: {}", notes.related.join(", "));
+    let _ = writeln!(out, "Component: {}\nAffects versions: {}", finding.component, versions(finding));
+    out.extend(finding.introduced_by.map(|change| format!("Introduced by: {change}\n")));
+    if !finding.related.is_empty() {
+        let _ = writeln!(out, "Related: {}", finding.related.join(", "));
     }
     let mut section = |heading: &str, paragraphs: Vec<String>| {
         let _ = write!(out, "\n{}\n{}\n", escaped(heading), escaped(&paragraphs.join("\n\n")));
     };
-    section("Description", vec![format!("{} Impact: {}.", notes.conditions, finding.impact)]);
-    let steps: Vec<_> = notes.steps.iter().zip(1..).map(|(step, number)| format!("{number}. {step}")).collect();
+    section("Description", vec![format!("{} Impact: {}.", finding.conditions, finding.impact)]);
+    let steps: Vec<_> = finding.steps.iter().zip(1..).map(|(step, number)| format!("{number}. {step}")).collect();
     section("Steps to reproduce", vec![steps.join("\n")]);
-    section("Expected result", vec![notes.expected.to_owned()]);
-    let observed = notes.symptoms.iter().map(|symptom| format!("Observed: {}", seen(symptom)));
+    section("Expected result", vec![finding.expected.to_owned()]);
+    let observed = finding.symptoms.iter().map(|symptom| format!("Observed: {}", seen(symptom)));
     section(
         "Actual result",
-        vec![[notes.actual.to_owned()].into_iter().chain(observed).collect::<Vec<_>>().join("\n")],
+        vec![[finding.actual.to_owned()].into_iter().chain(observed).collect::<Vec<_>>().join("\n")],
     );
-    let place = format!("The cause is in {}.", notes.root_cause);
+    let place = format!("The cause is in {}.", finding.root_cause);
     section(
         "Cause",
-        [place.as_str(), notes.cause].iter().chain(notes.analysis).map(|text| (*text).to_owned()).collect(),
+        [place.as_str(), finding.cause].iter().chain(finding.analysis).map(|text| (*text).to_owned()).collect(),
     );
     let is_partner = |other: &&Finding| {
         let shares_cause = same_cause(finding).any(|same| same.name == other.name);
-        shares_cause || notes.filed_with == Some(other.name) || other.notes.filed_with == Some(finding.name)
+        shares_cause || finding.filed_with == Some(other.name) || other.filed_with == Some(finding.name)
     };
-    for Finding { title, notes, .. } in Finding::all().filter(is_partner) {
-        let texts = [notes.conditions, notes.actual, notes.cause].join(" ");
+    for finding @ Finding { title, .. } in Finding::all().filter(is_partner) {
+        let texts = [finding.conditions, finding.actual, finding.cause].join(" ");
         section(&format!("Related case: {title}"), vec![texts]);
     }
     section("Proposed fix", fix(finding));
     section("Workaround", vec![workaround(finding)]);
     let _ = writeln!(out, "\nTest\n{}", test(finding));
-    let _ = writeln!(out, "\nEarlier reports, as of {}: {}", notes.searched, escaped(notes.upstream));
+    let _ = writeln!(out, "\nEarlier reports, as of {}: {}", finding.searched, escaped(finding.upstream));
     out
 }
 
@@ -97,8 +96,8 @@ fn escaped(text: &str) -> String {
 
 /// The releases that were run, with the bug and without it.
 fn versions(finding: &Finding) -> String {
-    let notes = &finding.notes;
-    let listed = [notes.classes, notes.cluster, notes.scripted].concat().into_iter().filter_map(KafkaRelease::named);
+    let listed =
+        [finding.classes, finding.cluster, finding.scripted].concat().into_iter().filter_map(KafkaRelease::named);
     let mut ran: Vec<_> = listed.chain(runs(finding.name).map(|(ran, _)| ran)).collect();
     ran.sort_unstable();
     ran.dedup();
@@ -110,23 +109,23 @@ fn versions(finding: &Finding) -> String {
     if !with("absent").is_empty() {
         let _ = write!(text, "; not reproduced on {}", with("absent"));
     }
-    let features = history().features.iter().filter(|feature| notes.features.contains(&feature.id.as_str()));
+    let features = history().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
     match features.max_by_key(|feature| feature.since) {
         Some(feature) => format!("{text}. It needs {} ({}). Other releases were not run.", feature.title, feature.id),
         None => format!("{text}. Other releases were not run."),
     }
 }
 
-fn fix(Finding { notes, .. }: &Finding) -> Vec<String> {
-    let mut texts = vec![notes.fix.to_owned()];
-    match (notes.patch_review, notes.patch_withdrawn) {
+fn fix(finding: &Finding) -> Vec<String> {
+    let mut texts = vec![finding.fix.to_owned()];
+    match (finding.patch_review, finding.patch_withdrawn) {
         (Some(review), None) => texts.push(format!("The attached patch is a proposal for review. {review}")),
         (_, Some(reason)) => texts.push(format!("No patch is attached, because an attempt was withdrawn. {reason}")),
         (None, None) => {}
     }
-    texts.extend(notes.patch_upstream.map(|need| format!("The change needs {need}.")));
-    if notes.patch_withdrawn.is_none() {
-        for other in notes.patch_needs.iter().filter_map(|name| Known::named(name)) {
+    texts.extend(finding.patch_upstream.map(|need| format!("The change needs {need}.")));
+    if finding.patch_withdrawn.is_none() {
+        for other in finding.patch_needs.iter().filter_map(|name| Known::named(name)) {
             texts.push(format!("The patch includes the fix for this problem, which it needs: {}.", other.title()));
         }
     }
@@ -134,8 +133,8 @@ fn fix(Finding { notes, .. }: &Finding) -> Vec<String> {
 }
 
 fn workaround(finding: &Finding) -> String {
-    let Some(workaround) = finding.notes.workaround else {
-        let safe = finding.notes.ruled_out_by.iter().filter(|condition| !Loss::is_permitted_by(condition));
+    let Some(workaround) = finding.workaround else {
+        let safe = finding.ruled_out_by.iter().filter(|condition| !Loss::is_permitted_by(condition));
         let sentences = safe.map(|condition| match exception(condition, Effect::RulesOut) {
             Some(command) => format!("It does not occur if {condition}, unless {command}."),
             None => format!("It does not occur if {condition}."),
@@ -143,14 +142,14 @@ fn workaround(finding: &Finding) -> String {
         let all = sentences.reduce(|all, one| format!("{all} {one}"));
         return all.map_or_else(|| "None is known.".to_owned(), |all| format!("{all} This assumes that {ASSUMPTION}."));
     };
-    let risks = finding.notes.workaround_sets_up.iter().filter_map(|name| Known::named(name));
+    let risks = finding.workaround_sets_up.iter().filter_map(|name| Known::named(name));
     let risks: Vec<_> = risks.map(|other| format!("\n- {}", other.title())).collect();
     let heading = if risks.is_empty() { "" } else { " It can lead to these other problems:" };
     format!("{workaround} {}{heading}{}", tested(finding, "a test"), risks.concat())
 }
 
-fn test(Finding { notes, .. }: &Finding) -> String {
-    match notes.patch_test {
+fn test(finding: &Finding) -> String {
+    match finding.patch_test {
         Some(command) => {
             format!(
                 "The attached unit test needs no cluster, and fails without a fix:\n{{noformat}}\n{command}\n{{noformat}}"

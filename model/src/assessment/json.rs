@@ -1,11 +1,11 @@
 //! The report of `findings --json`. `docs/reports.md` describes its keys.
 
+use fencepost_core::findings::Finding;
 use serde_json::{Value, json};
 
 use super::text::{by_feature, undecided};
 use super::{Assessment, Entry, Given, Group, ReleaseSource};
 use crate::bugs::{Known, runs};
-use crate::findings::Finding;
 
 pub(crate) fn report(assessments: &[Assessment], given: &Given) -> String {
     let files: Vec<_> =
@@ -104,18 +104,17 @@ fn entry(entry: &Entry, assessment: &Assessment) -> Value {
 }
 
 fn finding(finding: &Finding) -> Value {
-    let notes = &finding.notes;
     let workaround = |works| -> Vec<_> {
         runs(finding.name).filter(|(_, run)| run.workaround == Some(works)).map(|(ran, _)| ran.to_string()).collect()
     };
     json!({
-        "protocol": notes.protocol, "alias": finding.alias, "page": finding.page(), "in_client": notes.client,
-        "conditions": notes.conditions, "cause": notes.cause, "workaround": notes.workaround, "fix": notes.fix,
-        "fix_warning": notes.patch_withdrawn, "patch_review": notes.patch_review, "related": notes.related,
+        "protocol": finding.protocol, "alias": finding.alias, "page": finding.page(), "in_client": finding.client,
+        "conditions": finding.conditions, "cause": finding.cause, "workaround": finding.workaround, "fix": finding.fix,
+        "fix_warning": finding.patch_withdrawn, "patch_review": finding.patch_review, "related": finding.related,
         "workaround_worked_on": workaround(true), "workaround_failed_on": workaround(false),
-        "workaround_sets_up": notes.workaround_sets_up, "symptom": notes.actual, "symptoms": notes.symptoms,
-        "kind": notes.kind, "harm": notes.harm, "likelihood": notes.likelihood, "takes": notes.takes,
-        "root_cause": notes.root_cause, "same_cause_as": notes.same_cause_as,
-        "upstream": notes.upstream, "searched": notes.searched, "jira": notes.jira, "fixed_in": notes.fixed_in,
+        "workaround_sets_up": finding.workaround_sets_up, "symptom": finding.actual, "symptoms": finding.symptoms,
+        "kind": finding.kind, "harm": finding.harm, "likelihood": finding.likelihood, "takes": finding.takes,
+        "root_cause": finding.root_cause, "same_cause_as": finding.same_cause_as,
+        "upstream": finding.upstream, "searched": finding.searched, "jira": finding.jira, "fixed_in": finding.fixed_in,
     })
 }

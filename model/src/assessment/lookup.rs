@@ -2,12 +2,12 @@
 
 use std::fmt::Write;
 
+use fencepost_core::engine::program;
 use fencepost_fixtures::variants::bug_names::resolve;
 use indexmap::IndexMap;
 
 use super::Assessment;
 use crate::bugs::{Known, Match, search};
-use crate::engine::program;
 use crate::render::bug::description;
 use crate::render::check::paragraph;
 use crate::settings::ASSUMPTION;

@@ -10,12 +10,12 @@ pub(crate) mod lookup;
 pub(crate) mod text;
 mod upgrade;
 
+use fencepost_core::findings::{Finding, terms};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use crate::bugs::{Evidence, Known, Outcome, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;
-use crate::findings::{Finding, terms};
 use crate::settings::{ASSUMPTION, Check, Effect, Losses, Mode, Returns, Settings};
 
 /// What the user has said, apart from the release.
@@ -292,18 +292,18 @@ impl Given {
         Ok(chosen)
     }
 
-    fn lacks_bounds_of(&self, Finding { notes, .. }: &Finding) -> bool {
+    fn lacks_bounds_of(&self, finding: &Finding) -> bool {
         let bound = |key: &str| {
-            let bound = self.bounds.iter().rfind(|bound| bound.key == key && bound.protocol == notes.protocol);
+            let bound = self.bounds.iter().rfind(|bound| bound.key == key && bound.protocol == finding.protocol);
             bound.map(|bound| bound.value.clone())
         };
-        !terms::meet(notes.needs, &bound)
+        !terms::meet(finding.needs, &bound)
     }
 }
 
 /// Nothing was run on the early access of a feature, so its findings are unknown for a user of it.
 fn early_access(finding: &Finding, release: KafkaRelease, is_used: &dyn Fn(&'static str) -> bool) -> Option<Presence> {
-    let needed = history().features.iter().filter(|feature| finding.notes.features.contains(&feature.id.as_str()));
+    let needed = history().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
     let missing: Vec<_> = needed.filter(|feature| release < feature.since).collect();
     let is_in_use = |(since, condition): &'static (KafkaRelease, String)| *since <= release && is_used(condition);
     let reason = format!("you use the early access of {}", missing.first()?.title);
@@ -326,7 +326,7 @@ fn is_in_early_coordinator(bug: Known, release: KafkaRelease, settings: &Setting
         || settings.check(of_client, Effect::Permits, release).is_some_and(|check| check.is_possible());
     let is_in_stable = || match bug {
         Known::Finding(finding) => {
-            matches!(finding.notes.protocol, "fencing" | "classic")
+            matches!(finding.protocol, "fencing" | "classic")
                 && !matches!(Presence::of(finding, feature.since), Presence::Absent(..))
         }
         Known::Fixed(fixed) => fixed.protocol == "fencing" && fixed.affects(feature.since),

@@ -2,6 +2,10 @@
 
 use std::fmt::Write;
 
+use fencepost_core::engine::program;
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::release::closest;
+use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 use indexmap::IndexMap;
@@ -9,10 +13,6 @@ use indexmap::IndexMap;
 use super::actions;
 use super::{Assessment, Entry, Given, Group, assumption};
 use crate::bugs::{Known, Outcome, runs};
-use crate::engine::program;
-use crate::findings::Finding;
-use crate::registry::release::closest;
-use crate::registry::shipped::Shipped;
 use crate::render::bug;
 use crate::render::check::paragraph;
 use crate::settings::{Check, Effect};
@@ -226,10 +226,10 @@ fn lines(entries: &[&Entry], of: &Assessment, most: usize) -> String {
 
 fn entry(entry: &Entry, of: &Assessment, given: &Given) -> String {
     let (mut facts, mut command) = (Vec::new(), String::new());
-    if let Some(finding @ Finding { notes, .. }) = entry.finding() {
-        let client = if notes.client { " It is in the Java client of this release." } else { "" };
+    if let Some(finding) = entry.finding() {
+        let client = if finding.client { " It is in the Java client of this release." } else { "" };
         facts.push(format!("Impact: {}. Evidence: {}.{client}", entry.impact, entry.presence.grounds()));
-        facts.extend([bug::kind(finding), format!("Conditions: {}", notes.conditions)]);
+        facts.extend([bug::kind(finding), format!("Conditions: {}", finding.conditions)]);
         facts.extend(bug::at_kafka(finding));
         facts.extend(bug::symptoms(finding));
         facts.push(bug::workaround(finding));
@@ -347,7 +347,7 @@ fn scope(assessment: &Assessment, is_brief: bool) -> String {
     }
     if !missing.is_empty() {
         let sentence = format!("Not modelled for Kafka {release}: {}.", missing.join(", "));
-        let _ = writeln!(out, "{}", crate::drawing::canvas::wrap(&sentence, COLUMNS).join("\n"));
+        let _ = writeln!(out, "{}", fencepost_core::drawing::canvas::wrap(&sentence, COLUMNS).join("\n"));
     }
     if is_brief && !assumptions.is_empty() {
         let zookeeper = assumptions.iter().any(|(_, text)| text.contains("ZooKeeper"));
@@ -365,18 +365,18 @@ pub(crate) fn markdown() -> String {
     let mut out = "| Finding | Impact | Model | Classes | Cluster | Kind | Root cause |\n".to_owned()
         + &"| --- ".repeat(7)
         + "|\n";
-    for finding @ Finding { title, impact, notes, .. } in Finding::all() {
+    for finding @ Finding { title, impact, .. } in Finding::all() {
         let alias = finding.alias.map(|alias| format!(" ({alias})")).unwrap_or_default();
         let model = if finding.configuration.is_empty() { "" } else { "yes" };
-        let (classes, scripted) = (notes.classes.join(", "), notes.scripted.join(", "));
+        let (classes, scripted) = (finding.classes.join(", "), finding.scripted.join(", "));
         let scripted = (!scripted.is_empty()).then(|| format!("with a scripted controller: {scripted}"));
         let shown = runs(finding.name).filter(|(_, run)| run.bug == Outcome::Present).map(|(ran, _)| ran);
         let shown: std::collections::BTreeSet<_> =
-            shown.chain(notes.cluster.iter().filter_map(|name| KafkaRelease::named(name))).collect();
+            shown.chain(finding.cluster.iter().filter_map(|name| KafkaRelease::named(name))).collect();
         let cluster =
             Some(shown.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")).filter(|all| !all.is_empty());
         let cluster = cluster.into_iter().chain(scripted).collect::<Vec<_>>().join("; ");
-        let (page, kind, cause) = (finding.page_file(), notes.kind, finding.lead().notes.root_cause);
+        let (page, kind, cause) = (finding.page_file(), finding.kind, finding.lead().root_cause);
         let _ = writeln!(
             out,
             "| [{title}]({page}){alias} | {impact} | {model} | {classes} | {cluster} | {kind} | `{cause}` |"

@@ -5,11 +5,11 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Change, history};
 
 use crate::bugs::{Known, lines, runs};
-use crate::findings::Finding;
 use crate::settings::Mode;
 
 /// For each bug and each change in Kafka, the first release of each branch that has the new code.

@@ -42,11 +42,10 @@ impl Known {
     pub(crate) fn claims(self) -> Vec<(&'static str, Effect)> {
         match self {
             Self::Finding(finding) => {
-                let notes = &finding.notes;
                 let lists = [
-                    (notes.ruled_out_by, Effect::RulesOut),
-                    (notes.rarer_with, Effect::MakesRarer),
-                    (notes.despite, Effect::None),
+                    (finding.ruled_out_by, Effect::RulesOut),
+                    (finding.rarer_with, Effect::MakesRarer),
+                    (finding.despite, Effect::None),
                 ];
                 lists.into_iter().flat_map(|(all, effect)| all.iter().map(move |one| (*one, effect))).collect()
             }

@@ -12,6 +12,9 @@ pub(crate) mod presence;
 mod runs;
 mod search;
 
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::variant_of_release;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::history::{Bug, history};
@@ -21,9 +24,6 @@ pub(crate) use self::runs::{Outcome, runs, runs_of_fixed};
 pub(crate) use self::search::{Match, search};
 use crate::cause::Limit;
 use crate::embedded::{MODELS, Model};
-use crate::findings::Finding;
-use crate::registry::names::Name;
-use crate::registry::variant_of_release;
 
 /// A bug that the programs can name.
 #[derive(Clone, Copy, Debug)]
@@ -56,7 +56,7 @@ impl Known {
             other => other,
         });
         let has_other_name = |finding: &&Finding| finding.other_names().any(|one| normalized(one) == wanted);
-        let by_harm = |finding: &&Finding| finding.notes.rank;
+        let by_harm = |finding: &&Finding| finding.rank;
         own.or_else(|| Finding::all().filter(has_other_name).min_by_key(by_harm).map(Self::Finding))
     }
 
@@ -85,7 +85,7 @@ impl Known {
     /// The ids of the features without which a cluster cannot have it.
     pub(crate) fn features(self) -> Vec<&'static str> {
         match self {
-            Self::Finding(finding) => finding.notes.features.to_vec(),
+            Self::Finding(finding) => finding.features.to_vec(),
             Self::Fixed(bug) => {
                 bug.features.iter().chain(bug.feature().map(|one| &one.id)).map(String::as_str).collect()
             }

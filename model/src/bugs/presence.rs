@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::LazyLock;
 
+use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
 
 use super::runs::{Outcome, runs};
-use crate::findings::Finding;
 
 /// Where a release of Kafka has shown a bug. The strongest evidence comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,13 +24,13 @@ impl Setup {
             names.iter().map(|name| KafkaRelease::named(name).expect("a known release")).collect()
         };
         let demos = runs(finding.name).filter(|(_, run)| run.bug == Outcome::Present).map(|(ran, _)| ran);
-        let mut on_cluster: Vec<_> = demos.chain(named(finding.notes.cluster)).collect();
+        let mut on_cluster: Vec<_> = demos.chain(named(finding.cluster)).collect();
         on_cluster.sort_unstable();
         on_cluster.dedup();
         [
-            (Self::Classes, named(finding.notes.classes)),
+            (Self::Classes, named(finding.classes)),
             (Self::Cluster, on_cluster),
-            (Self::ScriptedController, named(finding.notes.scripted)),
+            (Self::ScriptedController, named(finding.scripted)),
         ]
     }
 }
@@ -106,24 +106,24 @@ impl Presence {
 
     /// What the recorded runs of Kafka show.
     pub(crate) fn recorded(finding: &Finding, release: KafkaRelease) -> Self {
-        let notes = &finding.notes;
-        if let Some(feature) = release.missing_features().find(|feature| notes.features.contains(&feature.id.as_str()))
+        if let Some(feature) =
+            release.missing_features().find(|feature| finding.features.contains(&feature.id.as_str()))
         {
             return Self::Absent(format!("it lacks {} ({})", feature.title, feature.id), None);
         }
         let fixed = finding.fixed_in();
         if release.has_fix(&fixed) {
-            return Self::Absent(format!("fixed in {}", notes.fixed_in.join(", ")), None);
+            return Self::Absent(format!("fixed in {}", finding.fixed_in.join(", ")), None);
         }
         let with = |outcome| runs(finding.name).filter(move |(_, run)| run.bug == outcome).map(|(ran, _)| ran);
         let setups = Setup::showing(finding).into_iter();
         let shown: Vec<_> = setups.flat_map(|(setup, all)| all.into_iter().map(move |ran| (setup, ran))).collect();
 
         // A run covers its line, unless a patch release between the two has changed the finding's protocol.
-        let since = notes.since.map(|name| KafkaRelease::named(name).expect("a known release"));
+        let since = finding.since.map(|name| KafkaRelease::named(name).expect("a known release"));
         let covers = |ran: KafkaRelease| {
-            let is_unchanged =
-                !ran.has_fix(&fixed) && ran.differences(release).iter().all(|row| row.protocol != Some(notes.protocol));
+            let is_unchanged = !ran.has_fix(&fixed)
+                && ran.differences(release).iter().all(|row| row.protocol != Some(finding.protocol));
             ran.shares_branch(release) && is_unchanged && since.is_none_or(|since| (since <= ran) == (since <= release))
         };
         let evidence = shown.iter().filter(|(_, ran)| covers(*ran)).map(|(setup, ran)| Evidence::Run(*setup, *ran));

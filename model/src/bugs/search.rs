@@ -19,7 +19,7 @@ pub(crate) fn search(text: &str) -> Vec<Match> {
     let by_symptom = |fits: &dyn Fn(&str) -> bool| -> Vec<Match> {
         let mut all = Vec::new();
         for bug in Known::all() {
-            let symptoms = if let Known::Finding(finding) = bug { finding.notes.symptoms } else { &[] };
+            let symptoms = if let Known::Finding(finding) = bug { finding.symptoms } else { &[] };
             let fitting: Vec<_> = symptoms.iter().copied().filter(|symptom| fits(symptom)).collect();
             all.extend(fitting.first().map(|symptom| (fitting.len(), Match { bug, symptom: Some(symptom) })));
         }
@@ -79,18 +79,17 @@ fn text_of(bug: Known) -> String {
     let mut texts = vec![name.as_str(), bug.title()];
     match bug {
         Known::Finding(finding) => {
-            let notes = &finding.notes;
             texts.extend([
                 finding.impact,
-                notes.conditions,
-                notes.cause,
-                notes.root_cause,
-                notes.actual,
-                notes.upstream,
+                finding.conditions,
+                finding.cause,
+                finding.root_cause,
+                finding.actual,
+                finding.upstream,
             ]);
-            texts.extend([notes.component, notes.workaround.unwrap_or_default()]);
-            texts.extend([notes.symptoms, notes.related, notes.features].concat());
-            texts.extend(notes.introduced_by);
+            texts.extend([finding.component, finding.workaround.unwrap_or_default()]);
+            texts.extend([finding.symptoms, finding.related, finding.features].concat());
+            texts.extend(finding.introduced_by);
         }
         Known::Fixed(fixed) => texts.push(&fixed.impact),
         Known::Limit(limit, _) if limit.finding().is_some() => texts.clear(),

@@ -1,14 +1,14 @@
 //! The catalogue agrees with the recorded runs, and the history with the models.
 
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 
 use super::runs::{Outcome, runs};
 use super::{Known, Presence, in_words, is_modelled, lines, search};
 use crate::embedded::MODELS;
-use crate::findings::Finding;
-use crate::registry::custom::Question;
-use crate::registry::{GENERAL, Registry};
 
 fn release(name: &str) -> KafkaRelease {
     KafkaRelease::named(name).expect("a release")
@@ -16,8 +16,8 @@ fn release(name: &str) -> KafkaRelease {
 
 #[test]
 fn each_demo_has_run_on_every_line_that_has_its_features() {
-    for finding in Finding::all().filter(|finding| finding.notes.demo.is_some()) {
-        let has_features = |line: &KafkaRelease| finding.notes.features.iter().all(|feature| line.has(feature));
+    for finding in Finding::all().filter(|finding| finding.demo.is_some()) {
+        let has_features = |line: &KafkaRelease| finding.features.iter().all(|feature| line.has(feature));
         for line in lines().into_iter().filter(|line| *line >= release("3.9")).filter(has_features) {
             assert!(runs(finding.name).any(|(ran, _)| ran.shares_branch(line)), "run survey_demos.py {}", finding.name);
         }
@@ -26,11 +26,11 @@ fn each_demo_has_run_on_every_line_that_has_its_features() {
 
 #[test]
 fn a_findings_first_release_and_symptoms_are_those_that_its_demo_saw() {
-    for finding in Finding::all().filter(|finding| finding.notes.demo.is_some()) {
+    for finding in Finding::all().filter(|finding| finding.demo.is_some()) {
         for (ran, _) in runs(finding.name).filter(|(_, run)| run.bug == Outcome::Present) {
             assert!(finding.can_be_in(ran), "{} is in {ran}", finding.name);
         }
-        for symptom in finding.notes.symptoms {
+        for symptom in finding.symptoms {
             let was_seen = runs(finding.name).any(|(_, run)| run.symptoms.iter().any(|seen| seen == symptom));
             assert!(was_seen, "the demo of {} has not seen `{symptom}`", finding.name);
         }
@@ -42,7 +42,7 @@ fn a_findings_first_release_and_symptoms_are_those_that_its_demo_saw() {
 fn a_model_shows_a_finding_on_the_releases_where_its_demo_does() {
     let (mut differing, mut compared) = (Vec::new(), 0);
     for finding in Finding::all().filter(|finding| !finding.path.is_empty()) {
-        for (ran, run) in runs(finding.name).filter(|(ran, _)| is_modelled(finding.notes.protocol, *ran)) {
+        for (ran, run) in runs(finding.name).filter(|(ran, _)| is_modelled(finding.protocol, *ran)) {
             let is_shown = super::presence::model_shows(finding.name, ran);
             let differs = run.bug != Outcome::Unknown && is_shown != (run.bug == Outcome::Present);
             differing.extend(differs.then(|| format!("{} is {:?} on {ran}", finding.name, run.bug)));
@@ -54,17 +54,24 @@ fn a_model_shows_a_finding_on_the_releases_where_its_demo_does() {
 
 #[test]
 fn the_catalogue_is_complete_and_its_names_exist() {
-    for Finding { name, notes, .. } in Finding::all() {
-        assert!(["bug", "by design", "improvement"].contains(&notes.kind), "{name}");
-        let texts = [notes.root_cause, notes.upstream, notes.searched, notes.component, notes.expected, notes.actual];
+    for finding @ Finding { name, .. } in Finding::all() {
+        assert!(["bug", "by design", "improvement"].contains(&finding.kind), "{name}");
+        let texts = [
+            finding.root_cause,
+            finding.upstream,
+            finding.searched,
+            finding.component,
+            finding.expected,
+            finding.actual,
+        ];
         assert!(
-            texts.iter().all(|text| !text.is_empty()) && !notes.takes.is_empty() && notes.steps.len() >= 3,
+            texts.iter().all(|text| !text.is_empty()) && !finding.takes.is_empty() && finding.steps.len() >= 3,
             "{name}"
         );
-        assert!(notes.fixed_in.iter().map(|fixed| release(fixed)).is_sorted(), "{name}");
-        assert!(notes.workaround_sets_up.iter().all(|other| Known::named(other).is_some()), "{name}");
+        assert!(finding.fixed_in.iter().map(|fixed| release(fixed)).is_sorted(), "{name}");
+        assert!(finding.workaround_sets_up.iter().all(|other| Known::named(other).is_some()), "{name}");
     }
-    assert!(Finding::all().all(|finding| finding.lead().notes.same_cause_as.is_none()));
+    assert!(Finding::all().all(|finding| finding.lead().same_cause_as.is_none()));
 }
 
 #[test]
@@ -129,7 +136,7 @@ fn every_rule_in_which_two_releases_differ_has_a_row_in_the_history() {
             let [(old, before), (new, after)] = pair else { unreachable!() };
             // A release without a finding's code has the finding's fixed rule.
             let findings = Finding::all().filter(|finding| finding.can_be_in(*old) != finding.can_be_in(*new));
-            let mut known: Vec<_> = findings.filter_map(|finding| Some(finding.notes.rule?.0)).collect();
+            let mut known: Vec<_> = findings.filter_map(|finding| Some(finding.rule?.0)).collect();
             known.extend(old.differences(*new).into_iter().flat_map(|row| row.keys));
             for (was, is) in before.iter().zip(after).filter(|(was, is)| was.name == is.name && was.value != is.value) {
                 assert!(known.contains(&was.name.as_str()), "{protocol}: {} is {} since {new}", is.name, is.value);

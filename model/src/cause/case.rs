@@ -1,20 +1,20 @@
 //! A violation with its configuration, and the experiments that make both smaller.
 
+use fencepost_core::engine::fair;
+use fencepost_core::engine::keys::{ANY_NAME, text};
+use fencepost_core::engine::limits::{Cut, Limits, Silent};
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::runs::Shortest;
+use fencepost_core::engine::script::Script;
+use fencepost_core::engine::survey::{Request, StateSpace, Strategy, Survey};
+use fencepost_core::findings::{Finding, terms};
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::{GENERAL, Registry, Subject};
 use serde_json::Value;
 
 use super::trigger::Steps;
 use super::{Repair, repaired, trigger_of};
-use crate::engine::fair;
-use crate::engine::keys::{ANY_NAME, text};
-use crate::engine::limits::{Cut, Limits, Silent};
-use crate::engine::path::Indices;
-use crate::engine::runs::Shortest;
-use crate::engine::script::Script;
-use crate::engine::survey::{Request, StateSpace, Strategy, Survey};
-use crate::findings::{Finding, terms};
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
-use crate::registry::{GENERAL, Registry, Subject};
 
 /// The limit of a search that shrinks or attributes a violation.
 const EXPERIMENT_STATES: u64 = 150_000;
@@ -65,7 +65,7 @@ impl Case {
     pub(super) fn fits(&self, finding: &'static Finding, events: &Steps) -> bool {
         let value_of = |name: &str| self.custom.bound(name).as_ref().map(text);
         let is_excepted = super::Limits::of(self.custom.protocol).is_some_and(|file| file.excepts(events));
-        !is_excepted && trigger_of(finding).is_on(events) && terms::meet(finding.notes.needs, &value_of)
+        !is_excepted && trigger_of(finding).is_on(events) && terms::meet(finding.needs, &value_of)
     }
 }
 

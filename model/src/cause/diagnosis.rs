@@ -1,14 +1,14 @@
 //! The one function that names a violation's cause. `docs/internals/causes.md` has its decision table.
 
+use fencepost_core::engine::path::Indices;
+use fencepost_core::findings::{FINDINGS, Finding};
+use fencepost_core::registry::Subject;
+use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::limits::Limits;
 use super::repair::fixed_bugs;
 use super::{Case, Cause, Lab, Repair};
-use crate::engine::path::Indices;
-use crate::findings::{FINDINGS, Finding};
-use crate::registry::Subject;
-use crate::registry::custom::Question;
 
 /// What every command and report says about the cause of one violation.
 #[derive(Clone, Debug)]

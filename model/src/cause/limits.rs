@@ -2,6 +2,9 @@
 
 use std::sync::LazyLock;
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::findings::{FINDINGS, Finding};
+use fencepost_core::registry::custom::Custom;
 use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
@@ -10,9 +13,6 @@ use serde::Deserialize;
 use super::trigger::{Steps, Trigger};
 use super::{Case, Repair};
 use crate::embedded::{MODELS, Model, Record, records};
-use crate::engine::keys::text;
-use crate::findings::{FINDINGS, Finding};
-use crate::registry::custom::Custom;
 
 /// One protocol's file. `model/causes/README.md` describes the fields.
 #[derive(Debug, Deserialize)]
@@ -93,7 +93,7 @@ impl Limits {
             let name = custom.subject.property_name(id);
             file.harms.values().position(|properties| properties.iter().any(|own| own == name))
         };
-        let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == custom.protocol);
+        let findings = FINDINGS.iter().filter(|finding| finding.protocol == custom.protocol);
         let own = kind(id);
         Self::judges_a_handler(custom, id)
             && findings.flat_map(|finding| finding.properties).all(|listed| kind(listed) != own)

@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::story::Story;
+use fencepost_core::engine::survey::Facts;
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::shipped::Shipped;
+use fencepost_core::registry::{Registry, Subject};
 use fencepost_fixtures::variants::history::Bug;
 
 use super::{Case, Cause, Diagnosis, Lab, Length, Repair, rejected_in, repaired};
-use crate::engine::path::Indices;
-use crate::engine::story::Story;
-use crate::engine::survey::Facts;
-use crate::registry::custom::Question;
-use crate::registry::shipped::Shipped;
-use crate::registry::{Registry, Subject};
 
 /// What happens at the step that a mistake names.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -110,14 +110,14 @@ impl Mistake {
         };
         let (lead, step, why) = match &cause {
             Cause::Finding(finding) => {
-                let marked = finding.notes.mistake_event.zip(case.as_ref()).and_then(|(event, case)| {
+                let marked = finding.mistake_event.zip(case.as_ref()).and_then(|(event, case)| {
                     case.events()
                         .iter()
                         .take(story.frames.len())
                         .rposition(|events| events.iter().any(|one| one == event))
                 });
                 let lead = if marked.is_some() { Lead::Bug } else { blame };
-                (lead, marked.unwrap_or(step), finding.notes.mistake.map_or_else(observed, str::to_owned))
+                (lead, marked.unwrap_or(step), finding.mistake.map_or_else(observed, str::to_owned))
             }
             Cause::FixedInKafka(bug, _) => {
                 (if bug.is_withdrawn() { Lead::Planted } else { blame }, step, mistake_of(bug))

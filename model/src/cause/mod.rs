@@ -29,6 +29,11 @@ mod tests;
 mod trigger;
 mod words;
 
+use fencepost_core::findings::{FINDINGS, Finding};
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::shipped::Shipped;
+
 pub(crate) use case::{Case, Lab, Retelling};
 pub(crate) use diagnosis::Diagnosis;
 pub(crate) use limits::Limit;
@@ -41,11 +46,6 @@ pub(crate) use words::Length;
 
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
-
-use crate::findings::{FINDINGS, Finding};
-use crate::registry::custom::Question;
-use crate::registry::names::Name;
-use crate::registry::shipped::Shipped;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Cause {
@@ -65,7 +65,7 @@ pub(crate) enum Cause {
 }
 
 pub(crate) fn trigger_of(finding: &'static Finding) -> Trigger<'static, &'static str> {
-    Trigger(finding.notes.trigger)
+    Trigger(finding.trigger)
 }
 
 /// Of the bugs that one change fixes, the one that has the case's events and violates its property.
@@ -173,7 +173,7 @@ impl Cause {
     pub(crate) fn is_later_than(&self, question: &Question) -> bool {
         let name = Name::of(&question.base);
         let is_unchanged = name.mutant.is_none() && question.rules.is_empty();
-        let of_finding = |Finding { notes, .. }: &Finding| KafkaRelease::first_with(notes.features, notes.since);
+        let of_finding = |finding: &Finding| KafkaRelease::first_with(finding.features, finding.since);
         let since = self.kafka_bug().map(|bug| bug.since).or_else(|| of_finding(self.finding()?));
         let Some(since) = since.filter(|_| is_unchanged) else { return false };
         let variants = Shipped::named(name.protocol).map(|shipped| (shipped.variants)()).unwrap_or_default();
@@ -365,7 +365,7 @@ fn earlier_bug(later: &Cause, stopping: &[(Cause, Case)]) -> Option<Cause> {
 
 /// Ranks a property by harm, in the order of the findings and of their properties. Other properties come last.
 pub(crate) fn harm_rank(protocol: &str, property: &str) -> usize {
-    let findings = || FINDINGS.iter().filter(|finding| finding.notes.protocol == protocol);
+    let findings = || FINDINGS.iter().filter(|finding| finding.protocol == protocol);
     let mut ranked = findings().flat_map(|finding| finding.properties);
     ranked.position(|id| *id == property).unwrap_or(usize::MAX)
 }

@@ -1,10 +1,11 @@
 //! Recognises a change that removes a violation only because the protocol no longer makes progress.
 
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::release::FIXED;
+
 use super::limits;
 use super::{Case, Lab, Repair, repaired};
-use crate::engine::limits::Limits;
-use crate::findings::Finding;
-use crate::registry::release::FIXED;
 
 /// The limit of each search for a stall.
 const STATES: u64 = 20_000;

@@ -2,12 +2,11 @@
 
 use std::sync::LazyLock;
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::registry::custom::Custom;
+use fencepost_core::registry::names::Name;
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
-
-use crate::engine::keys::text;
-use crate::registry::custom::Custom;
-use crate::registry::names::Name;
 
 /// The rejected designs in a configuration, each with its rules' keys or `+MUTANT`, and its explanation.
 pub(crate) fn rejected_in(custom: &Custom) -> Vec<(Vec<&'static str>, &'static str)> {

@@ -2,6 +2,12 @@
 
 use std::fmt;
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::findings::{FINDINGS, Finding};
+use fencepost_core::registry::custom::{Custom, Question, key_and_value};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::release::{FIXED, closest};
+use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::design::{harm_of, is_part_of};
 use indexmap::IndexMap;
 use serde::Deserialize;
@@ -10,12 +16,6 @@ use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::Limit;
-use crate::engine::keys::text;
-use crate::findings::{FINDINGS, Finding};
-use crate::registry::custom::{Custom, Question, key_and_value};
-use crate::registry::names::Name;
-use crate::registry::release::{FIXED, closest};
-use crate::registry::shipped::Shipped;
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "String")]
@@ -108,14 +108,12 @@ impl Repair {
     }
 
     pub(crate) fn of(finding: &Finding) -> Option<Self> {
-        finding.notes.rule.map(|(key, value)| Self::rule(key, value))
+        finding.rule.map(|(key, value)| Self::rule(key, value))
     }
 
     /// The findings that this change fixes.
     pub(crate) fn findings(&self, protocol: &str) -> impl Iterator<Item = &'static Finding> {
-        FINDINGS
-            .iter()
-            .filter(move |finding| finding.notes.protocol == protocol && Self::of(finding).as_ref() == Some(self))
+        FINDINGS.iter().filter(move |finding| finding.protocol == protocol && Self::of(finding).as_ref() == Some(self))
     }
 
     /// True if the repair removes a mutant, or changes a rule in which the design follows neither Kafka nor a fix.
@@ -240,7 +238,7 @@ impl Repair {
         };
         let known: Vec<_> = FINDINGS
             .iter()
-            .filter(|finding| finding.notes.protocol == custom.protocol || is_shared(finding))
+            .filter(|finding| finding.protocol == custom.protocol || is_shared(finding))
             .filter_map(Repair::of)
             .collect();
         let [mut first, mut second, mut third] = [(); 3].map(|()| Vec::new());

@@ -1,14 +1,14 @@
 //! A typo in a limit or a finding must not widen or disable it silently.
 
+use fencepost_core::engine::fair;
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::findings::FINDINGS;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::variants::history::history;
 
 use super::limits::Limits;
 use super::{Case, Cause, Lab, Repair, Trigger, repaired, trigger_of};
-use crate::engine::fair;
-use crate::engine::simulate::Random;
-use crate::findings::FINDINGS;
-use crate::registry::Registry;
-use crate::registry::custom::Question;
 
 fn all_names_exist(registry: &Registry, protocol: &str) {
     let question = Question { base: format!("{protocol}/fixed/general"), ..Question::default() };
@@ -51,7 +51,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         assert_eq!(limit.finding().map(|finding| finding.name), limit.finding.as_deref());
         assert_eq!(limits.iter().filter(|other| other.name() == limit.name()).count(), 1, "{}", limit.name());
     }
-    for finding in FINDINGS.iter().filter(|finding| finding.notes.protocol == protocol) {
+    for finding in FINDINGS.iter().filter(|finding| finding.protocol == protocol) {
         check(finding.name, trigger_of(finding).names().collect(), &[Repair::of(finding).as_ref()]);
         let model = registry.resolve(finding.configuration).expect("a configuration");
         let script = model.script(&finding.path.parse().expect("a path"));
@@ -59,7 +59,7 @@ fn all_names_exist(registry: &Registry, protocol: &str) {
         let property = model.find_property(finding.properties[0]).expect("a property");
         let case = Lab::quick(registry).case(question, property, &script).expect("a violation");
         let steps = case.events();
-        let mut triggered = FINDINGS.iter().filter(|other| other.notes.rule == finding.notes.rule);
+        let mut triggered = FINDINGS.iter().filter(|other| other.rule == finding.rule);
         let first = triggered.find(|other| case.fits(other, &steps));
         assert_eq!(first.map(|first| first.name), Some(finding.name), "{steps:?}");
     }

@@ -5,15 +5,15 @@
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
+use fencepost_core::engine::limits::Cut;
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::release::fixes;
+use fencepost_core::registry::{Registry, UnknownName};
 use fencepost_fixtures::variants::design::{Fix, is_part_of};
 
 use crate::bugs::Known;
 use crate::cause::{Case, Cause, Diagnosis, Lab, Limit, Repair, repaired};
-use crate::engine::limits::Cut;
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
-use crate::registry::release::fixes;
-use crate::registry::{Registry, UnknownName};
 
 /// The own names of the model's findings, fixed bugs and known limits that `given` selects.
 pub(crate) fn bugs_of_model(given: &str, custom: &Custom) -> Vec<String> {

@@ -1,10 +1,10 @@
 //! The findings that break a property in a release, although it holds within the bounds of one run.
 
+use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::KafkaRelease;
 
 use super::outcome::Run;
 use crate::bugs::Presence;
-use crate::findings::Finding;
 use crate::route::release_of;
 
 impl Run {
@@ -14,7 +14,7 @@ impl Run {
             return Vec::new();
         }
         let breaks = |finding: &&Finding| {
-            finding.notes.protocol == self.protocol
+            finding.protocol == self.protocol
                 && finding.properties.contains(&id)
                 && matches!(Presence::of(finding, release), Presence::Present(_))
         };

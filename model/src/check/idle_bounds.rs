@@ -1,9 +1,9 @@
 //! Warnings about bounds that have no effect without another bound. They need no search, so every command can give them.
 
-use crate::engine::events::Fault;
-use crate::engine::keys::{is_on, text};
-use crate::findings::terms;
-use crate::registry::custom::Custom;
+use fencepost_core::engine::events::Fault;
+use fencepost_core::engine::keys::{is_on, text};
+use fencepost_core::findings::terms;
+use fencepost_core::registry::custom::Custom;
 
 /// A model, some of its keys, and what those need, in the syntax of [`terms`]. A key that enables a fault declares its
 /// needs itself.

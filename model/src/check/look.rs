@@ -2,11 +2,12 @@
 //!
 //! A time limit or Ctrl-C then leaves every question with its shallow violations, and a small question with its verdict.
 
+use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::runs::Shortest;
+use fencepost_core::engine::survey::ones;
+
 use super::Options;
 use super::plan::Results;
-use crate::engine::limits::{Cut, Limits};
-use crate::engine::runs::Shortest;
-use crate::engine::survey::ones;
 
 /// The states of a short search. They take about 0.1 seconds in the replication model.
 pub(super) const LOOK_STATES: u64 = 100_000;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::engine::limits::{Limits, resident_bytes};
+use fencepost_core::engine::limits::{Limits, resident_bytes};
 
 /// The allocator returns free pages after 100 ms, and only when it next frees a large block.
 const PURGE_DELAY: Duration = Duration::from_millis(120);

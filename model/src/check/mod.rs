@@ -13,7 +13,6 @@
 //! | `idle_bounds` | the bounds that have no effect |
 //! | `scope` | what a run did and did not establish |
 //! | `elsewhere` | the findings that break a property outside a run's bounds |
-//! | [`report`] | formats the table, the counterexamples and the totals |
 //! | [`progress`] | displays progress during the searches |
 
 pub(crate) mod causes;
@@ -23,27 +22,27 @@ mod look;
 mod memory;
 pub(crate) mod outcome;
 pub(crate) mod own;
-pub mod plan;
-pub mod progress;
+pub(crate) mod plan;
+pub(crate) mod progress;
 pub(crate) mod rows;
 pub(crate) mod scope;
-pub mod spread;
+pub(crate) mod spread;
 pub(crate) mod story;
-pub mod verdict;
+pub(crate) mod verdict;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Instant;
 
-use crate::engine::distributed::team::TeamError;
-use crate::engine::limits::{Cut, Limits, peak_bytes};
-use crate::engine::protocol::Tier;
-use crate::engine::runs::Shortest;
-use crate::matrix::{Matrix, MatrixError, Row};
-use crate::registry::{Entry, Registry, Subject, UnknownName, matches};
+use fencepost_core::engine::distributed::team::TeamError;
+use fencepost_core::engine::limits::{Cut, Limits, peak_bytes};
+use fencepost_core::engine::protocol::Tier;
+use fencepost_core::engine::runs::Shortest;
+use fencepost_core::registry::{Entry, Registry, Subject, UnknownName, matches};
 
-pub use crate::render::check::table as report;
+use crate::matrix::{Matrix, MatrixError, Row};
+
 use outcome::{Outcome, Run};
 use own::OwnCheck;
 use plan::{Decider, Item, Method, Results, execute, execute_with};
@@ -54,13 +53,12 @@ use story::Telling;
 use verdict::{Dead, Report, judge};
 
 /// The default check collects coverage labels from this many states per configuration.
-pub const SMOKE_LABEL_STATES: usize = 20_000;
+pub(crate) const SMOKE_LABEL_STATES: usize = 20_000;
 /// `check --all` collects coverage labels from this many states per configuration.
-pub const FULL_LABEL_STATES: usize = 1_000_000;
+pub(crate) const FULL_LABEL_STATES: usize = 1_000_000;
 
 /// The options of a check.
 #[derive(Clone, Debug)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Options {
     /// Globs that select the configurations. An empty list selects all.
     pub globs: Vec<String>,
@@ -80,13 +78,12 @@ pub struct Options {
 
 /// An error that prevents a check from giving a report.
 #[derive(Debug, thiserror::Error)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum CheckError {
     /// The matrix could not be read or written.
     #[error(transparent)]
     Matrix(#[from] MatrixError),
     /// A glob matches no configuration.
-    #[error("{0}. `{program} check --list` lists the configurations", program = crate::engine::program())]
+    #[error("{0}. `{program} check --list` lists the configurations", program = fencepost_core::engine::program())]
     Unknown(#[from] UnknownName),
     /// A glob matches only large configurations, and `--all` was not given.
     #[error("`{0}` matches only large configurations; add --all, or give a full name")]

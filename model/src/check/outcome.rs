@@ -5,6 +5,10 @@ use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use fencepost_core::engine::assertion::FailedAssertion;
+use fencepost_core::engine::keys::About;
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::{Registry, Subject};
 use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
 use serde_json::{Value, json};
@@ -14,10 +18,6 @@ use super::scope::Unviolated;
 use super::story::{Telling, Variation};
 use super::verdict::{Report, Verdict};
 use crate::cause::Diagnosis;
-use crate::engine::assertion::FailedAssertion;
-use crate::engine::keys::About;
-use crate::registry::custom::{Custom, Question};
-use crate::registry::{Registry, Subject};
 use crate::story::Storyline;
 
 /// A check of more configurations than this lists them by protocol, except for those that the user named.

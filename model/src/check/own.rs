@@ -6,16 +6,17 @@ use std::fmt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::program;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::{Custom, Question};
+
 use super::causes::{Causes, is_among};
 use super::outcome::Outcome;
 use super::plan::{Item, Results, UNKNOWN_SIZE};
 use super::scope::{Standing, Unviolated, has_only_faults_to_test, idleness};
 use super::verdict::{Answer, Verdict};
 use crate::cause::{Case, Diagnosis, Lab, Length};
-use crate::engine::limits::{Cut, Limits};
-use crate::engine::program;
-use crate::registry::Registry;
-use crate::registry::custom::{Custom, Question};
 use crate::story::{Storyline, is_given};
 
 pub(crate) struct OwnCheck {

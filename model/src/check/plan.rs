@@ -7,22 +7,22 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use crate::engine::limits::{Cut, Observer, Progress};
-use crate::engine::path::Indices;
-use crate::engine::protocol::Tier;
-use crate::engine::runs::{Counted, Order, Shortest};
-use crate::engine::search::Labels;
-use crate::engine::survey::{Request, Strategy, ones};
-use crate::engine::symbolic::Findings;
+use fencepost_core::engine::limits::{Cut, Observer, Progress};
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::protocol::Tier;
+use fencepost_core::engine::runs::{Counted, Order, Shortest};
+use fencepost_core::engine::search::Labels;
+use fencepost_core::engine::survey::{Request, Strategy, ones};
+use fencepost_core::engine::symbolic::Findings;
+use fencepost_core::registry::Subject;
+
 use crate::matrix::Row;
-use crate::registry::Subject;
 
 use super::progress::Watcher;
 use super::rows::{Columns, Rows};
 use super::{FULL_LABEL_STATES, Options, SMOKE_LABEL_STATES, look, memory};
 
 /// A configuration to run, with its expected result.
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Item {
     /// The configuration to search.
     pub subject: Arc<dyn Subject>,
@@ -36,7 +36,6 @@ pub struct Item {
 
 /// The results of all searches of one configuration.
 #[derive(Clone, Debug, Default)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Results {
     /// The state counts, and the properties that were violated or exercised.
     pub counted: Option<Counted>,
@@ -114,7 +113,7 @@ pub(crate) enum Decider {
     #[default]
     Fencepost,
     Symbolic {
-        /// True if the explicit search would count more states; see [`crate::engine::symbolic`].
+        /// True if the explicit search would count more states; see [`fencepost_core::engine::symbolic`].
         other_count: bool,
     },
     Lean {

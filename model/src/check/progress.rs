@@ -5,10 +5,9 @@ use std::io::Write;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use fencepost_core::engine::limits::{Observer, Progress};
+use fencepost_core::engine::path::Indices;
 use indicatif::{MultiProgress, ProgressBar, ProgressDrawTarget, ProgressStyle};
-
-use crate::engine::limits::{Observer, Progress};
-use crate::engine::path::Indices;
 
 use super::plan::Item;
 
@@ -23,7 +22,6 @@ pub trait Watcher: Sync {
         let _ = (item, property, path);
     }
     /// Like [`Self::violation`], for a random walk beside the search. That call follows if the search gets far enough.
-    #[doc(hidden)]
     fn sampled_violation(&self, item: &Item, property: usize, path: &Indices) {
         let _ = (item, property, path);
     }
@@ -35,7 +33,6 @@ pub trait Watcher: Sync {
 
 /// A [`Watcher`] that displays nothing.
 #[derive(Clone, Copy, Debug)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Nothing;
 
 impl Watcher for Nothing {
@@ -46,7 +43,7 @@ impl Watcher for Nothing {
 }
 
 /// Draws one progress bar per protocol on standard error.
-pub struct Bars {
+pub(crate) struct Bars {
     all: MultiProgress,
     state: Mutex<BTreeMap<&'static str, Bar>>,
 }
@@ -126,42 +123,6 @@ impl Watcher for Bars {
     }
 }
 
-/// Writes one line for each finished configuration.
-pub struct Lines<W> {
-    state: Mutex<Log<W>>,
-}
-
-struct Log<W> {
-    out: W,
-    done: usize,
-    all: usize,
-}
-
-impl<W: Write + Send> Lines<W> {
-    /// Creates a watcher that writes to `out`.
-    pub fn new(out: W) -> Self {
-        Self { state: Mutex::new(Log { out, done: 0, all: 0 }) }
-    }
-}
-
-impl<W: Write + Send> Watcher for Lines<W> {
-    fn begin(&self, items: &[Item]) {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner).all = items.len();
-    }
-
-    fn progress(&self, _: usize, _: &Item, _: Progress) {}
-
-    fn finished(&self, item: &Item) {
-        let mut log = self.state.lock().unwrap_or_else(PoisonError::into_inner);
-        log.done += 1;
-        let (done, all) = (log.done, log.all);
-        // A closed output must not stop the check.
-        let _ = writeln!(log.out, "[{done} of {all}] {}", item.subject.name());
-    }
-
-    fn end(&self) {}
-}
-
 /// One line every few seconds, for a log.
 pub(crate) struct Periodic(Mutex<Tally>);
 
@@ -239,7 +200,7 @@ impl Observer for Periodic {
 
 /// Abbreviates a state count, for example as `8.4M`, `612k` or `84`.
 #[must_use]
-pub fn short(number: u64) -> String {
+pub(crate) fn short(number: u64) -> String {
     #[expect(clippy::cast_precision_loss, reason = "for people")]
     short_float(number as f64)
 }

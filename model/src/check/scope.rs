@@ -2,17 +2,16 @@
 
 use std::fmt;
 
+use fencepost_core::engine::events::{Fault, Observed};
+use fencepost_core::engine::keys::text;
+use fencepost_core::engine::limits::{Limits, Silent};
+use fencepost_core::engine::runs::Counted;
+use fencepost_core::engine::survey::{Facts, Request};
+use fencepost_core::findings::terms;
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::{Registry, Subject};
 use serde::Serialize;
-
-use crate::engine::events::{Fault, Observed};
-use crate::engine::keys::text;
-use crate::engine::limits::{Limits, Silent};
-use crate::engine::runs::Counted;
-use crate::engine::survey::{Facts, Request};
-use crate::findings::terms;
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
-use crate::registry::{Registry, Subject};
 
 const LEAN: &str = "by the lean search";
 /// The bounds in which a group rebalances, and no member is meant to commit.

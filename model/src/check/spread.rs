@@ -6,12 +6,12 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::engine::distributed::fingerprint::{Fingerprint, Width};
-use crate::engine::distributed::meet::Common;
-use crate::engine::distributed::settle::Explored;
-use crate::engine::distributed::team::{Done, Shown, Task, Team, TeamError, run};
-use crate::engine::limits::{Cut, Progress};
-use crate::engine::runs::{Cost, Counted, Shortest};
+use fencepost_core::engine::distributed::fingerprint::{Fingerprint, Width};
+use fencepost_core::engine::distributed::meet::Common;
+use fencepost_core::engine::distributed::settle::Explored;
+use fencepost_core::engine::distributed::team::{Done, Shown, Task, Team, TeamError, run};
+use fencepost_core::engine::limits::{Cut, Progress};
+use fencepost_core::engine::runs::{Cost, Counted, Shortest};
 
 use super::Options;
 use super::plan::{Item, Results, collect};
@@ -20,7 +20,6 @@ use super::verdict::Place;
 
 /// The settings of a distributed check.
 #[derive(Clone, Debug)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Spread {
     /// The processes and workers that share each search.
     pub team: Team,

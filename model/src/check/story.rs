@@ -1,5 +1,10 @@
 //! The check of a story. Its results take the place of a search's, so that every report treats both alike.
 
+use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::plot::Run;
+use fencepost_core::engine::program;
+use fencepost_core::engine::runs::Shortest;
+use fencepost_core::registry::{Registry, Subject};
 use fencepost_fixtures::variants::KafkaRelease;
 use serde_json::{Value, json};
 
@@ -9,11 +14,6 @@ use super::own::OwnCheck;
 use super::plan::{Item, Results, collect};
 use super::verdict::Verdict;
 use crate::cause::{Diagnosis, harm_rank};
-use crate::engine::limits::{Cut, Limits};
-use crate::engine::plot::Run;
-use crate::engine::program;
-use crate::engine::runs::Shortest;
-use crate::registry::{Registry, Subject};
 use crate::story::{Impossible, Storyline, Timing, Told};
 
 /// The limit of each search that follows a pass.

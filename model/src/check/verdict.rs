@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use fencepost_core::engine::limits::Cut;
+use fencepost_core::engine::protocol::Walks;
+use fencepost_core::registry::Entry;
 use fencepost_fixtures::program::ledger::{Cause, Ledger};
 use serde::Serialize;
 
-use crate::engine::limits::Cut;
-use crate::engine::protocol::Walks;
 use crate::matrix::{Matrix, Row};
-use crate::registry::Entry;
 
 use super::Options;
 use super::plan::{Item, Results};
@@ -18,7 +18,6 @@ use super::scope::Unviolated;
 /// The expected or actual result of a property in one configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Answer {
     /// The property holds in every state.
     Holds,
@@ -43,7 +42,6 @@ impl fmt::Display for Answer {
 
 /// One line of the report. It covers either one failing property or all remaining properties of a configuration.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Verdict {
     /// The configuration's name.
     pub configuration: String,
@@ -106,7 +104,6 @@ impl Verdict {
 
 /// A coverage problem: a label or property antecedent that is never reached, or whose coverage differs from the matrix.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Dead {
     /// The protocol's name.
     pub protocol: &'static str,
@@ -118,7 +115,6 @@ pub struct Dead {
 
 /// The statistics of one process in a distributed check.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Place {
     /// The process's index in the hosts file.
     pub process: usize,
@@ -134,7 +130,6 @@ pub struct Place {
 
 /// The complete result of `check`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Report {
     /// The verdicts, in the order of the configurations.
     pub verdicts: Vec<Verdict>,
@@ -183,7 +178,7 @@ impl Report {
 
 /// Returns the expected number of collisions among n = `states` 64-bit fingerprints, which is n²/2⁶⁵.
 #[must_use]
-pub fn expected_collisions(states: u64) -> f64 {
+pub(crate) fn expected_collisions(states: u64) -> f64 {
     #[expect(clippy::cast_precision_loss, reason = "an estimate")]
     let states = states as f64;
     states * states / 2_f64.powi(65)
@@ -191,7 +186,7 @@ pub fn expected_collisions(states: u64) -> f64 {
 
 /// Compares each configuration's results with its row of the matrix.
 #[must_use]
-pub fn judge(items: &[Item], results: &[Results]) -> Report {
+pub(crate) fn judge(items: &[Item], results: &[Results]) -> Report {
     let mut report = Report::default();
     for (item, results) in items.iter().zip(results) {
         let unique = results.counted.as_ref().map_or(0, |counted| counted.progress.unique);
@@ -302,7 +297,7 @@ fn failure_verdicts(item: &Item, results: &Results) -> Vec<Verdict> {
 
 /// Converts a configuration's results into a row of the matrix.
 #[must_use]
-pub fn row(item: &Item, results: &Results) -> Option<Row> {
+pub(crate) fn row(item: &Item, results: &Results) -> Option<Row> {
     let counted = results.counted.as_ref()?;
     let properties = item.subject.properties();
     let fails = results.shortest.iter().filter_map(|(index, shortest)| {
@@ -351,7 +346,7 @@ fn labels_met(item: &Item, results: &Results, full: bool) -> Vec<(&'static str, 
 }
 
 fn antecedents_met(item: &Item, results: &Results, full: bool) -> Vec<(&'static str, bool)> {
-    let counts = full || item.subject.tier() == crate::engine::protocol::Tier::Smoke;
+    let counts = full || item.subject.tier() == fencepost_core::engine::protocol::Tier::Smoke;
     let applied = if counts { results.counted.as_ref().map_or(0, |counted| counted.applied) } else { 0 };
     let properties = item.subject.properties();
     properties.iter().enumerate().map(|(index, property)| (property.id, applied & (1 << index) != 0)).collect()
@@ -369,7 +364,7 @@ pub(super) fn labels_beyond_smoke<'a>(of_protocol: impl Iterator<Item = (&'a Ite
 /// Returns the properties that no smoke configuration exercises.
 pub(super) fn antecedents_beyond_smoke<'a>(of_protocol: impl Iterator<Item = (&'a Item, &'a Results)>) -> Vec<String> {
     // The list must not depend on `--all`, which can add configurations with an optional property.
-    let smoke = of_protocol.filter(|(item, _)| item.subject.tier() == crate::engine::protocol::Tier::Smoke);
+    let smoke = of_protocol.filter(|(item, _)| item.subject.tier() == fencepost_core::engine::protocol::Tier::Smoke);
     unmet(reached(smoke, |item, results| antecedents_met(item, results, false)))
 }
 

@@ -5,6 +5,8 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
+use fencepost_core::engine::limits::Progress;
+use fencepost_core::engine::path::Indices;
 use serde_json::json;
 
 use super::reports::Reports;
@@ -13,8 +15,6 @@ use crate::check::plan::Item;
 use crate::check::progress::{Bars, Periodic, Watcher};
 use crate::check::rows::Columns;
 use crate::check::verdict::Answer;
-use crate::engine::limits::Progress;
-use crate::engine::path::Indices;
 
 /// A check that ends sooner than this leaves its violations to the summary.
 const PATIENCE: Duration = Duration::from_secs(5);

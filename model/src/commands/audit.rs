@@ -3,12 +3,12 @@
 use std::num::NonZeroUsize;
 
 use clap::Args;
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::protocol::Tier;
+use fencepost_core::registry::Registry;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 
 use super::{CliError, graph, print};
-use crate::engine::path::Indices;
-use crate::engine::protocol::Tier;
-use crate::registry::Registry;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -1,13 +1,13 @@
 //! The cell of a table that `--violates` and `--column` select in `show` and `explore`.
 
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
 use strum::VariantArray;
 
 use super::limits::LimitArgs;
 use super::overrides::Overrides;
 use super::selection::{Search, known, modelled};
 use super::{CliError, warn};
-use crate::registry::Registry;
-use crate::registry::custom::Question;
 use crate::route::{BugTable, Column, Comparison, label};
 
 /// The configuration of the cell that a bug's name and a property select in the table of `check`. Without a column, that is
@@ -50,7 +50,7 @@ pub(super) fn configuration(
         let rows = kip.promises.iter().flat_map(|promise| &promise.wording.properties);
         let rows: String = rows.flat_map(|name| ["\n  ", name, ": ", label(name)]).collect();
         let problem = format!("there is no property `{}`", violates.unwrap_or_default());
-        return Err(CliError::invalid(format!("{problem}; the table of {} has these rows:{rows}", kip.kip)));
+        return Err(CliError::Invalid(format!("{problem}; the table of {} has these rows:{rows}", kip.kip)));
     };
     let (columns, changes) = (&kip.promises[table].columns, overrides.applied_to(Question::default(), None));
     let fails = |column: &Column| {
@@ -75,5 +75,5 @@ fn of_bug(name: &str, column: Column, registry: &Registry) -> Result<String, Cli
     let bug = bug.ok_or(CliError::Usage("--column needs the name of a KIP, a Jira issue or a finding"))?;
     let table = BugTable::of(bug, name, &Question::default(), registry)?;
     let why = if column == Column::With { "no rule of its model fixes it" } else { "that model lacks its bounds" };
-    table.column(column).cloned().ok_or_else(|| CliError::invalid(format!("{name} has no column `{column}`: {why}")))
+    table.column(column).cloned().ok_or_else(|| CliError::Invalid(format!("{name} has no column `{column}`: {why}")))
 }

@@ -6,6 +6,15 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
+use fencepost_core::engine::distributed::fingerprint::Width;
+use fencepost_core::engine::distributed::hosts;
+use fencepost_core::engine::distributed::team::Team;
+use fencepost_core::engine::distributed::watch::ENGINE_QUEUE;
+use fencepost_core::engine::program;
+use fencepost_core::engine::protocol::{Tier, Walks};
+use fencepost_core::engine::survey::StateSpace;
+use fencepost_core::registry::custom::{MAX_WALK_STEPS, Question};
+use fencepost_core::registry::{Registry, Subject, matches};
 use fencepost_fixtures::program::Outputs;
 use fencepost_fixtures::program::ledger::Conclusion;
 use indexmap::IndexSet;
@@ -23,17 +32,8 @@ use crate::check::plan::{Engine, Method};
 use crate::check::spread::Spread;
 use crate::check::{self, CheckError, Options};
 use crate::embedded::Starter;
-use crate::engine::distributed::fingerprint::Width;
-use crate::engine::distributed::hosts;
-use crate::engine::distributed::team::Team;
-use crate::engine::distributed::watch::ENGINE_QUEUE;
-use crate::engine::program;
-use crate::engine::protocol::{Tier, Walks};
-use crate::engine::survey::StateSpace;
 use crate::matrix::Matrix;
 use crate::question_file;
-use crate::registry::custom::{MAX_WALK_STEPS, Question};
-use crate::registry::{Registry, Subject, matches};
 use crate::render::check::summary::{Summary, View};
 use crate::render::check::{ci, table};
 
@@ -52,70 +52,9 @@ Examples:
   fencepost-model check consumer/fixed/lost-suffix --set fails=1   # your own bounds
   fencepost-model check --config questions --json report.json      # a folder of question files
   fencepost-model check --all --bless --matrix expected            # record the results as expected")]
-#[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct CheckArgs {
-    /// A KIP, a Jira id, a finding, a story or question file, a configuration, a prefix that ends at a `/`, or a glob with `*` and `?`
-    #[arg(value_name = "GLOB", help_heading = None)]
-    pub globs: Vec<String>,
-    /// Also run the large configurations
-    #[arg(long, help_heading = "Question")]
-    pub all: bool,
-    /// Resource limits.
-    #[command(flatten, next_help_heading = "Limits")]
-    pub limits: LimitArgs,
-    /// Number of threads [default: one per core]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024), help_heading = "Limits")]
-    pub threads: Option<u16>,
-    /// Split each search across N workers in this process
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), conflicts_with_all = ["threads", "bless"], help_heading = "Advanced", hide_short_help = true)]
-    pub workers: Option<u16>,
-    /// Split each search across the processes in FILE, one HOST:PORT per line; see docs/internals/searches.md
-    #[arg(long, value_name = "FILE", requires = "process", conflicts_with_all = ["threads", "bless"], help_heading = "Advanced", hide_short_help = true)]
-    pub hosts: Option<PathBuf>,
-    /// Index of this process in the hosts file, starting at 0
-    #[arg(long, value_name = "I", requires = "hosts", help_heading = "Advanced", hide_short_help = true)]
-    pub process: Option<usize>,
-    /// How long to wait for the other processes at the start
-    #[arg(
-        long,
-        value_name = "SECONDS",
-        requires = "hosts",
-        default_value_t = 60,
-        help_heading = "Advanced",
-        hide_short_help = true
-    )]
-    pub wait: u64,
-    /// Use 128-bit state fingerprints instead of 64-bit ones; requires --workers or --hosts
-    #[arg(long, help_heading = "Advanced", hide_short_help = true)]
-    pub exact: bool,
-    /// Write the report as JSON to this file
-    #[arg(long, visible_alias = "json", value_name = "FILE", help_heading = "Reports")]
-    pub report: Option<PathBuf>,
-    /// Record the results in the matrix as the expected verdicts
-    #[arg(long, help_heading = "Advanced", hide_short_help = true)]
-    pub bless: bool,
-    /// List the configurations without running them
-    #[arg(long, help_heading = "Question")]
-    pub list: bool,
-    /// Directory of the matrix [default: model/matrix inside a checkout, otherwise the built-in matrix]
-    #[arg(long, value_name = "DIR", help_heading = "Advanced", hide_short_help = true)]
-    pub matrix: Option<PathBuf>,
-}
-
-/// The help lists its headings in the order of their first options. `mut_arg` moves an option to the end.
-#[derive(Debug, Args)]
+// The help lists its headings in the order of their first options. `mut_arg` moves an option to the end.
 #[command(mut_arg("engine", |arg| arg), mut_arg("print_schema", |arg| arg))]
 pub(super) struct Arguments {
-    #[command(flatten)]
-    flags: Flags,
-    #[command(flatten)]
-    released: CheckArgs,
-}
-
-/// The flags that [`CheckArgs`] does not have.
-#[derive(Debug, Default, Args)]
-#[expect(clippy::struct_excessive_bools, reason = "flags of a command line")]
-pub(super) struct Flags {
     #[command(flatten, next_help_heading = "Question")]
     overrides: Overrides,
     /// Print the configuration as a file for --config, with each key explained
@@ -153,6 +92,52 @@ pub(super) struct Flags {
     /// Write a Markdown summary to this file
     #[arg(long, value_name = "FILE", help_heading = "Reports")]
     markdown: Option<PathBuf>,
+    /// A KIP, a Jira id, a finding, a story or question file, a configuration, a prefix that ends at a `/`, or a glob with `*` and `?`
+    #[arg(value_name = "GLOB", help_heading = None)]
+    globs: Vec<String>,
+    /// Also run the large configurations
+    #[arg(long, help_heading = "Question")]
+    all: bool,
+    /// Resource limits.
+    #[command(flatten, next_help_heading = "Limits")]
+    limits: LimitArgs,
+    /// Number of threads [default: one per core]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024), help_heading = "Limits")]
+    threads: Option<u16>,
+    /// Split each search across N workers in this process
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256), conflicts_with_all = ["threads", "bless"], help_heading = "Advanced", hide_short_help = true)]
+    workers: Option<u16>,
+    /// Split each search across the processes in FILE, one HOST:PORT per line; see docs/internals/searches.md
+    #[arg(long, value_name = "FILE", requires = "process", conflicts_with_all = ["threads", "bless"], help_heading = "Advanced", hide_short_help = true)]
+    hosts: Option<PathBuf>,
+    /// Index of this process in the hosts file, starting at 0
+    #[arg(long, value_name = "I", requires = "hosts", help_heading = "Advanced", hide_short_help = true)]
+    process: Option<usize>,
+    /// How long to wait for the other processes at the start
+    #[arg(
+        long,
+        value_name = "SECONDS",
+        requires = "hosts",
+        default_value_t = 60,
+        help_heading = "Advanced",
+        hide_short_help = true
+    )]
+    wait: u64,
+    /// Use 128-bit state fingerprints instead of 64-bit ones; requires --workers or --hosts
+    #[arg(long, help_heading = "Advanced", hide_short_help = true)]
+    exact: bool,
+    /// Write the report as JSON to this file
+    #[arg(long, visible_alias = "json", value_name = "FILE", help_heading = "Reports")]
+    report: Option<PathBuf>,
+    /// Record the results in the matrix as the expected verdicts
+    #[arg(long, help_heading = "Advanced", hide_short_help = true)]
+    bless: bool,
+    /// List the configurations without running them
+    #[arg(long, help_heading = "Question")]
+    list: bool,
+    /// Directory of the matrix [default: model/matrix inside a checkout, otherwise the built-in matrix]
+    #[arg(long, value_name = "DIR", help_heading = "Advanced", hide_short_help = true)]
+    matrix: Option<PathBuf>,
 }
 
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
@@ -166,21 +151,19 @@ enum Format {
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
         let is_file = |argument: &mut String| question_files::is_question(argument, registry);
-        let files: Vec<_> = self.released.globs.extract_if(.., is_file).map(PathBuf::from).collect();
-        self.flags.overrides.files.extend(files);
-        let Flags { verbose, alternatives, format, junit, markdown, overrides, .. } = &self.flags;
-        let has_report = self.released.report.is_some() || junit.is_some() || markdown.is_some();
-        let shows_more = *verbose || self.released.list || matches!(format, Some(Format::Table));
+        let files: Vec<_> = self.globs.extract_if(.., is_file).map(PathBuf::from).collect();
+        self.overrides.files.extend(files);
+        let Self { verbose, alternatives, format, junit, markdown, overrides, .. } = &self;
+        let has_report = self.report.is_some() || junit.is_some() || markdown.is_some();
+        let shows_more = *verbose || self.list || matches!(format, Some(Format::Table));
         let is_brief = !has_report && !shows_more && overrides.files.is_empty();
-        let changes = overrides.applied_to(Question::default(), self.flags.walks());
-        let wanted = Wanted { changes, is_single: self.flags.print_config, is_brief, alternatives: *alternatives };
-        self.flags.bugs = NamedBugs::expand(&mut self.released.globs, &wanted, registry)
+        let changes = overrides.applied_to(Question::default(), self.walks());
+        let wanted = Wanted { changes, is_single: self.print_config, is_brief, alternatives: *alternatives };
+        self.bugs = NamedBugs::expand(&mut self.globs, &wanted, registry)
             .inspect_err(|error| Reports::replace_earlier(&error.to_string()))?;
-        run(&self.released, &self.flags, registry)
+        run(&self, registry)
     }
-}
 
-impl Flags {
     fn changes_question(&self) -> bool {
         self.overrides.change_keys() || self.walks.is_some() || self.print_config
     }
@@ -195,19 +178,19 @@ impl Flags {
     }
 
     /// Splits the arguments into globs over the registered configurations and the user's own configurations.
-    fn select(&self, args: &CheckArgs, registry: &Registry) -> Result<Selected, CliError> {
+    fn select(&self, registry: &Registry) -> Result<Selected, CliError> {
         let changed = self.changes_question();
         let (rows, compared): (Vec<_>, Vec<_>) = self.bugs.compared.iter().partition(|name| is_row(name, registry));
         let mut globs: Vec<_> = rows.into_iter().cloned().collect();
         let mut names: Vec<_> = self.bugs.single.iter().map(String::as_str).collect();
-        let arguments = args.globs.iter().map(|argument| registry.unaliased(argument));
+        let arguments = self.globs.iter().map(|argument| registry.unaliased(argument));
         let is_name = |text: &str| (text.matches('/').count() >= 2 || text.contains(':')) && !text.contains(['*', '?']);
         let mut assumptions = IndexSet::new();
         let expand = |argument: &str| {
             if is_name(argument) {
                 return vec![argument.to_owned()];
             }
-            let expanded = registry.expand_releases(argument, args.all);
+            let expanded = registry.expand_releases(argument, self.all);
             assumptions.extend(expanded.assumptions);
             [expanded.globs, expanded.names].concat()
         };
@@ -258,28 +241,28 @@ const NEEDS_NAME: &str =
     "--set, --rule, --unconditional, --walks and --print-config need a configuration's full name, or --config FILE";
 
 /// Returns `None` if the flags ask for a listing instead of a check.
-pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
-    if flags.print_schema {
+fn run(args: &Arguments, registry: &Registry) -> Result<Option<Conclusion>, CliError> {
+    if args.print_schema {
         print(format!("{:#}\n", question_file::schema(registry)?))?;
         return Ok(None);
     }
     let directory = args.matrix.clone().or_else(|| Some(checkout()?.join("model/matrix")));
     let matrices =
         directory.iter().flat_map(|dir| registry.protocols.iter().map(|entry| Matrix::file(dir, entry.name)));
-    let questions = flags.overrides.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
+    let questions = args.overrides.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
     let mut outputs = Outputs::reading(questions.chain(args.hosts.clone()).chain(matrices));
-    let runs = !args.list && !flags.print_config;
-    let paths = [&args.report, &flags.junit, &flags.markdown].map(|path| if runs { path.as_deref() } else { None });
+    let runs = !args.list && !args.print_config;
+    let paths = [&args.report, &args.junit, &args.markdown].map(|path| if runs { path.as_deref() } else { None });
     let reports = Reports::claim(paths, &mut outputs)?;
-    let outcome = check(args, flags, registry, directory.as_deref(), &reports);
+    let outcome = check(args, registry, directory.as_deref(), &reports);
     let Some((outcome, view)) = outcome.inspect_err(|error| reports.fail(&error.to_string(), error.exit_code()))?
     else {
         return Ok(None);
     };
-    let are_stories = flags.format.is_none() && outcome.runs.iter().all(|run| run.telling.is_some());
+    let are_stories = args.format.is_none() && outcome.runs.iter().all(|run| run.telling.is_some());
     // Only a summary explains its counterexamples, which takes further experiments.
     let summary = LazyCell::new(|| Summary::new(&outcome, &view, registry, program()));
-    let printed = print(if flags.prints_summary() || are_stories {
+    let printed = print(if args.prints_summary() || are_stories {
         summary.text()
     } else {
         let names_files = outcome.conclusion().exit_code() != 0 && outcome.runs.iter().any(|run| run.file.is_some());
@@ -296,47 +279,44 @@ pub(super) fn run(args: &CheckArgs, flags: &Flags, registry: &Registry) -> Resul
 
 /// Returns `None` if the flags ask for a listing instead of a check.
 fn check(
-    args: &CheckArgs,
-    flags: &Flags,
+    args: &Arguments,
     registry: &Registry,
     directory: Option<&Path>,
     reports: &Reports,
 ) -> Result<Option<(Outcome, View)>, CliError> {
-    let Selected { globs, own, assumptions } = flags.select(args, registry)?;
+    let Selected { globs, own, assumptions } = args.select(registry)?;
     if args.list {
         return list(&globs, &own, registry).map(|()| None);
     }
-    if flags.print_config {
+    if args.print_config {
         let [check] = own.as_slice() else { return Err(CliError::Usage("--print-config takes one configuration")) };
         let (expected, _) = with_causes(check, registry, &args.limits.without_signals());
         // A story keeps its comments if it is built in, or if there is nothing to fill in.
         let is_final = |file: &Path| !file.exists() || file.is_file() && expected.causes == check.expected.causes;
         print(match (&check.story, &check.file) {
-            (Some(_), Some(file)) if !flags.overrides.change_keys() && is_final(file) => {
-                question_files::contents(file)?
-            }
+            (Some(_), Some(file)) if !args.overrides.change_keys() && is_final(file) => question_files::contents(file)?,
             (Some(story), _) => question_file::print_story(story, &check.custom, &expected),
             (None, Some(_)) => question_file::print(&check.given, &expected, registry)?,
             (None, None) => new_file(check, expected, registry)?,
         })?;
         return Ok(None);
     }
-    if flags.alternatives && !flags.bugs.has_past_bug() {
+    if args.alternatives && !args.bugs.has_past_bug() {
         warn("--alternatives has an effect only with the name of a KIP, and without --rule");
     }
     if args.all && globs.is_empty() && !own.is_empty() {
         warn("--all has no effect on your own configurations; add '*' to run the registered ones too");
     }
     let is_spread = args.workers.is_some() || args.hosts.is_some();
-    if is_spread || flags.engine != Engine::Auto {
+    if is_spread || args.engine != Engine::Auto {
         if own.iter().any(|check| check.story.is_some()) {
             warn("a story has a search of its own, which runs on one thread");
         }
         for check in own.iter().filter(|check| check.story.is_none()) {
-            check_engine(check.custom.subject.as_ref(), flags.engine, is_spread)?;
+            check_engine(check.custom.subject.as_ref(), args.engine, is_spread)?;
         }
     }
-    if args.bless && matches!(flags.engine, Engine::Symbolic | Engine::Lean) {
+    if args.bless && matches!(args.engine, Engine::Symbolic | Engine::Lean) {
         return Err(CliError::Usage("--bless pins the counts of the default search; remove --engine"));
     }
     if args.bless && directory.is_none() {
@@ -351,10 +331,10 @@ fn check(
         limits: args.limits.limits(),
         spread: spread(args)?,
     };
-    let (mut outcome, mut view) = search(flags, &options, &own, registry, directory, reports)?;
-    (view.verbose, view.alternatives) = (flags.verbose, flags.alternatives);
-    if flags.prints_summary() || flags.markdown.is_some() {
-        view.further = columns::missing(&view, &outcome, &options, flags.engine, registry)?;
+    let (mut outcome, mut view) = search(args, &options, &own, registry, directory, reports)?;
+    (view.verbose, view.alternatives) = (args.verbose, args.alternatives);
+    if args.prints_summary() || args.markdown.is_some() {
+        view.further = columns::missing(&view, &outcome, &options, args.engine, registry)?;
     }
     outcome.assumptions = assumptions;
     Ok(Some((outcome, view)))
@@ -371,21 +351,21 @@ fn new_file(check: &OwnCheck, mut expected: Expected, registry: &Registry) -> Re
 
 /// Runs the searches, and judges their causes.
 fn search(
-    flags: &Flags,
+    args: &Arguments,
     options: &Options,
     own: &[OwnCheck],
     registry: &Registry,
     directory: Option<&Path>,
     reports: &Reports,
 ) -> Result<(Outcome, View), CliError> {
-    let Flags { bugs, engine, verbose, .. } = flags;
+    let Arguments { bugs, engine, verbose, .. } = args;
     let columns = bugs.columns(registry)?;
     let matrix = |protocol: &str| match directory {
         Some(directory) => Ok(Matrix::read(directory, protocol)?.with_later_properties(protocol)),
         None => Ok(Matrix::embedded(protocol)),
     };
     let search = |only_rows: bool| {
-        let is_brief = flags.prints_summary() && !verbose;
+        let is_brief = args.prints_summary() && !verbose;
         let watcher = Announcer::new(reports.clone(), options.bless, is_brief, bugs.compared.clone(), columns.clone());
         let reports = reports.clone();
         let watchdog = Watchdog::start(&options.limits, move |message| reports.fail(message, CUT_SHORT));
@@ -446,7 +426,7 @@ fn check_engine(subject: &dyn Subject, engine: Engine, is_spread: bool) -> Resul
 }
 
 /// Builds the settings of a distributed check. Returns `None` without `--workers` or `--hosts`.
-fn spread(args: &CheckArgs) -> Result<Option<Spread>, CliError> {
+fn spread(args: &Arguments) -> Result<Option<Spread>, CliError> {
     let (hosts, process) = match (&args.hosts, args.process) {
         (Some(file), Some(process)) => (hosts::read(file, process)?, process),
         _ => (Vec::new(), 0),

@@ -3,6 +3,7 @@
 //! Only the summary and the Markdown report print them. They change no verdict, so a job's exit code and its other reports do
 //! not depend on whether it runs on a terminal.
 
+use fencepost_core::registry::Registry;
 use indexmap::IndexSet;
 
 use super::CliError;
@@ -14,7 +15,6 @@ use crate::check::plan::{Engine, Method};
 use crate::check::rows::{Columns, Rows};
 use crate::check::{self, Options};
 use crate::matrix::Matrix;
-use crate::registry::Registry;
 use crate::render::check::named;
 use crate::render::check::summary::View;
 use crate::route::BugTable;

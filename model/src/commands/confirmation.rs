@@ -1,10 +1,11 @@
 //! Decides whether a run of `check` has shown a named bug, and whether the bug's fix stops the same steps.
 
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
+
 use crate::cause::{Case, Lab};
 use crate::check::outcome::Run;
 use crate::check::verdict::Verdict;
-use crate::registry::Registry;
-use crate::registry::custom::Question;
 use crate::render::steps::counted;
 use crate::route::{BugRun, NamedBug};
 

@@ -2,23 +2,21 @@
 
 use std::path::{Path, PathBuf};
 
+use fencepost_core::engine::distributed::hosts::HostsError;
+use fencepost_core::engine::distributed::meet::MeetError;
+use fencepost_core::engine::distributed::team::TeamError;
+use fencepost_core::engine::limits::Cut;
+use fencepost_core::registry::custom::QuestionError;
+use fencepost_core::registry::{RenderError, UnknownName};
 use fencepost_fixtures::program::FileError;
 
 use crate::check::CheckError;
-use crate::engine::distributed::hosts::HostsError;
-use crate::engine::distributed::meet::MeetError;
-use crate::engine::distributed::team::TeamError;
-use crate::engine::limits::Cut;
 use crate::explorer::address::ServeError;
 use crate::export::ExportError;
-use crate::measure::MeasureError;
-use crate::registry::custom::QuestionError;
-use crate::registry::{RenderError, UnknownName};
-use crate::render::show::StoredError;
+use crate::render::trace::StoredError;
 
 /// Why a command ended without a result.
 #[derive(Debug, thiserror::Error)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum CliError {
     /// `check` failed.
     #[error(transparent)]
@@ -59,9 +57,6 @@ pub enum CliError {
         /// The limit that stopped the search.
         cut: Cut,
     },
-    /// `measure --table` failed.
-    #[error(transparent)]
-    Measure(#[from] MeasureError),
     /// An argument is missing, or the arguments cannot be combined.
     #[error("{0}")]
     Usage(&'static str),
@@ -78,14 +73,14 @@ pub enum CliError {
     Output(#[from] std::io::Error),
     /// Any other problem with a configuration, a YAML file or a trace, as its message.
     #[error("{0}")]
-    Yaml(String),
+    Invalid(String),
 }
 
 impl From<QuestionError> for CliError {
     fn from(error: QuestionError) -> Self {
         match error {
             QuestionError::Unknown(unknown) => Self::Unknown(unknown),
-            QuestionError::Invalid(message) => Self::invalid(message),
+            QuestionError::Invalid(message) => Self::Invalid(message),
         }
     }
 }
@@ -97,17 +92,11 @@ impl From<FileError> for CliError {
 }
 
 impl CliError {
-    /// Creates an error for invalid input. It reuses the variant that holds a message, because a new variant would
-    /// break the public API.
-    pub(crate) fn invalid(message: String) -> Self {
-        Self::Yaml(message)
-    }
-
     /// A file names a configuration that cannot be built.
     pub(crate) fn in_file(file: &Path, error: QuestionError) -> Self {
         match error {
             QuestionError::Unknown(source) => StoredError::Configuration { path: file.to_owned(), source }.into(),
-            QuestionError::Invalid(message) => Self::invalid(format!("{}: {message}", file.display())),
+            QuestionError::Invalid(message) => Self::Invalid(format!("{}: {message}", file.display())),
         }
     }
 

@@ -1,15 +1,15 @@
 //! The expectations that `--print-config` writes. Each expected failure names its causes.
 
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
 use indexmap::IndexSet;
 
 use super::warn;
 use crate::cause::{Case, Diagnosis, Length};
 use crate::check::causes::Causes;
 use crate::check::own::{Expected, ExpectedVerdict, OwnCheck};
-use crate::engine::limits::Limits;
 use crate::matrix::Matrix;
-use crate::registry::Registry;
-use crate::registry::custom::Question;
 use crate::story::Storyline;
 
 /// The limit of each search without `--state-limit`. Printing a file should not take as long as a large check.

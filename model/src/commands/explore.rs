@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use clap::Args;
-use clap::builder::Resettable;
+use fencepost_core::engine::path::Indices;
+use fencepost_core::registry::{Registry, RenderError, Subject};
 
 use super::limits::{LimitArgs, Watchdog};
 use super::overrides::Overrides;
@@ -14,45 +15,17 @@ use super::scenario::{Request, Scenario};
 use super::selection::{self, Search, Selection, without_stored_results};
 use super::{CliError, advice, cell, print, warn};
 use crate::bugs::Known;
-use crate::engine::path::Indices;
-use crate::explorer::backend::Host;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::pages::{Mode, Pages};
 use crate::explorer::proxy::View;
 use crate::explorer::server::Own;
 use crate::explorer::{address, backend, http, server};
-use crate::registry::{Registry, RenderError, Subject};
-use crate::render::show;
 use crate::render::steps::{counted, first_violations};
+use crate::render::trace;
 use crate::route::{Column, NamedBug, Proposal};
 
 /// Arguments of `explore`.
 #[derive(Debug, Args)]
-#[command(after_help = "\
-Examples:
-  fencepost-model explore fencing/kafka-4.3/two-members-two-targets --violates S3
-  fencepost-model show fencing/kafka-4.3/two-members-two-targets --violates S3 --format yaml > late-commit.yaml
-  fencepost-model explore --trace late-commit.yaml
-  fencepost-model explore fencing/kafka-4.3/two-members-two-targets")]
-#[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct ExploreArgs {
-    /// The configuration
-    #[arg(required_unless_present = "trace")]
-    pub config: Option<String>,
-    /// Open at the shortest violation of this property
-    #[arg(long, value_name = "PROPERTY", conflicts_with = "trace", help_heading = "Question")]
-    pub violates: Option<String>,
-    /// Open at the end of this trace's path
-    #[arg(long, value_name = "FILE", help_heading = "Question")]
-    pub trace: Option<PathBuf>,
-    /// Address to listen on; port 0 picks a free port
-    #[arg(long, value_name = "HOST:PORT", default_value = "127.0.0.1:3000")]
-    pub address: String,
-}
-
-#[derive(Debug, Args)]
-#[command(mut_arg("config", |arg| arg.required_unless_present(Resettable::Reset).value_name("NAME")))]
-#[command(mut_arg("config", |arg| arg.help("A KIP, a Jira id, a finding, a story or question file, a trace id or file, or a configuration")))]
 #[command(after_help = "\
 Examples:
   fencepost-model explore
@@ -62,8 +35,18 @@ Examples:
   fencepost-model show lost-ack --format yaml > lost-ack.yaml
   fencepost-model explore --trace lost-ack.yaml")]
 pub(super) struct Arguments {
-    #[command(flatten)]
-    released: ExploreArgs,
+    /// A KIP, a Jira id, a finding, a story or question file, a trace id or file, or a configuration
+    #[arg(value_name = "NAME")]
+    config: Option<String>,
+    /// Open at the shortest violation of this property
+    #[arg(long, value_name = "PROPERTY", conflicts_with = "trace", help_heading = "Question")]
+    violates: Option<String>,
+    /// Open at the end of this trace's path
+    #[arg(long, value_name = "FILE", help_heading = "Question")]
+    trace: Option<PathBuf>,
+    /// Address to listen on; port 0 picks a free port
+    #[arg(long, value_name = "HOST:PORT", default_value = "127.0.0.1:3000")]
+    address: String,
     /// Open the page in $BROWSER, or else in the default browser
     #[arg(long)]
     open: bool,
@@ -84,29 +67,24 @@ pub(super) struct Arguments {
 impl Arguments {
     pub(super) fn run(mut self, registry: &Registry) -> Result<u8, CliError> {
         self.serve(registry).map_err(|error| {
-            advice::with_properties(
-                error,
-                self.released.config.as_deref().unwrap_or_default(),
-                &self.overrides,
-                registry,
-            )
+            advice::with_properties(error, self.config.as_deref().unwrap_or_default(), &self.overrides, registry)
         })
     }
 
     fn serve(&mut self, registry: &Registry) -> Result<u8, CliError> {
-        self.released.config.iter_mut().for_each(|name| self.overrides.take_file(name));
-        let (name, violates) = (self.released.config.as_deref().unwrap_or_default(), self.released.violates.as_deref());
+        self.config.iter_mut().for_each(|name| self.overrides.take_file(name));
+        let (name, violates) = (self.config.as_deref().unwrap_or_default(), self.violates.as_deref());
         let is_named = !selection::known(name, registry).is_empty() || Proposal::named(name).is_some();
         if let Some(cell) = cell::configuration(name, (violates, self.column), &self.overrides, &self.limits, registry)?
         {
-            self.released.config = Some(cell);
+            self.config = Some(cell);
         }
         let mut bug = None;
-        if let Some(name) = self.released.config.as_ref().filter(|name| !name.is_empty())
+        if let Some(name) = self.config.as_ref().filter(|name| !name.is_empty())
             && let [first, others @ ..] = &selection::modelled(name, selection::known(name, registry), registry)?[..]
         {
             selection::mention_others(name, others.iter().map(|other| other.known), "explore");
-            (self.released.config, bug) = (Some(first.name()), Some(first.clone()));
+            (self.config, bug) = (Some(first.name()), Some(first.clone()));
         }
         if let Some(configuration) = &self.backend {
             // The page can start a search of the whole configuration, which nothing else would limit.
@@ -114,11 +92,10 @@ impl Arguments {
             backend::serve(registry.resolve(configuration)?.as_ref())?;
             return Ok(0);
         }
-        let args = &self.released;
         let mut view = None;
         let scenario = self.scenario(registry)?;
         if let Some(chosen @ Scenario { subject, path, property, title, notes, problem, .. }) = &scenario {
-            if let Some(message) = chosen.lacks(args.violates.as_deref()) {
+            if let Some(message) = chosen.lacks(self.violates.as_deref()) {
                 warn(&message);
                 return Ok(chosen.problem_code);
             }
@@ -129,15 +106,15 @@ impl Arguments {
                 property: property.map(str::to_owned),
                 title: title.clone(),
             });
-        } else if args.config.is_some() || args.trace.is_some() || args.violates.is_some() || !self.overrides.is_empty()
+        } else if self.config.is_some() || self.trace.is_some() || self.violates.is_some() || !self.overrides.is_empty()
         {
-            view = select(args, &self.overrides, &self.limits, registry)?;
+            view = self.select(registry)?;
             if view.is_none() {
                 return Ok(1);
             }
         }
         let is_unchanged =
-            args.violates.is_none() && args.trace.is_none() && self.overrides.is_empty() && scenario.is_none();
+            self.violates.is_none() && self.trace.is_none() && self.overrides.is_empty() && scenario.is_none();
         let bug = bug.filter(|_| is_unchanged);
         let named = bug.as_ref().and_then(|bug| Counterexample::named(bug, registry));
         let is_calm_story = |chosen: &&Scenario| chosen.property.is_none() && !chosen.headings.is_empty();
@@ -156,7 +133,7 @@ impl Arguments {
             Some(view) => Vec::from_iter(page_of(view, registry)),
             None => Search::start(&self.limits).counterexamples(&without_stored_results(registry), registry)?,
         };
-        let (listener, address) = address::listen(&args.address)?;
+        let (listener, address) = address::listen(&self.address)?;
         match bug.as_ref().filter(|bug| *bug.shown() != bug.shortest) {
             Some(bug) => {
                 let shown = bug.shown().open(registry, &self.limits.without_signals()).map_err(RenderError::Trace)?;
@@ -170,14 +147,32 @@ impl Arguments {
         if self.open {
             std::thread::spawn(move || open_browser(&url));
         }
-        let server = http::Server::start(listener, &args.address)
+        let server = http::Server::start(listener, &self.address)
             .map_err(|source| address::ServeError::Bind { address, source })?;
-        server::serve(&server, registry, view, own, Host::Processes { memory_mb: self.limits.memory_limit });
+        server::serve(&server, registry, view, own, self.limits.memory_limit);
         Ok(0)
     }
 
+    /// Returns `None` if the requested property has no counterexample.
+    fn select(&self, registry: &Registry) -> Result<Option<View>, CliError> {
+        let Self { overrides, limits, .. } = self;
+        let name = self.config.as_deref().unwrap_or("");
+        let Selection { subject, path, property, .. } = match &self.trace {
+            Some(file) => {
+                let configuration = Some(overrides.name(name, registry)?).filter(|name| !name.is_empty());
+                Selection::of_trace(file, &trace::read(file)?, configuration.as_deref(), registry)?
+            }
+            None if name.is_empty() && overrides.is_empty() => {
+                return Err(CliError::Usage("name a configuration, or a file with --trace"));
+            }
+            None => Selection::named(name, self.violates.as_deref(), overrides, &Search::start(limits), registry)?,
+        };
+        let path = path.or_else(|| property.is_none().then(|| Indices(vec![0])));
+        Ok(path.map(|path| View { subject, path, property, title: None }))
+    }
+
     fn scenario(&self, registry: &Registry) -> Result<Option<Scenario>, CliError> {
-        let Self { released: ExploreArgs { config, trace, violates, .. }, steps, overrides, limits, .. } = self;
+        let Self { config, trace, violates, steps, overrides, limits, .. } = self;
         let name = match (config, trace) {
             (_, None) => config.clone().unwrap_or_default(),
             (None, Some(file)) if overrides.files.is_empty() => file.display().to_string(),
@@ -186,41 +181,6 @@ impl Arguments {
         };
         Scenario::requested(Request { name: &name, violates: violates.as_deref(), steps, overrides, limits }, registry)
     }
-}
-
-/// Serves Stateright's explorer in this process. Starting this executable again as a child
-/// may not work for another program that calls `cli::run`.
-pub(super) fn run(args: &ExploreArgs, registry: &Registry) -> Result<u8, CliError> {
-    let Some(view) = select(args, &Overrides::default(), &LimitArgs::DEFAULT, registry)? else { return Ok(1) };
-    let (listener, address) = address::listen(&args.address)?;
-    print_violations(view.subject.as_ref(), &view.path)?;
-    announce(address, Some(&view), None, false)?;
-    let server =
-        http::Server::start(listener, &args.address).map_err(|source| address::ServeError::Bind { address, source })?;
-    server::serve(&server, registry, Some(view), Own::Counterexamples(Vec::new()), Host::Threads);
-    Ok(0)
-}
-
-/// Returns `None` if the requested property has no counterexample.
-fn select(
-    args: &ExploreArgs,
-    overrides: &Overrides,
-    limits: &LimitArgs,
-    registry: &Registry,
-) -> Result<Option<View>, CliError> {
-    let name = args.config.as_deref().unwrap_or("");
-    let Selection { subject, path, property, .. } = match &args.trace {
-        Some(file) => {
-            let configuration = Some(overrides.name(name, registry)?).filter(|name| !name.is_empty());
-            Selection::of_trace(file, &show::read_any(file)?, configuration.as_deref(), registry)?
-        }
-        None if name.is_empty() && overrides.is_empty() => {
-            return Err(CliError::Usage("name a configuration, or a file with --trace"));
-        }
-        None => Selection::named(name, args.violates.as_deref(), overrides, &Search::start(limits), registry)?,
-    };
-    let path = path.or_else(|| property.is_none().then(|| Indices(vec![0])));
-    Ok(path.map(|path| View { subject, path, property, title: None }))
 }
 
 /// Creates the page of the view's violation, and gives the view its title.

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use fencepost_core::registry::{Registry, UnknownName, matches};
 use fencepost_fixtures::program::ledger::Conclusion;
 
 use super::limits::{LimitArgs, Watchdog, threads};
@@ -10,7 +11,6 @@ use super::{CliError, checkout, print, warn};
 use crate::bugs::Known;
 use crate::export::verify::{Prove, verify};
 use crate::export::{self, bugs};
-use crate::registry::{Registry, UnknownName, matches};
 use crate::render::unmodelled::mentions;
 use crate::route::bugs_named;
 
@@ -22,86 +22,89 @@ Examples:
   fencepost-model export --directory traces                            # write all traces
   fencepost-model export --directory traces 'consumer/lost-suffix/*'   # write some and remove none
   fencepost-model export --directory traces 'consumer/lost-suffix/*' --check --prove-all")]
-#[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct ExportArgs {
+pub(super) struct Arguments {
     /// A KIP, a Jira id or a finding, or trace ids, as globs with `*` and `?`
     #[arg(value_name = "BUG|GLOB")]
-    pub globs: Vec<String>,
+    globs: Vec<String>,
     /// Write nothing; fail on any difference
     #[arg(long)]
-    pub check: bool,
+    check: bool,
     /// Also prove that the paths in large configurations are the shortest
     #[arg(long, requires = "check")]
-    pub prove_all: bool,
+    prove_all: bool,
     /// Number of searches to run in parallel [default: one per core]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1024))]
-    pub threads: Option<u16>,
+    threads: Option<u16>,
     /// Resource limits.
     #[command(flatten)]
-    pub limits: LimitArgs,
+    limits: LimitArgs,
     /// Directory of the traces [default: fixtures/generated of the checkout that contains the working directory]
     #[arg(long, value_name = "DIR")]
-    pub directory: Option<PathBuf>,
+    directory: Option<PathBuf>,
     /// Directory that records which goals other traces cover [default: model/goals for the checkout's traces,
     /// otherwise hidden files in the trace directory]
     #[arg(long, value_name = "DIR")]
-    pub goals: Option<PathBuf>,
+    goals: Option<PathBuf>,
 }
 
-pub(super) fn run(args: &ExportArgs, registry: &Registry) -> Result<Conclusion, CliError> {
-    let Arguments { named, globs } = Arguments::sorted(&args.globs, registry)?;
-    let root = checkout();
-    let generated = root.as_ref().map(|root| root.join("fixtures/generated"));
-    let Some(directory) = args.directory.clone().or_else(|| generated.clone()) else {
-        return Err(CliError::Usage("outside a fencepost checkout, export requires --directory DIR"));
-    };
-    // An export to another directory must not change the checkout.
-    let resolved = directory.canonicalize().unwrap_or_else(|_| directory.clone());
-    let is_checkout = generated.as_ref() == Some(&resolved);
-    // The programs embed the checkout's folder.
-    if is_checkout && !named.is_empty() {
-        return Err(CliError::Usage("a bug's traces need a directory of their own; add --directory DIR"));
+impl Arguments {
+    pub(super) fn run(&self, registry: &Registry) -> Result<Conclusion, CliError> {
+        let Selected { named, globs } = Selected::sorted(&self.globs, registry)?;
+        let root = checkout();
+        let generated = root.as_ref().map(|root| root.join("fixtures/generated"));
+        let Some(directory) = self.directory.clone().or_else(|| generated.clone()) else {
+            return Err(CliError::Usage("outside a fencepost checkout, export requires --directory DIR"));
+        };
+        // An export to another directory must not change the checkout.
+        let resolved = directory.canonicalize().unwrap_or_else(|_| directory.clone());
+        let is_checkout = generated.as_ref() == Some(&resolved);
+        // The programs embed the checkout's folder.
+        if is_checkout && !named.is_empty() {
+            return Err(CliError::Usage("a bug's traces need a directory of their own; add --directory DIR"));
+        }
+        let default_goals = match root {
+            Some(root) if is_checkout => root.join("model/goals"),
+            _ => directory.clone(),
+        };
+        let options = export::Options {
+            globs,
+            directory,
+            goals: self.goals.clone().unwrap_or(default_goals),
+            threads: threads(self.threads),
+            limits: self.limits.limits(),
+        };
+        let _watchdog = Watchdog::start(&options.limits, |_| {});
+        let has_goals = named.is_empty() || !options.globs.is_empty();
+        let mut report = export::Report::default();
+        if has_goals {
+            let prove = if self.prove_all { Prove::All } else { Prove::Smoke };
+            report = if self.check { verify(registry, &options, prove) } else { export::export(registry, &options) }?;
+        }
+        let mut usage = String::new();
+        if !named.is_empty() && !report.cut {
+            let of_bugs;
+            (of_bugs, usage) = bugs::run(&named, registry, &options, self.check)?;
+            report.add(of_bugs);
+        }
+        print(if has_goals { report.text(self.check) } else { report.text_of_bugs(self.check) } + &usage)?;
+        if self.check && self.globs.is_empty() && !report.faults.is_empty() && bugs::has_any(&options.directory) {
+            warn(
+                "this directory has the traces of bugs. To check only those, name the bugs, as in `export BUG --check`",
+            );
+        }
+        let conclusion = report.conclusion(self.check);
+        conclusion.problems().iter().for_each(|problem| warn(&problem.message));
+        Ok(conclusion)
     }
-    let default_goals = match root {
-        Some(root) if is_checkout => root.join("model/goals"),
-        _ => directory.clone(),
-    };
-    let options = export::Options {
-        globs,
-        directory,
-        goals: args.goals.clone().unwrap_or(default_goals),
-        threads: threads(args.threads),
-        limits: args.limits.limits(),
-    };
-    let _watchdog = Watchdog::start(&options.limits, |_| {});
-    let has_goals = named.is_empty() || !options.globs.is_empty();
-    let mut report = export::Report::default();
-    if has_goals {
-        let prove = if args.prove_all { Prove::All } else { Prove::Smoke };
-        report = if args.check { verify(registry, &options, prove) } else { export::export(registry, &options) }?;
-    }
-    let mut usage = String::new();
-    if !named.is_empty() && !report.cut {
-        let of_bugs;
-        (of_bugs, usage) = bugs::run(&named, registry, &options, args.check)?;
-        report.add(of_bugs);
-    }
-    print(if has_goals { report.text(args.check) } else { report.text_of_bugs(args.check) } + &usage)?;
-    if args.check && args.globs.is_empty() && !report.faults.is_empty() && bugs::has_any(&options.directory) {
-        warn("this directory has the traces of bugs. To check only those, name the bugs, as in `export BUG --check`");
-    }
-    let conclusion = report.conclusion(args.check);
-    conclusion.problems().iter().for_each(|problem| warn(&problem.message));
-    Ok(conclusion)
 }
 
-struct Arguments<'a> {
+struct Selected<'a> {
     /// Each name with its bugs.
     named: Vec<(&'a str, Vec<Known>)>,
     globs: Vec<String>,
 }
 
-impl<'a> Arguments<'a> {
+impl<'a> Selected<'a> {
     /// A glob without a `/` can select only a protocol's traces, and no bug has a protocol's name.
     fn sorted(arguments: &'a [String], registry: &Registry) -> Result<Self, CliError> {
         let mut sorted = Self { named: Vec::new(), globs: Vec::new() };
@@ -113,7 +116,7 @@ impl<'a> Arguments<'a> {
             if !bugs.is_empty() {
                 sorted.named.push((argument, bugs));
             } else if let Some(text) = mentions(argument, registry) {
-                return Err(CliError::invalid(text));
+                return Err(CliError::Invalid(text));
             } else if !argument.contains(['/', '*', '?']) && !is_protocol(argument) {
                 return Err(UnknownName::new("bug or trace id", argument, Known::all().map(Known::name)).into());
             } else {

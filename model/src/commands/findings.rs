@@ -5,6 +5,10 @@ use std::io::{self, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use fencepost_core::engine::keys::About;
+use fencepost_core::findings::{Finding, terms};
+use fencepost_core::registry::custom::{Question, key_and_value};
+use fencepost_core::registry::{GENERAL, Registry, UnknownName};
 use fencepost_fixtures::program::{Outputs, UNFINISHED, printable, write_interim_report, write_report};
 use fencepost_fixtures::variants::KafkaRelease;
 
@@ -13,10 +17,6 @@ use super::{CliError, print, warn};
 use crate::assessment::{Assessment, Bound, Given, actions, jira, json, lookup, text};
 use crate::bugs::{Known, Match};
 use crate::embedded::Model;
-use crate::engine::keys::About;
-use crate::findings::{Finding, terms};
-use crate::registry::custom::{Question, key_and_value};
-use crate::registry::{GENERAL, Registry, UnknownName};
 use crate::render::unmodelled::mentions;
 use crate::route::kafka_bugs_named;
 use crate::settings::Setting;
@@ -91,7 +91,7 @@ impl Arguments {
         let read = || {
             let (named, mut given) = (self.releases()?, self.given(registry)?);
             Ok::<_, CliError>((
-                given.choose_releases(named).map_err(CliError::invalid)?,
+                given.choose_releases(named).map_err(CliError::Invalid)?,
                 given,
                 self.matches(registry)?,
             ))
@@ -147,7 +147,7 @@ impl Arguments {
                 None if is_name => UnknownName::new("finding", &text, Known::all().map(Known::name)).to_string(),
                 None => "no known bug has these words or this symptom; try fewer words".to_owned(),
             };
-            return Err(CliError::invalid(message));
+            return Err(CliError::Invalid(message));
         }
         let has_report = match matches[..] {
             [Match { bug: Known::Finding(_), .. }] => true,
@@ -178,7 +178,7 @@ impl Arguments {
                 "`{name}` is not a Kafka release that fencepost knows; the latest is {}\n{hint}",
                 latest.minor()
             );
-            KafkaRelease::named(name).ok_or_else(|| CliError::invalid(unknown))
+            KafkaRelease::named(name).ok_or_else(|| CliError::Invalid(unknown))
         };
         match self.release.len() {
             0..=2 => self.release.iter().map(named).collect(),
@@ -191,7 +191,7 @@ impl Arguments {
         for path in &self.config {
             let bytes = read(path).map_err(|source| CliError::File { path: path.clone(), source })?;
             let name = if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() };
-            given.settings.read(&name, &bytes).map_err(CliError::invalid)?;
+            given.settings.read(&name, &bytes).map_err(CliError::Invalid)?;
         }
         if self.set.is_empty() {
             return Ok(given);
@@ -224,7 +224,7 @@ fn set(given: &mut Given, name: &str, value: &str, keys: &[(&'static str, &About
     if given.settings.mode.set(name, value) {
         return Ok(());
     }
-    let invalid = |allowed: &str| Err(CliError::invalid(format!("{name}={value} is not allowed; allowed: {allowed}")));
+    let invalid = |allowed: &str| Err(CliError::Invalid(format!("{name}={value} is not allowed; allowed: {allowed}")));
     let bounds: Vec<_> = keys.iter().filter(|(_, key)| key.is_named(name)).collect();
     let fits_a_bound = bounds.iter().any(|(_, key)| is_plausible(key, &key.translated(name, value)));
     match Setting::named(&name.to_ascii_lowercase()).map(|setting| (setting, setting.parse(value))) {
@@ -249,7 +249,7 @@ fn set(given: &mut Given, name: &str, value: &str, keys: &[(&'static str, &About
             let nearest = unknown.nearest.first().map_or("", String::as_str);
             // Kafka's names have dots. Anything else, and the start of a known name, is a typing error.
             if !name.contains('.') || nearest.starts_with(name) {
-                return Err(CliError::invalid(format!(
+                return Err(CliError::Invalid(format!(
                     "no finding depends on it, as far as fencepost knows: {unknown}"
                 )));
             }
@@ -266,7 +266,7 @@ fn set(given: &mut Given, name: &str, value: &str, keys: &[(&'static str, &About
 fn idle_switch(name: &str, value: &str, bounds: &[Bound]) -> Option<String> {
     let rules_out = |bound: &Bound| {
         let value_of = |key: &str| (key == bound.key).then(|| bound.value.clone());
-        Finding::all().any(|one| one.notes.protocol == bound.protocol && !terms::meet(one.notes.needs, &value_of))
+        Finding::all().any(|one| one.protocol == bound.protocol && !terms::meet(one.needs, &value_of))
     };
     let switch = Model::named(bounds.first()?.protocol)?.off_if.first();
     let hint = switch.map(|switch| format!("; that model's findings are ruled out if {switch}")).unwrap_or_default();

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use clap::Args;
+use fencepost_core::registry::{Registry, UnknownName, matches};
 use fencepost_fixtures::program::OutputFolder;
 
 use super::limits::LimitArgs;
@@ -15,7 +16,6 @@ use super::{CliError, print, warn};
 use crate::explorer::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
 use crate::explorer::manual;
 use crate::explorer::pages::{ASSETS, GENERATOR, Mode, Pages};
-use crate::registry::{Registry, UnknownName, matches};
 use crate::route::{Proposal, bugs_named};
 
 const NEEDS_NAME: &str = "--set, --rule and --unconditional need a configuration or a finding, and not a glob";

@@ -6,6 +6,9 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use clap::Args;
+use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::key_and_value;
 use fencepost_fixtures::program::ledger::{Cause, Conclusion};
 use fencepost_fixtures::program::{OutputFolder, Outputs};
 
@@ -15,10 +18,7 @@ use super::overrides::warn_of_conflicts;
 use super::reports::Reports;
 use super::saving::{Checker, save};
 use super::{CliError, print, question_files, warn};
-use crate::engine::limits::{Cut, Limits};
 use crate::hunt::{FailOn, Hunt, Label, Options, Outcome, conclusion, ledger_of, report};
-use crate::registry::Registry;
-use crate::registry::custom::key_and_value;
 use crate::route::with_meant_keys;
 
 /// The time after the limit in which the last violation may still be shrunk.

@@ -2,6 +2,11 @@
 
 use std::path::PathBuf;
 
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::release::Release;
 use fencepost_fixtures::program::printable;
 use indexmap::IndexMap;
 
@@ -10,13 +15,8 @@ use super::overrides::Overrides;
 use super::wording::own_rules;
 use super::{CliError, advice};
 use crate::check::own::OwnCheck;
-use crate::engine::limits::Limits;
 use crate::hunt::{Label, more_events};
 use crate::question_file::CHANGES;
-use crate::registry::Registry;
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
-use crate::registry::release::Release;
 use crate::render::check::first_of;
 use crate::route::question_named;
 
@@ -73,9 +73,9 @@ impl Hunted {
             let base = question_named(design, registry).unwrap_or_default().base;
             let variant = base.rsplit_once('/').filter(|(variant, _)| registry.least_bounds(variant).is_ok());
             match (advice::meaning(design, registry), variant) {
-                (Some(meaning), _) => CliError::invalid(meaning),
+                (Some(meaning), _) => CliError::Invalid(meaning),
                 (None, Some((variant, _))) => {
-                    CliError::invalid(format!("{error}, so name `{variant}`, or a question file"))
+                    CliError::Invalid(format!("{error}, so name `{variant}`, or a question file"))
                 }
                 (None, None) => error.into(),
             }
@@ -153,7 +153,7 @@ impl Hunted {
     /// The value of each pinned key.
     fn pins(&self, general: &Custom) -> Vec<(String, String)> {
         let Question { bounds, rules, .. } = &self.question;
-        let pin = |key: &crate::engine::keys::About| {
+        let pin = |key: &fencepost_core::engine::keys::About| {
             let in_rules = rules.iter().rfind(|(name, _)| key.has_kafka_name(name));
             let (name, value) = in_rules.or_else(|| bounds.iter().rfind(|(name, _)| key.is_named(name)))?;
             Some((key.name.clone(), key.translated(name, value)))

@@ -4,9 +4,8 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
 use clap::Args;
+use fencepost_core::engine::limits::{Limits, resident_bytes};
 use fencepost_fixtures::program::interruption_flag;
-
-use crate::engine::limits::{Limits, resident_bytes};
 
 pub(super) const CUT_SHORT: u8 = 4;
 const MEMORY_MB: u64 = 4096;
@@ -16,8 +15,7 @@ const GRACE_INTERVALS: u32 = 40;
 
 /// Resource limits. A run that reaches one is cut short and gives no verdict.
 #[derive(Debug, Args)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct LimitArgs {
+pub(super) struct LimitArgs {
     /// Stop after this many seconds
     #[arg(long, value_name = "SECONDS")]
     pub time_limit: Option<u64>,

@@ -5,15 +5,15 @@ use std::fmt::Write;
 use std::io::IsTerminal;
 
 use clap::Args;
+use fencepost_core::engine::keys::text;
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::shipped::Shipped;
+use fencepost_core::registry::{Entry, Registry, UnknownName};
 
 use super::{CliError, print};
-use crate::engine::keys::text;
-use crate::findings::Finding;
 use crate::matrix::Matrix;
 use crate::question_file::with_all_properties;
-use crate::registry::names::Name;
-use crate::registry::shipped::Shipped;
-use crate::registry::{Entry, Registry, UnknownName};
 use crate::render::check::hanging;
 
 #[derive(Debug, Args)]
@@ -107,7 +107,7 @@ fn limits_of(variant: &str, values: &serde_json::Value, entry: &Entry) -> String
         let (failing, names) = (rows.iter().filter(|row| !row.fails.is_empty()).count(), names.join(", "));
         let _ = write!(summary, " {failing} of its {} recorded configurations still fail: {names}.", rows.len());
     }
-    let rules = Finding::all().filter(|one| one.notes.patch_withdrawn.is_some()).filter_map(|one| one.notes.rule);
+    let rules = Finding::all().filter(|one| one.patch_withdrawn.is_some()).filter_map(|one| one.rule);
     let own: BTreeSet<_> = rules.filter(|(key, value)| text(&values[key]) == *value).map(|(key, _)| key).collect();
     if !own.is_empty() {
         let _ = write!(summary, " The patches for these rules are withdrawn: {}.", Vec::from_iter(own).join(", "));

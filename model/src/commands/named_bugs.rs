@@ -1,5 +1,8 @@
 //! The bugs among the arguments of `check`: which configurations they select, and what those must show.
 
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::{Registry, matches};
 use strum::VariantArray;
 
 use super::CliError;
@@ -9,9 +12,6 @@ use crate::bugs::Known;
 use crate::check::outcome::Outcome;
 use crate::check::rows::Columns;
 use crate::check::verdict::Answer;
-use crate::registry::custom::Question;
-use crate::registry::names::Name;
-use crate::registry::{Registry, matches};
 use crate::render::check::summary::View;
 use crate::route::{BugTable, Column, Comparison, NamedBug, Proposal, bugs_named, changed};
 

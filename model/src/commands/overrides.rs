@@ -4,16 +4,16 @@ use std::cell::OnceCell;
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, Args};
+use fencepost_core::engine::keys::text;
+use fencepost_core::engine::protocol::Walks;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::{Custom, Question, key_and_value};
 
 use super::question_files::{self, files_in, is_question_file};
 use super::{CliError, warn, wording};
 use crate::check::idle_bounds::{blocked_faults, without_effect};
 use crate::check::own::{Expected, OwnCheck};
-use crate::engine::keys::text;
-use crate::engine::protocol::Walks;
 use crate::question_file::ConfigFile;
-use crate::registry::Registry;
-use crate::registry::custom::{Custom, Question, key_and_value};
 use crate::render::scenario::quoted;
 use crate::route::{question_named, with_meant_keys};
 use crate::story::{Storyline, Timing};

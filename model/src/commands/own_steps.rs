@@ -1,13 +1,13 @@
 //! The flags with which a user gives `show` a path: action indices from the explorer, and steps in words.
 
 use clap::Args;
+use fencepost_core::engine::keys::{About, text};
+use fencepost_core::engine::path::Indices;
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::{Registry, RenderError, Subject};
 use serde_json::Value;
 
 use super::CliError;
-use crate::engine::keys::{About, text};
-use crate::engine::path::Indices;
-use crate::registry::custom::Question;
-use crate::registry::{Registry, RenderError, Subject};
 use crate::render::scenario::{listed, next_actions};
 
 /// The most values that are tried for one bound.
@@ -85,7 +85,7 @@ fn choose(subject: &dyn Subject, path: &Indices, words: &str, registry: &Registr
         bounds.or_else(|| Some(format!("\nNote that {}.", subject.limit_after(path)?)))
     };
     let advice = if matching.is_empty() && wanted.parse::<usize>().is_err() { advice() } else { None };
-    Err(CliError::invalid(format!("step {step}, \"{words}\", {problem}{}", advice.unwrap_or_default())))
+    Err(CliError::Invalid(format!("step {step}, \"{words}\", {problem}{}", advice.unwrap_or_default())))
 }
 
 /// The flags for one or two bounds with which the same steps run, and an action with these words can follow.

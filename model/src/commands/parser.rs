@@ -1,19 +1,20 @@
-//! The program's parser. The public argument structs cannot gain fields, so it wraps them and adds the newer flags.
+//! Parses the command line, and runs the command.
 
 use std::fmt::Write;
 use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use fencepost_core::engine::{OTHER_PROGRAM, program};
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::shipped::Shipped;
 
 use super::reports::Reports;
 use super::{
-    CliError, PROGRAM, advice, audit, check, completions, exit_code, explore, export, findings, gallery, hunt,
-    listings, measure, show, simulate, warn,
+    CliError, advice, audit, check, explore, export, findings, gallery, hunt, listings, print, show, simulate, warn,
 };
 use crate::embedded::MODELS;
-use crate::engine::{OTHER_PROGRAM, program};
-use crate::registry::Registry;
-use crate::registry::shipped::Shipped;
+
+const PROGRAM: &str = "fencepost-model";
 
 const EXAMPLES: &str = "\
 Examples:
@@ -33,7 +34,7 @@ Exit codes: 0 all as expected, 1 a property or a trace is not as expected,
 #[derive(Debug, Parser)]
 #[command(name = PROGRAM, version, max_term_width = 120, arg_required_else_help = true)]
 #[command(after_help = format!("{}\n\n{EXAMPLES}\n\n{EXIT_CODES}", protocols()))]
-struct Program {
+pub struct Program {
     #[command(subcommand)]
     command: Command,
 }
@@ -66,7 +67,7 @@ enum Command {
     /// Otherwise writes the shortest trace to each goal, unless it is a prefix of another trace, which a pattern then also gets.
     /// Removes a file only if an earlier export wrote it, it is unchanged, and no goal produces it any more. An edited
     /// trace is saved as NAME.yaml.orig before it is replaced. A run that is cut short writes nothing.
-    Export(export::ExportArgs),
+    Export(export::Arguments),
     /// List the bugs found in Kafka that apply to a release and to your settings
     Findings(findings::Arguments),
     /// Look for violations in a design, without naming any bounds
@@ -87,9 +88,6 @@ enum Command {
     Simulate(simulate::Arguments),
     /// Check the searches' caches and hints, and that every run can reach a quiescent state
     Audit(audit::Arguments),
-    /// Measure one configuration with Stateright's checker
-    #[command(hide = true)]
-    Measure(measure::MeasureArgs),
     /// Print a shell completion script
     Completions {
         /// The shell
@@ -162,18 +160,19 @@ pub fn main(registry: &Registry) -> ExitCode {
         }
         error.exit()
     });
-    ExitCode::from(run(parsed.command, registry).unwrap_or_else(|error| {
+    ExitCode::from(run(parsed, registry).unwrap_or_else(|error| {
         warn(&advice::message(&error, registry));
         error.exit_code()
     }))
 }
 
-fn run(subcommand: Command, registry: &Registry) -> Result<u8, CliError> {
+/// Runs the command, and returns its exit code.
+pub fn run(program: Program, registry: &Registry) -> Result<u8, CliError> {
     // A command that judges something takes its exit code from the ledger.
-    let conclusion = match subcommand {
+    let conclusion = match program.command {
         Command::Check(arguments) => arguments.run(registry)?,
         Command::Hunt(arguments) => Some(arguments.run(registry)?),
-        Command::Export(args) => Some(export::run(&args, registry)?),
+        Command::Export(arguments) => Some(arguments.run(registry)?),
         Command::Audit(arguments) => arguments.run(registry)?,
         // The others only print or serve.
         Command::Findings(arguments) => return arguments.run(registry),
@@ -183,8 +182,15 @@ fn run(subcommand: Command, registry: &Registry) -> Result<u8, CliError> {
         Command::Simulate(arguments) => return arguments.run(registry),
         Command::Properties(arguments) => return listings::properties(&arguments, registry),
         Command::Variants(arguments) => return listings::variants(&arguments, registry),
-        Command::Measure(args) => return measure::run(&args, registry),
         Command::Completions { shell } => return completions(shell, command_for(registry)),
     };
-    Ok(exit_code(conclusion))
+    // A command that has only printed a listing has no conclusion.
+    Ok(conclusion.map_or(0, |conclusion| conclusion.exit_code()))
+}
+
+fn completions(shell: clap_complete::Shell, mut command: clap::Command) -> Result<u8, CliError> {
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut command, program(), &mut script);
+    print(script)?;
+    Ok(0)
 }

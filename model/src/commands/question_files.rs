@@ -3,13 +3,13 @@
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+use fencepost_core::registry::Registry;
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
 use serde::de::IgnoredAny;
 
 use super::{CliError, advice};
 use crate::question_file::ConfigFile;
-use crate::registry::Registry;
 use crate::route::bugs_named;
 use crate::story::shipped;
 
@@ -52,7 +52,7 @@ pub(super) fn files_in(path: &Path) -> Result<Vec<PathBuf>, CliError> {
     }
     files.sort();
     if files.is_empty() {
-        return Err(CliError::invalid(format!("{}: the folder has no question file (*.yaml)", path.display())));
+        return Err(CliError::Invalid(format!("{}: the folder has no question file (*.yaml)", path.display())));
     }
     Ok(files)
 }
@@ -65,7 +65,7 @@ pub(super) fn contents(path: &Path) -> Result<String, CliError> {
     let mut text = String::new();
     let read = std::fs::File::open(path).and_then(|file| file.take(MAX_BYTES + 1).read_to_string(&mut text));
     if read.map_err(|source| CliError::File { path: path.to_owned(), source })? as u64 > MAX_BYTES {
-        return Err(CliError::invalid(format!("{}: the file is larger than 1 MiB", path.display())));
+        return Err(CliError::Invalid(format!("{}: the file is larger than 1 MiB", path.display())));
     }
     Ok(text)
 }
@@ -86,9 +86,9 @@ pub(super) fn read(path: &Path) -> Result<ConfigFile, CliError> {
     let text = contents(path)?;
     yaml::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| {
         if let Some(advice) = advice::for_file(path, &text) {
-            return CliError::invalid(format!("{}: {advice}", path.display()));
+            return CliError::Invalid(format!("{}: {advice}", path.display()));
         }
         let place = error.place.map(|place| format!(":{}:{}", place.line, place.column)).unwrap_or_default();
-        CliError::invalid(format!("{}{place}: {}", path.display(), error.message))
+        CliError::Invalid(format!("{}{place}: {}", path.display(), error.message))
     })
 }

@@ -7,12 +7,12 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use fencepost_core::engine::program;
 use fencepost_fixtures::program::{Outputs, UNFINISHED, earlier_reports, write_interim_report, write_report};
 use serde_json::Value;
 
 use super::limits::CUT_SHORT;
 use super::{CliError, warn};
-use crate::engine::program;
 use crate::render::check::ci;
 
 /// The flags of the three reports, and an alias of the first.

@@ -8,6 +8,9 @@ use std::cell::Cell;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::program::OutputFolder;
 
 use super::overrides::Overrides;
@@ -19,12 +22,9 @@ use crate::check::plan::Method;
 use crate::check::progress::Nothing;
 use crate::check::verdict::Answer;
 use crate::check::{self, Options};
-use crate::engine::limits::{Cut, Limits};
 use crate::hunt::{self, Entry};
 use crate::matrix::Matrix;
 use crate::question_file;
-use crate::registry::Registry;
-use crate::registry::custom::Question;
 
 /// The limit of each check. Most need a small part of it.
 const MOST_STATES: u64 = 20_000_000;

@@ -3,6 +3,9 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use fencepost_core::engine::path::Indices;
+use fencepost_core::registry::{Registry, RenderError, Subject};
+
 use super::limits::{CUT_SHORT, LimitArgs};
 use super::overrides::Overrides;
 use super::own_steps::OwnSteps;
@@ -10,10 +13,8 @@ use super::selection::{self, Search, Selection};
 use super::{CliError, warn};
 use crate::cause::{Diagnosis, harm_rank};
 use crate::check::own::OwnCheck;
-use crate::engine::path::Indices;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::pages::Pages;
-use crate::registry::{Registry, RenderError, Subject};
 use crate::render::saved::{Chosen, Saved};
 use crate::render::scenario::{self, main_violation};
 use crate::story::{Storyline, Told};

@@ -5,6 +5,11 @@ use std::fmt::Write;
 use std::sync::Arc;
 
 use clap::{Args, ValueEnum};
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::program;
+use fencepost_core::engine::survey::Facts;
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::{Registry, RenderError, Subject};
 
 use super::limits::LimitArgs;
 use super::overrides::{Overrides, optional_with_file};
@@ -15,18 +20,13 @@ use super::{CliError, advice, cell, print, warn};
 use crate::bugs::Known;
 use crate::cause::{Lab, Length, Mistake, Told};
 use crate::check::scope::Unviolated;
-use crate::engine::path::Indices;
-use crate::engine::program;
-use crate::engine::survey::Facts;
 use crate::explorer::catalogue::Counterexample;
 use crate::explorer::pages::{Mode, Pages};
 use crate::matrix::{Matrix, Row};
-use crate::registry::custom::Question;
-use crate::registry::{Registry, RenderError, Subject};
 use crate::render::bug::{description, run_or_read};
 use crate::render::check::{self, scope};
-use crate::render::show::{self, Format};
 use crate::render::steps::{self, Claim, Detail, counted, paragraph};
+use crate::render::trace;
 use crate::render::unmodelled::without_steps;
 use crate::render::{length, scenario};
 use crate::route::{Column, NamedBug, Proposal, Violation, mistake_in, why_untraced};
@@ -36,25 +36,6 @@ const NO_PICTURES: CliError = CliError::Usage("this configuration has no picture
 const NEEDS_PROPERTY: CliError = CliError::Usage("name the violated property with --violates PROPERTY");
 
 /// Arguments of `show`.
-#[derive(Debug, Args)]
-#[command(after_help = "\
-Examples:
-  fencepost-model show fencing/kafka-4.3/two-members-two-targets --violates S3
-  fencepost-model show fencing/kafka-4.3/two-members-two-targets --violates S3 --format yaml > late-commit.yaml
-  fencepost-model show late-commit.yaml --format mermaid")]
-#[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct ShowArgs {
-    /// A configuration, or a trace file
-    #[arg(value_name = "CONFIG|FILE")]
-    pub what: String,
-    /// Show the shortest violation of this property
-    #[arg(long, value_name = "PROPERTY")]
-    pub violates: Option<String>,
-    /// Output format
-    #[arg(long, value_enum, default_value = "text")]
-    pub format: Format,
-}
-
 #[derive(Debug, Args)]
 #[command(
     mut_arg("what", optional_with_file),
@@ -82,7 +63,7 @@ pub(super) struct Arguments {
     column: Option<Column>,
     /// Output format
     #[arg(long, value_enum, default_value = "text", help_heading = "Reports")]
-    format: Output,
+    format: Format,
     /// Print the whole state after each step, and the rules that applied
     #[arg(short, long, help_heading = "Reports")]
     verbose: bool,
@@ -94,9 +75,9 @@ pub(super) struct Arguments {
     limits: LimitArgs,
 }
 
-/// The output formats of `show`. It extends [`Format`], which is public and so cannot gain variants.
+/// The output formats of `show`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Output {
+enum Format {
     /// Numbered steps with their changes
     Text,
     /// A sequence diagram, as Mermaid text
@@ -107,18 +88,6 @@ enum Output {
     Svg,
     /// A page that steps through the states
     Html,
-}
-
-pub(super) fn run(args: &ShowArgs, registry: &Registry) -> Result<u8, CliError> {
-    let format = match args.format {
-        Format::Text => Output::Text,
-        Format::Mermaid => Output::Mermaid,
-        Format::Yaml => Output::Yaml,
-    };
-    let (what, violates) = (args.what.clone(), args.violates.clone());
-    let (steps, overrides) = (OwnSteps::default(), Overrides::default());
-    let limits = LimitArgs::DEFAULT;
-    Arguments { what, violates, column: None, format, verbose: false, steps, overrides, limits }.show_all(registry)
 }
 
 impl Arguments {
@@ -137,8 +106,8 @@ impl Arguments {
         let code = self.show_named(registry)?;
         for bug in named {
             match self.format {
-                Output::Text if !has_title => print(paragraph(&format!("{}: {}", bug.id, run_or_read(bug))))?,
-                Output::Mermaid | Output::Svg if bug.is_withdrawn() => warn(&run_or_read(bug)),
+                Format::Text if !has_title => print(paragraph(&format!("{}: {}", bug.id, run_or_read(bug))))?,
+                Format::Mermaid | Format::Svg if bug.is_withdrawn() => warn(&run_or_read(bug)),
                 _ => {}
             }
         }
@@ -166,11 +135,11 @@ impl Arguments {
             bugs = selection::modelled(&self.what, bugs, registry)?.iter().map(|bug| bug.known).collect();
         }
         // A picture holds one bug.
-        let shows_all = matches!(self.format, Output::Text | Output::Yaml) && Known::named(&self.what).is_none();
+        let shows_all = matches!(self.format, Format::Text | Format::Yaml) && Known::named(&self.what).is_none();
         let ((shown, others), mut code) = (bugs.split_at(if shows_all { bugs.len() } else { 1 }), 0);
         for (index, bug) in shown.iter().enumerate() {
             if index > 0 {
-                print(if self.format == Output::Yaml { "---\n" } else { "\n" })?;
+                print(if self.format == Format::Yaml { "---\n" } else { "\n" })?;
             }
             code = code.max(match NamedBug::of(*bug) {
                 Some(bug) if self.is_plain() => self.show_bug(&bug, registry)?,
@@ -187,26 +156,26 @@ impl Arguments {
     fn show(&self, name: &str, registry: &Registry) -> Result<u8, CliError> {
         let violates = self.violates.as_deref();
         // This also works for a trace that has no path in the model.
-        if self.format == Output::Yaml
+        if self.format == Format::Yaml
             && let Some(document) = selection::stored(name, violates, &self.overrides, registry)?
         {
-            print(document.to_yaml().map_err(|error| CliError::Yaml(error.message))?)?;
+            print(document.to_yaml().map_err(|error| CliError::Invalid(error.message))?)?;
             return Ok(0);
         }
         let search = Search::start(&self.limits);
         let selected = Selection::named(name, violates, &self.overrides, &search, registry)?;
         let text = match (self.format, &selected.path, &selected.property) {
             (_, None, Some(_)) => return Ok(1),
-            (Output::Text, None, None) => violations(selected.subject.as_ref(), &search, registry)?,
+            (Format::Text, None, None) => violations(selected.subject.as_ref(), &search, registry)?,
             (_, Some(path), property) => {
                 let is_shortest =
-                    self.format == Output::Text && selected.shortest_length(registry) == Some(path.steps());
+                    self.format == Format::Text && selected.shortest_length(registry) == Some(path.steps());
                 let claim = property.as_deref().map(|id| Claim { id, is_shortest });
                 self.formatted(&selected.subject, path, claim, registry)?
             }
             (_, None, None) => return Err(NEEDS_PROPERTY),
         };
-        let proposal = Proposal::named(name).filter(|_| self.format == Output::Text && self.overrides.is_empty());
+        let proposal = Proposal::named(name).filter(|_| self.format == Format::Text && self.overrides.is_empty());
         let heading = proposal.map(|(ours, proposal)| {
             let reason = proposal.reason().map(|reason| check::paragraph(&reason)).unwrap_or_default();
             format!("The design {ours}\n{reason}In our model, {}:\n", selected.subject.name())
@@ -220,24 +189,24 @@ impl Arguments {
 
     /// A bug's trace has its shortest run, and every other format has the run that shows its harm.
     fn show_bug(&self, bug: &NamedBug, registry: &Registry) -> Result<u8, CliError> {
-        if self.format == Output::Html {
+        if self.format == Format::Html {
             let entry = Counterexample::named(bug, registry).ok_or(NO_PICTURES)?;
             print(Pages::new(Mode::Alone, registry).counterexample(&entry)?)?;
             return Ok(0);
         }
         let (run, search) =
-            (if self.format == Output::Yaml { &bug.shortest } else { bug.shown() }, Search::start(&self.limits));
+            (if self.format == Format::Yaml { &bug.shortest } else { bug.shown() }, Search::start(&self.limits));
         let selected = Selection::of_run(run, None, &self.overrides, &search, registry)?;
         drop(search);
         let Selection { subject, path: Some(path), .. } = &selected else { return Ok(1) };
         let id = subject.properties()[subject.find_property(&run.property)?].id;
         print(match self.format {
-            Output::Yaml => {
+            Format::Yaml => {
                 why_untraced(&bug.name()).inspect(|why| warn(why));
                 let shortest = Violation { subject: Arc::clone(subject), path: path.clone(), property: id };
-                show::bug_yaml(bug, &shortest, registry)?
+                trace::bug_yaml(bug, &shortest, registry)?
             }
-            Output::Text => self.bug_text(bug, &selected, (path, id), registry)?,
+            Format::Text => self.bug_text(bug, &selected, (path, id), registry)?,
             _ => self.formatted(subject, path, Some(Claim { id, is_shortest: false }), registry)?,
         })?;
         Ok(0)
@@ -286,22 +255,22 @@ impl Arguments {
     ) -> Result<String, CliError> {
         let (subject, property) = (shared.as_ref(), claim.map(|claim| claim.id));
         Ok(match self.format {
-            Output::Text => {
+            Format::Text => {
                 let mistake = property.and_then(|property| mistake(&Lab::quick(registry), subject, path, property));
                 steps::text(subject, path, claim, self.detail(), mistake.as_ref(), &[]).map_err(RenderError::Path)?
             }
-            Output::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
-            Output::Svg => {
+            Format::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
+            Format::Svg => {
                 let story = subject.story(path).ok_or(NO_PICTURES)?;
                 let is_past = property.and_then(|id| story.verdict(id)).is_some_and(|one| one.since < story.steps());
                 if is_past { story.with_lasting_violations() } else { story }.svg(property)
             }
-            Output::Html => {
+            Format::Html => {
                 let mut chosen = Scenario::new(Arc::clone(shared), path.clone());
                 chosen.property = scenario::main_violation(subject, path, property);
                 page(&chosen, registry)?
             }
-            Output::Yaml => show::yaml(subject, path, property.ok_or(NEEDS_PROPERTY)?)?,
+            Format::Yaml => trace::yaml(subject, path, property.ok_or(NEEDS_PROPERTY)?)?,
         })
     }
 
@@ -312,7 +281,7 @@ impl Arguments {
 
     /// True if the flags ask for more than a description can give.
     fn needs_steps(&self) -> bool {
-        self.format != Output::Text || !self.is_plain()
+        self.format != Format::Text || !self.is_plain()
     }
 
     fn show_scenario(&self, chosen: &Scenario, registry: &Registry) -> Result<u8, CliError> {
@@ -320,7 +289,7 @@ impl Arguments {
         let (subject, property) = (subject.as_ref(), *property);
         let story = subject.story(path).ok_or(NO_PICTURES)?;
         // A trace of the first steps could be taken for the whole, unless they violate a property.
-        let is_trace = self.format == Output::Yaml;
+        let is_trace = self.format == Format::Yaml;
         let refusal =
             chosen.lacks(self.violates.as_deref()).or(problem.clone().filter(|_| is_trace && property.is_none()));
         if let Some(refusal) = refusal {
@@ -328,7 +297,7 @@ impl Arguments {
             return Ok(*problem_code);
         }
         print(match self.format {
-            Output::Text => {
+            Format::Text => {
                 let lab = Storyline::lab(chosen.story.as_ref(), registry);
                 let mistake = property.and_then(|property| mistake(&lab, subject, path, property));
                 let mut text = title.as_ref().map(|title| format!("{title}\n")).unwrap_or_default();
@@ -341,14 +310,14 @@ impl Arguments {
                 text.extend(scenario::unviolated(subject, path).iter().chain(notes).map(|note| paragraph(note)));
                 if self.steps.is_empty() || problem.is_some() { text } else { text + &scenario::ending(subject, path)? }
             }
-            Output::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
-            Output::Yaml => {
+            Format::Mermaid => subject.mermaid(path).map_err(RenderError::Path)?,
+            Format::Yaml => {
                 let saved = chosen.saved(chosen.cause(registry).as_ref(), registry)?;
                 saved.notes.iter().for_each(|note| warn(note));
                 saved.yaml
             }
-            Output::Svg => story.with_lasting_violations().svg(property),
-            Output::Html => page(chosen, registry)?,
+            Format::Svg => story.with_lasting_violations().svg(property),
+            Format::Html => page(chosen, registry)?,
         })?;
         Ok(problem.as_deref().inspect(|problem| warn(problem)).filter(|_| !is_trace).map_or(0, |_| *problem_code))
     }
@@ -360,7 +329,7 @@ impl Arguments {
     /// Prints `text` in place of steps, unless the flags need steps.
     fn describe(&self, text: &str, error: String) -> Result<u8, CliError> {
         if self.needs_steps() {
-            return Err(CliError::invalid(error));
+            return Err(CliError::Invalid(error));
         }
         print(text)?;
         Ok(0)

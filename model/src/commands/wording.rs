@@ -1,13 +1,13 @@
 //! A question's design in the words that the user wrote.
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::names::Name;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::FIXED;
 
-use crate::engine::keys::text;
 use crate::question_file::last_values;
-use crate::registry::Registry;
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
 use crate::render::bug::run_or_read;
 use crate::route::{NamedBug, bugs_named};
 

@@ -3,11 +3,10 @@
 use std::io;
 use std::net::{SocketAddr, TcpListener, ToSocketAddrs};
 
-use crate::engine::path::Indices;
+use fencepost_core::engine::path::Indices;
 
 /// An error from opening the explorer's listening socket.
 #[derive(Debug, thiserror::Error)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum ServeError {
     /// The address cannot be parsed or resolved.
     #[error("`{address}` is not a valid address: {source}; write HOST:PORT, as in 127.0.0.1:3000")]

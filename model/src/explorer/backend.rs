@@ -11,7 +11,7 @@ use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::registry::Subject;
+use fencepost_core::registry::Subject;
 
 /// The maximum number of child processes, each serving one configuration. A child that has ended is restarted at the
 /// next request for it.
@@ -32,24 +32,16 @@ pub(crate) fn serve(subject: &dyn Subject) -> io::Result<()> {
     Ok(())
 }
 
-/// Where Stateright's servers run.
-#[derive(Clone, Copy)]
-pub(crate) enum Host {
-    /// This executable starts again for each configuration.
-    Processes { memory_mb: u64 },
-    /// For a program that cannot be started again as a child. The threads never end.
-    Threads,
-}
-
 pub(super) struct Backends {
     /// The running child processes, most recently used first.
     running: VecDeque<Backend>,
-    host: Host,
+    /// The memory limit of each child.
+    memory_mb: u64,
 }
 
 impl Backends {
-    pub(super) fn new(host: Host) -> Self {
-        Self { running: VecDeque::new(), host }
+    pub(super) fn new(memory_mb: u64) -> Self {
+        Self { running: VecDeque::new(), memory_mb }
     }
 
     /// Sends a request to the explorer of a configuration. Returns the body, or `None` for an unknown route.
@@ -66,13 +58,8 @@ impl Backends {
                 .iter()
                 .position(|backend| backend.configuration == configuration)
                 .and_then(|index| self.running.remove(index));
-            let mut backend = match self.host {
-                Host::Processes { memory_mb } => {
-                    self.running.truncate(CAPACITY - 1);
-                    running.map_or_else(|| Backend::start(configuration, memory_mb), Ok)?
-                }
-                Host::Threads => running.map_or_else(|| Backend::in_thread(Arc::clone(subject)), Ok)?,
-            };
+            self.running.truncate(CAPACITY - 1);
+            let mut backend = running.map_or_else(|| Backend::start(configuration, self.memory_mb), Ok)?;
             let body = backend.request(method, route)?;
             self.running.push_front(backend);
             Ok(body)
@@ -85,17 +72,10 @@ impl Backends {
 struct Backend {
     configuration: String,
     address: SocketAddr,
-    /// Returns false once the server has ended.
-    is_running: Box<dyn FnMut() -> io::Result<bool>>,
+    process: Process,
 }
 
 struct Process(Child);
-
-impl Process {
-    fn is_running(&mut self) -> io::Result<bool> {
-        Ok(self.0.try_wait()?.is_none())
-    }
-}
 
 impl Drop for Process {
     fn drop(&mut self) {
@@ -114,22 +94,12 @@ impl Backend {
         let (mut process, mut line) = (Process(command.spawn()?), String::new());
         BufReader::new(process.0.stdout.as_mut().expect("the output is piped")).read_line(&mut line)?;
         let address = line.trim().parse().map_err(|_| io::Error::other("the explorer's process did not start"))?;
-        Ok(Self {
-            configuration: configuration.to_owned(),
-            address,
-            is_running: Box::new(move || process.is_running()),
-        })
-    }
-
-    fn in_thread(subject: Arc<dyn Subject>) -> io::Result<Self> {
-        let (configuration, address) = (subject.name().to_owned(), TcpListener::bind("127.0.0.1:0")?.local_addr()?);
-        let thread = std::thread::spawn(move || subject.serve(address));
-        Ok(Self { configuration, address, is_running: Box::new(move || Ok(!thread.is_finished())) })
+        Ok(Self { configuration: configuration.to_owned(), address, process })
     }
 
     /// Stateright does not signal when it listens, so this retries while the process runs.
     fn connect(&mut self) -> io::Result<TcpStream> {
-        while (self.is_running)()? {
+        while self.process.0.try_wait()?.is_none() {
             match TcpStream::connect(self.address) {
                 Err(error) if error.kind() == io::ErrorKind::ConnectionRefused => {
                     std::thread::sleep(Duration::from_millis(5));

@@ -1,5 +1,9 @@
 //! The rows of the index: one per bug, with the findings first and by rank.
 
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 use indexmap::IndexMap;
@@ -8,10 +12,6 @@ use serde::Serialize;
 use super::catalogue::{Counterexample, Group};
 use super::manual;
 use crate::bugs::Presence;
-use crate::findings::Finding;
-use crate::registry::Registry;
-use crate::registry::names::Name;
-use crate::registry::shipped::Shipped;
 use crate::route::{self, Design, bugs_named, designs};
 
 #[derive(Serialize)]
@@ -73,7 +73,7 @@ pub(super) fn list_once(overview: &mut Vec<(&str, Vec<Summary<'_>>)>, bugs: &mut
 
 /// The choices of the filter, the latest first.
 pub(super) fn releases() -> Vec<KafkaRelease> {
-    let seen = Finding::all().flat_map(|finding| finding.notes.classes.iter().chain(finding.notes.cluster));
+    let seen = Finding::all().flat_map(|finding| finding.classes.iter().chain(finding.cluster));
     let mut all: Vec<_> = seen.filter_map(|name| KafkaRelease::named(name)).chain(KafkaRelease::lines()).collect();
     all.extend(&history().replayed);
     all.sort_unstable_by(|one, other| other.cmp(one));
@@ -115,25 +115,24 @@ pub(super) fn bugs<'a>(entries: &'a [Counterexample], findings: &[&'static Findi
     }
     let mut all = Vec::new();
     for finding in findings {
-        let notes = &finding.notes;
         let words = [
             finding.alias.unwrap_or_default(),
-            notes.jira.unwrap_or_default(),
-            notes.demo.unwrap_or_default(),
-            notes.cause,
-            notes.conditions,
-            notes.actual,
+            finding.jira.unwrap_or_default(),
+            finding.demo.unwrap_or_default(),
+            finding.cause,
+            finding.conditions,
+            finding.actual,
         ];
         all.push(Bug {
             group: Group::Finding,
             name: finding.name,
             title: finding.title,
-            protocol: notes.protocol,
+            protocol: finding.protocol,
             impact: Some(finding.impact),
-            symptoms: notes.symptoms,
-            same_cause_as: notes.same_cause_as.map(|_| finding.lead().title),
+            symptoms: finding.symptoms,
+            same_cause_as: finding.same_cause_as.map(|_| finding.lead().title),
             counts: finding.counts_as_bug(),
-            words: [&words, notes.related].concat().join(" "),
+            words: [&words, finding.related].concat().join(" "),
             page: Some(manual::link(finding)),
             releases: releases_of(finding, &releases),
             counterexamples: by_bug.shift_remove(finding.name).unwrap_or_default(),
@@ -147,7 +146,7 @@ pub(super) fn bugs<'a>(entries: &'a [Counterexample], findings: &[&'static Findi
             title: &first.title,
             protocol: &first.protocol,
             impact: first.finding.map(|finding| finding.impact),
-            symptoms: first.finding.map_or(&[], |finding| finding.notes.symptoms),
+            symptoms: first.finding.map_or(&[], |finding| finding.symptoms),
             same_cause_as: None,
             counts: false,
             words: String::new(),

@@ -1,8 +1,7 @@
 //! The findings' pages of the manual as HTML, so that a counterexample can link to its finding without a network.
 
+use fencepost_core::findings::Finding;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
-
-use crate::findings::Finding;
 
 /// The name and the text of each file in `docs/findings`.
 static PAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/finding_pages.rs"));
@@ -19,8 +18,8 @@ pub(super) fn link(finding: &Finding) -> String {
 
 /// The body of a finding's page. A link to another page of the manual stays only if that belongs to one of `written`.
 pub(super) fn body(finding: &Finding, written: &[&Finding]) -> String {
-    let (title, notes) = (finding.title, &finding.notes);
-    let without_page = format!("# {title}\n\n{}\n\n{}\n\nSee `{}`.", notes.conditions, notes.cause, finding.page());
+    let title = finding.title;
+    let without_page = format!("# {title}\n\n{}\n\n{}\n\nSee `{}`.", finding.conditions, finding.cause, finding.page());
     let text = PAGES.iter().find(|(name, _)| *name == finding.page_file()).map_or(&*without_page, |(_, text)| text);
     let target = |url: &str| {
         let (name, anchor) = url.split_at(url.find('#').unwrap_or(url.len()));

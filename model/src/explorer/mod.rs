@@ -5,7 +5,7 @@
 //!                    \-> proxy --> backend    a child process that runs Stateright's explorer for one configuration
 //! ```
 
-pub mod address;
+pub(crate) mod address;
 pub(crate) mod backend;
 pub(crate) mod catalogue;
 pub(crate) mod http;

@@ -2,6 +2,11 @@
 
 use std::sync::Arc;
 
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::program;
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::shipped::Shipped;
+use fencepost_core::registry::{Registry, RenderError, Subject};
 use fencepost_fixtures::variants::KafkaRelease;
 use minijinja::{Environment, UndefinedBehavior, Value, context};
 
@@ -10,11 +15,6 @@ use super::{index, manual};
 use crate::bugs::Setup;
 use crate::cause::{Lab, Told};
 use crate::check::scope::{Standing, Unviolated};
-use crate::engine::path::Indices;
-use crate::engine::program;
-use crate::findings::Finding;
-use crate::registry::shipped::Shipped;
-use crate::registry::{Registry, RenderError, Subject};
 use crate::render::bug::run_or_read;
 use crate::render::scenario;
 use crate::route::{NamedBug, Violation, mistake_in, why_untraced};
@@ -148,7 +148,7 @@ impl<'a> Pages<'a> {
             context! { design => fix.design, violates => fix.story.verdict(property).is_some(), unchecked }
         });
         let finding = entry.finding.map(|finding| {
-            context! { name => finding.name, reproductions => reproductions(finding), notes => finding.notes, page => manual::link(finding) }
+            context! { name => finding.name, reproductions => reproductions(finding), notes => finding, page => manual::link(finding) }
         });
         let (yaml, no_trace) = match entry.yaml(&shortest, self.1) {
             Ok(yaml) => (Some(yaml), None),

@@ -8,14 +8,14 @@
 
 use std::sync::Arc;
 
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::story::Story;
+use fencepost_core::engine::survey::Facts;
+use fencepost_core::registry::Subject;
 use minijinja::HtmlEscape;
 use serde_json::{Value, json};
 
 use crate::check::scope::{Standing, Unviolated};
-use crate::engine::path::Indices;
-use crate::engine::story::Story;
-use crate::engine::survey::Facts;
-use crate::registry::Subject;
 use crate::render::scenario;
 
 /// A configuration, opened at a path.

@@ -13,13 +13,14 @@
 
 use std::io;
 
-use super::backend::{Backends, Host};
+use fencepost_core::registry::Registry;
+
+use super::backend::Backends;
 use super::catalogue::{Counterexample, counterexamples, linked_findings, listed_findings};
 use super::http::Server;
 use super::manual;
 use super::pages::{ASSETS, Mode, Pages};
 use super::proxy::View;
-use crate::registry::Registry;
 use crate::route::Violation;
 
 enum Response {
@@ -40,7 +41,7 @@ pub(crate) enum Own {
 }
 
 /// Serves until the process ends. `root` is the explorer at `/`.
-pub(crate) fn serve(server: &Server, registry: &Registry, root: Option<View>, own: Own, host: Host) {
+pub(crate) fn serve(server: &Server, registry: &Registry, root: Option<View>, own: Own, memory_mb: u64) {
     let (own, steps) = match own {
         Own::Counterexamples(all) => (all, None),
         Own::Steps(page) => (Vec::new(), Some(page)),
@@ -48,7 +49,7 @@ pub(crate) fn serve(server: &Server, registry: &Registry, root: Option<View>, ow
     let mut site = Site {
         entries: own.into_iter().chain(counterexamples(registry)).collect(),
         pages: Pages::new(Mode::Served, registry),
-        backends: Backends::new(host),
+        backends: Backends::new(memory_mb),
         registry,
         root,
         steps,

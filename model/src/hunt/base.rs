@@ -6,16 +6,17 @@
 
 #![expect(clippy::similar_names, reason = "a case has a cause")]
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::engine::script::Script;
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::shipped::Shipped;
+
 use super::Hunt;
 use super::stored::Stored;
 use super::triage::name;
 use crate::cause::{Case, Cause, Repair, repaired};
-use crate::engine::keys::text;
-use crate::engine::script::Script;
-use crate::findings::Finding;
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
-use crate::registry::shipped::Shipped;
 
 /// Why a known cause counts as new.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,12 +3,11 @@
 //! Such a path violates nothing in the right model, which may not even offer its last steps. So it names its steps in the
 //! explorer's words, and not by their indices.
 
+use fencepost_core::engine::path::Indices;
+use fencepost_core::registry::custom::Custom;
+use fencepost_core::registry::names::Name;
 use fencepost_fixtures::yaml;
 use serde::Deserialize;
-
-use crate::engine::path::Indices;
-use crate::registry::custom::Custom;
-use crate::registry::names::Name;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -49,8 +48,8 @@ impl Boundary {
 mod tests {
     use super::*;
     use crate::embedded::MODELS;
-    use crate::registry::Registry;
-    use crate::registry::custom::Question;
+    use fencepost_core::registry::Registry;
+    use fencepost_core::registry::custom::Question;
 
     /// A path that stops earlier or goes further has met other offsets or epochs than those that it was stored for.
     #[test]

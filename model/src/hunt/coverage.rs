@@ -4,6 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
 
+use fencepost_core::engine::events::Observed;
+use fencepost_core::engine::fair;
+use fencepost_core::engine::keys::text;
+use fencepost_core::engine::survey::{Facts, ones};
+use fencepost_core::registry::custom::Custom;
 use indexmap::IndexMap;
 use serde::Serialize;
 use serde_json::Value;
@@ -14,11 +19,6 @@ use super::plan::Change;
 use super::searches::Searched;
 use crate::cause::Case;
 use crate::check::scope::{Unviolated, idleness};
-use crate::engine::events::Observed;
-use crate::engine::fair;
-use crate::engine::keys::text;
-use crate::engine::survey::{Facts, ones};
-use crate::registry::custom::Custom;
 use crate::render::check::scope;
 use crate::render::check::table::grouped;
 

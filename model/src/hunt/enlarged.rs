@@ -6,11 +6,12 @@
 
 use std::cell::Cell;
 
+use fencepost_core::engine::keys::{About, text};
+use fencepost_core::engine::script::Likeness;
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::registry::custom::{Custom, Question};
+
 use crate::cause::{Case, Lab};
-use crate::engine::keys::{About, text};
-use crate::engine::script::Likeness;
-use crate::engine::simulate::Random;
-use crate::registry::custom::{Custom, Question};
 
 /// The number of steps in all attempts for one path under one question.
 const STEPS: u32 = 60_000;

@@ -43,6 +43,11 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 
+use fencepost_core::engine::assertion::FailedAssertion;
+use fencepost_core::engine::keys::{About, text};
+use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::{Custom, Question, QuestionError};
 use fencepost_fixtures::program::ledger::{Cause, Conclusion, Ledger};
 
 use self::base::Base;
@@ -55,11 +60,6 @@ pub(crate) use self::triage::Entry;
 use self::triage::Found;
 use crate::cause::{Lab, Repair};
 use crate::check::causes::is_among;
-use crate::engine::assertion::FailedAssertion;
-use crate::engine::keys::{About, text};
-use crate::engine::limits::{Cut, Limits};
-use crate::registry::Registry;
-use crate::registry::custom::{Custom, Question, QuestionError};
 
 const WATCH_INTERVAL: Duration = Duration::from_millis(100);
 
@@ -284,7 +284,7 @@ impl<'a> Hunt<'a> {
         notes.extend(self.name_causes());
         let (mut entries, work) = (self.entries(), self.work());
         entries.sort_by_key(|entry| {
-            let place = entry.cause().finding().map(crate::findings::Finding::rank);
+            let place = entry.cause().finding().map(fencepost_core::findings::Finding::rank);
             // A summary has only the first counterexample, so that must be about the user's own change.
             let remoteness = entry.is_new().then(|| (!entry.other_rules.is_empty(), !entry.cause().is_new()));
             (!entry.is_new(), remoteness, entry.cause().permitted().is_some(), place.is_none(), place, entry.harm())

@@ -2,13 +2,14 @@
 //!
 //! The property is switched off after such an event, so the other searches cannot find the loss. These walks check it anyway.
 
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::registry::custom::{Custom, Question};
+
 use super::Hunt;
 use super::plan::Permit;
 use super::searches::{SAMPLE_STEPS, Task};
 use super::triage::Care;
-use crate::engine::path::Indices;
-use crate::engine::simulate::Random;
-use crate::registry::custom::{Custom, Question};
 
 impl Hunt<'_> {
     /// A setting whose loss has no entry yet.

@@ -1,15 +1,15 @@
 //! The bounds that a hunt varies. `model/hunt/README.md` describes the files.
 
+use fencepost_core::engine::effort::Prices;
+use fencepost_core::engine::keys::{About, text};
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::registry::custom::{Custom, Question, key_and_value};
 use fencepost_fixtures::yaml;
 use indexmap::{IndexMap, IndexSet};
 use serde::Deserialize;
 use serde_json::Value;
 
 use crate::embedded::Model;
-use crate::engine::effort::Prices;
-use crate::engine::keys::{About, text};
-use crate::engine::simulate::Random;
-use crate::registry::custom::{Custom, Question, key_and_value};
 
 /// No model has more brokers or members.
 const MOST_NODES: u8 = 5;
@@ -203,7 +203,7 @@ impl Plan {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::registry::Registry;
+    use fencepost_core::registry::Registry;
 
     #[test]
     fn each_plan_covers_every_key_and_each_fault_fits_a_size() {

@@ -2,6 +2,9 @@
 
 use std::fmt::Write;
 
+use fencepost_core::engine::fair::Stall;
+use fencepost_core::engine::program;
+use fencepost_core::registry::Registry;
 use quick_junit::{NonSuccessKind, Report, TestCase, TestCaseStatus, TestSuite};
 use serde_json::{Value, json};
 
@@ -9,9 +12,6 @@ use super::base::Regression;
 use super::{Entry, Label, Outcome, conclusion};
 use crate::cause::{Case, Cause, Diagnosis, Length};
 use crate::check::verdict::Answer;
-use crate::engine::fair::Stall;
-use crate::engine::program;
-use crate::registry::Registry;
 use crate::render::check::counterexample::Counterexample;
 use crate::render::check::markdown::{code_block, escaped, page, row};
 use crate::render::check::table::numbered;
@@ -31,7 +31,7 @@ pub(crate) fn text(outcome: &Outcome, registry: &Registry, verbose: bool) -> Str
     if verbose {
         return out + "\n" + &coverage(outcome);
     }
-    let covered = crate::drawing::canvas::wrap(&outcome.coverage.brief(), 100).join("\n");
+    let covered = fencepost_core::drawing::canvas::wrap(&outcome.coverage.brief(), 100).join("\n");
     let notes: String = outcome.notes.iter().map(|note| paragraph(note)).collect();
     format!(
         "{out}\n{covered}\n{notes}{}--verbose says what else was not covered.\n",
@@ -386,8 +386,8 @@ mod tests {
     use super::*;
     use crate::cause::{Lab, Repair};
     use crate::embedded::{Model, records};
-    use crate::engine::fair;
-    use crate::registry::custom::Question;
+    use fencepost_core::engine::fair;
+    use fencepost_core::registry::custom::Question;
 
     /// The endless truncation of KAFKA-15608.
     #[test]

@@ -10,15 +10,16 @@ use std::sync::atomic::Ordering;
 use std::sync::{Mutex, mpsc};
 use std::time::{Duration, Instant};
 
+use fencepost_core::engine::assertion::FailedAssertion;
+use fencepost_core::engine::effort;
+use fencepost_core::engine::limits::Cut;
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::registry::custom::{Custom, Question};
+
 use super::plan::Change;
 use super::searches::{Handler, Task};
 use super::stored::Misfit;
 use super::{Entry, Hunt};
-use crate::engine::assertion::FailedAssertion;
-use crate::engine::effort;
-use crate::engine::limits::Cut;
-use crate::engine::simulate::Random;
-use crate::registry::custom::{Custom, Question};
 
 /// No more threads than this can be busy. Another number gives other reports.
 const AHEAD: usize = 16;

@@ -3,16 +3,17 @@
 
 use std::time::Duration;
 
+use fencepost_core::engine::effort;
+use fencepost_core::engine::limits::{Cut, Silent};
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::runs::Counted;
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::engine::survey::{Facts, Request, Strategy, Survey, ones};
+use fencepost_core::registry::custom::{Custom, Question};
+
 use super::ladder::Rung;
 use super::{Entry, Hunt};
 use crate::cause::{Case, Repair, harm_rank, repaired};
-use crate::engine::effort;
-use crate::engine::limits::{Cut, Silent};
-use crate::engine::path::Indices;
-use crate::engine::runs::Counted;
-use crate::engine::simulate::Random;
-use crate::engine::survey::{Facts, Request, Strategy, Survey, ones};
-use crate::registry::custom::{Custom, Question};
 
 /// The steps of the walks on one set of bounds.
 pub(super) const SAMPLE_STEPS: usize = 10_000;

@@ -1,10 +1,11 @@
-//! Looks for endless work in a fixed variant, with [fair runs](crate::engine::fair) from the states of random walks.
+//! Looks for endless work in a fixed variant, with [fair runs](fencepost_core::engine::fair) from the states of random walks.
+
+use fencepost_core::engine::fair;
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::registry::custom::Custom;
 
 use super::Hunt;
 use super::searches::{SAMPLE_STEPS, Task};
-use crate::engine::fair;
-use crate::engine::simulate::Random;
-use crate::registry::custom::Custom;
 
 /// Most stalls need certain faults, but no rare order. So these walks are this many times fewer than a sample's.
 const FEWER: u16 = 20;

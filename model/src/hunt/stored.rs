@@ -4,6 +4,13 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::script::Script;
+use fencepost_core::findings::{FINDINGS, Finding};
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::variants::history::{Bug, history};
 use indexmap::IndexMap;
 
@@ -15,13 +22,6 @@ use super::searches::Task;
 use super::{Entry, Hunt};
 use crate::cause::{Case, Lab, Repair};
 use crate::embedded::{Model, records};
-use crate::engine::keys::text;
-use crate::engine::path::Indices;
-use crate::engine::script::Script;
-use crate::findings::{FINDINGS, Finding};
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
-use crate::registry::{GENERAL, Registry};
 
 /// The longest search in the bounds of one path, if the design is expected to have its cause, and otherwise.
 const LIKELY_TIME: Duration = Duration::from_secs(3);
@@ -92,7 +92,7 @@ impl Stored {
             let path: Indices = path.parse().expect("a stored path is valid");
             load(about, configuration, property, &|_| Some(path.clone()))
         };
-        let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == protocol);
+        let findings = FINDINGS.iter().filter(|finding| finding.protocol == protocol);
         let findings = findings.map(|one| counterexample(one.name, one.configuration, one.properties[0], one.path));
         let others = records(model)
             .into_iter()
@@ -299,7 +299,7 @@ impl Hunt<'_> {
     /// True if the path is about the cause of `--until`, the user's mutant or one of the user's rules.
     fn is_asked_for(&self, stored: &Stored) -> bool {
         let about = Some(stored.about.as_str());
-        let fix = Finding::named(&stored.about).and_then(|finding| finding.notes.rule);
+        let fix = Finding::named(&stored.about).and_then(|finding| finding.rule);
         let mutant = Name::of(&self.question.base).mutant;
         let is_undone = |bug: &Bug| {
             mutant.is_some() && bug.mutant.as_deref() == mutant
@@ -322,11 +322,11 @@ impl Hunt<'_> {
 mod tests {
     use super::*;
     use crate::embedded::MODELS;
-    use crate::engine::effort;
-    use crate::engine::keys::About;
-    use crate::engine::limits::Limits;
-    use crate::engine::simulate::Random;
     use crate::hunt::{FailOn, Options};
+    use fencepost_core::engine::effort;
+    use fencepost_core::engine::keys::About;
+    use fencepost_core::engine::limits::Limits;
+    use fencepost_core::engine::simulate::Random;
 
     /// The keys that count brokers, members, partitions or their like.
     const SIZES: [&str; 6] = ["brokers", "members", "partitions", "other_partitions", "keys", "producers"];

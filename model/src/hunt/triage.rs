@@ -7,18 +7,19 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 
+use fencepost_core::engine::events::Observed;
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::{effort, fair};
+use fencepost_core::findings::{FINDINGS, Finding};
+use fencepost_core::registry::UnknownName;
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::names::Name;
+
 use super::Hunt;
 use super::base::Regression;
 use super::plan::Change;
 use crate::cause::{Case, Cause, Diagnosis, Limit, Repair, harm_rank, repaired, trigger_of};
 use crate::check::causes::bugs_of_model;
-use crate::engine::events::Observed;
-use crate::engine::limits::Limits;
-use crate::engine::{effort, fair};
-use crate::findings::{FINDINGS, Finding};
-use crate::registry::UnknownName;
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
 
 /// The time for the search that proves a counterexample shortest, if that needs the symbolic engine.
 const PROOF_TIME: Duration = Duration::from_secs(3);
@@ -80,7 +81,7 @@ impl Entry {
         let finding = self.cause().limit().and_then(Limit::finding);
         finding.is_some_and(|finding| {
             finding.name == name
-                && !FINDINGS.iter().any(|own| own.name == name && own.notes.protocol == self.case.custom.protocol)
+                && !FINDINGS.iter().any(|own| own.name == name && own.protocol == self.case.custom.protocol)
         })
     }
 
@@ -101,8 +102,7 @@ impl Entry {
     /// If a more telling violation of the cause may exist, returns the index of its property.
     pub(super) fn worse_property(&self) -> Option<usize> {
         let custom = &self.case.custom;
-        let worst =
-            self.cause().finding().or_else(|| FINDINGS.iter().find(|one| one.notes.protocol == custom.protocol))?;
+        let worst = self.cause().finding().or_else(|| FINDINGS.iter().find(|one| one.protocol == custom.protocol))?;
         let property = custom.subject.find_property(worst.properties[0]).ok()?;
         let is_worst = property == self.case.property;
         (!(is_worst && self.case.shortest) && self.cause().repair().is_some()).then_some(property)
@@ -137,7 +137,7 @@ fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
         }
     }
     let name = Finding::named(name).map_or(name, |finding| finding.name);
-    let findings = FINDINGS.iter().filter(|finding| finding.notes.protocol == custom.protocol);
+    let findings = FINDINGS.iter().filter(|finding| finding.protocol == custom.protocol);
     let repairs: Vec<_> = Repair::all(custom).into_iter().map(|repair| Cause::Design(repair).name("")).collect();
     let properties = custom.subject.properties();
     let known: Vec<_> = findings
@@ -217,8 +217,8 @@ impl Found {
     /// True if the repair also fixes a finding or a known limit that was not found yet, and that these bounds allow.
     /// The repair of a new cause may also remove the code that a mutant is planted in.
     pub(super) fn hides_cause(&self, repair: &Repair, custom: &Custom) -> bool {
-        let parts = FINDINGS.iter().filter(|finding| finding.notes.rule.is_some_and(|(key, _)| repair.implies(key)));
-        let fixed = repair.findings(custom.protocol).chain(parts.filter(|one| one.notes.protocol == custom.protocol));
+        let parts = FINDINGS.iter().filter(|finding| finding.rule.is_some_and(|(key, _)| repair.implies(key)));
+        let fixed = repair.findings(custom.protocol).chain(parts.filter(|one| one.protocol == custom.protocol));
         let mut missing = fixed.filter(|finding| self.entry(finding.name).is_none());
         let is_new = || repair.findings(custom.protocol).next().is_none();
         let mutant = Name::of(custom.subject.name().split(':').next().unwrap_or_default()).mutant;

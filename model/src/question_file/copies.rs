@@ -4,14 +4,13 @@
 
 use std::sync::LazyLock;
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::registry::custom::Custom;
+use fencepost_core::registry::names::Name;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::PRESENT;
 use fencepost_fixtures::yaml;
 use serde::Deserialize;
-
-use crate::engine::keys::text;
-use crate::registry::custom::Custom;
-use crate::registry::names::Name;
 
 type Pair = (String, String);
 

@@ -7,6 +7,11 @@ mod starter;
 
 use std::fmt;
 
+use fencepost_core::engine::keys::{About, text};
+use fencepost_core::engine::program;
+use fencepost_core::engine::protocol::Walks;
+use fencepost_core::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::program::printable;
 use fencepost_fixtures::variants::bug_names::is_id;
 use fencepost_fixtures::variants::history::history;
@@ -19,11 +24,6 @@ pub(crate) use self::printing::{last_values, print, print_story};
 pub(crate) use self::schema::{schema, with_all_properties};
 use crate::check::causes;
 use crate::check::own::{Expected, ExpectedVerdict};
-use crate::engine::keys::{About, text};
-use crate::engine::program;
-use crate::engine::protocol::Walks;
-use crate::registry::custom::{Custom, Question, QuestionError};
-use crate::registry::{GENERAL, Registry};
 use crate::route::question_named;
 use crate::story::{Storyline, Timing, Written};
 

@@ -2,6 +2,11 @@
 
 use std::fmt::Write;
 
+use fencepost_core::engine::keys::{About, text};
+use fencepost_core::engine::protocol::Walks;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::registry::names::Name;
 use fencepost_fixtures::variants::design::{PRESENT, is_part_of};
 use fencepost_fixtures::yaml;
 use serde_json::{Value, json};
@@ -9,11 +14,6 @@ use serde_json::{Value, json};
 use super::{BECAUSE, CHANGES, VERDICTS, VERSION, as_given, brings_a_bug_back};
 use crate::check::own::Expected;
 use crate::embedded::Starter;
-use crate::engine::keys::{About, text};
-use crate::engine::protocol::Walks;
-use crate::registry::Registry;
-use crate::registry::custom::{Custom, Question, QuestionError};
-use crate::registry::names::Name;
 use crate::story::Storyline;
 
 type Pair = (String, String);

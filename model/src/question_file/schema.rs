@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use fencepost_core::engine::keys::About;
+use fencepost_core::registry::custom::{MAX_WALK_STEPS, Question, QuestionError};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::release::fixes;
+use fencepost_core::registry::{Entry, Registry, Subject};
 use fencepost_fixtures::variants::bug_names::is_id;
 use fencepost_fixtures::variants::design::{Fix, STATES};
 use serde_json::{Map, Value, json};
 
-use crate::engine::keys::About;
-use crate::registry::custom::{MAX_WALK_STEPS, Question, QuestionError};
-use crate::registry::names::Name;
-use crate::registry::release::fixes;
-use crate::registry::{Entry, Registry, Subject};
 use crate::story::{Vocabulary, vocabularies};
 
 /// The protocol's first configuration that also has its optional properties.

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use fencepost_core::protocols::{LATEST_STARTER, THREE_BROKER_STARTER};
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::names::Name;
 use fencepost_fixtures::yaml;
 
 use crate::embedded::{Model, Starter};
-use crate::protocols::{LATEST_STARTER, THREE_BROKER_STARTER};
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
 
 /// For each `MODEL/BOUNDS`, the bugs of Kafka's history with which the question passes. `.ci/checks/starters.py` writes it.
 const MISSES: &str = include_str!("../../starters.yaml");

@@ -2,6 +2,11 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use fencepost_core::engine::keys::{is_on, text};
+use fencepost_core::engine::limits::{Limits, Silent};
+use fencepost_core::engine::survey::{Request, Strategy, Survey};
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::variants::KafkaRelease;
 use serde_json::Value;
 
@@ -10,13 +15,7 @@ use crate::bugs::claims::{Searched, key};
 use crate::bugs::{Known, counterexample, is_modelled, lines};
 use crate::cause::{Case, Lab, repaired};
 use crate::embedded::Model;
-use crate::engine::keys::{is_on, text};
-use crate::engine::limits::{Limits, Silent};
-use crate::engine::survey::{Request, Strategy, Survey};
-use crate::findings::Finding;
 use crate::question_file::CHANGES;
-use crate::registry::Registry;
-use crate::registry::custom::Question;
 use crate::settings::Effect;
 
 const STATES: u64 = 3_000_000;
@@ -118,7 +117,7 @@ impl Checker<'_> {
         for line in releases {
             let first = match bug {
                 Known::Fixed(fixed) if fixed.since.shares_branch(*line) => fixed.since,
-                Known::Finding(Finding { notes, .. }) => notes
+                Known::Finding(finding) => finding
                     .since
                     .and_then(KafkaRelease::named)
                     .filter(|since| since.shares_branch(*line))

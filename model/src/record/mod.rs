@@ -20,9 +20,9 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use clap::{Parser, ValueEnum};
+use fencepost_core::registry::Registry;
 
 use crate::embedded::MODELS;
-use crate::registry::Registry;
 
 /// Write the results that fencepost-model embeds
 #[derive(Parser)]

@@ -1,14 +1,14 @@
 //! Completes the stored counterexamples in `model/hunt/paths`.
 
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::yaml;
 
 use crate::cause::{Case, Lab, Limit};
 use crate::embedded::Record;
-use crate::engine::limits::Limits;
-use crate::engine::path::Indices;
-use crate::engine::simulate::Random;
-use crate::registry::Registry;
-use crate::registry::custom::Question;
 
 const STATES: u64 = 1_000_000;
 const SAMPLES: u64 = 5000;

@@ -2,18 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::findings::{FINDINGS, Finding};
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::release::Release;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::history;
 
 use crate::bugs::{Known, is_modelled, lines};
 use crate::cause::{Case, Lab, Limit, Repair};
 use crate::embedded::Record;
-use crate::engine::limits::Limits;
-use crate::findings::{FINDINGS, Finding};
-use crate::registry::Registry;
-use crate::registry::custom::Question;
-use crate::registry::names::Name;
-use crate::registry::release::Release;
 
 /// A search for a finding's counterexample under another release's rules gives up after this many states.
 const EVIDENCE_STATES: u64 = 40_000;
@@ -22,8 +22,8 @@ const EVIDENCE_STATES: u64 = 40_000;
 pub(super) fn results(registry: &Registry) -> BTreeMap<&'static str, Vec<String>> {
     let mut all = BTreeMap::new();
     for finding in FINDINGS {
-        let mut releases = distinct_releases(finding.notes.protocol);
-        releases.extend(finding.notes.since.and_then(KafkaRelease::named));
+        let mut releases = distinct_releases(finding.protocol);
+        releases.extend(finding.since.and_then(KafkaRelease::named));
         releases.extend(finding.fixed_in());
         all.insert(finding.name, changes(releases, |release| shown(finding, release, registry).is_some()));
     }
@@ -74,7 +74,7 @@ fn limit_shown(limit: &Limit, steps: &Record, release: KafkaRelease, registry: &
 /// The counterexample that the release's rules have in the finding's bounds, if the finding's fix removes it.
 pub(super) fn shown(finding: &Finding, release: KafkaRelease, registry: &Registry) -> Option<Case> {
     // The model of an older release can have code that came later.
-    if !finding.can_be_in(release) || !is_modelled(finding.notes.protocol, release) {
+    if !finding.can_be_in(release) || !is_modelled(finding.protocol, release) {
         return None;
     }
     let (subject, lab, version) =
@@ -83,7 +83,7 @@ pub(super) fn shown(finding: &Finding, release: KafkaRelease, registry: &Registr
     let property = subject.find_property(finding.properties[0]).ok()?;
     let script = subject.script(&finding.path.parse().expect("a finding has a valid path"));
     // Another bug of the release could hide this one, or cause the same violation.
-    let rules = Release::of(finding.notes.protocol, &version)?.fixes();
+    let rules = Release::of(finding.protocol, &version)?.fixes();
     let question = Question { base, rules, ..Question::default() };
     let limits = Limits { states: Some(EVIDENCE_STATES), ..Limits::default() };
     let case = lab.case(question.clone(), property, &script).or_else(|| lab.searched(question, property, &limits))?;

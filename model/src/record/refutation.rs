@@ -5,16 +5,17 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use fencepost_core::engine::keys::{is_on, text};
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::{GENERAL, Registry};
+
 use super::claims::{bounds, checker};
 use crate::bugs::{Known, lines};
 use crate::cause::{Case, Repair, trigger_of};
-use crate::engine::keys::{is_on, text};
-use crate::engine::limits::Limits;
 use crate::hunt::{Entry, FailOn, Hunt, Label, Options, keys_that_are_off};
 use crate::question_file::CHANGES;
-use crate::registry::custom::Question;
-use crate::registry::names::Name;
-use crate::registry::{GENERAL, Registry};
 use crate::settings::Effect;
 
 const EFFORT: Duration = Duration::from_secs(4);

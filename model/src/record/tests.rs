@@ -1,3 +1,5 @@
+use fencepost_core::findings::{FINDINGS, Finding};
+use fencepost_core::registry::Registry;
 use fencepost_fixtures::variants::KafkaRelease;
 
 use super::claims::checker;
@@ -7,8 +9,6 @@ use crate::bugs::claims::key;
 use crate::bugs::presence::model_shows;
 use crate::cause::Limit;
 use crate::embedded::{MODELS, Record, records};
-use crate::findings::{FINDINGS, Finding};
-use crate::registry::Registry;
 use crate::settings::Effect;
 
 #[test]

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use fencepost_core::engine::program;
+use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::check::paragraph;
 use super::unmodelled::instead;
 use crate::bugs::{Known, Outcome, Presence, in_words, lines, runs, runs_of_fixed};
 use crate::cause::Limit;
-use crate::engine::program;
-use crate::findings::Finding;
 use crate::route::NamedBug;
 use crate::settings::{ASSUMPTION, Effect, Loss, exception};
 
@@ -66,22 +66,22 @@ pub(crate) fn claim(bug: Known, condition: &str, effect: Effect) -> Option<Strin
 
 /// The warning for a user who might copy the finding's fix.
 pub(crate) fn withdrawal(finding: &Finding) -> Option<String> {
-    finding.notes.patch_withdrawn.map(|reason| format!("Our patch is withdrawn. {reason}"))
+    finding.patch_withdrawn.map(|reason| format!("Our patch is withdrawn. {reason}"))
 }
 
 fn of_finding(finding: &'static Finding) -> (Vec<String>, Vec<String>) {
-    let Finding { name, impact, notes, .. } = finding;
+    let Finding { name, impact, .. } = finding;
     let mut facts = vec![format!("Impact: {impact}."), kind(finding), releases(finding)];
     facts.extend(at_kafka(finding));
     facts.extend(symptoms(finding));
-    facts.push(format!("Conditions: {}", notes.conditions));
-    facts.push(format!("Cause: {}", notes.cause));
+    facts.push(format!("Conditions: {}", finding.conditions));
+    facts.push(format!("Cause: {}", finding.cause));
     facts.push(workaround(finding));
-    facts.push(format!("Fix: {}", notes.fix));
-    facts.extend(notes.patch_review.map(|review| format!("Our patch is a proposal for review. {review}")));
+    facts.push(format!("Fix: {}", finding.fix));
+    facts.extend(finding.patch_review.map(|review| format!("Our patch is a proposal for review. {review}")));
     facts.extend(withdrawal(finding));
-    facts.push(format!("Upstream: {} Searched on {}.", notes.upstream, notes.searched));
-    facts.extend(notes.arranges.map(str::to_owned));
+    facts.push(format!("Upstream: {} Searched on {}.", finding.upstream, finding.searched));
+    facts.extend(finding.arranges.map(str::to_owned));
     let mut commands = Vec::from_iter((!finding.path.is_empty()).then(|| format!("{} show {name}", program())));
     commands.push(format!("conformance/drivers/kafka-broker/demo {name}"));
     commands.push(format!("{} findings {name} --format report", program()));
@@ -145,16 +145,17 @@ pub(crate) fn run_or_read(bug: &Bug) -> String {
 }
 
 /// Its Jira issue and its fixed releases, if it has either.
-pub(crate) fn at_kafka(Finding { notes, .. }: &Finding) -> Option<String> {
-    let fixed = (!notes.fixed_in.is_empty()).then(|| format!("Kafka has fixed it in {}.", notes.fixed_in.join(", ")));
-    let reported = notes.jira.map(|id| format!("It is reported as {id}."));
+pub(crate) fn at_kafka(finding: &Finding) -> Option<String> {
+    let fixed =
+        (!finding.fixed_in.is_empty()).then(|| format!("Kafka has fixed it in {}.", finding.fixed_in.join(", ")));
+    let reported = finding.jira.map(|id| format!("It is reported as {id}."));
     reported.into_iter().chain(fixed).reduce(|first, second| format!("{first} {second}"))
 }
 
 /// Its kind, its root cause, and the findings that share it.
 pub(crate) fn kind(finding: &Finding) -> String {
-    let notes = &finding.notes;
-    let mut text = format!("Kind: {}, in {}. It requires: {}.", notes.kind, notes.root_cause, notes.takes.join(", "));
+    let mut text =
+        format!("Kind: {}, in {}. It requires: {}.", finding.kind, finding.root_cause, finding.takes.join(", "));
     let others: Vec<_> = same_cause(finding).map(|other| other.name).collect();
     if !others.is_empty() {
         let _ = write!(text, " Same root cause: {}.", others.join(", "));
@@ -187,17 +188,17 @@ fn releases(finding: &Finding) -> String {
             single.iter().map(ToString::to_string).chain(whole).collect::<Vec<_>>().join(", ")
         )
     });
-    let subject = if finding.notes.client { "Releases of the Java client" } else { "Releases" };
+    let subject = if finding.client { "Releases of the Java client" } else { "Releases" };
     format!("{subject}: {}.", ranges.collect::<Vec<_>>().join("; "))
 }
 
 /// What an operator observes, and each log line, exception or metric that the demo saw.
 pub(crate) fn symptoms(finding: &Finding) -> Vec<String> {
-    let lines = finding.notes.symptoms.iter().map(|symptom| {
+    let lines = finding.symptoms.iter().map(|symptom| {
         let with_it = runs(finding.name).filter(|(_, run)| run.symptoms.iter().any(|seen| seen == symptom));
         format!("Seen on {}: {}", in_words(&with_it.map(|(ran, _)| ran).collect::<Vec<_>>()), seen(symptom))
     });
-    [format!("Symptom: {}", finding.notes.actual)].into_iter().chain(lines).collect()
+    [format!("Symptom: {}", finding.actual)].into_iter().chain(lines).collect()
 }
 
 /// A log line as it is, and a metric with its value.
@@ -207,18 +208,17 @@ pub(crate) fn seen(symptom: &str) -> String {
 
 /// The workaround, where it was tested, what it can lead to, and how to avoid the trigger.
 pub(crate) fn workaround(finding: &Finding) -> String {
-    let notes = &finding.notes;
-    let mut text = if let Some(workaround) = notes.workaround {
+    let mut text = if let Some(workaround) = finding.workaround {
         format!("Workaround: {workaround} {}", tested(finding, "the demo"))
-    } else if notes.ruled_out_by.iter().any(|condition| !Loss::is_permitted_by(condition)) {
+    } else if finding.ruled_out_by.iter().any(|condition| !Loss::is_permitted_by(condition)) {
         "Workaround: Only the settings below.".to_owned()
     } else {
         "Workaround: We know of none.".to_owned()
     };
-    if !notes.workaround_sets_up.is_empty() {
-        let _ = write!(text, " It can lead to {}.", notes.workaround_sets_up.join(", "));
+    if !finding.workaround_sets_up.is_empty() {
+        let _ = write!(text, " It can lead to {}.", finding.workaround_sets_up.join(", "));
     }
-    if let Some(sentence) = notes.in_outage.or(notes.at_any_time) {
+    if let Some(sentence) = finding.in_outage.or(finding.at_any_time) {
         let _ = write!(text, " As a precaution: {sentence}");
     }
     text
@@ -238,7 +238,7 @@ pub(crate) fn tested(finding: &Finding, run: &str) -> String {
 
 /// The newest feature that the finding needs, in words.
 pub(crate) fn feature(finding: &Finding) -> Option<String> {
-    let features = history().features.iter().filter(|feature| finding.notes.features.contains(&feature.id.as_str()));
+    let features = history().features.iter().filter(|feature| finding.features.contains(&feature.id.as_str()));
     let newest = features.max_by_key(|feature| feature.since)?;
     Some(format!("{} ({}, since {})", newest.title, newest.id, newest.since))
 }

@@ -1,10 +1,11 @@
 //! The length of a property's shortest violation, for a text that shows a stored or a chosen path.
 
+use fencepost_core::engine::limits::Silent;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::{Registry, Subject};
+
 use crate::cause::Lab;
-use crate::engine::limits::Silent;
 use crate::matrix::Matrix;
-use crate::registry::names::Name;
-use crate::registry::{Registry, Subject};
 
 /// The length in the matrix. A row of random walks has only the shortest that they found.
 pub(crate) fn recorded(matrix: &Matrix, configuration: &str, property: &str) -> Option<usize> {

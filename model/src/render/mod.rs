@@ -8,6 +8,5 @@ pub(crate) mod saved;
 pub(crate) mod scenario;
 pub mod show;
 pub(crate) mod steps;
+pub(crate) mod trace;
 pub(crate) mod unmodelled;
-
-pub use crate::drawing::diagram;

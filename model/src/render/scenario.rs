@@ -4,14 +4,15 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::program;
+use fencepost_core::engine::survey::Facts;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::{RenderError, Subject};
+
 use super::steps::first_violations;
 use crate::cause::harm_rank;
 use crate::check::scope::{Standing, Unviolated};
-use crate::engine::path::Indices;
-use crate::engine::program;
-use crate::engine::survey::Facts;
-use crate::registry::names::Name;
-use crate::registry::{RenderError, Subject};
 
 /// The command that shows a path of this configuration, up to the path's indices.
 pub(crate) fn command(subject: &dyn Subject) -> String {

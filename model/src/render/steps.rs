@@ -2,14 +2,14 @@
 
 use std::fmt::Write;
 
+use fencepost_core::drawing::canvas::wrap;
+use fencepost_core::engine::path::{Indices, PathError};
+use fencepost_core::engine::story::Story;
+use fencepost_core::registry::Subject;
 use indexmap::IndexMap;
 
 use super::bug::withdrawal;
 use crate::cause::Mistake;
-use crate::drawing::canvas::wrap;
-use crate::engine::path::{Indices, PathError};
-use crate::engine::story::Story;
-use crate::registry::Subject;
 
 const COLUMNS: usize = 100;
 

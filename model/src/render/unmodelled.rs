@@ -2,17 +2,17 @@
 
 use std::path::Path;
 
+use fencepost_core::engine::program;
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::{cites, is_id, normalized, traces_citing};
 use fencepost_fixtures::variants::history::history;
 
 use super::check::{paragraph, wrapped};
 use crate::bugs::Known;
-use crate::engine::program;
-use crate::findings::Finding;
-use crate::registry::Registry;
-use crate::registry::names::Name;
-use crate::registry::shipped::Shipped;
 
 /// The error of a command that needs the bug's steps.
 pub(crate) fn without_steps(bug: Known) -> String {
@@ -58,7 +58,7 @@ pub(crate) fn mentions(name: &str, registry: &Registry) -> Option<String> {
     for (_, title, since) in changes.filter(|(own, ..)| cites(own, &id)) {
         out += &paragraph(&format!("It came with Kafka {}: {title}.", KafkaRelease::listing(since)));
     }
-    let is_related = |one: &&Finding| one.notes.related.iter().chain(one.notes.features).any(|own| cites(own, &id));
+    let is_related = |one: &&Finding| one.related.iter().chain(one.features).any(|own| cites(own, &id));
     let findings: Vec<_> = Finding::all().filter(is_related).map(|one| one.name.to_owned()).collect();
     if !findings.is_empty() {
         out += &wrapped("  Related findings:", 4, findings);

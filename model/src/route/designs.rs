@@ -92,9 +92,7 @@ pub(crate) fn releases_and_fix(bug: Known) -> (String, &'static str) {
         Known::Fixed(bug) if !bug.fixed.is_empty() => {
             bug.names.iter().find(|name| name.starts_with("KIP-")).unwrap_or(&bug.id)
         }
-        Known::Finding(finding) if !finding.notes.fixed_in.is_empty() => {
-            finding.notes.jira.unwrap_or(finding.notes.fixed_in[0])
-        }
+        Known::Finding(finding) if !finding.fixed_in.is_empty() => finding.jira.unwrap_or(finding.fixed_in[0]),
         _ => "not fixed",
     };
     (in_words(&releases), fix)

@@ -1,5 +1,9 @@
 //! The configurations that `check KIP-N` compares. Each column derives from its table's first, so all have equal bounds.
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::registry::custom::{Question, QuestionError};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::{GENERAL, Registry};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::normalized;
 
@@ -7,10 +11,6 @@ use super::designs::Wording;
 use super::nouns::meant_keys;
 use super::{Proposal, designs, in_release, kafka_bugs_named, with_meant_keys};
 use crate::bugs::Known;
-use crate::engine::keys::text;
-use crate::registry::custom::{Question, QuestionError};
-use crate::registry::names::Name;
-use crate::registry::{GENERAL, Registry};
 
 /// A column of the table of a KIP or a bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum, strum::Display, strum::VariantArray)]

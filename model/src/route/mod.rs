@@ -18,6 +18,13 @@ mod proposal;
 mod table;
 mod traced;
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::engine::story::Story;
+use fencepost_core::findings::FINDINGS;
+use fencepost_core::registry::custom::{Question, QuestionError};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::release::fixes;
+use fencepost_core::registry::{Registry, Subject, variant_of_release};
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::Fix;
 
@@ -30,13 +37,6 @@ pub(crate) use self::proposal::Proposal;
 pub(crate) use self::table::BugTable;
 use crate::bugs::Known;
 use crate::cause::{Diagnosis, Mistake, Told};
-use crate::engine::keys::text;
-use crate::engine::story::Story;
-use crate::findings::FINDINGS;
-use crate::registry::custom::{Question, QuestionError};
-use crate::registry::names::Name;
-use crate::registry::release::fixes;
-use crate::registry::{Registry, Subject, variant_of_release};
 
 /// The bugs that a name selects. A program without Kafka's protocols knows none.
 pub(crate) fn bugs_named(name: &str, registry: &Registry) -> Vec<Known> {

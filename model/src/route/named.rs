@@ -5,18 +5,18 @@
 
 use std::sync::Arc;
 
+use fencepost_core::engine::limits::{Limits, Silent};
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::runs::Shortest;
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::custom::{Question, QuestionError};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::{Registry, Subject, variant_of_release};
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::designs;
 use crate::bugs::{Known, counterexample};
 use crate::cause::{Cause, Diagnosis, Repair, repaired};
-use crate::engine::limits::{Limits, Silent};
-use crate::engine::path::Indices;
-use crate::engine::runs::Shortest;
-use crate::findings::Finding;
-use crate::registry::custom::{Question, QuestionError};
-use crate::registry::names::Name;
-use crate::registry::{Registry, Subject, variant_of_release};
 
 /// A bug that a model shows. Building it runs no search.
 #[derive(Clone, Debug)]

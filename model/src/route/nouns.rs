@@ -1,10 +1,10 @@
 //! The nouns that reports use for bounds, such as "elections". Each counts some keys, and leads a user back to them.
 
-use crate::engine::events::Observed;
-use crate::engine::keys::{ANY_NAME, About, text};
-use crate::engine::program;
-use crate::registry::Registry;
-use crate::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::engine::events::Observed;
+use fencepost_core::engine::keys::{ANY_NAME, About, text};
+use fencepost_core::engine::program;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::{Custom, Question, QuestionError};
 
 /// Models, a noun with its plural ending, the keys that it counts, and the other keys that limit it.
 const NOUNS: &[[&str; 4]] = &[
@@ -149,8 +149,8 @@ pub(super) fn meant_keys<'a>(custom: &'a Custom, name: &str) -> Option<Vec<&'a A
 mod tests {
     use super::*;
     use crate::embedded::{MODELS, Model};
-    use crate::registry::names::Name;
     use crate::route::designs;
+    use fencepost_core::registry::names::Name;
 
     fn general(protocol: &str) -> Custom {
         let question = Question { base: format!("{protocol}/fixed/general"), ..Question::default() };

@@ -52,8 +52,8 @@ impl Proposal {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::registry::Registry;
     use crate::route::kafka_bugs_named;
+    use fencepost_core::registry::Registry;
 
     #[test]
     fn every_name_of_a_design_opens_that_design_in_any_spelling() {

@@ -1,11 +1,11 @@
 //! The configurations that the summary of one bug compares. They have the columns of a KIP's table.
 
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::{Question, QuestionError};
 use fencepost_fixtures::variants::KafkaRelease;
 
 use super::kip::today;
 use super::{Column, NamedBug, changed, release_of};
-use crate::registry::Registry;
-use crate::registry::custom::{Question, QuestionError};
 
 #[derive(Clone, Debug)]
 pub(crate) struct BugTable {

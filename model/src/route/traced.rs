@@ -3,14 +3,14 @@
 //! The design of a bug in Kafka's history has only that bug. Its trace has the same steps in a whole release, so that this
 //! release passes it.
 
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::release::Release;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
 
 use super::{NamedBug, Violation, designs, in_release};
 use crate::bugs::{is_modelled, lines};
 use crate::cause::{Case, Lab, Repair};
-use crate::registry::Registry;
-use crate::registry::release::Release;
 
 impl NamedBug {
     /// For a bug in Kafka's history, the last release at which the design changes while it has the bug. `None` if no

@@ -4,10 +4,11 @@
 //! can cause it at all. Some delays are steps of their own only if the story mentions them, or if they are cheap and
 //! the timing is `any`. The search reports any step that a budget blocks, so a mistake here never gives a pass.
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::registry::custom::Custom;
+
 use super::Timing;
 use super::syntax::{Hold, Kind, Pattern, Step};
-use crate::engine::keys::text;
-use crate::registry::custom::Custom;
 
 const BROKERS: [&str; 4] = ["A", "B", "C", "D"];
 const MEMBERS: [&str; 3] = ["a", "b", "c"];

@@ -1,15 +1,15 @@
 //! What a story's result does not cover: the delays that `timing: any` leaves out, and the features that its release lacks.
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::release::Release;
+use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::Feature;
 
 use super::bounds::Needs;
 use super::{Storyline, Timing, Vocabulary, is_given};
-use crate::engine::keys::text;
-use crate::registry::custom::{Custom, Question};
-use crate::registry::names::Name;
-use crate::registry::release::Release;
-use crate::registry::shipped::Shipped;
 
 /// Something that the search has only if the story mentions it.
 #[derive(Clone, serde::Serialize)]

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::plot::{Blocked, By, Played, Since};
+use fencepost_core::registry::Subject;
 use indexmap::IndexSet;
 
 use super::schedule::Play;
 use super::syntax::{Kind, Step};
 use super::{Storyline, Timing};
-use crate::engine::limits::Limits;
-use crate::engine::plot::{Blocked, By, Played, Since};
-use crate::registry::Subject;
 
 const UNDECIDED: &str = "The story was not told to its end, so this says nothing about Kafka.";
 

@@ -26,6 +26,11 @@ mod waits;
 
 use std::sync::Arc;
 
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::plot::{Played, Run};
+use fencepost_core::engine::script::Script;
+use fencepost_core::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::registry::{Registry, Subject};
 use serde::Deserialize;
 
 use self::bounds::Needs;
@@ -36,11 +41,6 @@ use self::syntax::Step;
 pub(crate) use self::syntax::Written;
 pub(crate) use self::vocabulary::{Vocabulary, vocabularies};
 use crate::cause::{Lab, Retelling};
-use crate::engine::limits::Limits;
-use crate::engine::plot::{Played, Run};
-use crate::engine::script::Script;
-use crate::registry::custom::{Custom, Question, QuestionError};
-use crate::registry::{Registry, Subject};
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Deserialize, strum::Display, clap::ValueEnum)]
 #[serde(rename_all = "lowercase")]

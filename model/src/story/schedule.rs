@@ -7,13 +7,14 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::plot::{Line, Move, Played, Plot, Turn};
+use fencepost_core::registry::Subject;
+
 use super::coverage::oldest_release;
 use super::syntax::{Kind, Pattern, Step};
 use super::vocabulary::When;
 use super::{Storyline, Timing};
-use crate::engine::limits::Limits;
-use crate::engine::plot::{Line, Move, Played, Plot, Turn};
-use crate::registry::Subject;
 
 /// A routine step that has waited for a line of the story.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,11 +2,11 @@
 
 use std::fmt;
 
+use fencepost_core::engine::plot::Move;
 use serde::de::{MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 
 use super::vocabulary::{Vocabulary, When, is_spelling};
-use crate::engine::plot::Move;
 
 /// A YAML value as the user wrote it. A mapping keeps a repeated key, so that no line is silently ignored.
 #[derive(Clone, Debug)]

@@ -1,10 +1,10 @@
 use std::fmt::Write;
 
+use fencepost_core::engine::path::Indices;
 use indexmap::IndexSet;
 
 use super::vocabulary::When;
 use super::*;
-use crate::engine::path::Indices;
 
 fn story(configuration: &str, steps: &str) -> Result<(Storyline, Custom), String> {
     let written = fencepost_fixtures::yaml::from_str(steps).expect("YAML");

@@ -3,10 +3,11 @@
 //! A routine step waits for a later line that names it, but Kafka knows nothing of later lines. So a stuck line may be
 //! possible after all. Every other wait stays, because the story's bug can depend on it.
 
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::registry::Subject;
+
 use super::Storyline;
 use super::schedule::{Ended, Play, Wait, is_across};
-use crate::engine::limits::Limits;
-use crate::registry::Subject;
 
 /// The plays of one story.
 struct Plays<'a> {

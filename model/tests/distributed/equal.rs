@@ -3,12 +3,12 @@
 use std::cell::Cell;
 use std::sync::Arc;
 
-use fencepost_model::engine::distributed::fingerprint::Width;
-use fencepost_model::engine::distributed::meet::Common;
-use fencepost_model::engine::distributed::settle::Explored;
-use fencepost_model::engine::distributed::team::{Shown, Task, Team, run};
-use fencepost_model::engine::distributed::{self};
-use fencepost_model::engine::limits::{Cut, Limits, Progress};
+use fencepost_core::engine::distributed::fingerprint::Width;
+use fencepost_core::engine::distributed::meet::Common;
+use fencepost_core::engine::distributed::settle::Explored;
+use fencepost_core::engine::distributed::team::{Shown, Task, Team, run};
+use fencepost_core::engine::distributed::{self};
+use fencepost_core::engine::limits::{Cut, Limits, Progress};
 use stateright::{Checker, Model};
 
 use crate::puzzle::Puzzle;

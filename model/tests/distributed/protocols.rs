@@ -7,9 +7,9 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use fencepost_model::engine::protocol::Tier;
-use fencepost_model::matrix::Matrix;
-use fencepost_model::registry::{Entry, Registry};
+use fencepost_core::engine::protocol::Tier;
+use fencepost_core::registry::{Entry, Registry};
+use fencepost_model::testing::Matrix;
 use serde_json::Value;
 
 use crate::children::{Running, hosts_file};

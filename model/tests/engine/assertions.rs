@@ -3,11 +3,11 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use clap::Parser;
-use fencepost_model::cli::{Cli, run};
-use fencepost_model::engine::assertion::FailedAssertion;
-use fencepost_model::engine::limits::Limits;
-use fencepost_model::engine::path::Indices;
-use fencepost_model::engine::simulate::Random;
+use fencepost_core::engine::assertion::FailedAssertion;
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::simulate::Random;
+use fencepost_model::testing::{Program, run};
 
 use crate::program::Folder;
 use crate::toy::{Rule, WRONG_DESK, registry};
@@ -18,8 +18,8 @@ fn a_check_reports_the_shortest_steps() {
     for name in ["toy/careless/one-ask", "toy/careless/walks"] {
         let folder = Folder::new();
         let report = format!("--report={}", folder.0.path().join("r.json").display());
-        let cli = Cli::try_parse_from(["toy", "check", name, &report]).expect("a command");
-        assert_eq!(run(&cli, &registry()).expect("it runs"), 4, "{name}");
+        let cli = Program::try_parse_from(["toy", "check", name, &report]).expect("a command");
+        assert_eq!(run(cli, &registry()).expect("it runs"), 4, "{name}");
         let failed = folder.report()["verdicts"][0]["failed_assertion"].take();
         assert_eq!(failed["message"], "nobody asks while the ticket is out", "{name}");
         // Both clients ask, and both requests arrive.

@@ -5,8 +5,8 @@ use std::os::unix::fs::MetadataExt;
 use std::process::Command;
 use std::sync::Arc;
 
-use fencepost_model::engine::limits::{Limits, Silent};
-use fencepost_model::explore::{free_address, page};
+use fencepost_core::engine::limits::{Limits, Silent};
+use fencepost_model::testing::{free_address, page};
 
 const CHROMIUM: &str = "chromium";
 

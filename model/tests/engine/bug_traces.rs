@@ -2,9 +2,9 @@
 
 use std::fs;
 
+use fencepost_core::findings::Finding;
 use fencepost_fixtures::variants::bug_names::normalized;
 use fencepost_fixtures::variants::history::history;
-use fencepost_model::findings::Finding;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};

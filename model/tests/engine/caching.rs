@@ -1,11 +1,11 @@
 //! Tests that fencepost's cached search agrees with Stateright's, and that `audit` catches a wrong `Reads`
 //! implementation.
 
-use fencepost_model::engine::limits::{Cut, Limits, Silent};
-use fencepost_model::engine::protocol::Catalogue;
-use fencepost_model::engine::survey::{Hints, Reads, Request, Scope, StateSpace};
-use fencepost_model::engine::world::{Action, ActionOf, Envelope};
-use fencepost_model::protocols::fencing::Fencing;
+use fencepost_core::engine::limits::{Cut, Limits, Silent};
+use fencepost_core::engine::protocol::Catalogue;
+use fencepost_core::engine::survey::{Hints, Reads, Request, Scope, StateSpace};
+use fencepost_core::engine::world::{Action, ActionOf, Envelope};
+use fencepost_core::protocols::fencing::Fencing;
 use serde_json::Value;
 
 use crate::program::Folder;

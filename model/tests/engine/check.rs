@@ -2,13 +2,13 @@
 
 use std::path::Path;
 
-use fencepost_model::check::progress::Nothing;
-use fencepost_model::check::verdict::{Answer, Report};
-use fencepost_model::check::{CheckError, Options, check, report};
-use fencepost_model::engine::limits::{Cut, Limits};
-use fencepost_model::engine::protocol::Walks;
-use fencepost_model::matrix::Matrix;
-use fencepost_model::registry::Registry;
+use fencepost_core::engine::limits::{Cut, Limits};
+use fencepost_core::engine::protocol::Walks;
+use fencepost_core::registry::Registry;
+use fencepost_model::testing::Matrix;
+use fencepost_model::testing::check::Nothing;
+use fencepost_model::testing::check::{Answer, Report};
+use fencepost_model::testing::check::{CheckError, Options, check, text as report_text};
 
 use crate::toy::registry;
 
@@ -51,7 +51,7 @@ fn text(report: &Report) -> String {
     }
     report.seconds = 0.0;
     report.peak_memory_bytes = 0;
-    anstream::adapter::strip_str(&report::text(&report, "fencepost-model")).to_string()
+    anstream::adapter::strip_str(&report_text(&report, "fencepost-model")).to_string()
 }
 
 #[test]

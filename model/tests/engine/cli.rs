@@ -1,20 +1,22 @@
 //! Tests of the command line's help, error messages and exit codes.
 
-use std::io::Write;
+use std::io::{BufRead, BufReader, Write};
 use std::net::TcpStream;
+use std::process::Stdio;
 
-use clap::{CommandFactory, Parser};
-use fencepost_model::cli::{Cli, run};
+use clap::Parser;
+use fencepost_model::testing::{Program, run};
 
+use crate::program::Folder;
 use crate::toy::registry;
 
 /// Runs a command line, and returns its exit code and its error message, if any.
 fn code(arguments: &[&str]) -> (u8, String) {
-    let cli = match Cli::try_parse_from(std::iter::once("fencepost-model").chain(arguments.iter().copied())) {
+    let cli = match Program::try_parse_from(std::iter::once("fencepost-model").chain(arguments.iter().copied())) {
         Ok(cli) => cli,
         Err(error) => return (u8::try_from(error.exit_code()).expect("small"), error.to_string()),
     };
-    match run(&cli, &registry()) {
+    match run(cli, &registry()) {
         Ok(code) => (code, String::new()),
         Err(error) => (error.exit_code(), error.to_string()),
     }
@@ -22,7 +24,7 @@ fn code(arguments: &[&str]) -> (u8, String) {
 
 #[test]
 fn the_help_texts_are_as_they_were_reviewed() {
-    let mut command = fencepost_model::cli::command().term_width(100);
+    let mut command = fencepost_model::testing::command().term_width(100);
     insta::assert_snapshot!("help", command.render_long_help().to_string());
     for name in ["check", "explore", "show", "gallery", "export", "simulate"] {
         let sub = command.find_subcommand_mut(name).expect("a command");
@@ -33,26 +35,29 @@ fn the_help_texts_are_as_they_were_reviewed() {
 
 #[test]
 fn the_argument_definitions_pass_claps_checks() {
-    Cli::command().debug_assert();
-    fencepost_model::cli::command().debug_assert();
+    fencepost_model::testing::command().debug_assert();
 }
 
 #[test]
-fn the_explorer_of_an_embedding_program_does_not_call_an_idle_property_safe() {
-    let address = fencepost_model::explore::free_address("127.0.0.1:0").expect("a free port");
-    let arguments = ["fencepost-model", "explore", "classic/fixed/general", "--address", &address.to_string()];
-    let cli = Cli::parse_from(arguments);
-    let server = std::thread::spawn(move || run(&cli, &fencepost_model::registry::Registry::shipped()).is_ok());
-    let mut stream = loop {
-        assert!(!server.is_finished());
-        if let Ok(stream) = TcpStream::connect(address) {
-            break stream;
-        }
-        std::thread::yield_now();
-    };
-    stream.write_all(b"GET /.states HTTP/1.0\r\n\r\n").expect("a request");
-    let response = std::io::read_to_string(stream).expect("a response");
+fn the_explorer_does_not_call_an_idle_property_safe() {
+    let folder = Folder::new();
+    let mut command = folder.shell("fencepost-model explore classic/fixed/general --address 127.0.0.1:0");
+    let mut server = command.stdout(Stdio::piped()).spawn().expect("it starts");
+    let mut lines = BufReader::new(server.stdout.take().expect("a pipe")).lines().map_while(Result::ok);
+    let address = lines.find_map(|line| Some(line.strip_prefix("http://")?.split('/').next()?.to_owned()));
+    let response = TcpStream::connect(address.expect("a URL")).and_then(|mut stream| {
+        stream.write_all(b"GET /.states HTTP/1.0\r\n\r\n")?;
+        std::io::read_to_string(stream)
+    });
+    server.kill().and_then(|()| server.wait()).expect("it stops");
+    let response = response.expect("a response");
     assert!(response.contains("Not exercised in this state"), "{response}");
+}
+
+#[test]
+fn the_matrix_that_an_earlier_release_wrote_for_a_users_protocol_still_passes() {
+    let matrix = concat!(env!("CARGO_MANIFEST_DIR"), "/../.ci/released");
+    assert_eq!(code(&["check", "--all", "--matrix", matrix]), (0, String::new()));
 }
 
 #[test]
@@ -85,7 +90,7 @@ fn a_trace_that_no_longer_fits_is_an_error() {
     let registry = registry();
     let subject = registry.find("toy/careless/one-ask").expect("a configuration");
     let path = "0/0/0/0/0/0/0".parse().expect("a path");
-    let yaml = fencepost_model::render::show::yaml(subject.as_ref(), &path, "T1").expect("a trace");
+    let yaml = fencepost_model::testing::trace::yaml(subject.as_ref(), &path, "T1").expect("a trace");
     let directory = tempfile::tempdir().expect("a directory");
     let file = directory.path().join("trace.yaml");
     let name = file.to_str().expect("a name");
@@ -108,7 +113,6 @@ fn a_trace_that_no_longer_fits_is_an_error() {
 #[test]
 fn a_usage_error_exits_with_2() {
     assert_eq!(code(&["check", "--threads", "0"]).0, 2);
-    assert_eq!(code(&["explore"]).0, 2);
     assert_eq!(code(&["export", "--prove-all"]).0, 2);
     assert_eq!(code(&["frobnicate"]).0, 2);
     assert_eq!(code(&["simulate", "toy/polite/one-ask", "--count", "0"]).0, 0);

@@ -3,11 +3,11 @@
 use std::fs;
 use std::process::Command;
 
-use fencepost_model::engine::protocol::Exported;
-use fencepost_model::engine::simulate::random_path;
-use fencepost_model::findings::FINDINGS;
-use fencepost_model::protocols::{compaction, consumer, fencing, replication};
-use fencepost_model::registry::Registry;
+use fencepost_core::engine::protocol::Exported;
+use fencepost_core::engine::simulate::random_path;
+use fencepost_core::findings::FINDINGS;
+use fencepost_core::protocols::{compaction, consumer, fencing, replication};
+use fencepost_core::registry::Registry;
 use fencepost_model::render::show;
 
 use crate::answers::{with_files, words};

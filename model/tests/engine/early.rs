@@ -5,10 +5,10 @@ use std::io::{BufRead, BufReader};
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
-use fencepost_model::engine::effort::{self, Prices};
-use fencepost_model::engine::limits::{Cut, Limits, Silent};
-use fencepost_model::engine::survey::{Request, Strategy};
-use fencepost_model::registry::Registry;
+use fencepost_core::engine::effort::{self, Prices};
+use fencepost_core::engine::limits::{Cut, Limits, Silent};
+use fencepost_core::engine::survey::{Request, Strategy};
+use fencepost_core::registry::Registry;
 use serde_json::{Value, json};
 
 use crate::program::Folder;

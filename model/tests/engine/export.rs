@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
+use fencepost_core::engine::limits::Limits;
+use fencepost_core::registry::Registry;
 use fencepost_fixtures::trace::Origin;
 use fencepost_fixtures::{Document, reader};
-use fencepost_model::engine::limits::Limits;
-use fencepost_model::export::verify::{Prove, verify};
-use fencepost_model::export::{self, ExportError, Options, Report};
-use fencepost_model::registry::Registry;
+use fencepost_model::testing::export::{self, ExportError, Options, Report};
+use fencepost_model::testing::export::{Prove, verify};
 
 use crate::toy::registry;
 

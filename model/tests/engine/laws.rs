@@ -2,14 +2,14 @@
 
 use std::fs;
 
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::release::fixes;
+use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::design::{Design, Family, Fix};
 use fencepost_fixtures::variants::history::history;
-use fencepost_model::engine::simulate::Random;
-use fencepost_model::registry::Registry;
-use fencepost_model::registry::custom::Question;
-use fencepost_model::registry::release::fixes;
-use fencepost_model::registry::shipped::Shipped;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};

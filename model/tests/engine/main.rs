@@ -1,6 +1,5 @@
 //! Tests of the checker and its commands, mostly on a toy protocol.
 
-mod added;
 mod advice;
 mod answers;
 mod assertions;
@@ -26,6 +25,7 @@ mod gallery;
 mod guard;
 mod history;
 mod hunt;
+mod keys;
 mod laws;
 mod lean;
 mod listing;

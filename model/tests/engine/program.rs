@@ -5,7 +5,7 @@ use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use fencepost_model::cli;
+use fencepost_model::testing;
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -42,7 +42,7 @@ impl Folder {
 #[ignore = "runs in the regression run"]
 fn every_help_example_runs() {
     let mut count = 0;
-    let program = cli::command();
+    let program = testing::command();
     for command in program.get_subcommands().chain([&program]) {
         let folder = Folder::new();
         std::fs::create_dir(folder.0.path().join("questions")).expect("a folder");

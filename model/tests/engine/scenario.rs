@@ -1,9 +1,9 @@
 //! A user's own steps and questions. `tests/browser` replays such steps on the reference.
 
-use fencepost_model::engine::limits::{Cut, Limits, Silent};
-use fencepost_model::protocols::fencing::Fencing;
-use fencepost_model::protocols::replication::Replication;
-use fencepost_model::registry::Registry;
+use fencepost_core::engine::limits::{Cut, Limits, Silent};
+use fencepost_core::protocols::fencing::Fencing;
+use fencepost_core::protocols::replication::Replication;
+use fencepost_core::registry::Registry;
 
 use crate::program::Folder;
 use crate::questions::{expect, read};

@@ -2,11 +2,12 @@
 
 use std::net::TcpListener;
 
-use fencepost_model::engine::limits::{Limits, Silent};
-use fencepost_model::engine::path::Indices;
-use fencepost_model::explore::{ServeError, free_address, page};
-use fencepost_model::registry::Subject;
+use fencepost_core::engine::limits::{Limits, Silent};
+use fencepost_core::engine::path::Indices;
+use fencepost_core::registry::Subject;
 use fencepost_model::render::show;
+use fencepost_model::testing::trace;
+use fencepost_model::testing::{ServeError, free_address, page};
 
 use crate::toy::registry;
 
@@ -21,7 +22,7 @@ fn a_counterexample_is_shown_in_three_formats() {
     let path = counterexample(subject.as_ref());
     insta::assert_snapshot!("text", show::text(subject.as_ref(), &path, Some("T1")).expect("text"));
     insta::assert_snapshot!("mermaid", subject.mermaid(&path).expect("a diagram"));
-    insta::assert_snapshot!("yaml", show::yaml(subject.as_ref(), &path, "T1").expect("a trace"));
+    insta::assert_snapshot!("yaml", trace::yaml(subject.as_ref(), &path, "T1").expect("a trace"));
 }
 
 #[test]

@@ -4,15 +4,15 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
+use fencepost_core::engine::keys::text;
+use fencepost_core::engine::limits::{Cut, Limits, Progress};
+use fencepost_core::engine::simulate::Random;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::variants::history::history;
-use fencepost_model::check::Options;
-use fencepost_model::check::plan::{Item, execute};
-use fencepost_model::check::progress::Watcher;
-use fencepost_model::engine::keys::text;
-use fencepost_model::engine::limits::{Cut, Limits, Progress};
-use fencepost_model::engine::simulate::Random;
-use fencepost_model::registry::Registry;
-use fencepost_model::registry::custom::Question;
+use fencepost_model::testing::check::Options;
+use fencepost_model::testing::check::Watcher;
+use fencepost_model::testing::check::{Item, execute};
 use serde_json::{Value, json};
 
 use crate::program::Folder;

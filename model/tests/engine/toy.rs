@@ -10,14 +10,14 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use fencepost_fixtures::fencing::{Configure, Operation, State as TraceState};
-use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Protocol as TraceProtocol, Step, TraceId};
-use fencepost_fixtures::{Document, KafkaError, Trace};
-use fencepost_model::engine::protocol::{
+use fencepost_core::engine::protocol::{
     Aim, Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk, Walks,
 };
-use fencepost_model::engine::world::{Action, ActionOf, Envelope, World, WorldState};
-use fencepost_model::registry::Registry;
+use fencepost_core::engine::world::{Action, ActionOf, Envelope, World, WorldState};
+use fencepost_core::registry::Registry;
+use fencepost_fixtures::fencing::{Configure, GroupType, Operation, State as TraceState};
+use fencepost_fixtures::trace::{Behaviour, Body, Header, Origin, Protocol as TraceProtocol, Step, TraceId};
+use fencepost_fixtures::{Document, KafkaError, Trace};
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out, model_timeout};
 
@@ -387,9 +387,9 @@ fn document<P: Protocol>(header: Header, world: &World<P>, walk: &Walk<P>) -> Do
                 assignment_interval_ms: None,
                 max_size: None,
                 replication: None,
-                downgrades: None,
-                group_type: Default::default(),
-                transaction_protocol: Default::default(),
+                downgrades: false,
+                group_type: GroupType::default(),
+                transaction_protocol: None,
             },
             setup: Vec::new(),
             start: TraceState::default(),

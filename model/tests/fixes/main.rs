@@ -9,8 +9,8 @@ mod rules;
 
 use std::sync::LazyLock;
 
-use fencepost_model::engine::comparison::{Graph, Harmful, compare};
-use fencepost_model::registry::Registry;
+use fencepost_core::engine::comparison::{Graph, Harmful, compare};
+use fencepost_core::registry::Registry;
 
 use self::bounds::{Bounds, Size};
 use self::rules::Fix;

@@ -1,8 +1,8 @@
 //! The fixes that have a rule.
 
-use fencepost_model::engine::keys::text;
-use fencepost_model::findings::Finding;
-use fencepost_model::registry::custom::Question;
+use fencepost_core::engine::keys::text;
+use fencepost_core::findings::Finding;
+use fencepost_core::registry::custom::Question;
 
 use crate::{MODELS, REGISTRY};
 
@@ -28,12 +28,12 @@ fn joined((key, value): (&str, &str)) -> String {
 
 /// The rule that does what a finding's patch does.
 pub(crate) fn patch_rule(finding: &Finding) -> Option<String> {
-    finding.notes.patch_rule.or(finding.notes.rule).map(joined)
+    finding.patch_rule.or(finding.rule).map(joined)
 }
 
 fn needs(finding: &Finding) -> Vec<String> {
-    let needed = finding.notes.patch_needs.iter().flat_map(|patch| {
-        let other = Finding::all().find(|other| other.notes.patch == Some(patch)).expect("a finding has this patch");
+    let needed = finding.patch_needs.iter().flat_map(|patch| {
+        let other = Finding::all().find(|other| other.patch == Some(patch)).expect("a finding has this patch");
         patch_rule(other).into_iter().chain(needs(other))
     });
     needed.collect()
@@ -45,7 +45,7 @@ impl Fix {
         let kafka = rules_of(model, "latest");
         let mut fixes = Vec::new();
         for finding in Finding::all() {
-            let own = [finding.notes.rule, finding.notes.patch_rule].into_iter().flatten();
+            let own = [finding.rule, finding.patch_rule].into_iter().flatten();
             let known = own.filter(|(key, _)| kafka.iter().any(|rule| rule.starts_with(&format!("{key}="))));
             fixes.extend(known.map(|rule| Self { rule: joined(rule), needs: needs(finding), has_finding: true }));
         }
@@ -68,7 +68,7 @@ impl Fix {
 #[test]
 fn the_rule_of_every_finding_is_compared() {
     for finding in Finding::all() {
-        let (model, Some(rule)) = (finding.notes.protocol, patch_rule(finding)) else { continue };
+        let (model, Some(rule)) = (finding.protocol, patch_rule(finding)) else { continue };
         assert!(MODELS.contains(&model) && Fix::all(model).iter().any(|fix| fix.rule == rule), "{}", finding.name);
     }
 }

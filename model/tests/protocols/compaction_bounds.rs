@@ -1,16 +1,16 @@
 //! Combinations of bounds that no named configuration has.
 
+use fencepost_core::engine::protocol::{Exported as _, Protocol as _};
+use fencepost_core::engine::world::{Action, ActionOf, World, WorldState};
+use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation, Setting};
+use fencepost_core::protocols::compaction::configurations::{ORACLE, rules};
+use fencepost_core::protocols::compaction::labels::Trail;
+use fencepost_core::protocols::compaction::message::{Msg, Timer};
+use fencepost_core::protocols::compaction::mutant::Mutant;
+use fencepost_core::protocols::compaction::recovery::Moment;
+use fencepost_core::protocols::compaction::{Compaction, export};
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
-use fencepost_model::engine::protocol::{Exported as _, Protocol as _};
-use fencepost_model::engine::world::{Action, ActionOf, World, WorldState};
-use fencepost_model::protocols::compaction::bounds::{Bounds, Isolation, Setting};
-use fencepost_model::protocols::compaction::configurations::{ORACLE, rules};
-use fencepost_model::protocols::compaction::labels::Trail;
-use fencepost_model::protocols::compaction::message::{Msg, Timer};
-use fencepost_model::protocols::compaction::mutant::Mutant;
-use fencepost_model::protocols::compaction::recovery::Moment;
-use fencepost_model::protocols::compaction::{Compaction, export};
 use stateright::Model as _;
 
 const VALUE: Timer = Timer::Write { producer: 0, key: 0, tombstone: false };
@@ -152,9 +152,8 @@ fn the_model_passes_the_traces_of_truncations_restarts_and_deleted_records() {
         "snapshot-at-the-log-start-is-not-loaded",
         "truncation-inside-a-batch",
     ] {
-        let id = format!("compaction/regression/{name}").parse().unwrap();
-        let Document::Compaction(Trace { header, body: Body::Behaviour(behaviour) }) =
-            corpus::find(&id).unwrap().document
+        let id = format!("compaction/regression/{name}");
+        let Document::Compaction(Trace { header, body: Body::Behaviour(behaviour) }) = corpus::find(&id).unwrap()
         else {
             panic!("{name} is not a compaction behaviour");
         };

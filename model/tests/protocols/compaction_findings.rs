@@ -3,12 +3,12 @@
 //! The tests check the first dirty offset, the first uncleanable offset, the offset cleaned to, and the remaining
 //! records.
 
-use fencepost_model::compaction::words;
-use fencepost_model::protocols::compaction::batch::NONE;
-use fencepost_model::protocols::compaction::bounds::{Bounds, Isolation, Setting};
-use fencepost_model::protocols::compaction::broker::Broker;
-use fencepost_model::protocols::compaction::labels::Trail;
-use fencepost_model::protocols::compaction::message::{Msg, Timer};
+use fencepost_core::protocols::compaction::batch::NONE;
+use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation, Setting};
+use fencepost_core::protocols::compaction::broker::Broker;
+use fencepost_core::protocols::compaction::display::text as words;
+use fencepost_core::protocols::compaction::labels::Trail;
+use fencepost_core::protocols::compaction::message::{Msg, Timer};
 
 struct Log {
     setting: Setting,

@@ -1,15 +1,15 @@
 //! Tests combinations of consumer bounds that no registered configuration has. Each scripted run of the model must give
 //! the steps of a trace in `fixtures/written`, which fencepost's reference implementation also replays.
 
+use fencepost_core::engine::protocol::Exported;
+use fencepost_core::engine::world::World;
+use fencepost_core::protocols::consumer::Consumer;
+use fencepost_core::protocols::consumer::bounds::{Bounds, Commits, Start};
+use fencepost_core::protocols::consumer::export::steps::{Choice, Rendering};
+use fencepost_core::protocols::consumer::message::{CLUSTER, CONSUMER, Heard, Spec, Target, Timer};
 use fencepost_fixtures::trace::Trace;
 use fencepost_fixtures::trace::{Header, Origin};
 use fencepost_fixtures::{Document, corpus};
-use fencepost_model::engine::protocol::Exported;
-use fencepost_model::engine::world::World;
-use fencepost_model::protocols::consumer::Consumer;
-use fencepost_model::protocols::consumer::bounds::{Bounds, Commits, Start};
-use fencepost_model::protocols::consumer::export::steps::{Choice, Rendering};
-use fencepost_model::protocols::consumer::message::{CLUSTER, CONSUMER, Heard, Spec, Target, Timer};
 use stateright::Model;
 
 /// Broker A has two records, which the consumer has read. Brokers B and C have only the first.
@@ -79,8 +79,8 @@ fn assert_gives(id: &str, variant: &'static str, bounds: Bounds, script: &str) {
         walk.push((std::mem::replace(&mut state, next), Some(action)));
     }
     walk.push((state, None));
-    let id = format!("consumer/{id}").parse().expect("a valid id");
-    let written = corpus::find(&id).expect("a written trace").document;
+    let id = format!("consumer/{id}");
+    let written = corpus::find(&id).expect("a written trace");
     let configuration = format!("consumer/{variant}/script");
     let origin = Origin::Simulation { configuration, seed: 0, behaviour: 0, path: String::new() };
     let made = Consumer::trace(Header { origin, ..written.header().clone() }, None, &world, &walk).expect("a trace");

@@ -1,12 +1,12 @@
 //! Tests that `export` writes a trace for every violation that the expected results in `model/matrix` list for fencing.
 
+use fencepost_core::engine::protocol::{Aim, Catalogue as _};
+use fencepost_core::protocols::fencing::Fencing;
+use fencepost_core::protocols::fencing::configurations::rules;
+use fencepost_core::protocols::fencing::export::{ORACLE, meets};
+use fencepost_core::protocols::fencing::mutant::Mutant;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
-use fencepost_model::engine::protocol::{Aim, Catalogue as _};
-use fencepost_model::protocols::fencing::Fencing;
-use fencepost_model::protocols::fencing::configurations::rules;
-use fencepost_model::protocols::fencing::export::{ORACLE, meets};
-use fencepost_model::protocols::fencing::mutant::Mutant;
 
 /// Splits a configuration's name into `VARIANT[+MUTANT]` and the bounds.
 fn parts(configuration: &str) -> (&str, &str) {
@@ -22,8 +22,8 @@ fn is_shown_elsewhere(mutant: Mutant, property: &str) -> bool {
         (Mutant::UnknownAccepted, "S18") => "leave/dynamic",
         _ => return false,
     };
-    let fixture = corpus::find(&format!("fencing/{id}").parse().expect("an id")).expect("a trace");
-    let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = fixture.document else { return false };
+    let fixture = corpus::find(&format!("fencing/{id}")).expect("a trace");
+    let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = fixture else { return false };
     let fixed = rules(ORACLE).expect("the fixed variant");
     [Mutant::None, mutant].map(|mutant| meets(&behaviour, fixed, mutant)) == [Ok(true), Ok(false)]
 }
@@ -35,8 +35,8 @@ fn every_expected_violation_is_a_counterexample() {
     let shown = |rules: &str, property: &str| {
         goals.iter().any(|goal| {
             let holds = || {
-                let fixture = corpus::find(&goal.id).expect("the trace of a goal");
-                fixture.document.header().holds_for.iter().any(|variant| variant == rules)
+                let fixture = corpus::find(goal.id.as_str()).expect("the trace of a goal");
+                fixture.header().holds_for.iter().any(|variant| variant == rules)
             };
             // A trace also counts for the other variants that pass it. A mutant needs its own trace.
             let (own, _) = parts(&goal.configuration);

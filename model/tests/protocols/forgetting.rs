@@ -3,11 +3,11 @@
 
 use std::sync::LazyLock;
 
-use fencepost_model::engine::keys::text;
-use fencepost_model::engine::limits::{Limits, Silent};
-use fencepost_model::engine::survey::{Request, Strategy, Survey, ones};
-use fencepost_model::registry::custom::{Custom, Question};
-use fencepost_model::registry::{Registry, Subject};
+use fencepost_core::engine::keys::text;
+use fencepost_core::engine::limits::{Limits, Silent};
+use fencepost_core::engine::survey::{Request, Strategy, Survey, ones};
+use fencepost_core::registry::custom::{Custom, Question};
+use fencepost_core::registry::{Registry, Subject};
 use proptest::prelude::{ProptestConfig, any, prop, proptest};
 use proptest::sample::Index;
 

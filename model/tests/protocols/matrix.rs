@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use fencepost_model::matrix::Matrix;
-use fencepost_model::registry::Registry;
+use fencepost_core::registry::Registry;
+use fencepost_model::testing::Matrix;
 
 pub(crate) fn matrix(protocol: &str) -> Matrix {
     Matrix::read(Path::new("matrix"), protocol).expect("a matrix")

@@ -1,6 +1,6 @@
 //! Each protocol under a variant and bounds, without a mutant.
 
-use fencepost_model::protocols::{compaction, consumer, fencing, replication};
+use fencepost_core::protocols::{compaction, consumer, fencing, replication};
 
 pub(crate) fn fencing(variant: &str, bounds: fencing::bounds::Bounds) -> fencing::Fencing {
     let rules = fencing::configurations::rules(variant).expect("a variant");

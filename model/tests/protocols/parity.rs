@@ -2,18 +2,18 @@
 
 use std::collections::HashSet;
 
-use fencepost_model::engine::actors::actor_model;
-use fencepost_model::engine::parity::compare_path;
-use fencepost_model::engine::protocol::{Catalogue, Protocol};
-use fencepost_model::engine::simulate::random_path;
-use fencepost_model::engine::world::{Envelope, World};
-use fencepost_model::protocols::replication::Replication;
-use fencepost_model::protocols::replication::actors::Actors;
-use fencepost_model::protocols::replication::bounds::{Bounds, Metadata};
-use fencepost_model::protocols::replication::message::Msg;
-use fencepost_model::protocols::replication::rules::KAFKA;
-use fencepost_model::protocols::{compaction, consumer, fencing};
-use fencepost_model::registry::Registry;
+use fencepost_core::engine::actors::actor_model;
+use fencepost_core::engine::parity::compare_path;
+use fencepost_core::engine::protocol::{Catalogue, Protocol};
+use fencepost_core::engine::simulate::random_path;
+use fencepost_core::engine::world::{Envelope, World};
+use fencepost_core::protocols::replication::Replication;
+use fencepost_core::protocols::replication::actors::Actors;
+use fencepost_core::protocols::replication::bounds::{Bounds, Metadata};
+use fencepost_core::protocols::replication::message::Msg;
+use fencepost_core::protocols::replication::rules::KAFKA;
+use fencepost_core::protocols::{compaction, consumer, fencing};
+use fencepost_core::registry::Registry;
 use stateright::{Checker, Expectation, Model, Property};
 
 fn counts<M: Model>(checker: &impl Checker<M>) -> [usize; 3] {

@@ -4,12 +4,12 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::LazyLock;
 
-use fencepost_model::engine::keys::{About, text};
-use fencepost_model::engine::limits::{Limits, Silent};
-use fencepost_model::engine::protocol::Walks;
-use fencepost_model::engine::runs::Order;
-use fencepost_model::registry::Registry;
-use fencepost_model::registry::custom::{Custom, Question, QuestionError};
+use fencepost_core::engine::keys::{About, text};
+use fencepost_core::engine::limits::{Limits, Silent};
+use fencepost_core::engine::protocol::Walks;
+use fencepost_core::engine::runs::Order;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::custom::{Custom, Question, QuestionError};
 use proptest::prelude::*;
 use proptest::sample::Index;
 use serde_json::Value;
@@ -45,7 +45,7 @@ fn check(base: &str, changes: &[Change], seed: u64) {
     }
     let name = current.subject.name();
     assert_eq!(values(&custom(name).expect(name).bounds), values(&current.bounds));
-    let with_walks = |walks| current.subject.with_walks(name.to_owned(), walks).expect(name);
+    let with_walks = |walks| current.subject.with_walks(name.to_owned(), walks);
     let sampled = with_walks(Some(Walks { seed, number: 3, steps: 200 }));
     let walk = || sampled.count(Order::BreadthFirst, 1, &Limits::default(), &Silent);
     assert!(catch_unwind(AssertUnwindSafe(walk)).is_ok(), "{name}");

@@ -1,14 +1,14 @@
 //! Cases of replication that only arise outside the named bounds.
 
+use fencepost_core::engine::world::{Action, World};
+use fencepost_core::protocols::replication::Replication;
+use fencepost_core::protocols::replication::bounds::{Bounds, Setting, Start};
+use fencepost_core::protocols::replication::broker::Broker;
+use fencepost_core::protocols::replication::controller::Controller;
+use fencepost_core::protocols::replication::export::steps::Rendering;
+use fencepost_core::protocols::replication::log::{Log, Record, UNDEFINED};
+use fencepost_core::protocols::replication::message::{Msg, Sent, Timer};
 use fencepost_fixtures::replication::{Acks, Operation, Setup};
-use fencepost_model::engine::world::{Action, World};
-use fencepost_model::protocols::replication::Replication;
-use fencepost_model::protocols::replication::bounds::{Bounds, Setting, Start};
-use fencepost_model::protocols::replication::broker::Broker;
-use fencepost_model::protocols::replication::controller::Controller;
-use fencepost_model::protocols::replication::export::steps::Rendering;
-use fencepost_model::protocols::replication::log::{Log, Record, UNDEFINED};
-use fencepost_model::protocols::replication::message::{Msg, Sent, Timer};
 
 use crate::models::replication;
 

@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
-use fencepost_model::engine::protocol::{Catalogue, Protocol};
-use fencepost_model::engine::world::{Action, World};
-use fencepost_model::protocols::{compaction, consumer, fencing, replication};
+use fencepost_core::engine::protocol::{Catalogue, Protocol};
+use fencepost_core::engine::world::{Action, World};
+use fencepost_core::protocols::{compaction, consumer, fencing, replication};
 use stateright::Model;
 
 use crate::models;

@@ -7,17 +7,17 @@
 use std::collections::HashSet;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
-use fencepost_model::engine::limits::{Limits, Silent};
-use fencepost_model::engine::protocol::Catalogue;
-use fencepost_model::engine::runs::Order;
-use fencepost_model::engine::search::{Number, Visit, search};
-use fencepost_model::engine::world::{World, WorldState};
-use fencepost_model::matrix::Row;
-use fencepost_model::protocols::tla::async_isr::AsyncIsr;
-use fencepost_model::protocols::tla::state::{Id, ROOM, Record, Replica, State};
-use fencepost_model::protocols::tla::variants::Replication;
-use fencepost_model::protocols::tla::{Module, Tla};
-use fencepost_model::registry::Registry;
+use fencepost_core::engine::limits::{Limits, Silent};
+use fencepost_core::engine::protocol::Catalogue;
+use fencepost_core::engine::runs::Order;
+use fencepost_core::engine::search::{Number, Visit, search};
+use fencepost_core::engine::world::{World, WorldState};
+use fencepost_core::protocols::tla::async_isr::AsyncIsr;
+use fencepost_core::protocols::tla::state::{Id, ROOM, Record, Replica, State};
+use fencepost_core::protocols::tla::variants::Replication;
+use fencepost_core::protocols::tla::{Module, Tla};
+use fencepost_core::registry::Registry;
+use fencepost_model::testing::Row;
 
 /// The result of an exhaustive search: the configuration, distinct states, generated states, and depth in states.
 type Counted = (&'static str, u64, u64, u64);

@@ -1,13 +1,13 @@
 //! Tests the models against the traces in `fixtures/written` that settled a disagreement between a model and
 //! fencepost's reference implementation.
 
+use fencepost_core::protocols::compaction::{self, mutant::Mutant};
+use fencepost_core::registry::Registry;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
-use fencepost_model::protocols::compaction::{self, mutant::Mutant};
-use fencepost_model::registry::Registry;
 
 fn trace(id: &str) -> Document {
-    corpus::find(&id.parse().expect("a valid id")).expect("a trace of the corpus").document
+    corpus::find(id).expect("a trace of the corpus")
 }
 
 #[test]

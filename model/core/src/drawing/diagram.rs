@@ -20,7 +20,6 @@ pub fn mermaid<P: Protocol>(protocol: &P, walk: &Walk<P>) -> String {
 
 /// Where a state violates several properties, these images explain `focus`.
 impl Story {
-    #[doc(hidden)]
     #[must_use]
     pub fn svg(&self, focus: Option<&str>) -> String {
         let mut canvas = Canvas::default();

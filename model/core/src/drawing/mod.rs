@@ -1,6 +1,5 @@
 //! Draws a path of any protocol, as SVG, as Mermaid, or as the data of a web page.
 
-#[doc(hidden)]
 pub mod canvas;
 pub mod diagram;
 mod picture;

@@ -122,7 +122,6 @@ struct Context<'a> {
 impl Story {
     /// The data of a page. `other` is the run with or without the fix, whose differences are marked at the steps that
     /// are `compared`. Where a step violates several properties, it explains `focus`.
-    #[doc(hidden)]
     #[must_use]
     pub fn sheet(&self, focus: &str, other: Option<&Self>, compared: &dyn Fn(usize) -> bool) -> impl Serialize + use<> {
         let scenes = || [self].into_iter().chain(other).flat_map(|story| &story.frames).map(|frame| &frame.scene);

@@ -26,7 +26,6 @@ const STATES_BETWEEN_LIMITS: usize = 4096;
 const EVERYTHING: Facts = Facts { failed: u64::MAX, applied: u64::MAX };
 
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct FailedAssertion {
     /// Empty if the panic did not come from a path.
     pub configuration: String,

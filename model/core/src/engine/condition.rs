@@ -9,7 +9,6 @@ use super::world::{World, WorldState};
 type Test<P> = fn(&World<P>, &WorldState<P>) -> bool;
 
 /// An assumption of some properties that an event, such as an unclean election, has not happened.
-#[non_exhaustive]
 pub struct Condition<P: Protocol> {
     pub(crate) scope: ConditionScope,
     pub(crate) is_left: fn(&World<P>, &WorldState<P>) -> bool,
@@ -17,7 +16,6 @@ pub struct Condition<P: Protocol> {
 
 /// Where a condition switches properties off, and which ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ConditionScope {
     /// Completes "not checked ...", for example "after an unclean election".
     pub outside: &'static str,

@@ -13,7 +13,6 @@ use super::limits::Cut;
 /// The usual duration of each kind of work.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[expect(clippy::exhaustive_structs, reason = "hidden")]
 pub struct Prices {
     /// A successor that the explicit search generates.
     pub successor_ns: u64,

@@ -174,7 +174,6 @@ impl<P: Protocol> Events<P> {
 
     /// The events of one step, one bit each.
     #[inline]
-    #[doc(hidden)]
     pub fn of_step(&self, model: &P, before: &P::ActorState, action: &ActionOf<P>, after: &P::ActorState) -> u64 {
         (self.in_step)(model, before, action, after)
     }

@@ -111,7 +111,6 @@ pub(crate) fn steps<P: Protocol>(world: &World<P>, start: &WorldState<P>) -> Ste
 
 /// The result of some fair runs.
 #[derive(Default)]
-#[non_exhaustive]
 pub struct Runs {
     pub decided: u64,
     /// For each goal that a run did not meet, the shortest path to the start of such a run.
@@ -141,7 +140,6 @@ pub(crate) fn sample<P: Protocol>(world: &World<P>, walks: &[Indices], random: &
 
 /// A fair run that does not meet a goal.
 #[derive(serde::Serialize)]
-#[non_exhaustive]
 pub struct Stall {
     pub goal: &'static str,
     pub rounds: usize,

@@ -9,7 +9,6 @@ use super::events::Fault;
 
 /// A budget that never runs out, as a model stores it and as users write it.
 pub(crate) const ANY: u8 = u8::MAX;
-#[doc(hidden)]
 pub const ANY_NAME: &str = "any";
 
 /// Converts the value of a Kafka setting to a value of the corresponding bound, given the bound's current value.
@@ -18,7 +17,6 @@ type Translate = fn(&str, &Value) -> String;
 type Store<'a> = Box<dyn FnMut(&str) -> Option<()> + 'a>;
 
 /// A bound that users can set by name, with access to the field that stores it.
-#[non_exhaustive]
 pub struct Key<'a> {
     pub(crate) about: About,
     pub(crate) store: Store<'a>,
@@ -26,7 +24,6 @@ pub struct Key<'a> {
 
 /// The description of a bound that users can set by name.
 #[derive(Clone)]
-#[doc(hidden)]
 pub struct About {
     pub name: String,
     pub kafka_name: Option<(&'static str, Translate)>,
@@ -61,7 +58,6 @@ impl About {
 }
 
 /// A value as it is written on the command line.
-#[doc(hidden)]
 pub fn text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
@@ -72,7 +68,6 @@ pub fn text(value: &Value) -> String {
 }
 
 /// False for 0, `false`, `none`, and a list that has nothing else.
-#[doc(hidden)]
 #[must_use]
 pub fn is_on(value: &Value) -> bool {
     !text(value).split(',').all(|part| matches!(part, "0" | "false" | "none"))

@@ -22,7 +22,6 @@ const INTERVAL: Duration = Duration::from_millis(50);
 /// The reason why a search stopped before it was complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Cut {
     /// The user pressed Ctrl-C.
     Interrupted,
@@ -50,7 +49,6 @@ impl fmt::Display for Cut {
 
 /// The resource limits of a command, and the flag that Ctrl-C sets. `None` means no limit.
 #[derive(Clone, Debug, Default)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Limits {
     /// The signal handler sets this flag on Ctrl-C.
     pub interrupted: Arc<AtomicBool>,
@@ -73,7 +71,6 @@ impl Limits {
     }
 
     /// Checks only the signal, the clock and the counted work, which is cheap.
-    #[doc(hidden)]
     #[must_use]
     pub fn stopped(&self) -> Option<Cut> {
         if self.interrupted.load(Ordering::Relaxed) {
@@ -113,7 +110,6 @@ fn status_bytes(key: &str) -> Option<u64> {
 
 /// The counters of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Progress {
     /// The number of distinct states found.
     pub unique: u64,
@@ -136,7 +132,6 @@ pub trait Observer: Sync {
     }
 
     /// Like [`Self::violation`], for a random walk beside the search. That call follows if the search gets far enough.
-    #[doc(hidden)]
     fn sampled_violation(&self, property: usize, path: &Indices) {
         let _ = (property, path);
     }
@@ -144,7 +139,6 @@ pub trait Observer: Sync {
 
 /// An [`Observer`] that ignores all progress.
 #[derive(Clone, Copy, Debug)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Silent;
 
 impl Observer for Silent {

@@ -24,7 +24,6 @@ type ReferenceAction<P> = ActorModelAction<<P as Protocol>::Msg, <P as Protocol>
 
 /// The state counts on which both models agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Counts {
     /// The number of distinct states.
     pub unique: usize,
@@ -103,7 +102,6 @@ fn side_by_side<P: Protocol>(world: &World<P>, reference: &Reference<P>) -> Resu
 }
 
 /// Follows a path in the checker's model and in [`actor_model`]. The error describes the first difference.
-#[doc(hidden)]
 pub fn compare_path<P: Protocol>(protocol: &P, path: &Indices) -> Result<(), String> {
     let (world, model) = (World::new(protocol.clone()), actor_model(protocol).map_err(|error| error.to_string())?);
     let (mut ours, mut theirs) = (world.initial(), model.init_states().remove(0));

@@ -14,7 +14,6 @@ use crate::engine::world::{ActionOf, World, WorldState};
 
 /// A path as the index of an initial state followed by action indices. Its text form is `0/0/3`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Indices(pub Vec<usize>);
 
 /// The maximum number of steps in a parsed path. A longer path indicates a corrupt file.
@@ -59,7 +58,6 @@ impl FromStr for Indices {
 
 /// An error from parsing a path or following it in a model.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum PathError {
     /// The text is not a list of numbers separated by `/`, or is too long.
     #[error("`{0}` is not a path; write indices, as in 0/0/3")]

@@ -19,7 +19,6 @@ use crate::engine::world::World;
 
 /// The time and memory that a search used.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Cost {
     /// The elapsed wall-clock time, in seconds.
     pub seconds: f64,
@@ -35,7 +34,6 @@ impl Cost {
 
 /// The result of a search that counts the states and checks all properties.
 #[derive(Clone, Debug, PartialEq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Counted {
     /// The state counts and the depth.
     pub progress: Progress,
@@ -54,7 +52,6 @@ pub struct Counted {
 
 /// The search order of [`count`]. Both orders give the same numbers of unique and generated states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Order {
     /// Depth-first, which `check --engine stateright` uses.
     DepthFirst,
@@ -99,7 +96,6 @@ pub fn count<P: Protocol>(
 
 /// The result of a search for the shortest violation of one property.
 #[derive(Clone, Debug, PartialEq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Shortest {
     /// The shortest path to a violating state. `None` if the property holds, or if the search stopped before it found
     /// one.

@@ -23,7 +23,6 @@ pub struct Scene {
     pub(crate) targets: Vec<String>,
     /// The harm that this step does after an earlier state has violated the property with this id.
     pub(crate) outcomes: Vec<(&'static str, Harm)>,
-    #[doc(hidden)]
     pub events: Vec<Event>,
 }
 
@@ -72,7 +71,6 @@ impl Scene {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct Event {
     pub text: String,
     /// The lane that an output comes from, if it is not the step's.
@@ -82,7 +80,6 @@ pub struct Event {
 
 /// One actor in a [`Scene`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Row {
     pub(crate) name: String,
     /// Named values, such as the leader epoch.
@@ -199,7 +196,6 @@ impl Cell {
 /// A violation in concrete values.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Harm {
-    #[doc(hidden)]
     pub text: String,
     /// The cells that break the property: a row's name, a column and a short label.
     pub(crate) marks: Vec<(String, u8, String)>,

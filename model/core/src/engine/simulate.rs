@@ -31,13 +31,11 @@ impl Random {
     }
 
     /// Returns a random index below `among`, or `None` if `among` is 0.
-    #[doc(hidden)]
     pub fn choose(&mut self, among: usize) -> Option<usize> {
         (among > 0).then(|| self.below(among))
     }
 
     /// Panics if `items` is empty.
-    #[doc(hidden)]
     pub fn pick<'a, T>(&mut self, items: &'a [T]) -> &'a T {
         &items[self.below(items.len())]
     }

@@ -25,7 +25,6 @@ const FAULT_WEIGHTS: [usize; 5] = [300, 100, 30, 10, 3];
 
 /// The result of some walks.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct Sample {
     pub walks: u64,
     /// The preconditions that some state met and the conditions that it left, among those that were asked for.

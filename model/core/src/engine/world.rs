@@ -44,7 +44,6 @@ pub(crate) fn index_of(id: Id) -> u8 {
 
 /// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Envelope<M> {
     /// The index of the sending actor.
     pub src: u8,
@@ -60,7 +59,6 @@ pub type Network<M> = SmallVec<[Envelope<M>; 6]>;
 /// The state of the whole system: all actors and the network.
 #[derive(Serialize, Deserialize)]
 #[serde(bound = "")]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct WorldState<P: Protocol> {
     /// The local states of the actors, packed by the protocol.
     pub actors: P::Actors,
@@ -108,7 +106,6 @@ impl<P: Protocol> fmt::Debug for WorldState<P> {
 
 /// One step of the system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Action<M, T> {
     /// The network drops a message.
     Drop(Envelope<M>),
@@ -120,7 +117,6 @@ pub enum Action<M, T> {
 
 impl<M, T> Action<M, T> {
     /// The actor that receives the message or owns the timer.
-    #[doc(hidden)]
     pub fn actor(&self) -> u8 {
         let (Self::Drop(Envelope { dst: id, .. }) | Self::Deliver(Envelope { dst: id, .. }) | Self::Timeout(id, _)) =
             self;
@@ -133,7 +129,6 @@ pub type ActionOf<P> = Action<<P as Protocol>::Msg, <P as Protocol>::Timer>;
 
 /// The stop flag and the results of a search, shared with the thread that enforces its limits.
 #[derive(Debug, Default)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Control {
     /// Stops the search: once it is set, no state is expanded. The search is then reported as cut short.
     pub stop: AtomicBool,
@@ -149,7 +144,6 @@ pub struct Control {
 
 /// A protocol's actors and their network, as a Stateright model.
 #[derive(Clone)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct World<P: Protocol> {
     /// The protocol with its variant, mutant and bounds.
     pub protocol: P,

@@ -8,7 +8,6 @@ use crate::engine::distributed::fingerprint::Fingerprint;
 
 /// The parts of `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`. A missing part is empty.
 #[derive(Clone, Copy)]
-#[expect(clippy::exhaustive_structs, reason = "hidden")]
 pub struct Name<'a> {
     pub protocol: &'a str,
     pub variant: &'a str,
@@ -47,7 +46,6 @@ pub fn trace_id_prefix(name: &str) -> String {
 /// The error for a name that does not exist, with suggestions.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("there is no {what} `{name}`{}", nearest_text(nearest))]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct UnknownName {
     /// The kind of name, such as `configuration` or `property`.
     pub what: &'static str,

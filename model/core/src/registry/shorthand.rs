@@ -11,7 +11,6 @@ use crate::engine::protocol::Tier;
 use crate::findings::Finding;
 
 /// The variant with this name, or the one that is closest to this release.
-#[doc(hidden)]
 #[must_use]
 pub fn variant_of_release(protocol: &str, name: &str) -> Option<&'static str> {
     let variants = (Shipped::named(protocol)?.variants)();
@@ -21,7 +20,6 @@ pub fn variant_of_release(protocol: &str, name: &str) -> Option<&'static str> {
 
 /// What a glob selects.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct Expanded {
     /// Globs over the registered configurations.
     pub globs: Vec<String>,
@@ -33,21 +31,18 @@ pub struct Expanded {
 
 impl Registry {
     /// The finding with this name, if its configuration is registered.
-    #[doc(hidden)]
     #[must_use]
     pub fn finding(&self, name: &str) -> Option<&'static Finding> {
         Finding::named(name).filter(|finding| self.subjects().any(|subject| subject.name() == finding.configuration))
     }
 
     /// Replaces the name of a finding by that of its configuration.
-    #[doc(hidden)]
     #[must_use]
     pub fn unaliased<'a>(&self, name: &'a str) -> &'a str {
         self.finding(name).map_or(name, |finding| finding.configuration)
     }
 
     /// Replaces a release, or `fixed`, in a glob by each protocol's variant. Any other glob stays as it is.
-    #[doc(hidden)]
     #[must_use]
     pub fn expand(&self, glob: &str) -> Vec<String> {
         let mut parts = glob.splitn(3, '/');
@@ -72,7 +67,6 @@ impl Registry {
     ///
     /// Those have the bounds that the variant is checked with, and the bounds that show the release's bugs. Of the former,
     /// the large ones need `all`.
-    #[doc(hidden)]
     #[must_use]
     pub fn expand_releases(&self, glob: &str, all: bool) -> Expanded {
         let mut parts = glob.splitn(3, '/');
@@ -113,7 +107,6 @@ impl Registry {
     }
 
     /// Completes `PROTOCOL/VARIANT[+MUTANT]` with the bounds from which a hunt starts.
-    #[doc(hidden)]
     pub fn least_bounds(&self, design: &str) -> Result<String, QuestionError> {
         let Some((protocol, _)) = design.split_once('/').filter(|(_, rest)| !rest.contains('/')) else {
             return Err(QuestionError::Invalid(format!(

@@ -33,7 +33,6 @@ use crate::engine::swarm::Sample;
 
 /// The description of a property, for reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Property {
     /// The property's id in the specification, such as `S3`.
     pub id: &'static str,
@@ -196,7 +195,6 @@ pub trait Subject: Send + Sync {
 
 impl dyn Subject + '_ {
     /// The index of the property with this id or name. Letter case matters only between ids that differ in nothing else.
-    #[doc(hidden)]
     pub fn find_property(&self, text: &str) -> Result<usize, UnknownName> {
         let known: Vec<_> =
             self.properties().iter().map(|property| [property.id, self.property_name(property.id)]).collect();
@@ -207,7 +205,6 @@ impl dyn Subject + '_ {
     }
 
     /// A property as people read it: `no-acked-record-lost (P1d)`.
-    #[doc(hidden)]
     pub fn property_title(&self, id: &str) -> String {
         let property = self.properties().into_iter().find(|property| property.id == id);
         match property.map(|property| self.property_name(property.id)) {
@@ -219,7 +216,6 @@ impl dyn Subject + '_ {
 
 /// An error from converting a path into a trace.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum RenderError {
     /// The path is not valid in the model.
     #[error(transparent)]

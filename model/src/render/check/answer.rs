@@ -1,5 +1,6 @@
 //! One answer per question: its verdict, its design, what was covered, and the most harmful counterexample with its cause.
 
+use fencepost_core::registry::Registry;
 use fencepost_fixtures::program::ledger::Conclusion;
 use fencepost_fixtures::program::printable;
 
@@ -9,7 +10,6 @@ use super::first_of;
 use crate::cause::{Diagnosis, Length, harm_rank};
 use crate::check::outcome::{FEW, Outcome, Run};
 use crate::check::verdict::{self, Verdict};
-use crate::registry::Registry;
 use crate::render::steps::counted;
 use crate::route::{not_tried, tried};
 

@@ -2,6 +2,11 @@
 
 use std::fmt::Write;
 
+use fencepost_core::drawing::canvas::wrap;
+use fencepost_core::engine::keys::text;
+use fencepost_core::registry::Property;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::{IndexMap, IndexSet};
 
@@ -11,11 +16,6 @@ use crate::cause::rejected_in;
 use crate::check::outcome::{Outcome, Run};
 use crate::check::scope::Standing;
 use crate::check::verdict::Verdict;
-use crate::drawing::canvas::wrap;
-use crate::engine::keys::text;
-use crate::registry::Property;
-use crate::registry::names::Name;
-use crate::registry::shipped::Shipped;
 
 /// The width of the column of properties.
 const FIRST: usize = 35;

@@ -2,13 +2,14 @@
 
 use std::fmt::Write;
 
+use fencepost_core::drawing::canvas::wrap;
+use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::story::Story;
+use fencepost_core::registry::{Registry, Subject};
+
 use super::markdown::{code_block, escaped};
 use super::{COLUMNS, paragraph};
 use crate::cause::{Diagnosis, Mistake, Told};
-use crate::drawing::canvas::wrap;
-use crate::engine::path::Indices;
-use crate::engine::story::Story;
-use crate::registry::{Registry, Subject};
 use crate::route::mistake_in;
 
 pub(crate) struct Counterexample {

@@ -3,6 +3,11 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use fencepost_core::engine::keys::{is_on, text};
+use fencepost_core::engine::limits::Cut;
+use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::shipped::Shipped;
 use indexmap::{IndexMap, IndexSet};
 
 use super::paragraph;
@@ -13,14 +18,10 @@ use crate::check::outcome::{Outcome, Run};
 use crate::check::plan::Decider;
 use crate::check::story::Variation;
 use crate::check::verdict::{Answer, Verdict};
-use crate::engine::keys::{is_on, text};
-use crate::engine::limits::Cut;
 use crate::matrix::Matrix;
-use crate::registry::custom::Question;
-use crate::registry::names::Name;
-use crate::registry::shipped::Shipped;
 use crate::render::saved::Chosen;
 use crate::render::show;
+use crate::render::trace;
 
 /// The known causes that a report has explained, each with the violation that showed it.
 #[derive(Default)]
@@ -112,7 +113,7 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, arguments: &str, program: &
     let subject = run.subject.as_ref();
     let has_trace = |path| {
         let property = subject.properties().iter().map(|one| one.id).find(|id| *id == verdict.property);
-        show::yaml(subject, &path, &verdict.property).is_ok()
+        trace::yaml(subject, &path, &verdict.property).is_ok()
             || run.telling.is_some() && Chosen { subject, path: &path, property, title: None }.has_trace()
     };
     if path.is_some_and(has_trace) {

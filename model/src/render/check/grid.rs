@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use fencepost_core::registry::custom::Question;
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::IndexMap;
 
@@ -9,7 +10,6 @@ use super::comparison::{self, holds, violation};
 use super::{COLUMNS, first_of, hanging};
 use crate::cause::{Diagnosis, Length};
 use crate::check::outcome::{Outcome, Run};
-use crate::registry::custom::Question;
 use crate::render::scenario::quoted;
 use crate::route::{Column, inflected, label, not_tried};
 

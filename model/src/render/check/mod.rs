@@ -15,14 +15,14 @@ pub(crate) mod named;
 mod overview;
 pub(crate) mod scope;
 pub(crate) mod summary;
-pub mod table;
+pub(crate) mod table;
 
 /// The width of wrapped text.
 const COLUMNS: usize = 100;
 
 /// Wraps text, indented by two spaces.
 pub(crate) fn paragraph(text: &str) -> String {
-    format!("  {}\n", crate::drawing::canvas::wrap(text, COLUMNS - 2).join("\n  "))
+    format!("  {}\n", fencepost_core::drawing::canvas::wrap(text, COLUMNS - 2).join("\n  "))
 }
 
 /// Wraps text beside `start`, or below it if that leaves too little room.
@@ -31,7 +31,7 @@ pub(crate) fn hanging(start: &str, text: &str) -> String {
     if start.len() > DEEPEST {
         return format!("{}\n{}", start.trim_end(), hanging(&" ".repeat(9), text));
     }
-    let lines = crate::drawing::canvas::wrap(text, COLUMNS - start.len());
+    let lines = fencepost_core::drawing::canvas::wrap(text, COLUMNS - start.len());
     format!("{start}{}\n", lines.join(&format!("\n{}", " ".repeat(start.len()))))
 }
 

@@ -38,7 +38,7 @@ fn title(bug: &NamedBug) -> String {
             (bug.name(), format!("It is a known limit, which the {protocol} model shows."))
         }
         (Known::Finding(finding), (releases, _)) => {
-            let fixed = match finding.notes.fixed_in {
+            let fixed = match finding.fixed_in {
                 [] => "Kafka has not fixed it.".to_owned(),
                 releases => format!("Kafka has fixed it in {}.", releases.join(", ")),
             };

@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
+use fencepost_core::drawing::canvas::wrap;
+use fencepost_core::findings::FINDINGS;
+use fencepost_core::registry::names::Name;
+use fencepost_core::registry::shipped::Shipped;
 use indexmap::IndexMap;
 
 use super::{COLUMNS, wrapped};
 use crate::check::outcome::{Outcome, Run};
 use crate::check::verdict::{Answer, Verdict};
-use crate::drawing::canvas::wrap;
 use crate::embedded::MODELS;
-use crate::findings::FINDINGS;
-use crate::registry::names::Name;
-use crate::registry::shipped::Shipped;
 use crate::route::{Design, designs, kafka_bugs_named, releases_and_fix};
 
 /// Each protocol's bugs, if the check ran all their configurations.
@@ -76,7 +76,7 @@ pub(super) fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
     }
     let (all, caught) = (mutants.len(), mutants.values().filter(|is_caught| **is_caught).count());
     let mutants = if all == 0 { String::new() } else { format!("; {caught} of {all} mutants fail as expected") };
-    let is_shown = |run: &&Run, finding: &crate::findings::Finding| {
+    let is_shown = |run: &&Run, finding: &fencepost_core::findings::Finding| {
         finding.shows_in(run.subject.name()) && outcome.verdicts(run).iter().any(Verdict::is_violation)
     };
     let findings = FINDINGS.iter().filter(|finding| runs.iter().any(|run| is_shown(run, finding)));

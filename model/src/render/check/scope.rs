@@ -1,8 +1,9 @@
 //! Lists what a run did not establish.
 
+use fencepost_core::registry::Subject;
+
 use super::{paragraph, wrapped};
 use crate::check::scope::{Unchecked, Unviolated};
-use crate::registry::Subject;
 
 const INDENT: usize = 17;
 

@@ -2,6 +2,9 @@
 
 use std::fmt::Write;
 
+use fencepost_core::drawing::canvas::wrap;
+use fencepost_core::findings::FINDINGS;
+use fencepost_core::registry::Registry;
 use indexmap::IndexMap;
 
 use super::answer::{Answer, Caveat};
@@ -9,9 +12,6 @@ use super::table::{NOTABLE_COLLISIONS, notices, totals};
 use super::{COLUMNS, comparison, details, kip, named, overview, paragraph, wrapped};
 use crate::check::outcome::{FEW, Outcome, Run};
 use crate::check::progress::short;
-use crate::drawing::canvas::wrap;
-use crate::findings::FINDINGS;
-use crate::registry::Registry;
 use crate::route::{BugTable, Comparison, designs, why_untraced};
 
 /// The most lines about the configurations that have no answer of their own.

@@ -19,7 +19,7 @@ pub(super) const NOTABLE_COLLISIONS: f64 = 0.001;
 
 /// Formats a number with thousands separators, as in `128,883`.
 #[must_use]
-pub fn grouped(number: u64) -> String {
+pub(crate) fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
     for (place, digit) in digits.chars().enumerate() {
@@ -224,7 +224,7 @@ fn explain(text: &mut String, verdict: &Verdict, program: &str) {
 
 /// Formats steps as a numbered list, with continuation lines indented.
 #[must_use]
-pub fn numbered(steps: &[String]) -> String {
+pub(crate) fn numbered(steps: &[String]) -> String {
     let mut text = String::new();
     for (number, step) in steps.iter().enumerate() {
         for (place, line) in step.lines().enumerate() {

@@ -22,7 +22,6 @@ pub(crate) use self::walk::{graph_of, violates};
 
 /// When an event can occur. A race in the release can hide a harm that needs none, so a fix must pass with both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display)]
-#[non_exhaustive]
 pub enum Timing {
     /// Only while the system is at rest.
     #[strum(serialize = "without a race")]
@@ -34,7 +33,6 @@ pub enum Timing {
 
 /// How a fix is worse than the release. All but the first count only while the release violates no property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum Harm {
     #[error("loses a record that the release keeps")]
     Loses,
@@ -49,7 +47,6 @@ pub enum Harm {
 /// A harm, with the fewest events that lead to it.
 #[derive(Clone, Debug, thiserror::Error)]
 #[error("{harm} {timing}, after these events: {}", events.join("; "))]
-#[non_exhaustive]
 pub struct Harmful {
     pub harm: Harm,
     pub timing: Timing,

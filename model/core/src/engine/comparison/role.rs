@@ -2,7 +2,6 @@
 
 /// How a comparison treats a timer. A delivery is always due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Role {
     /// The system takes the step sooner or later, as it delivers a message. Each side has its own timing.
     Due,
@@ -14,7 +13,6 @@ pub enum Role {
 
 /// Something that users need from a system at rest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display, strum::VariantArray)]
-#[non_exhaustive]
 pub enum Service {
     #[strum(serialize = "a leader")]
     Leader,
@@ -28,7 +26,6 @@ pub enum Service {
 
 /// What a state means for users.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The acknowledged records that are lost, one bit each. A model may use one bit for all of them.
     pub(crate) lost: u8,

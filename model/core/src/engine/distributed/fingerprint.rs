@@ -74,7 +74,6 @@ impl Fingerprint for u128 {
 
 /// The size of the fingerprints in a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Width {
     /// 64 bits.
     #[default]

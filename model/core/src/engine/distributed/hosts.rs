@@ -18,7 +18,6 @@ const MAX_BYTES: u64 = 1 << 20;
 
 /// The addresses of one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Host {
     /// The advertised address, to which the other processes connect.
     pub address: String,
@@ -34,7 +33,6 @@ impl fmt::Display for Host {
 
 /// An error from reading a hosts file.
 #[derive(Debug, thiserror::Error)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum HostsError {
     /// The file could not be read.
     #[error("{}: {source}", path.display())]

@@ -12,7 +12,6 @@ use crate::engine::limits::Progress;
 
 /// A worker ended early because the stop flag was set. The code that set the flag records the reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Stopped;
 
 /// The progress of one worker.

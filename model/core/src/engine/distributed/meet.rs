@@ -29,7 +29,6 @@ const RETRY_BACKOFF: Duration = Duration::from_millis(50);
 
 /// The settings that must be equal in all processes of a search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Common {
     /// The number of workers per process.
     pub workers: usize,
@@ -58,7 +57,6 @@ struct Hello {
 
 /// An error during the startup handshake.
 #[derive(Debug, thiserror::Error)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum MeetError {
     /// This process cannot listen on its bind address.
     #[error("can't bind {address}: {source}")]

@@ -20,7 +20,6 @@ use super::live::{Live, Stopped};
 
 /// One worker's statistics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Share {
     /// The worker's index among the workers of all processes.
     pub worker: usize,
@@ -36,7 +35,6 @@ pub struct Share {
 
 /// The first violation of an `always` property, or the first example of a `sometimes` property.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct First {
     /// The number of steps from the initial state.
     pub depth: u32,
@@ -46,7 +44,6 @@ pub struct First {
 
 /// The result of a search. Every worker receives the same value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Explored {
     /// The statistics of each worker.
     pub shares: Vec<Share>,

@@ -25,7 +25,6 @@ pub type Task = Arc<dyn Fn(&mut Worker, &Live) -> Result<Explored, Stopped> + Se
 
 /// The processes and workers that share a search.
 #[derive(Clone, Debug)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Team {
     /// The number of workers per process.
     pub workers: usize,
@@ -67,7 +66,6 @@ pub trait Shown {
 
 /// The result of a finished task.
 #[derive(Clone, Debug, PartialEq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Done {
     /// The state counts and violations.
     pub explored: Explored,
@@ -77,7 +75,6 @@ pub struct Done {
 
 /// The result of [`run`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Ran {
     /// The finished tasks, in order.
     pub done: Vec<Done>,
@@ -87,7 +84,6 @@ pub struct Ran {
 
 /// A failure that leaves [`run`] without a result.
 #[derive(Debug, thiserror::Error)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum TeamError {
     /// The startup handshake failed.
     #[error(transparent)]

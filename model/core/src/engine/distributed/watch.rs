@@ -23,7 +23,6 @@ const GRACE: Duration = Duration::from_millis(700);
 const EXIT_DELAY: Duration = Duration::from_millis(300);
 
 /// The prefix of the message with which `timely` panics in a worker after a connection is lost.
-#[doc(hidden)]
 pub const ENGINE_QUEUE: &str = "MergeQueue";
 
 /// An event from a worker or a connection.

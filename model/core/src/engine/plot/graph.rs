@@ -6,7 +6,6 @@ use crate::engine::path::Indices;
 
 /// A path that follows the plot.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Run {
     pub path: Indices,
     /// For each line that the path reaches, the number of steps before it.

@@ -24,7 +24,6 @@ use super::world::{ActionOf, World, WorldState};
 
 /// A step of a model in the words of a story. `model/src/story/verbs.yaml` lists the verbs and their arguments.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Move {
     pub verb: &'static str,
     /// One word per argument of the verb. Several words for the same value are separated by `|`.
@@ -98,7 +97,6 @@ pub(crate) fn named(names: &[&str], arguments: &[&str]) -> Option<u8> {
 
 /// A line of a story.
 #[derive(Clone, Copy, Debug)]
-#[expect(clippy::exhaustive_structs, reason = "hidden")]
 pub struct Line<'a> {
     /// True if the system comes to rest before this line.
     pub waits: bool,
@@ -108,7 +106,6 @@ pub struct Line<'a> {
 
 /// What a step does before a certain line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "hidden")]
 pub enum Turn {
     Waits,
     Routine,
@@ -117,7 +114,6 @@ pub enum Turn {
 }
 
 /// A story as the search needs it.
-#[expect(clippy::exhaustive_structs, reason = "hidden")]
 pub struct Plot<'a> {
     /// The story's lines, and then one that releases everything.
     pub lines: Vec<Line<'a>>,

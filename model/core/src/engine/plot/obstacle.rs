@@ -7,7 +7,6 @@ use fencepost_fixtures::variants::KafkaRelease;
 
 /// What prevents a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "hidden")]
 pub enum By {
     /// This method of Kafka refuses the step.
     Check(&'static str),
@@ -21,7 +20,6 @@ pub enum By {
 
 /// A behaviour that the model has in every release, but Kafka only from a certain one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Since {
     pub release: &'static str,
     /// What the earlier releases did.
@@ -36,7 +34,6 @@ impl Since {
 
 /// Why a step does not happen in a state.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Obstacle {
     pub by: By,
     pub reason: String,

@@ -21,7 +21,6 @@ const STATES_PER_MEASUREMENT: usize = 4096;
 const RESERVED_BYTES_PER_NODE: u64 = 24;
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Played {
     pub counted: Counted,
     /// For each violated property, the shortest run that has the violation and tells as much of the story as any such run.
@@ -39,7 +38,6 @@ pub struct Played {
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Blocked {
     /// The index of the next line.
     pub position: usize,

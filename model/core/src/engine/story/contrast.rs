@@ -6,7 +6,6 @@ use crate::engine::scene::{Cell, Event, Row};
 impl Story {
     /// The step from which this path and `fixed` differ until this one violates `property`. An earlier difference that
     /// the two runs overcome did not cause the violation.
-    #[doc(hidden)]
     #[must_use]
     pub fn fork(&self, fixed: &Self, property: &str) -> Option<usize> {
         let end = self.verdict(property)?.since;
@@ -28,7 +27,6 @@ impl Story {
     }
 
     /// What `fixed` does differently at `step`, and its next other effect, as sentences.
-    #[doc(hidden)]
     #[must_use]
     pub fn instead(&self, fixed: &Self, step: usize) -> Option<String> {
         let next = (step + 1..fixed.frames.len()).find_map(|later| {
@@ -40,7 +38,6 @@ impl Story {
     }
 
     /// One sentence on how a step differs in `fixed`.
-    #[doc(hidden)]
     #[must_use]
     pub fn contrast(&self, fixed: &Self, step: usize) -> Option<String> {
         let (own, other) = (&self.frames[step], &fixed.frames[step]);

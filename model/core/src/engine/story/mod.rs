@@ -15,15 +15,12 @@ pub struct Story {
     /// The columns of the sequence diagram: the actors, between the outside parties that the path has.
     pub(crate) lanes: Vec<String>,
     /// The initial state, then one frame per step.
-    #[doc(hidden)]
     pub frames: Vec<Frame>,
-    #[doc(hidden)]
     pub messages: Vec<Message>,
 }
 
 /// A step and the state after it.
 #[derive(Debug, Default)]
-#[doc(hidden)]
 pub struct Frame {
     pub action: String,
     /// The lane of the actor that takes the step.
@@ -41,7 +38,6 @@ pub struct Frame {
 }
 
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct Message {
     pub(crate) src: usize,
     pub(crate) dst: usize,
@@ -56,8 +52,6 @@ pub struct Message {
 }
 
 #[derive(Clone, Debug)]
-#[doc(hidden)]
-#[non_exhaustive]
 pub struct Violation {
     pub id: &'static str,
     pub name: &'static str,
@@ -72,12 +66,9 @@ pub struct Violation {
 
 /// A counterexample's actions, repeated in the fixed variant.
 #[derive(Debug)]
-#[expect(clippy::exhaustive_structs, reason = "hidden")]
 pub struct FixedStory {
-    #[doc(hidden)]
     pub variant: &'static str,
     /// The repeated path. Its steps have the same numbers as the counterexample's.
-    #[doc(hidden)]
     pub story: Story,
 }
 
@@ -194,13 +185,11 @@ impl Story {
         self.frames.push(frame);
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn steps(&self) -> usize {
         self.frames.len() - 1
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn has_pictures(&self) -> bool {
         !self.frames[0].scene.rows.is_empty()
@@ -214,14 +203,12 @@ impl Story {
     }
 
     /// What a step changed, one line per replica or member. For step 0, this is the initial state.
-    #[doc(hidden)]
     #[must_use]
     pub fn changes(&self, step: usize) -> Vec<String> {
         changes(self.frames[..step].last().map_or(&Scene::default(), |frame| &frame.scene), &self.frames[step].scene)
     }
 
     /// The step in words. A message that was overtaken says when it was sent.
-    #[doc(hidden)]
     #[must_use]
     pub fn headline(&self, step: usize) -> String {
         let frame = &self.frames[step];
@@ -230,7 +217,6 @@ impl Story {
     }
 
     /// The messages that an actor sends by itself in this step. Its responses are shown when they arrive.
-    #[doc(hidden)]
     #[must_use]
     pub fn requests(&self, step: usize) -> Vec<String> {
         let sent = self.messages.iter().filter(|message| message.sent == step && self.frames[step].message.is_none());
@@ -260,7 +246,6 @@ impl Story {
     }
 
     /// The first violation of the property with this id, or its outcome if the path goes on to show that.
-    #[doc(hidden)]
     #[must_use]
     pub fn verdict(&self, property: &str) -> Option<&Violation> {
         let mut all = self.frames.iter().flat_map(|frame| &frame.violations).filter(|one| one.id == property);
@@ -269,7 +254,6 @@ impl Story {
     }
 
     /// Keeps each violation in all later frames, even if their states satisfy the property again.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_lasting_violations(mut self) -> Self {
         for step in 1..self.frames.len() {
@@ -281,7 +265,6 @@ impl Story {
     }
 
     /// The violation to explain at a step: that of the property `focus`, or else the most recent one.
-    #[doc(hidden)]
     #[must_use]
     pub fn violation(&self, step: usize, focus: Option<&str>) -> Option<&Violation> {
         self.frames[step].violations.iter().rev().max_by_key(|violation| (Some(violation.id) == focus, violation.since))
@@ -289,7 +272,6 @@ impl Story {
 
     /// Describes a violation in concrete values, to be shown at `step`. If the protocol gives no description, it quotes
     /// the violating step.
-    #[doc(hidden)]
     #[must_use]
     pub fn explain(&self, step: usize, violation: &Violation) -> String {
         let since = violation.since;

@@ -45,11 +45,8 @@ use std::sync::atomic::AtomicUsize;
 use std::time::Instant;
 
 pub use cached::reads::{Reads, Scope};
-#[doc(hidden)]
 pub use space::Facts;
-#[doc(hidden)]
 pub use strategy::Strategy;
-#[doc(hidden)]
 pub use tree::ones;
 
 pub use super::symbolic::Hints;
@@ -88,7 +85,6 @@ const LONG_QUEUE_BYTES: usize = 16 << 20;
 const ONE_ACTOR: &str = "it has only one actor";
 
 /// The reachable states of a configuration, in the representation that the search uses.
-#[non_exhaustive]
 pub struct StateSpace {
     explicit: Box<dyn Searchable>,
     /// The error says why the symbolic search does not apply.
@@ -207,7 +203,6 @@ impl StateSpace {
     }
 
     /// Like [`Self::audit`], and also checks that each of those states can reach a quiescent one.
-    #[doc(hidden)]
     pub fn audit_with_quiescence(self, states: usize) -> Result<usize, String> {
         self.audit_both(states, true)
     }
@@ -256,33 +251,28 @@ impl StateSpace {
     }
 
     /// Why the symbolic search cannot explore this configuration.
-    #[doc(hidden)]
     #[must_use]
     pub fn symbolic_obstacle(&self) -> Option<&'static str> {
         self.symbolic.as_ref().err().copied()
     }
 
     /// True if a budget is `any`, so that only the lean search can end.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_unlimited(&self) -> bool {
         self.is_unlimited
     }
 
     /// True if a lean search finds the same counterexamples as the full one, for every property.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_lean_paths(&self) -> bool {
         self.reduced.is_some()
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn can_be_lean(&self) -> bool {
         self.reduced.is_some() || self.symbolic.as_ref().is_ok_and(|symbolic| symbolic.lean.is_some())
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn survey(self, request: &Request<'_>) -> Survey {
         let start = Instant::now();
@@ -310,8 +300,7 @@ impl StateSpace {
 }
 
 /// The settings of one breadth-first search.
-#[doc(hidden)]
-#[expect(clippy::exhaustive_structs, clippy::struct_excessive_bools, reason = "hidden, and the flags are independent")]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub struct Request<'a> {
     /// The properties to check, one bit each.
     pub properties: u64,
@@ -360,7 +349,6 @@ impl<'a> Request<'a> {
 
 /// The results of one breadth-first search.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct Survey {
     /// The state counts. Its `depth` counts only the depths at which all states were checked.
     pub(crate) progress: Progress,

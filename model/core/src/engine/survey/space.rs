@@ -133,8 +133,6 @@ pub(super) struct StepAt {
 
 /// The properties that a state violates and the antecedents that it meets, one bit each.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[doc(hidden)]
-#[expect(clippy::exhaustive_structs, reason = "hidden")]
 pub struct Facts {
     pub failed: u64,
     pub applied: u64,

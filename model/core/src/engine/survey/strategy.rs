@@ -14,8 +14,6 @@ const RECOUNT_STATES: u64 = 20_000_000;
 
 /// Which search decides.
 #[derive(Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
-#[expect(clippy::exhaustive_enums, reason = "hidden")]
 pub enum Strategy {
     Explicit,
     /// Falls back to the explicit search only where the symbolic one does not apply.

@@ -31,7 +31,6 @@ impl Branches {
 }
 
 /// The positions of the bits that are set.
-#[doc(hidden)]
 pub fn ones(mut bits: u64) -> impl Iterator<Item = usize> {
     std::iter::from_fn(move || {
         let position = bits.trailing_zeros() as usize;

@@ -8,7 +8,6 @@ use crate::engine::world::{ActionOf, Envelope};
 
 /// What a function reads in addition to the acting actor's state and the event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Scope {
     /// Nothing else.
     Own,
@@ -29,7 +28,6 @@ pub trait Reads: Protocol<ActorState: Eq + Send + Sync> {
     /// The ids of the properties for which these declarations were written, separated by spaces. `None` stands for all.
     ///
     /// While the protocol has any other property, the search caches no property's result, and is neither symbolic nor lean.
-    #[doc(hidden)]
     fn declared_properties(&self) -> Option<&'static str> {
         None
     }

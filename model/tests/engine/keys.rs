@@ -1,4 +1,4 @@
-//! The bounds, rules and mutants that are not in the public API work like the released ones.
+//! Bounds, rules and mutants that few configurations use work in names, question files and traces.
 
 use crate::program::Folder;
 use crate::questions::expect;
