@@ -1,8 +1,7 @@
 //! A protocol's actors for Stateright's own `ActorModel`.
 //!
-//! The checker does more than call the actors of [`Protocol::actors`]: it passes them the rules and bounds that their
-//! released types cannot hold, and it computes their timers from their states. A [`ModelActor`] does both itself, so it
-//! steps exactly as the checker does.
+//! The actors of [`Protocol::actors`] set no timers, because the checker computes those from their states. A [`ModelActor`]
+//! sets and cancels them around each step, so it steps exactly as the checker does.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -48,6 +47,10 @@ impl<P: Protocol> ModelActor<P> {
         Ok(vec![actor; protocol.actors().len()])
     }
 
+    fn actor(&self, id: Id) -> &P::Actor {
+        &self.protocol.actors()[usize::from(id)]
+    }
+
     fn timers(&self, id: Id, state: &P::ActorState) -> Vec<P::Timer> {
         let (mut actors, mut timers) = (self.initial.clone(), Vec::new());
         self.protocol.set_actor_state(&mut actors, index_of(id), state.clone());
@@ -80,14 +83,14 @@ impl<P: Protocol> Actor for ModelActor<P> {
 
     fn on_start(&self, id: Id, _: &Option<()>, out: &mut Out<Self>) -> Self::State {
         let mut inner = Out::new();
-        let state = self.protocol.handle_start(id, &mut inner);
+        let state = self.actor(id).on_start(id, &None, &mut inner);
         Self::forward(inner, &[], &self.timers(id, &state), out);
         state
     }
 
     fn on_msg(&self, id: Id, state: &mut Cow<'_, Self::State>, src: Id, msg: P::Msg, out: &mut Out<Self>) {
         let (before, mut inner) = (self.timers(id, state), Out::new());
-        self.protocol.handle_msg(id, state, src, msg, &mut inner);
+        self.actor(id).on_msg(id, state, src, msg, &mut inner);
         Self::forward(inner, &before, &self.timers(id, state), out);
     }
 
@@ -95,7 +98,7 @@ impl<P: Protocol> Actor for ModelActor<P> {
         let (mut before, mut inner) = (self.timers(id, state), Out::new());
         // `ActorModel` has already removed the timer that fired.
         before.retain(|other| other != timer);
-        self.protocol.handle_timer(id, state, timer, &mut inner);
+        self.actor(id).on_timeout(id, state, timer, &mut inner);
         Self::forward(inner, &before, &self.timers(id, state), out);
     }
 }

@@ -1,6 +1,6 @@
 //! The Stateright [`Model`] that runs the actors of every protocol.
 //!
-//! A protocol is a set of Stateright [`Actor`](stateright::actor::Actor)s. Stateright's `ActorModel` can also run them, unless one reads
+//! A protocol is a set of Stateright [`Actor`]s. Stateright's `ActorModel` can also run them, unless one reads
 //! another's state; see [`actors`](super::actors). But `ActorModel` is about 2.5 times as expensive,
 //! its states cannot be sent to another process, and it has pitfalls (see `docs/architecture.md`). [`World`] has the
 //! same semantics, and lists actions in the same order:
@@ -24,7 +24,7 @@ use std::sync::{Arc, OnceLock};
 
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
-use stateright::actor::{Command, Id, Out};
+use stateright::actor::{Actor, Command, Id, Out};
 use stateright::{Model, Path, Property};
 
 use crate::engine::condition::observation;
@@ -268,12 +268,13 @@ impl<P: Protocol> World<P> {
         mut send: impl FnMut(Envelope<P::Msg>),
     ) -> Cow<'a, P::ActorState> {
         let me = action.actor();
+        let actor = &self.protocol.actors()[usize::from(me)];
         let (mut local, mut out) = (Cow::Borrowed(local), Out::new());
         match action {
             Action::Deliver(Envelope { src, msg, .. }) => {
-                self.protocol.handle_msg(to(me), &mut local, to(*src), *msg, &mut out);
+                actor.on_msg(to(me), &mut local, to(*src), *msg, &mut out);
             }
-            Action::Timeout(_, timer) => self.protocol.handle_timer(to(me), &mut local, timer, &mut out),
+            Action::Timeout(_, timer) => actor.on_timeout(to(me), &mut local, timer, &mut out),
             Action::Drop(_) => unreachable!("no actor handles a lost message"),
         }
         let mut ignored = matches!(local, Cow::Borrowed(_));
@@ -320,9 +321,9 @@ impl<P: Protocol> Model for World<P> {
     fn init_states(&self) -> Vec<Self::State> {
         let mut network = Network::new();
         let mut states = Vec::new();
-        for index in 0..self.protocol.actors().len() {
+        for (index, actor) in self.protocol.actors().iter().enumerate() {
             let mut out = Out::new();
-            states.push(self.protocol.handle_start(Id::from(index), &mut out));
+            states.push(actor.on_start(Id::from(index), &None, &mut out));
             for command in out {
                 if let Command::Send(dst, msg) = command {
                     let src = u8::try_from(index).unwrap_or(u8::MAX);

@@ -19,22 +19,17 @@ pub(crate) mod controller;
 pub mod fencing;
 pub(crate) mod gaps;
 pub mod replication;
-pub(crate) mod shared;
+pub mod shared;
 pub(crate) mod tiering;
 pub mod tla;
 
 /// The name of each protocol's least bounds, to which a hunt adds work and faults.
-#[doc(hidden)]
 pub const GENERAL: &str = "general";
 
 /// The name of the bounds from which a user's first question starts. Unlike all others, they have no conditions by default.
-#[doc(hidden)]
 pub const STARTER: &str = "starter";
 /// The names of all such bounds: the first and the latest of every model, and replication's for three brokers. Stored questions
 /// name their bounds, so changed bounds get a new name.
-#[doc(hidden)]
 pub const STARTERS: [&str; 3] = [STARTER, LATEST_STARTER, THREE_BROKER_STARTER];
-#[doc(hidden)]
 pub const LATEST_STARTER: &str = "starter-2";
-#[doc(hidden)]
 pub const THREE_BROKER_STARTER: &str = "starter-3-brokers";

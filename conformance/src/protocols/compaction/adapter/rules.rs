@@ -1,14 +1,13 @@
 //! Converts a variant's name to the rules of the reference's log.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::{
-    self, AllRules, FirstSequence, IndexedStableOffset, LastBatchBefore, OffsetIndexing, OutdatedSnapshot, RoundAbort,
-    SnapshotReplay,
-};
 use fencepost_fixtures::variants::reference::LogRules as OwnRules;
 use fencepost_fixtures::variants::{
     AbortedRule, ClampRule, ClientHorizon, CompactionRules, EmptiedMarker, HorizonRule, LastOfRound, RemovalRule,
     StampRule, Worth,
+};
+use fencepost_fixtures::variants::{
+    FirstSequence, IndexedStableOffset, LastBatchBefore, OffsetIndexing, OutdatedSnapshot, RoundAbort, SnapshotReplay,
 };
 use fencepost_reference::storage::log_rules::{AddedLogRules, EmptyMarker, LogFixes, LogRules};
 use fencepost_reference::storage::mutation::Mutation;
@@ -18,6 +17,14 @@ use crate::protocols::adapter::{Designs, Unavailable, bugs, mutant};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "delete-horizon-repaired";
+
+#[derive(Clone, Copy, serde::Deserialize)]
+struct Table {
+    #[serde(flatten)]
+    rules: CompactionRules,
+    #[serde(flatten)]
+    own: OwnRules,
+}
 
 /// Everything that a variant decides about the reference's replicas.
 #[derive(Clone, Copy, Debug)]
@@ -30,17 +37,15 @@ pub(super) struct ReplicaRules {
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<ReplicaRules, Unavailable> {
-    static DESIGNS: Designs<AllRules<CompactionRules, AllRules<added::CompactionRules, OwnRules>>> =
-        Designs::new(Protocol::Compaction);
-    let AllRules { released: rules, added: AllRules { released: added, added: own } } =
-        DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
+    static DESIGNS: Designs<Table> = Designs::new(Protocol::Compaction);
+    let Table { rules, own } = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
     let cleaner = reference::Rules { mutation: mutant(Mutation::ALL, slip)?, ..cleaner(&rules, own) };
     let empty_marker = match rules.emptied_marker {
         EmptiedMarker::ForgetsEpoch => EmptyMarker::Ignored,
         EmptiedMarker::KeepsEpoch => EmptyMarker::RestoresEpoch,
     };
     // `first_log` chooses between two logs, and a trace has only one.
-    let added::CompactionRules {
+    let CompactionRules {
         first_sequence,
         snapshot_replay,
         outdated_snapshot,
@@ -48,8 +53,8 @@ pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<ReplicaRul
         indexed_stable_offset,
         offset_index,
         last_batch_before,
-        first_log: _,
-    } = added;
+        ..
+    } = rules;
     let added = AddedLogRules {
         new_log_starts_at_zero: first_sequence == FirstSequence::ZeroInNewLog,
         always_replays: snapshot_replay == SnapshotReplay::Always,

@@ -2,7 +2,6 @@
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::consumer::ResetPolicy;
-use fencepost_fixtures::variants::added::{self, AllRules};
 use fencepost_fixtures::variants::{
     Confirmation, ConsumerRules, Detection, EpochMemory, LateFetch, Lookup, ResetEpoch, TopicIdentity, UndefinedAnswer,
     UnknownDivergence,
@@ -15,15 +14,15 @@ use crate::protocols::adapter::{Designs, Unavailable, mutant};
 /// The variant to use if none is named.
 const DEFAULT: &str = "strict";
 
-static DESIGNS: Designs<AllRules<ConsumerRules, added::ConsumerRules>> = Designs::new(Protocol::Consumer);
+static DESIGNS: Designs<ConsumerRules> = Designs::new(Protocol::Consumer);
 
 pub(super) fn has_classic_seek(variant: Option<&str>) -> Result<bool, Unavailable> {
-    Ok(DESIGNS.rules(variant.unwrap_or(DEFAULT))?.added.classic_seek)
+    Ok(DESIGNS.rules(variant.unwrap_or(DEFAULT))?.classic_seek)
 }
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
-    let rules = DESIGNS.rules(variant.unwrap_or(DEFAULT))?.released;
+    let rules = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
     Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_client(&rules) })
 }
 

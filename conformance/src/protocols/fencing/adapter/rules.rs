@@ -1,9 +1,9 @@
 //! Converts a variant's name to the rules of the reference's coordinator.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::{self, AllRules, CurrentEpoch, RevocationSent, StaticLeave, StaticRejoin};
 use fencepost_fixtures::variants::reference::CoordinatorRules;
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit};
+use fencepost_fixtures::variants::{CurrentEpoch, RevocationSent, StaticLeave, StaticRejoin};
 use fencepost_reference::coordinator::{
     self as reference, AddedRules, EmptyGroup, EpochZero, FullGroup, InstanceMapping, Mutation, PreferredAssignor,
     Rules,
@@ -13,7 +13,13 @@ use crate::protocols::adapter::{Designs, Unavailable, bugs, mutant};
 
 const DEFAULT: &str = "kafka-4.4";
 
-type Table = AllRules<FencingRules, AllRules<added::FencingRules, CoordinatorRules>>;
+#[derive(Clone, Copy, serde::Deserialize)]
+struct Table {
+    #[serde(flatten)]
+    rules: FencingRules,
+    #[serde(flatten)]
+    own: CoordinatorRules,
+}
 
 fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
     static DESIGNS: Designs<Table> = Designs::new(Protocol::Fencing);
@@ -29,7 +35,7 @@ pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<Rules, Una
 /// design `own`, the fixes of its patch release stay.
 pub(super) fn after_fail_over(own: Option<&str>, next: &str, slip: Option<&str>) -> Result<Rules, Unavailable> {
     let rules = of(Some(next), slip)?;
-    if find(own)?.released.release != find(Some(next))?.released.release {
+    if find(own)?.rules.release != find(Some(next))?.rules.release {
         return Ok(rules);
     }
     let Rules { epoch_zero, full_group, empty_group, instance_mapping, preferred_assignor, .. } = of(own, None)?;
@@ -38,33 +44,24 @@ pub(super) fn after_fail_over(own: Option<&str>, next: &str, slip: Option<&str>)
 
 /// The rules of `variant` that [`Rules`] cannot hold.
 pub(super) fn added(variant: Option<&str>) -> Result<AddedRules, Unavailable> {
-    let AllRules { released, added: AllRules { released: added, .. } } = find(variant)?;
+    let rules = find(variant)?.rules;
     // `heartbeat_fields` is a rule of the client, whose requests are in the trace. `rules_of` reads the last three.
-    let added::FencingRules {
-        revocation_sent,
-        current_epoch,
-        static_rejoin,
-        static_leave,
-        heartbeat_fields: _,
-        epoch_zero_rejoins: _,
-        full_group_takes_successor: _,
-        empty_group_catches_up: _,
-    } = added;
+    let FencingRules { revocation_sent, current_epoch, static_rejoin, static_leave, .. } = rules;
     Ok(AddedRules {
         ownership_while_behind: current_epoch == CurrentEpoch::CheckedWhileBehind,
         ownership_while_revoking: current_epoch == CurrentEpoch::CheckedWhileRevoking,
         repeats_revocation: revocation_sent == RevocationSent::UntilRevoked,
         repeated_static_join: Some(static_rejoin == StaticRejoin::Accepted),
         leave_keeps_epochs: static_leave == StaticLeave::KeepsEpochs,
-        ignores_interval: !released.assignment_delay || released.release < Release::V4_3,
+        ignores_interval: !rules.assignment_delay || rules.release < Release::V4_3,
         downgrades: false,
-        downgrade_checks_target: released.release >= Release::V4_3,
+        downgrade_checks_target: rules.release >= Release::V4_3,
         bugs: bugs(variant, None),
     })
 }
 
 fn rules_of(table: Table) -> Rules {
-    let AllRules { released: fencing, added: AllRules { released: added, added: own } } = table;
+    let Table { rules: fencing, own } = table;
     let release = match fencing.release {
         Release::V4_0 => Rules::kafka_4_0(),
         Release::V4_2 => Rules::kafka_4_2(),
@@ -92,13 +89,13 @@ fn rules_of(table: Table) -> Rules {
         unrevoked_exit,
         replay_checks,
         record_format,
-        epoch_zero: if added.epoch_zero_rejoins { EpochZero::Rejoins } else { EpochZero::Ordinary },
-        full_group: if added.full_group_takes_successor {
+        epoch_zero: if fencing.epoch_zero_rejoins { EpochZero::Rejoins } else { EpochZero::Ordinary },
+        full_group: if fencing.full_group_takes_successor {
             FullGroup::TakesSuccessors
         } else {
             FullGroup::RefusesSuccessors
         },
-        empty_group: if added.empty_group_catches_up { EmptyGroup::CatchesUp } else { EmptyGroup::LagsBehind },
+        empty_group: if fencing.empty_group_catches_up { EmptyGroup::CatchesUp } else { EmptyGroup::LagsBehind },
         instance_mapping: if own.forgets_instance_id { InstanceMapping::OldRemoved } else { InstanceMapping::OldKept },
         preferred_assignor: if own.assignor_raises_epoch {
             PreferredAssignor::BumpsGroupEpoch

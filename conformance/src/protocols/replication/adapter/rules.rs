@@ -1,14 +1,15 @@
 //! Converts a variant's name to the rules of the reference's brokers.
 
 use fencepost_fixtures::Protocol;
-use fencepost_fixtures::variants::added::{self, FutureMark, GapRules, MovedEpoch, WatermarkCheck};
 use fencepost_fixtures::variants::controller::ControllerRules;
+use fencepost_fixtures::variants::gaps::GapRules;
 use fencepost_fixtures::variants::reference::FollowerRules;
 use fencepost_fixtures::variants::tiering::TieringRules;
 use fencepost_fixtures::variants::{
     AnsweredEpoch, BatchCut, EpochMark, FutureReplica, KnownRecord, LateAnswer, RemoteState, ReplicationRules,
     RequestEpoch, TruncationRule,
 };
+use fencepost_fixtures::variants::{FutureMark, MovedEpoch, WatermarkCheck};
 use fencepost_reference::replica::administration::ControllerFixes;
 use fencepost_reference::replica::broker::Broker;
 use fencepost_reference::replica::gaps::GapFixes;
@@ -26,9 +27,7 @@ const DEFAULT: &str = "proposal-kept";
 #[derive(Clone, Copy, Deserialize)]
 struct Table {
     #[serde(flatten)]
-    released: ReplicationRules,
-    #[serde(flatten)]
-    added: added::ReplicationRules,
+    rules: ReplicationRules,
     #[serde(flatten)]
     follower: FollowerRules,
     #[serde(flatten)]
@@ -46,14 +45,14 @@ fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
-    let Table { released: rules, follower: own, .. } = find(variant)?;
+    let Table { rules, follower: own, .. } = find(variant)?;
     let slip = slip.filter(|name| name.parse::<TierBug>().is_err());
     Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_broker(&rules, own) })
 }
 
 /// Gives the broker the rules of `variant` that [`reference::Rules`] cannot hold.
 pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<(), Unavailable> {
-    let Table { added: rules, gaps, .. } = find(variant)?;
+    let Table { rules, gaps, .. } = find(variant)?;
     broker.set_gap_fixes(GapFixes {
         keeps_epoch_starts: gaps.keeps_epoch_starts,
         discards_unchecked_log: gaps.discards_unchecked_log,
@@ -62,13 +61,7 @@ pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<()
         checkpoints_log_start: gaps.checkpoints_log_start,
     });
     // `follower_state` needs a fetch of two steps, which no trace has. `of_controller` reads the last rule.
-    let added::ReplicationRules {
-        moved_epoch,
-        future_mark,
-        watermark_check,
-        follower_state: _,
-        rejection_raises_epoch: _,
-    } = rules;
+    let ReplicationRules { moved_epoch, future_mark, watermark_check, .. } = rules;
     broker.set_move_rules(reference::MoveRules {
         keeps_empty_epoch: moved_epoch == MovedEpoch::Kept,
         marks_every_truncation: future_mark == FutureMark::EveryTruncation,
@@ -103,7 +96,7 @@ pub(super) fn of_tier(variant: Option<&str>, slip: Option<&str>) -> Result<TierF
 
 /// The controller's rules in `variant`. The others are those of brokers that the controller model has abstracted.
 pub(super) fn of_controller(variant: Option<&str>) -> Result<ControllerFixes, Unavailable> {
-    let Table { added: shared, controller: rules, .. } = find(variant)?;
+    let Table { rules: shared, controller: rules, .. } = find(variant)?;
     Ok(ControllerFixes {
         removed_leaves_elr: rules.removed_leaves_elr,
         lost_disk_leaves_elr: rules.lost_disk_leaves_elr,
@@ -199,7 +192,7 @@ mod tests {
         for variant in reference::ReplicationRules::ALL {
             let (name, rules) = (variant.name(), variant.rules());
             assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
-            let (added, implied) = (find(Some(name)).unwrap().added, reference::MoveRules::implied_by(&rules));
+            let (added, implied) = (find(Some(name)).unwrap().rules, reference::MoveRules::implied_by(&rules));
             assert_eq!(added.moved_epoch == MovedEpoch::Kept, implied.keeps_empty_epoch, "{name}");
             assert_eq!(added.future_mark == FutureMark::EveryTruncation, implied.marks_every_truncation, "{name}");
         }

@@ -9,6 +9,7 @@ use super::setting::{Bounds, Mutant, Rules, Setting};
 use crate::engine::keys::{Key, require, within};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::scenario::Scenarios;
 use crate::protocols::shared::tunable::{Tunable, Variant, mutants};
 
@@ -106,7 +107,7 @@ impl Catalogue for Classic {
         scenarios().configurations(|name, mutant, scenario| {
             let variant = Self::variants().into_iter().find(|variant| variant.name == name)?;
             let rules = serde_json::from_value(variant.rules).ok()?;
-            Some(Self::new(Setting { rules, mutant, bounds: scenario.bounds }))
+            Some(Self::new(Setting { rules, bugs: Bugs::of(&[mutant]), bounds: scenario.bounds }))
         })
     }
 
@@ -183,7 +184,7 @@ impl Tunable for Classic {
         require(bounds.statics >> bounds.members == 0, "statics names a member that does not exist")
     }
 
-    fn rebuilt(&self, _: &'static str, rules: Rules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::new(Setting { rules, mutant, bounds })
+    fn rebuilt(&self, _: &'static str, rules: Rules, mutants: &[Mutant], bounds: Bounds) -> Self {
+        Self::new(Setting { rules, bugs: Bugs::of(mutants), bounds })
     }
 }

@@ -187,7 +187,7 @@ fn assignments(setting: &Setting, roster: Roster) -> Vec<Assignment> {
     let mut all = vec![Assignment::default()];
     for (partition, reporters) in roster.reporters.into_iter().enumerate().take(setting.bounds.partitions.into()) {
         let is_free_for = |member: &MemberId| {
-            setting.mutant == Mutant::RevocationSkipped || reporters.iter().all(|one| one == *member)
+            setting.bugs.has(Mutant::RevocationSkipped) || reporters.iter().all(|one| one == *member)
         };
         let revoked = reporters.iter().next().map(|_| None);
         let owners: Vec<_> = revoked.into_iter().chain(roster.members.iter().filter(is_free_for).map(Some)).collect();

@@ -51,7 +51,7 @@ impl Offsets {
             (true, false) => Label::MarkerKeepsLaterCommit,
         });
         if commit {
-            let skipped = if setting.mutant == Mutant::MarkerWins { Partitions::NONE } else { superseded };
+            let skipped = if setting.bugs.has(Mutant::MarkerWins) { Partitions::NONE } else { superseded };
             self.store(offset, partitions.minus(skipped), position);
         }
     }
@@ -75,31 +75,28 @@ impl Coordinator {
     }
 
     fn validate_commit(&self, setting: &Setting, commit: &Commit, effects: &mut Effects) -> Result<(), Error> {
-        let mutant = setting.mutant;
-        if commit.transactional && mutant == Mutant::TransactionNotChecked {
+        let bugs = setting.bugs;
+        if commit.transactional && bugs.has(Mutant::TransactionNotChecked) {
             return Ok(());
         }
         if let Some((member, generation)) = commit.identity {
-            let skipped = match mutant {
-                Mutant::MemberNotChecked => self.instance_holder(setting, member).is_none(),
-                Mutant::InstanceNotChecked => self.instance_holder(setting, member).is_some(),
-                _ => false,
-            };
+            let has_instance = self.instance_holder(setting, member).is_some();
+            let skipped = bugs.has(if has_instance { Mutant::InstanceNotChecked } else { Mutant::MemberNotChecked });
             if !skipped {
                 self.validate_member(setting, member, effects)?;
             }
-            if generation != self.generation && mutant != Mutant::GenerationNotChecked {
+            if generation != self.generation && !bugs.has(Mutant::GenerationNotChecked) {
                 return effects.reject(Label::OldGeneration, Error::IllegalGeneration);
             }
-        } else if !commit.transactional && self.phase != Phase::Empty && mutant != Mutant::AnonymousCommit {
+        } else if !commit.transactional && self.phase != Phase::Empty && !bugs.has(Mutant::AnonymousCommit) {
             // A transactional commit is exempt, because producers from before KIP-447 send no member id.
             return effects.reject(Label::UnknownMember, Error::UnknownMemberId);
         }
         let is_closed = match self.phase {
             // The member knows the new generation, but not yet which partitions it owns in it.
-            Phase::CompletingRebalance => mutant != Mutant::CommitWhileCompleting,
+            Phase::CompletingRebalance => !bugs.has(Mutant::CommitWhileCompleting),
             // The members commit their last offsets before they rejoin.
-            Phase::PreparingRebalance => mutant == Mutant::CommitRefusedWhilePreparing,
+            Phase::PreparingRebalance => bugs.has(Mutant::CommitRefusedWhilePreparing),
             Phase::Empty | Phase::Stable => false,
         };
         if is_closed && !commit.transactional {
@@ -110,7 +107,7 @@ impl Coordinator {
 
     /// A classic group does not check the sender of an offset fetch.
     pub(super) fn fetch(&self, setting: &Setting, partitions: Partitions, require_stable: bool, effects: &mut Effects) {
-        if require_stable && setting.mutant != Mutant::UnstableOffsetAnswered {
+        if require_stable && !setting.bugs.has(Mutant::UnstableOffsetAnswered) {
             let pending = self.offsets.pending.iter().map(|pending| pending.commit.partitions);
             effects.unstable = partitions & pending.fold(Partitions::NONE, |all, one| all | one);
         }

@@ -1,4 +1,4 @@
-//! The parameters of a run: rules, mutant and bounds.
+//! The parameters of a run: rules, bugs and bounds.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -6,11 +6,12 @@ use strum::{Display, EnumMessage, VariantArray};
 
 use super::message::MemberId;
 use crate::protocols::fencing::partitions::Topics;
+use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Setting {
     pub(super) rules: Rules,
-    pub(super) mutant: Mutant,
+    pub(super) bugs: Bugs<Mutant>,
     pub(super) bounds: Bounds,
 }
 
@@ -26,7 +27,8 @@ pub(crate) struct Rules {
 }
 
 /// A planted bug. Each comment is also its summary.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Display, EnumMessage, VariantArray)]
+#[derive(Debug, Default, Display, EnumMessage, VariantArray, enumset::EnumSetType)]
+#[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Mutant {
     /// No bug.

@@ -12,11 +12,10 @@
 //! The model delivers a response batch by batch, so a marker carries what the rest of its response implies. That response
 //! has the rest of the leader's segment. A shorter one gives the same value, or the harmless offset after the marker.
 
-use fencepost_fixtures::variants::added::{IndexedStableOffset, OffsetIndexing};
+use fencepost_fixtures::variants::{IndexedStableOffset, OffsetIndexing};
 
-use super::added::Added;
+use super::Setting;
 use super::batch::{Batch, Kind, NONE};
-use super::bounds::Setting;
 use super::log::{Entry, Log};
 
 impl Log {
@@ -32,11 +31,11 @@ impl Log {
     }
 
     /// Returns a received batch as this follower stores it. The log does not have it yet.
-    pub(super) fn as_indexed(&self, added: &Added, batch: Batch) -> Batch {
+    pub(super) fn as_indexed(&self, setting: &Setting, batch: Batch) -> Batch {
         let is_open = |producer: u8| self.producer(producer).open != NONE;
         // Only a marker that ends a transaction gets an entry, and an older open transaction comes first.
         let looks_ahead = batch.stable_ahead != 0
-            && added.rules.indexed_stable_offset == IndexedStableOffset::OfAppend
+            && setting.rules.indexed_stable_offset == IndexedStableOffset::OfAppend
             && (1..).take(self.producers.len()).all(|producer| is_open(producer) == (producer == batch.producer()));
         if looks_ahead { batch } else { batch.with_stable_ahead(0) }
     }
@@ -54,9 +53,9 @@ impl Log {
     }
 
     /// If a response has only `batch`, returns the marker at whose entry the search for its aborted transactions ends too early.
-    pub(super) fn search_stops_before(&self, setting: &Setting, added: &Added, batch: &Batch) -> Option<&Batch> {
+    pub(super) fn search_stops_before(&self, setting: &Setting, batch: &Batch) -> Option<&Batch> {
         // The search ends at the next entry of the offset index. Without one inside the append, no value is high enough.
-        if !setting.bounds.indexed || added.rules.offset_index == OffsetIndexing::PerAppend {
+        if !setting.bounds.indexed || setting.rules.offset_index == OffsetIndexing::PerAppend {
             return None;
         }
         let earlier = self.batches.iter().take_while(|earlier| earlier.base < batch.base);

@@ -20,7 +20,6 @@ const LOST_ABORT: u8 = 1 << 6;
 
 /// The type of a batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Kind {
     /// Non-transactional data.
     Plain,
@@ -34,7 +33,6 @@ pub enum Kind {
 
 /// A data record. It stores no value, because its offset serves as one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Record {
     /// The key's number, or [`UNKEYED`].
     pub key: u8,

@@ -2,26 +2,24 @@
 //!
 //! Every input is one step, which enters through `step.rs`.
 
-use fencepost_fixtures::variants::added::RoundAbort;
-use fencepost_fixtures::variants::{ClampRule, ClientHorizon, HorizonRule};
+use fencepost_fixtures::variants::{ClampRule, ClientHorizon, HorizonRule, RoundAbort};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
-use super::added::Added;
-use super::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
-use super::bounds::{Isolation, MAX_PRODUCERS, Setting};
+use super::Setting;
+use super::batch::{Batch, CLIENT_BIT, Kind, NONE, Record};
+use super::bounds::MAX_PRODUCERS;
 use super::history::Truth;
 use super::labels::{Label, Trail};
-use super::log::{Log, is_listed};
-use super::message::{Msg, Timer};
+use super::log::Log;
+use super::message::Msg;
 use super::recovery::Moment;
-use super::round::{self, Round};
+use super::round::Round;
+use super::snapshots::Snapshot;
 use crate::engine::copying::clone_by_field;
-use crate::protocols::shared::tunable::Bugs;
 
 /// A replica's role for the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Role {
     /// The replica serves producers and consumers.
     Leader,
@@ -31,7 +29,6 @@ pub enum Role {
 
 /// A log's environment: topic settings, client state, and the counters that the bounds limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct World {
     /// The epoch that each producer's client currently uses.
     pub epochs: [u8; MAX_PRODUCERS],
@@ -41,8 +38,7 @@ pub struct World {
     pub cuts: u8,
     /// The number of changes to `cleanup.policy` so far.
     pub policies: u8,
-    /// The number of times that the cleaner's checkpoint has been lost. The highest bit is set while the partition is
-    /// uncleanable.
+    /// The number of times that the cleaner's checkpoint has been lost.
     pub forgets: u8,
     /// True if `cleanup.policy` includes `compact`.
     pub compacts: bool,
@@ -59,7 +55,6 @@ pub struct World {
 
 /// One broker's replica of the partition.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Broker {
     /// The replica's segments, batches and producer state.
     pub log: Log,
@@ -73,9 +68,12 @@ pub struct Broker {
     pub replicated: u8,
     /// The checkpoint file of two designs that KIP-534 rejected (`checkpoint-pair`, `checkpoint-list`). Each pair holds
     /// the first dirty offset after a past cleaning round, and that round's end time.
-    ///
-    /// In a configuration with producer snapshots, those follow in a private format, starting with the offset [`NONE`].
     pub pairs: SmallVec<[(u8, u8); 2]>,
+    /// The producer snapshots in offset order. Those at or below the log start offset are left out, because Kafka deletes
+    /// them before it loads one.
+    pub(super) snapshots: SmallVec<[Snapshot; 0]>,
+    /// True if the cleaner has failed on this log since it started.
+    pub(super) has_failed: bool,
     /// The topic settings, client state and event counters.
     pub world: World,
     /// Ghost state: the history that compaction removes from the log.
@@ -84,11 +82,10 @@ pub struct Broker {
     pub wrong: u32,
 }
 
-clone_by_field!(Broker: log, round, clock, role, replicated, world, truth, wrong; lists: pairs);
+clone_by_field!(Broker: log, round, clock, role, replicated, has_failed, world, truth, wrong; lists: pairs, snapshots);
 
 /// The outputs of one step of a replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Effect {
     /// The response to the sender, or a message to the other replica.
     pub sends: Option<Msg>,
@@ -110,6 +107,8 @@ impl Broker {
             role: if id == 0 { Role::Leader } else { Role::Follower },
             replicated: if setting.bounds.replicas > 1 { 0 } else { NONE },
             pairs: SmallVec::new(),
+            snapshots: SmallVec::new(),
+            has_failed: false,
             world: World {
                 epochs: [0; MAX_PRODUCERS],
                 rolls: 0,
@@ -127,144 +126,81 @@ impl Broker {
         }
     }
 
-    /// Handles a local event, apart from the segments that it swaps.
-    pub(super) fn handle_timer(&mut self, setting: &Setting, added: &Added, timer: Timer, effect: &mut Effect) {
-        let bugs = added.bugs(setting);
-        let trail = &mut effect.trail;
-        let bounds = &setting.bounds;
-        match timer {
-            Timer::Write { producer, key, tombstone } => {
-                self.write(setting, bugs, producer, &[Record { key, tombstone }], trail);
-            }
-            Timer::WritePair { first, second } => {
-                let records = [Record { key: 0, tombstone: first }, Record { key: 1, tombstone: second }];
-                self.write(setting, bugs, 0, &records, trail);
-            }
-            Timer::WriteUnkeyed => self.write(setting, bugs, 0, &[Record { key: UNKEYED, tombstone: false }], trail),
-            Timer::WriteStamped { key } => self.write_stamped(setting, bugs, key, trail),
-            Timer::End { producer, commit } => self.end_transaction(setting, bugs, producer, commit, trail),
-            Timer::Roll => {
-                self.log.roll(self.clock);
-                self.world.rolls += 1;
-                if added.bounds.snapshots {
-                    self.take_snapshot();
-                }
-            }
-            Timer::RaiseHigh => self.log.raise_high(self.log.end),
-            Timer::Tick => self.clock += 1,
-            Timer::Clean { .. } | Timer::CleanGroup => unreachable!("the entry point runs these in parts"),
-            Timer::StartRound => {
-                self.round = round::start_with(setting, bugs, &mut self.log, self.clock, trail);
-                effect.round = self.round;
-            }
-            Timer::BuildMap { entries } => {
-                self.build_map(setting, bugs, entries, trail);
-                effect.round = self.round;
-            }
-            Timer::FinishRound => self.finish_round(setting, bugs, trail),
-            Timer::AbortRound => {
-                if let Some(round) = self.round.take() {
-                    trail.mark(match (round.next == round.first, round.has_group()) {
-                        (true, _) => Label::AbortedBefore,
-                        (false, true) => Label::AbortedBetween,
-                        (false, false) => Label::AbortedAfter,
-                    });
-                }
-            }
-            Timer::Crash { moment, replays } => self.crash(setting, added, moment, replays, trail),
-            Timer::Truncate { to } => {
-                self.truncate(setting, added, to, trail);
-                self.world.cuts += 1;
-            }
-            Timer::Lose { to } => {
-                // Without stored snapshots, the state below the lost records is unknown, so this crash loses the snapshots.
-                self.load(setting, added, to, !added.bounds.snapshots, trail);
-                self.world.cuts += 1;
-            }
-            Timer::SwitchPolicy => {
-                // A round can run only on a compacted topic, so this change aborts it (`LogManager#updateTopicConfig`).
-                self.round = None;
-                self.world.compacts = !self.world.compacts;
-                self.world.policies += 1;
-            }
-            Timer::Alter => self.world.retention = bounds.altered.unwrap_or(bounds.retention),
-            Timer::Forget => {
-                self.restart_cleaner();
-                self.log.checkpoint = NONE;
-                self.edit_past_rounds(SmallVec::clear);
-                self.world.forgets += 1;
-            }
-            Timer::Expire { .. } => {
-                self.log.expire_producers(bounds.expiry, self.clock);
-                trail.mark(Label::Expired);
-            }
-            Timer::DeleteOldest => {
-                trail.mark(Label::SegmentDeleted);
-                self.log.delete_oldest();
-            }
-            Timer::DeleteRecords { to } => self.log.start = self.log.start.max(to),
-            Timer::WriteOther => {
-                self.world.other += 1;
-                self.world.other_writes += u8::from(bounds.other_writes.is_some());
-            }
-            Timer::CleanOther => {
-                if round::choose_with(setting, bugs, &self.log, self.clock, &mut Trail::default()).is_some() {
-                    trail.mark(Label::DirtierFirst);
-                }
-                self.world.other = 0;
-            }
-            Timer::Resign => {
-                self.role = Role::Follower;
-                self.world.elected = true;
-                effect.sends = Some(Msg::Elect { epochs: self.world.epochs });
-            }
-        }
-        if added.bounds.snapshots {
+    /// Brings the snapshots and the write times up to date after a local event.
+    #[inline]
+    pub(super) fn tidy_snapshots(&mut self, setting: &Setting) {
+        if setting.bounds.snapshots {
             let start = self.log.start;
-            self.delete_snapshots(|snapshot| snapshot.offset <= start);
+            self.snapshots.retain(|snapshot| snapshot.offset > start);
             // A replay takes each producer's last write time from the batches.
-            if bounds.expiry.is_some() {
+            if setting.bounds.expiry.is_some() {
                 self.log.times.resize(self.log.end.into(), self.clock);
             }
         }
     }
 
-    /// Handles a message from the other replica, and returns the response.
-    #[deny(clippy::wildcard_enum_match_arm)]
-    pub(super) fn handle_message(
-        &mut self,
-        setting: &Setting,
-        added: &Added,
-        msg: Msg,
-        trail: &mut Trail,
-    ) -> Option<Msg> {
-        match msg {
-            Msg::Replicate { from } if self.role == Role::Leader => {
-                self.replicated = from;
-                let batch =
-                    self.log.batches.iter().find(|batch| batch.last() >= from).map(|batch| self.log.in_response(batch));
-                Some(Msg::Replicated { batch, high: self.log.high, truth: Truth::default() })
-            }
-            Msg::Replicated { batch, high, .. } if self.role == Role::Follower => {
-                self.follow(setting, added, batch, high, trail);
-                Some(Msg::Replicate { from: self.log.end })
-            }
-            Msg::Elect { epochs } => {
-                trail.mark(Label::Elected);
-                self.role = Role::Leader;
-                self.replicated = 0;
-                self.world.epochs = epochs;
-                self.world.elected = true;
-                self.log.raise_high(self.log.end);
-                None
-            }
-            Msg::Fetch { .. } | Msg::Fetched { .. } | Msg::Replicate { .. } | Msg::Replicated { .. } => None,
+    pub(super) fn roll(&mut self, setting: &Setting) {
+        self.log.roll(self.clock);
+        self.world.rolls += 1;
+        if setting.bounds.snapshots {
+            self.take_snapshot();
         }
     }
 
-    fn append(&mut self, setting: &Setting, bugs: Bugs, batch: Batch, trail: &mut Trail) {
+    pub(super) fn lose_end(&mut self, setting: &Setting, to: u8, trail: &mut Trail) {
+        // Without stored snapshots, the state below the lost records is unknown, so this crash loses the snapshots.
+        self.load(setting, to, !setting.bounds.snapshots, trail);
+        self.world.cuts += 1;
+    }
+
+    pub(super) fn switch_policy(&mut self) {
+        // A round can run only on a compacted topic, so this change aborts it (`LogManager#updateTopicConfig`).
+        self.round = None;
+        self.world.compacts = !self.world.compacts;
+        self.world.policies += 1;
+    }
+
+    pub(super) fn expire_producers(&mut self, setting: &Setting, trail: &mut Trail) {
+        self.log.expire_producers(setting.bounds.expiry, self.clock);
+        trail.mark(Label::Expired);
+    }
+
+    pub(super) fn delete_oldest(&mut self, trail: &mut Trail) {
+        trail.mark(Label::SegmentDeleted);
+        self.log.delete_oldest();
+    }
+
+    pub(super) fn write_other(&mut self, setting: &Setting) {
+        self.world.other += 1;
+        self.world.other_writes += u8::from(setting.bounds.other_writes.is_some());
+    }
+
+    /// Becomes a follower, and returns the message that elects the other replica.
+    pub(super) fn resign(&mut self) -> Msg {
+        self.role = Role::Follower;
+        self.world.elected = true;
+        Msg::Elect { epochs: self.world.epochs }
+    }
+
+    /// Becomes the leader, whose clients have these producer epochs.
+    pub(super) fn lead(&mut self, epochs: [u8; MAX_PRODUCERS], trail: &mut Trail) {
+        trail.mark(Label::Elected);
+        self.role = Role::Leader;
+        self.replicated = 0;
+        self.world.epochs = epochs;
+        self.world.elected = true;
+        self.log.raise_high(self.log.end);
+    }
+
+    /// Records the follower's position, and returns the first batch that it lacks.
+    pub(super) fn serve_follower(&mut self, from: u8) -> Option<Batch> {
+        self.replicated = from;
+        self.log.batches.iter().find(|batch| batch.last() >= from).map(|batch| self.log.in_response(batch))
+    }
+
+    fn append(&mut self, setting: &Setting, batch: Batch, trail: &mut Trail) {
         assert!(batch.base >= self.log.end, "the batches of a log do not overlap");
-        self.log.append_with(&setting.rules, bugs, batch, self.clock, trail);
+        self.log.append(&setting.rules, setting.bugs, batch, self.clock, trail);
         if setting.bounds.records_times() {
             self.log.times.resize(self.log.end.into(), self.clock);
         }
@@ -274,14 +210,14 @@ impl Broker {
         }
     }
 
-    fn write(&mut self, setting: &Setting, bugs: Bugs, producer: u8, records: &[Record], trail: &mut Trail) {
+    pub(super) fn write(&mut self, setting: &Setting, producer: u8, records: &[Record], trail: &mut Trail) {
         let transactional = producer != 0 && !setting.bounds.idempotent;
         let kind = if transactional { Kind::Transactional } else { Kind::Plain };
         let epoch = if producer == 0 { 0 } else { self.world.epochs[usize::from(producer - 1)] };
-        self.append(setting, bugs, Batch::data(self.log.end, kind, producer, epoch, records), trail);
+        self.append(setting, Batch::data(self.log.end, kind, producer, epoch, records), trail);
     }
 
-    fn write_stamped(&mut self, setting: &Setting, bugs: Bugs, key: u8, trail: &mut Trail) {
+    pub(super) fn write_stamped(&mut self, setting: &Setting, key: u8, trail: &mut Trail) {
         let mut batch = Batch::data(self.log.end, Kind::Plain, 0, 0, &[Record { key, tombstone: true }]);
         match setting.rules.client_horizon {
             // In the `record-header` variant, the cleaner ignores a client's delete horizon flag, and clears it when it
@@ -293,10 +229,10 @@ impl Broker {
             }
             ClientHorizon::Cleared => trail.mark(Label::HorizonCleared),
         }
-        self.append(setting, bugs, batch, trail);
+        self.append(setting, batch, trail);
     }
 
-    fn end_transaction(&mut self, setting: &Setting, bugs: Bugs, producer: u8, commit: bool, trail: &mut Trail) {
+    pub(super) fn end_transaction(&mut self, setting: &Setting, producer: u8, commit: bool, trail: &mut Trail) {
         let first = self.log.producer(producer).open;
         let bump = u8::from(setting.bounds.protocol == 2);
         let epoch = if first != NONE
@@ -312,10 +248,10 @@ impl Broker {
         for batch in self.log.batches.iter_mut().filter(|batch| batch.producer() == producer) {
             *batch = batch.with_lost_marker(None);
         }
-        self.append(setting, bugs, Batch::marker(self.log.end, commit, producer, epoch), trail);
+        self.append(setting, Batch::marker(self.log.end, commit, producer, epoch), trail);
     }
 
-    fn crash(&mut self, setting: &Setting, added: &Added, moment: Moment, replays: bool, trail: &mut Trail) {
+    pub(super) fn crash(&mut self, setting: &Setting, moment: Moment, replays: bool, trail: &mut Trail) {
         match (&self.round, moment) {
             (None, _) => trail.mark(Label::CrashIdle),
             (Some(round), Moment::Between) if round.is_mapped() && !round.has_group() => {
@@ -326,16 +262,16 @@ impl Broker {
         if replays {
             trail.mark(Label::Replayed);
         }
-        self.load(setting, added, self.log.end, replays, trail);
+        self.load(setting, self.log.end, replays, trail);
     }
 
     /// Restarts the broker after a crash that lost the log from offset `lost` on.
-    fn load(&mut self, setting: &Setting, added: &Added, lost: u8, replays: bool, trail: &mut Trail) {
+    fn load(&mut self, setting: &Setting, lost: u8, replays: bool, trail: &mut Trail) {
         self.restart_cleaner();
         let end = self.log.end;
         self.log.recover_end(lost, self.clock);
         self.log.reindex_active_segment();
-        if added.bounds.snapshots {
+        if setting.bounds.snapshots {
             self.reload_after_crash(setting, !replays);
         } else if replays || self.log.active() <= self.log.start {
             // When Kafka loads a log, it deletes the producer snapshots at or below the log start offset.
@@ -358,19 +294,19 @@ impl Broker {
     }
 
     /// Truncates the log to offset `to` (`LogManager#truncateTo`).
-    fn truncate(&mut self, setting: &Setting, added: &Added, to: u8, trail: &mut Trail) {
+    pub(super) fn truncate(&mut self, setting: &Setting, to: u8, trail: &mut Trail) {
         let clamps = self.world.compacts && to < self.log.active() || setting.rules.clamp == ClampRule::Always;
         let shrinks = self.log.batches_of(self.log.segment_of(to)).any(|batch| batch.next() > to);
         let by_file = [setting.rules.tombstones, setting.rules.markers].contains(&HorizonRule::SegmentMtime);
         // A round reads only inactive segments, so Kafka aborts it only if the truncation reaches one of them.
-        if to < self.log.active() || added.rules.round_abort == RoundAbort::Always && to < self.log.end {
+        if to < self.log.active() || setting.rules.round_abort == RoundAbort::Always && to < self.log.end {
             self.round = None;
         }
-        if !added.bounds.snapshots {
+        if !setting.bounds.snapshots {
             self.log.truncate(&setting.rules, to, self.clock);
         } else if to < self.log.end {
             self.log.drop_from(to, self.clock);
-            self.reload_after_truncation(setting, added);
+            self.reload_after_truncation(setting);
         }
         // Update the active segment's modification time only if a rule reads it. Otherwise it would only add states to
         // the search.
@@ -382,6 +318,7 @@ impl Broker {
         }
         self.drop_unused_times(setting);
         self.after_cut(clamps, trail);
+        self.world.cuts += 1;
     }
 
     /// Updates the cleaner's state after the log lost its end. If `clamps` is true, the cleaner's checkpoint is lowered
@@ -400,7 +337,7 @@ impl Broker {
         // The variants that checkpoint past cleaning rounds in `pairs` must also discard the entries above the
         // truncation.
         if clamps {
-            self.edit_past_rounds(|rounds| rounds.retain(|(first_dirty, _)| *first_dirty <= active));
+            self.pairs.retain(|(first_dirty, _)| *first_dirty <= active);
         }
     }
 
@@ -411,65 +348,8 @@ impl Broker {
         }
     }
 
-    /// Serves a consumer's fetch with the batch that contains `from`, or with the next batch after a gap. The response lists
-    /// every aborted transaction in the index.
-    #[must_use]
-    pub fn read(&self, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
-        self.read_listing(isolation, from, |_| true, trail)
-    }
-
-    /// Like [`Self::read`], with Kafka's search of the index.
-    pub(super) fn read_with(
-        &self,
-        setting: &Setting,
-        added: &Added,
-        isolation: Isolation,
-        from: u8,
-        trail: &mut Trail,
-    ) -> Msg {
-        self.read_listing(isolation, from, |batch| self.log.search_stops_before(setting, added, batch).is_none(), trail)
-    }
-
-    fn read_listing(
-        &self,
-        isolation: Isolation,
-        from: u8,
-        finds_entry: impl Fn(&Batch) -> bool,
-        trail: &mut Trail,
-    ) -> Msg {
-        let end = match isolation {
-            Isolation::ReadCommitted => self.log.stable(),
-            Isolation::ReadUncommitted => self.log.high,
-        };
-        let time = self.clock;
-        let from = from.max(self.log.start);
-        let Some(batch) = self.log.batches.iter().find(|batch| batch.last() >= from && batch.base.max(from) < end)
-        else {
-            // A consumer takes its next position only from the batches that it receives.
-            return Msg::Fetched { batch: None, next: from, end, time };
-        };
-        if batch.base > from {
-            trail.mark(Label::ReadGap);
-        }
-        let aborted = isolation == Isolation::ReadCommitted && is_listed(&self.log, batch) && finds_entry(batch);
-        let records: SmallVec<[Record; 2]> = if batch.is_control() || aborted {
-            SmallVec::new()
-        } else {
-            batch.records().filter(|(at, _)| batch.base + at >= from).map(|(_, record)| record).collect()
-        };
-        trail.mark(match (aborted, batch.is_empty()) {
-            (_, true) => Label::ReadEmptied,
-            (true, _) => Label::ReadAborted,
-            _ => Label::ReadRecord,
-        });
-        let first = batch.records().map(|(at, _)| batch.base + at).find(|offset| *offset >= from);
-        let seen =
-            if records.is_empty() { None } else { first.map(|first| Batch::data(first, Kind::Plain, 0, 0, &records)) };
-        Msg::Fetched { batch: seen, next: batch.next(), end, time }
-    }
-
     /// Appends a fetched batch unchanged, including its delete horizon (`docs/protocols/compaction.md` 6.1).
-    fn follow(&mut self, setting: &Setting, added: &Added, batch: Option<Batch>, high: u8, trail: &mut Trail) {
+    pub(super) fn follow(&mut self, setting: &Setting, batch: Option<Batch>, high: u8, trail: &mut Trail) {
         if let Some(batch) = batch.filter(|batch| batch.base >= self.log.end) {
             if batch.base > self.log.end {
                 trail.mark(Label::FetchedGap);
@@ -477,7 +357,7 @@ impl Broker {
             if batch.horizon != 0 {
                 trail.mark(Label::FetchedStamped);
             }
-            self.append(setting, Bugs::of([setting.mutant]), self.log.as_indexed(added, batch), trail);
+            self.append(setting, self.log.as_indexed(setting, batch), trail);
         }
         self.log.raise_high(high.min(self.log.end));
     }

@@ -3,62 +3,84 @@
 use fencepost_fixtures::variants::HorizonRule;
 use smallvec::SmallVec;
 
-use super::added::{Added, AddedMutant};
+use super::Setting;
 use super::batch::{Batch, NONE};
-use super::bounds::Setting;
-use super::broker::{Broker, Role};
+use super::broker::{Broker, Effect, Role};
 use super::labels::{Label, Trail};
 use super::log::Log;
 use super::mutant::Mutant;
-use super::recopy::{Output, Pass, Rewrite, swap};
+use super::recopy::{Output, Pass, swap};
 use super::recovery::Moment;
 use super::round::{self, Round};
-use crate::protocols::shared::tunable::Bugs;
-
-/// This bit of `World::forgets` marks the partition uncleanable, because the released struct cannot gain a field.
-const UNCLEANABLE: u8 = 1 << 7;
 
 impl Broker {
     /// True if the cleaner skips this log, both to compact it and to delete its old segments
     /// (`LogCleanerManager#isUncleanablePartition`). Without `compact`, the log manager deletes them instead.
     pub(super) fn is_uncleanable(&self) -> bool {
-        self.world.forgets & UNCLEANABLE != 0 && self.world.compacts
-    }
-
-    pub(super) fn lost_checkpoints(&self) -> u8 {
-        self.world.forgets & !UNCLEANABLE
+        self.has_failed && self.world.compacts
     }
 
     fn fail_round(&mut self) {
         self.round = None;
-        self.world.forgets |= UNCLEANABLE;
+        self.has_failed = true;
     }
 
     /// The cleaner keeps its round and its uncleanable partitions only in memory.
     pub(super) fn restart_cleaner(&mut self) {
         self.round = None;
-        self.world.forgets = self.lost_checkpoints();
+        self.has_failed = false;
     }
 
-    pub(super) fn build_map(&mut self, setting: &Setting, bugs: Bugs, entries: u8, trail: &mut Trail) {
+    pub(super) fn lose_checkpoint(&mut self) {
+        self.restart_cleaner();
+        self.log.checkpoint = NONE;
+        self.pairs.clear();
+        self.world.forgets += 1;
+    }
+
+    /// Cleans the whole log of the other partition.
+    pub(super) fn clean_other(&mut self, setting: &Setting, trail: &mut Trail) {
+        if round::choose(setting, &self.log, self.clock, &mut Trail::default()).is_some() {
+            trail.mark(Label::DirtierFirst);
+        }
+        self.world.other = 0;
+    }
+
+    pub(super) fn start_round(&mut self, setting: &Setting, effect: &mut Effect) {
+        self.round = round::start(setting, &mut self.log, self.clock, &mut effect.trail);
+        effect.round = self.round;
+    }
+
+    pub(super) fn abort_round(&mut self, trail: &mut Trail) {
+        if let Some(round) = self.round.take() {
+            trail.mark(match (round.next == round.first, round.has_group()) {
+                (true, _) => Label::AbortedBefore,
+                (false, true) => Label::AbortedBetween,
+                (false, false) => Label::AbortedAfter,
+            });
+        }
+    }
+
+    pub(super) fn build_map(&mut self, setting: &Setting, entries: u8, effect: &mut Effect) {
         let Some(round) = &mut self.round else { return };
-        if !round::build_map_with(setting, bugs, &self.log, round, entries, trail) {
+        if !round::build_map(setting, &self.log, round, entries, &mut effect.trail) {
             return self.fail_round();
         }
         // The offset map also supersedes records that earlier rounds have cleaned, so the copy starts at the log start.
         // Mutant: `CleanSegmentsSkipped` starts at the first dirty offset.
-        let first = if bugs.has(AddedMutant::CleanSegmentsSkipped) { self.log.segment_of(round.from) } else { 0 };
+        let first = if setting.bugs.has(Mutant::CleanSegmentsSkipped) { self.log.segment_of(round.from) } else { 0 };
         round.next = self.log.segments[first].base;
         round.first = round.next;
-        if bugs.has(Mutant::EmptyRangeCleaned) && round.from >= round.bound {
+        if setting.bugs.has(Mutant::EmptyRangeCleaned) && round.from >= round.bound {
             // Mutant: the round started with an empty range, so it copies no segment and makes no progress
             // (KAFKA-9826).
             round.next = round.cleaned_to;
         }
-        if bugs.has(Mutant::CheckpointFirst) {
+        if setting.bugs.has(Mutant::CheckpointFirst) {
             // Mutant: the range counts as clean before it is rewritten, so an abort or a crash skips it forever.
             self.log.checkpoint = round.cleaned_to;
         }
+        effect.round = self.round;
     }
 
     pub(super) fn pass<'a>(&'a self, setting: &'a Setting, round: &'a Round) -> Pass<'a> {
@@ -69,19 +91,18 @@ impl Broker {
             truth: &self.truth,
             retention: self.world.retention,
             replicated: if self.role == Role::Leader { self.replicated } else { NONE },
-            pairs: self.past_rounds(),
+            pairs: &self.pairs,
         }
     }
 
     /// Returns the cleaned copy of the next group of segments, and the cleaning round's state afterwards. Does not
     /// change the log.
-    pub(super) fn rewritten(&self, setting: &Setting, added: &Added, trail: &mut Trail) -> Option<(Output, Round)> {
+    pub(super) fn rewritten(&self, setting: &Setting, trail: &mut Trail) -> Option<(Output, Round)> {
         let mut round = self.round.filter(Round::has_group)?;
         let pass = self.pass(setting, &round);
         let mut tracker = round.tracker;
-        let bugs = added.bugs(setting);
-        let mut output = Rewrite::new(pass, added).clean(&mut tracker, trail);
-        if bugs.has(AddedMutant::RecordsRenumbered) {
+        let mut output = pass.clean(&mut tracker, trail);
+        if setting.bugs.has(Mutant::RecordsRenumbered) {
             // Mutant: a record moves to the offset of the removed record before it.
             output.batches.iter_mut().for_each(Batch::renumber);
         }
@@ -92,7 +113,7 @@ impl Broker {
     /// Swaps in the result of [`Self::rewritten`]. `before` is a copy of the log.
     pub(super) fn swap_group(
         &mut self,
-        added: &Added,
+        setting: &Setting,
         before: &Log,
         output: &Output,
         mut round: Round,
@@ -102,21 +123,21 @@ impl Broker {
             return self.fail_round();
         }
         swap(&mut self.log, output);
-        self.swap_snapshots(added, before, output, Moment::Renamed);
+        self.swap_snapshots(setting, before, output, Moment::Renamed);
         trail.mark(Label::Swapped);
         assert!(output.end > round.next, "a group must advance the round");
         round.next = output.end;
         self.round = Some(round);
     }
 
-    pub(super) fn finish_round(&mut self, setting: &Setting, bugs: Bugs, trail: &mut Trail) {
+    pub(super) fn finish_round(&mut self, setting: &Setting, trail: &mut Trail) {
         let Some(round) = self.round.take() else { return };
         assert!(round.cleaned_to >= round.from, "the offset map starts at the first dirty offset");
         let partial = round.cleaned_to < round.bound;
         trail.mark(if partial { Label::CheckpointedPartial } else { Label::Checkpointed });
         // The next round must start where the offset map ended, because later records have not been compared yet.
         // Mutant: `DirtyFromBound` marks the whole range as clean, even after a partial round.
-        self.log.checkpoint = if bugs.has(Mutant::DirtyFromBound) { round.bound } else { round.cleaned_to };
+        self.log.checkpoint = if setting.bugs.has(Mutant::DirtyFromBound) { round.bound } else { round.cleaned_to };
         let open = |producer: u8| {
             let data = |batch: &&Batch| batch.producer() == producer && batch.base < round.bound;
             let last = self.log.batches.iter().rfind(data);
@@ -129,12 +150,12 @@ impl Broker {
         let has_times = matches!(setting.rules.tombstones, HorizonRule::CheckpointPair | HorizonRule::CheckpointList);
         match if has_times { setting.rules.tombstones } else { setting.rules.markers } {
             HorizonRule::CheckpointPair => {
-                self.edit_past_rounds(|rounds| *rounds = SmallVec::from_slice(&[(round.cleaned_to, round.now)]));
+                self.pairs = SmallVec::from_slice(&[(round.cleaned_to, round.now)]);
             }
             HorizonRule::CheckpointList
-                if self.past_rounds().last().is_none_or(|(first_dirty, _)| *first_dirty < round.cleaned_to) =>
+                if self.pairs.last().is_none_or(|(first_dirty, _)| *first_dirty < round.cleaned_to) =>
             {
-                self.edit_past_rounds(|rounds| rounds.push((round.cleaned_to, round.now)));
+                self.pairs.push((round.cleaned_to, round.now));
             }
             _ => {}
         }

@@ -63,7 +63,7 @@ fn a_consumers_fetch_is_judged() {
         "offsets=3:producers=1:reader=read_committed",
         &[
             Violates(SuccessForError, FETCH, |old, from, response, _| {
-                *response = old.read(ReadUncommitted, *from, &mut Trail::default());
+                *response = old.read_whole_index(ReadUncommitted, *from, &mut Trail::default());
             }),
             response!(Msg::Fetched { batch, next, .. }, ErrorForSuccess, FETCH, (*batch, *next) = (None, 0)),
             response!(Msg::Fetched { batch: Some(_), next, .. }, ShiftedNumber, FETCH, *next += 1),

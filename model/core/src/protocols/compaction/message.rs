@@ -11,7 +11,6 @@ use super::recovery::Moment;
 
 /// A message between a replica and the consumer, or between the two replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Msg {
     /// A consumer's fetch request.
     Fetch {
@@ -54,7 +53,6 @@ pub enum Msg {
 ///
 /// Client requests need no messages, because only the order in which they reach the log matters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Timer {
     /// A client appends a batch with one record.
     Write {

@@ -11,7 +11,6 @@ use super::message::Msg;
 
 /// The last value that the consumer has read for one key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct View {
     /// The value's offset plus 1. It is 0 if the consumer has read no value, or has read a tombstone since.
     pub offset: u8,
@@ -21,7 +20,6 @@ pub struct View {
 
 /// The consumer's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Reader {
     /// The next offset to fetch.
     pub at: u8,

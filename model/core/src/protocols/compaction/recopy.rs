@@ -3,26 +3,23 @@
 //! See Kafka's `Cleaner#cleanSegments`, `#cleanInto`, `#shouldDiscardBatch`, `#shouldRetainRecord` and
 //! `MemoryRecords#filterTo`. To *stamp* a batch is to set its delete horizon.
 
-use fencepost_fixtures::variants::added::LastBatchBefore;
-use fencepost_fixtures::variants::{HorizonRule, LastOfRound, RemovalRule, StampRule};
+use fencepost_fixtures::variants::{HorizonRule, LastBatchBefore, LastOfRound, RemovalRule, StampRule};
 use smallvec::SmallVec;
 
-use super::added::Added;
-use super::batch::{Batch, CLIENT_BIT, Kind, NONE, UNKEYED};
-use super::bounds::{MAX_KEYS, MAX_PRODUCERS, Setting};
+use super::Setting;
+use super::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
+use super::bounds::{MAX_KEYS, MAX_PRODUCERS};
 use super::history::Truth;
 use super::labels::{Label, Trail};
 use super::log::{Entry, Log, Producer};
 use super::mutant::Mutant;
 use super::round::Round;
 use super::transactions::{Tracker, Waiting, waiting};
-use crate::protocols::shared::tunable::Bugs;
 
 /// The inputs for rewriting one group of segments.
 #[derive(Clone, Copy, Debug)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Pass<'a> {
-    /// The rules, mutant and bounds of the run.
+    /// The rules, bugs and bounds of the run.
     pub setting: &'a Setting,
     /// The log before the group is swapped in.
     pub log: &'a Log,
@@ -40,7 +37,6 @@ pub struct Pass<'a> {
 
 /// The cleaned segment that replaces a group of source segments.
 #[derive(Clone, Debug, Default)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Output {
     /// The retained batches, in offset order.
     pub batches: SmallVec<[Batch; 8]>,
@@ -77,29 +73,20 @@ enum Age {
 #[derive(Clone, Copy, Debug)]
 struct Source<'a> {
     mtime: u8,
+    /// The time at which the round started.
+    now: u8,
     /// The producer state when the cleaner started on the group.
     producers: &'a [Producer; MAX_PRODUCERS],
 }
 
-/// A [`Pass`] with the planted bugs and the rule that the released struct cannot hold.
-pub(super) struct Rewrite<'a> {
-    pass: Pass<'a>,
-    bugs: Bugs,
-    last_batch_before: LastBatchBefore,
-}
-
-impl<'a> Rewrite<'a> {
-    pub(super) fn new(pass: Pass<'a>, added: &Added) -> Self {
-        Self { pass, bugs: added.bugs(pass.setting), last_batch_before: added.rules.last_batch_before }
-    }
-
-    /// See [`Pass::clean`].
+impl Pass<'_> {
+    /// Rewrites the round's next group of segments. The log stays as it is until [`swap`].
     pub(super) fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
-        let Pass { setting, log, round, .. } = self.pass;
+        let Pass { setting, log, round, .. } = *self;
         let first = log.segment_of(round.next);
         let producers = log.producers;
         let mut output = Output { base: log.segments[first].base, ..Output::default() };
-        if self.bugs.has(Mutant::TrackerPerGroup) {
+        if self.setting.bugs.has(Mutant::TrackerPerGroup) {
             // Mutant: the tracker forgets earlier groups' data, so a marker can expire before its data (KAFKA-8351).
             *tracker = Tracker::default();
         }
@@ -114,11 +101,11 @@ impl<'a> Rewrite<'a> {
             output.sources.push(segment.base);
             output.mtime = segment.mtime;
             output.end = log.segment_end(at);
-            let source = Source { mtime: segment.mtime, producers: &producers };
+            let source = Source { mtime: segment.mtime, now: self.start_time(), producers: &producers };
             let kept = output.batches.len();
             let mut queue = self.aborted_in(segment.base, output.end);
             self.filter(at, &source, tracker, &mut queue, &mut output, trail);
-            if self.bugs.has(Mutant::FilteredTwice) {
+            if self.setting.bugs.has(Mutant::FilteredTwice) {
                 // Mutant: the segment is filtered again without rewinding the tracker (KAFKA-20036).
                 output.batches.truncate(kept);
                 self.filter(at, &source, tracker, &mut queue, &mut output, trail);
@@ -131,7 +118,7 @@ impl<'a> Rewrite<'a> {
             let written = &output.batches[kept..];
             let headers_alone = !written.is_empty() && written.iter().all(Batch::is_empty);
             // Mutant: the cleaner cannot write a segment's output if it has only empty batches (KAFKA-7385).
-            output.failed |= self.bugs.has(Mutant::EmptyOutputFails) && headers_alone;
+            output.failed |= self.setting.bugs.has(Mutant::EmptyOutputFails) && headers_alone;
         }
         trail.mark(if output.sources.len() > 1 { Label::GroupMerges } else { Label::GroupOne });
         output.entries.sort_unstable();
@@ -144,11 +131,9 @@ impl<'a> Rewrite<'a> {
         // The whole segment is rewritten, so the cleaner also needs the aborted transactions beyond the range of the
         // offset map.
         // Mutant: `IndexOfMapped` omits those (KAFKA-13727), and `AbortedUnknown` omits all aborted transactions.
-        let upper = if self.bugs.has(Mutant::IndexOfMapped) { end.min(self.pass.round.cleaned_to) } else { end };
-        let index = if self.bugs.has(Mutant::AbortedUnknown) { &[] } else { self.pass.log.aborted.as_slice() };
-        waiting(
-            index.iter().copied().filter(|entry| entry.last >= base.max(self.pass.log.start) && entry.first < upper),
-        )
+        let upper = if self.setting.bugs.has(Mutant::IndexOfMapped) { end.min(self.round.cleaned_to) } else { end };
+        let index = if self.setting.bugs.has(Mutant::AbortedUnknown) { &[] } else { self.log.aborted.as_slice() };
+        waiting(index.iter().copied().filter(|entry| entry.last >= base.max(self.log.start) && entry.first < upper))
     }
 
     /// Rewrites the source segment with the index `at`, and appends the retained batches to `output`.
@@ -161,20 +146,21 @@ impl<'a> Rewrite<'a> {
         output: &mut Output,
         trail: &mut Trail,
     ) {
-        let Pass { log, round, .. } = self.pass;
+        let Pass { log, round, .. } = *self;
         let mut entries = SmallVec::new();
         for batch in log.batches_of(at) {
             // Mutant: the cleaner reads the record of an empty control batch, and fails (KAFKA-7467).
-            output.failed |= self.bugs.has(Mutant::EmptiedMarkerFails) && batch.is_control() && batch.is_empty();
-            let discard = tracker.see_with(self.bugs, queue, batch, &mut entries, trail);
+            output.failed |=
+                self.setting.bugs.has(Mutant::EmptiedMarkerFails) && batch.is_control() && batch.is_empty();
+            let discard = tracker.see(self.setting.bugs, queue, batch, &mut entries, trail);
             let aborted = batch.is_transactional_data() && discard;
             let left = if batch.is_control() {
                 self.marker(*batch, discard, source, output, trail)
-            } else if aborted && self.bugs.has(Mutant::AbortedStamped) {
+            } else if aborted && self.setting.bugs.has(Mutant::AbortedStamped) {
                 // Mutant: aborted data gets a delete horizon instead of being removed.
                 let mut stamped = *batch;
                 if stamped.horizon == 0 {
-                    stamped.horizon = round.now + self.pass.retention;
+                    stamped.horizon = round.now + self.retention;
                 }
                 Some(stamped)
             } else if aborted {
@@ -187,7 +173,7 @@ impl<'a> Rewrite<'a> {
             }
         }
         // Mutant: `IndexNotCopied` leaves the cleaned segment without a transaction index.
-        if !self.bugs.has(Mutant::IndexNotCopied) && !entries.is_empty() {
+        if !self.setting.bugs.has(Mutant::IndexNotCopied) && !entries.is_empty() {
             output.entries.extend_from_slice(&entries);
         }
     }
@@ -207,7 +193,7 @@ impl<'a> Rewrite<'a> {
         let mut left = batch;
         for (at, record) in batch.records() {
             let offset = batch.base + at;
-            if !self.retains(&batch, offset, record.key, record.tombstone, source, trail) {
+            if self.skips_retention(record, offset) || !self.retains(&batch, offset, record, source, trail) {
                 left.drop_record(at);
             }
         }
@@ -216,7 +202,19 @@ impl<'a> Rewrite<'a> {
             trail.mark(if kept { Label::A2Header } else { Label::A2Gone });
             return kept.then(|| batch.emptied());
         }
-        Some(self.stamp_delete_horizon(&batch, left, trail))
+        let all = left.has_same_records(&batch);
+        if let Some(horizon) = self.stamp_delete_horizon(&self.header(batch), &left) {
+            left.horizon = horizon;
+            trail.mark(if all { Label::CStamped } else { Label::CStampedRebuilt });
+        }
+        if left.horizon == batch.horizon {
+            trail.mark(match (all, left.horizon) {
+                (true, _) => Label::CVerbatim,
+                (false, 0) => Label::CRebuilt,
+                (false, _) => Label::CRebuiltHorizon,
+            });
+        }
+        Some(left)
     }
 
     /// Returns true if the cleaner must keep a data record (`Cleaner#shouldRetainRecord`, table B).
@@ -224,12 +222,11 @@ impl<'a> Rewrite<'a> {
         &self,
         batch: &Batch,
         offset: u8,
-        key: u8,
-        tombstone: bool,
+        Record { key, tombstone }: Record,
         source: &Source<'_>,
         trail: &mut Trail,
     ) -> bool {
-        let Pass { setting, round, .. } = self.pass;
+        let Pass { setting, round, .. } = *self;
         let age = |trail: &mut Trail| {
             self.check_delete_horizon(setting.rules.tombstones, batch.horizon, offset, source, trail)
         };
@@ -245,9 +242,7 @@ impl<'a> Rewrite<'a> {
             trail.mark(Label::B2);
             return false;
         }
-        let newer = round.map[usize::from(key)];
-        assert!(newer == NONE || newer < round.cleaned_to, "only a record in the mapped range supersedes another");
-        if newer != NONE && newer > offset {
+        if self.is_superseded(key, offset) {
             // A newer record replaces this one. A consumer will read that record, so a tombstone need not wait either.
             trail.mark(if tombstone { Label::B3Tombstone } else { Label::B3 });
             return false;
@@ -256,10 +251,6 @@ impl<'a> Rewrite<'a> {
             // The offset map has no newer record for this key, so the value stays.
             trail.mark(Label::B4);
             return true;
-        }
-        if self.bugs.has(Mutant::TombstonesAtOnce) {
-            // Mutant: the tombstone gets no retention, so a consumer that read the old value can miss the deletion.
-            return false;
         }
         // A consumer may have read the deleted value, so the tombstone stays until its horizon to give it time to get
         // here.
@@ -274,8 +265,16 @@ impl<'a> Rewrite<'a> {
         true
     }
 
-    /// Sets the delete horizon of a data batch if it needs one (table C). `left` is `batch` with only its retained
-    /// records.
+    /// True if the offset map has a record of this key above `offset`.
+    pub(super) fn is_superseded(&self, key: u8, offset: u8) -> bool {
+        let round = self.round;
+        let newer = round.map[usize::from(key)];
+        assert!(newer == NONE || newer < round.cleaned_to, "only a record in the mapped range supersedes another");
+        newer != NONE && newer > offset
+    }
+
+    /// Returns the delete horizon to write into a data batch, if it needs one (table C). `left` is `batch` with only its
+    /// retained records.
     ///
     /// ```text
     /// offset         0    1       2       delete.retention.ms = 2
@@ -284,44 +283,31 @@ impl<'a> Rewrite<'a> {
     /// round at t=2        k=null  l=v
     /// round at t=3                l=v     the horizon has been reached
     /// ```
-    fn stamp_delete_horizon(&self, batch: &Batch, mut left: Batch, trail: &mut Trail) -> Batch {
+    fn stamp_delete_horizon(&self, batch: &Batch, left: &Batch) -> Option<u8> {
         assert!(!left.is_empty(), "a header without records gets no delete horizon");
-        let Pass { setting, round, .. } = self.pass;
-        let rules = &setting.rules;
-        let all = left.has_same_records(batch);
+        let (rules, round) = (&self.setting.rules, self.round);
         // A batch gets its delete horizon only once. Otherwise frequent cleaning rounds would postpone it forever.
-        // Mutant: `HorizonRenewed` sets a new horizon in every round.
-        let renewed = self.bugs.has(Mutant::HorizonRenewed);
-        if left.has_tombstone() && (batch.horizon == 0 || batch.horizon == CLIENT_BIT || renewed) {
-            let stamps = match (rules.tombstones, rules.stamp) {
-                // Kafka gives every retained tombstone a delete horizon. If the tombstone is not in the offset map yet,
-                // its retention starts while consumers can still read the old value (docs/findings/early-stamp.md).
-                (HorizonRule::BatchHeader, StampRule::Retained) => true,
-                // Only a tombstone in the offset map gets a delete horizon, so the same round removes the old value.
-                (HorizonRule::BatchHeader, StampRule::Mapped) => batch.last() < round.cleaned_to,
-                // Only a tombstone below the first dirty offset gets a delete horizon. The old value is already gone,
-                // so a slow round cannot shorten the retention (docs/findings/length-of-the-round.md).
-                (HorizonRule::BatchHeader, StampRule::Clean) => batch.last() < round.from,
-                // This design, which KIP-534 rejected, stores the round's time in tombstones up to the first dirty
-                // offset. It adds the retention when it checks them.
-                (HorizonRule::RecordHeader, _) => batch.last() <= round.from,
-                // The other designs store no time in the batch.
-                _ => false,
-            };
-            if stamps {
-                let delay = if rules.tombstones == HorizonRule::RecordHeader { 0 } else { self.pass.retention };
-                left.horizon = round.now + delay;
-                trail.mark(if all { Label::CStamped } else { Label::CStampedRebuilt });
-            }
+        let has_horizon = batch.horizon != 0 && batch.horizon != CLIENT_BIT;
+        if has_horizon || !left.has_tombstone() {
+            return None;
         }
-        if left.horizon == batch.horizon {
-            trail.mark(match (all, left.horizon) {
-                (true, _) => Label::CVerbatim,
-                (false, 0) => Label::CRebuilt,
-                (false, _) => Label::CRebuiltHorizon,
-            });
-        }
-        left
+        let stamps = match (rules.tombstones, rules.stamp) {
+            // Kafka gives every retained tombstone a delete horizon. If the tombstone is not in the offset map yet,
+            // its retention starts while consumers can still read the old value (docs/findings/early-stamp.md).
+            (HorizonRule::BatchHeader, StampRule::Retained) => true,
+            // Only a tombstone in the offset map gets a delete horizon, so the same round removes the old value.
+            (HorizonRule::BatchHeader, StampRule::Mapped) => batch.last() < round.cleaned_to,
+            // Only a tombstone below the first dirty offset gets a delete horizon. The old value is already gone,
+            // so a slow round cannot shorten the retention (docs/findings/length-of-the-round.md).
+            (HorizonRule::BatchHeader, StampRule::Clean) => batch.last() < round.from,
+            // This design, which KIP-534 rejected, stores the round's time in tombstones up to the first dirty
+            // offset. It adds the retention when it checks them.
+            (HorizonRule::RecordHeader, _) => batch.last() <= round.from,
+            // The other designs store no time in the batch.
+            _ => false,
+        };
+        let delay = if rules.tombstones == HorizonRule::RecordHeader { 0 } else { self.retention };
+        stamps.then(|| round.now + delay)
     }
 
     /// Decides what remains of a marker (table A, rows A3 to A7). `discard` is true if none of its transaction's data
@@ -342,15 +328,15 @@ impl<'a> Rewrite<'a> {
         trail: &mut Trail,
     ) -> Option<Batch> {
         assert!(batch.producer() != 0, "a marker ends the transaction of a producer");
-        let Pass { setting, round, .. } = self.pass;
+        let Pass { setting, round, .. } = *self;
         let commit = batch.kind() == Kind::Commit;
         let slot = MAX_KEYS + usize::from(!commit);
         let by_key = match () {
             // Mutant: markers are looked up in the offset map, and key 0 has the bytes of a COMMIT's key (KAFKA-14055).
-            () if commit && self.bugs.has(Mutant::MarkersByKey) => round.map[0],
+            () if commit && self.setting.bugs.has(Mutant::MarkersByKey) => round.map[0],
             // Mutant: markers enter the offset map with their type as the key, so a later marker supersedes an earlier
             // one.
-            () if self.bugs.has(Mutant::MarkersMapped) => round.map[slot],
+            () if self.setting.bugs.has(Mutant::MarkersMapped) => round.map[slot],
             () => NONE,
         };
         if by_key != NONE && by_key > batch.base && !batch.is_empty() {
@@ -362,10 +348,10 @@ impl<'a> Rewrite<'a> {
             trail.mark(if kept { Label::A7Header } else { Label::A7Gone });
             return kept.then_some(batch);
         }
-        let at_once = self.bugs.has(Mutant::MarkersAtOnce);
+        let at_once = self.setting.bugs.has(Mutant::MarkersAtOnce);
         // While any of its data remains, the marker is the only record of the transaction's outcome, so it must stay.
         // Mutant: `MarkersAtOnce` ignores the data. `MarkersMapped` keeps a marker until a newer one supersedes it.
-        if (!discard && !at_once) || self.bugs.has(Mutant::MarkersMapped) {
+        if (!discard && !at_once) || self.setting.bugs.has(Mutant::MarkersMapped) {
             trail.mark(Label::A3);
             return Some(batch);
         }
@@ -384,7 +370,7 @@ impl<'a> Rewrite<'a> {
                     trail.mark(if commit { Label::CommitOfEmpty } else { Label::AbortOfEmpty });
                 }
                 // A record header holds the round's time, and the retention is added when it is checked.
-                let delay = if setting.rules.markers == HorizonRule::RecordHeader { 0 } else { self.pass.retention };
+                let delay = if setting.rules.markers == HorizonRule::RecordHeader { 0 } else { self.retention };
                 left.horizon = round.now + delay;
             }
             Age::Before => trail.mark(Label::A5),
@@ -393,7 +379,7 @@ impl<'a> Rewrite<'a> {
                 let kept = self.keeps_header(&batch, source, trail);
                 trail.mark(if kept { Label::A6Header } else { Label::A6Gone });
                 trail.mark(if commit { Label::CommitExpired } else { Label::AbortExpired });
-                let swapped = self.pass.log.batches.iter().take_while(|earlier| earlier.base < output.base);
+                let swapped = self.log.batches.iter().take_while(|earlier| earlier.base < output.base);
                 if swapped.chain(&output.batches).any(|earlier| earlier.is_control() && !earlier.is_empty()) {
                     trail.mark(Label::LaterMarkerFirst);
                 }
@@ -405,7 +391,7 @@ impl<'a> Rewrite<'a> {
 
     /// Returns true if the log has no transactional data from the marker's producer below the marker.
     fn is_first_of(&self, marker: &Batch) -> bool {
-        !self.pass.log.batches.iter().any(|batch| {
+        !self.log.batches.iter().any(|batch| {
             batch.base < marker.base && batch.producer() == marker.producer() && batch.is_transactional_data()
         })
     }
@@ -419,12 +405,9 @@ impl<'a> Rewrite<'a> {
         source: &Source<'_>,
         trail: &mut Trail,
     ) -> Age {
-        let Pass { setting, round, retention, .. } = self.pass;
-        let before = |end: u8| {
-            // Kafka removes a record in a round that starts exactly at its horizon.
-            // Mutant: `StaysAtHorizon` keeps it in that round.
-            if self.bugs.has(Mutant::StaysAtHorizon) { round.now <= end } else { round.now < end }
-        };
+        let Pass { setting, round, retention, .. } = *self;
+        // Kafka removes a record in a round that starts exactly at its horizon.
+        let before = |end: u8| source.now < end;
         let age = match rule {
             HorizonRule::BatchHeader | HorizonRule::RecordHeader if horizon == 0 => Age::Unstamped,
             HorizonRule::RecordHeader if horizon == CLIENT_BIT => Age::Unstamped,
@@ -440,7 +423,7 @@ impl<'a> Rewrite<'a> {
             }
             HorizonRule::CheckpointPair | HorizonRule::CheckpointList => {
                 // The retention counts from the first recorded round that cleaned past the record.
-                match self.pass.pairs.iter().find(|(first_dirty, _)| *first_dirty > offset) {
+                match self.pairs.iter().find(|(first_dirty, _)| *first_dirty > offset) {
                     Some((_, cleaned)) if !before(cleaned + retention) => Age::Over,
                     _ => Age::Before,
                 }
@@ -448,13 +431,13 @@ impl<'a> Rewrite<'a> {
         };
         // A follower that never fetches the tombstone or marker would keep the deleted key or the open transaction.
         // `RemovalRule::Replicated` therefore delays the removal until the follower has it.
-        let waits = setting.rules.removal == RemovalRule::Replicated && self.pass.replicated <= offset;
+        let waits = setting.rules.removal == RemovalRule::Replicated && self.replicated <= offset;
         if age == Age::Over && waits { Age::Before } else { age }
     }
 
     /// Returns true if a batch without remaining records must stay in the log as an empty header.
     fn keeps_header(&self, batch: &Batch, source: &Source<'_>, trail: &mut Trail) -> bool {
-        let Pass { setting, log, round, .. } = self.pass;
+        let Pass { setting, log, round, .. } = *self;
         let producer = match batch.producer() {
             0 => None,
             producer => Some(&source.producers[usize::from(producer - 1)]).filter(|producer| producer.exists),
@@ -463,9 +446,9 @@ impl<'a> Rewrite<'a> {
         // or, if its epoch has no data, a marker for the epoch.
         let last_of_producer = producer.is_some_and(|producer| match producer.last_data {
             // Mutant: the producer's last batch is removed like any other (resembles KAFKA-5490).
-            _ if self.bugs.has(Mutant::ProducerNotKept) => false,
+            _ if self.setting.bugs.has(Mutant::ProducerNotKept) => false,
             // Mutant: every data batch counts as the producer's last, so its header stays (resembles KAFKA-8335).
-            _ if self.bugs.has(Mutant::ProducerBySequence) && !batch.is_control() => true,
+            _ if self.setting.bugs.has(Mutant::ProducerBySequence) && !batch.is_control() => true,
             NONE => batch.is_control() && batch.epoch == producer.epoch,
             last_data => batch.last() == last_data,
         });
@@ -475,11 +458,11 @@ impl<'a> Rewrite<'a> {
         }
         // A replica takes its log end offset from the last batch that it fetches, so the batch at the end must stay.
         // Mutant: `LastNotKept` removes it (KAFKA-17076).
-        let last_of_round = !self.bugs.has(Mutant::LastNotKept)
+        let last_of_round = !self.setting.bugs.has(Mutant::LastNotKept)
             && match setting.rules.last_of_round {
                 LastOfRound::Off => false,
                 LastOfRound::UpperBound => batch.next() == round.bound,
-                LastOfRound::HighWatermark => match self.last_batch_before {
+                LastOfRound::HighWatermark => match setting.rules.last_batch_before {
                     // Kafka forgets that a `read_committed` consumer stops earlier (docs/findings/gap-below-open-transaction.md).
                     LastBatchBefore::HighWatermark => batch.next() == log.high,
                     LastBatchBefore::LastStable => batch.next() == log.stable(),

@@ -11,7 +11,7 @@ use fencepost_fixtures::variants::CompactionRules;
 use super::batch::{Batch, NONE};
 use super::labels::Trail;
 use super::log::{Log, Producer, Segment};
-use super::mutant::Mutant;
+use crate::protocols::shared::bugs::Bugs;
 
 impl Log {
     /// Removes every batch that reaches `to`. The log ends at `to`, also if that was inside a batch.
@@ -81,7 +81,7 @@ impl Log {
         let active = self.active();
         let mut replay = Self::new(0);
         for batch in self.replayed_batches() {
-            replay.append(rules, Mutant::None, *batch, self.written_at(batch.base), &mut Trail::default());
+            replay.append(rules, Bugs::default(), *batch, self.written_at(batch.base), &mut Trail::default());
         }
         self.aborted.retain(|entry| entry.last < active);
         self.aborted.extend(replay.aborted.into_iter().filter(|entry| entry.last >= active));

@@ -2,40 +2,33 @@
 //!
 //! See Kafka's `ProducerStateManager#truncateAndReload`, `UnifiedLog#rebuildProducerState` and `LogLoader`. A replica has
 //! snapshots only if the bound `snapshots` is set.
-//!
-//! The released [`Broker`] cannot gain a field, so the snapshots are stored at the end of its only other list of files,
-//! [`Broker::pairs`]. Only this module knows that layout.
 
-use fencepost_fixtures::variants::added::{OutdatedSnapshot, SnapshotReplay};
+use fencepost_fixtures::variants::{OutdatedSnapshot, SnapshotReplay};
+use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
-use super::added::Added;
+use super::Setting;
 use super::batch::{Batch, NONE};
-use super::bounds::{MAX_PRODUCERS, Setting};
+use super::bounds::MAX_PRODUCERS;
 use super::broker::Broker;
 use super::labels::Trail;
 use super::log::{Log, Producer};
-use super::mutant::Mutant;
 use super::recopy::Output;
 use super::recovery::Moment;
+use crate::protocols::shared::bugs::Bugs;
 
 type Producers = [Producer; MAX_PRODUCERS];
-type Pair = (u8, u8);
-
-/// A stored snapshot is the pair `(NONE, offset)`, followed by two pairs per producer.
-const PAIRS_PER_SNAPSHOT: usize = 1 + 2 * MAX_PRODUCERS;
 
 /// The producer state for the log below `offset`.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Snapshot {
     pub(super) offset: u8,
     pub(super) producers: Producers,
 }
 
-/// A replica's snapshots in offset order. Those at or below the log start offset are left out, because Kafka deletes
-/// them before it loads one.
+/// The snapshots that a reload works on, in offset order.
 #[derive(Debug, Default)]
-pub(super) struct Snapshots(pub(super) SmallVec<[Snapshot; 4]>);
+struct Snapshots(SmallVec<[Snapshot; 4]>);
 
 impl Snapshots {
     /// Takes a snapshot at `offset`, unless there is one that recent.
@@ -72,7 +65,7 @@ impl Snapshots {
 fn apply<'a>(setting: &Setting, log: &Log, batches: impl Iterator<Item = &'a Batch>, state: &mut Log) {
     for batch in batches.filter(|batch| batch.producer() != 0) {
         let time = if setting.bounds.expiry.is_some() { log.written_at(batch.base) } else { 0 };
-        state.append(&setting.rules, Mutant::None, *batch, time, &mut Trail::default());
+        state.append(&setting.rules, Bugs::default(), *batch, time, &mut Trail::default());
         if batch.base < log.high {
             state.producers[usize::from(batch.producer() - 1)].undecided = NONE;
         }
@@ -80,61 +73,35 @@ fn apply<'a>(setting: &Setting, log: &Log, batches: impl Iterator<Item = &'a Bat
 }
 
 impl Broker {
-    /// Returns the checkpoint file of the rejected checkpoint designs: [`Self::pairs`] without the snapshots.
-    pub(super) fn past_rounds(&self) -> &[Pair] {
-        &self.pairs[..self.pairs.iter().take_while(|(first_dirty, _)| *first_dirty != NONE).count()]
-    }
-
-    /// Changes the list that [`Self::past_rounds`] returns.
-    pub(super) fn edit_past_rounds(&mut self, edit: impl FnOnce(&mut SmallVec<[Pair; 2]>)) {
-        let snapshots: SmallVec<[Pair; 2]> = self.pairs.drain(self.past_rounds().len()..).collect();
-        edit(&mut self.pairs);
-        self.pairs.extend(snapshots);
-    }
-
-    pub(super) fn snapshots(&self) -> Snapshots {
-        let decode = |pairs: &[Pair]| Snapshot {
-            offset: pairs[0].1,
-            producers: std::array::from_fn(|at| match (pairs[1 + 2 * at], pairs[2 + 2 * at]) {
-                ((NONE, _), _) => Producer::default(),
-                ((epoch, last_data), (open, seen)) => {
-                    Producer { exists: true, epoch, last_data, open, undecided: NONE, seen }
-                }
-            }),
-        };
-        Snapshots(self.pairs[self.past_rounds().len()..].chunks(PAIRS_PER_SNAPSHOT).map(decode).collect())
+    fn stored_snapshots(&self) -> Snapshots {
+        Snapshots(SmallVec::from_slice(&self.snapshots))
     }
 
     /// Stores the snapshots. Like Kafka's files, they omit the transactions whose marker is not replicated yet.
     fn store(&mut self, snapshots: &Snapshots) {
-        self.pairs.truncate(self.past_rounds().len());
-        for snapshot in &snapshots.0 {
-            self.pairs.push((NONE, snapshot.offset));
-            for Producer { exists, epoch, last_data, open, seen, .. } in snapshot.producers {
-                self.pairs.extend([(if exists { epoch } else { NONE }, last_data), (open, seen)]);
-            }
-        }
-    }
-
-    /// Deletes the snapshots for which `is_deleted` returns true.
-    pub(super) fn delete_snapshots(&mut self, is_deleted: impl Fn(&Snapshot) -> bool) {
-        if !self.pairs.is_empty() {
-            let mut snapshots = self.snapshots();
-            snapshots.0.retain(|snapshot| !is_deleted(snapshot));
-            self.store(&snapshots);
+        self.snapshots = SmallVec::from_slice(&snapshots.0);
+        for producer in self.snapshots.iter_mut().flat_map(|snapshot| &mut snapshot.producers) {
+            *producer = if producer.exists && producer.epoch != NONE {
+                Producer { undecided: NONE, ..*producer }
+            } else {
+                Producer::default()
+            };
         }
     }
 
     /// Takes a snapshot at the log end offset, as a segment roll does.
     pub(super) fn take_snapshot(&mut self) {
-        let mut snapshots = self.snapshots();
+        let mut snapshots = self.stored_snapshots();
         snapshots.take(&self.log, self.log.end, self.log.producers);
         self.store(&snapshots);
     }
 
     /// Deletes the snapshots that go with the source segments of `output`. `moment` is [`Moment::Renamed`] for a
     /// complete swap.
-    pub(super) fn swap_snapshots(&mut self, added: &Added, before: &Log, output: &Output, moment: Moment) {
+    pub(super) fn swap_snapshots(&mut self, setting: &Setting, before: &Log, output: &Output, moment: Moment) {
+        if self.snapshots.is_empty() {
+            return;
+        }
         let is_marker = |batch: &&Batch| batch.is_control() && !batch.is_empty();
         let is_kept = |marker: &Batch| output.batches.iter().filter(is_marker).any(|kept| kept.base == marker.base);
         let sources = || before.batches.iter().filter(|batch| (output.base..output.end).contains(&batch.base));
@@ -146,7 +113,7 @@ impl Broker {
                 .any(|marker| snapshot.offset <= marker.base && open_there(marker) && !is_kept(marker))
         };
         let content_end = output.batches.last().map_or(output.base, Batch::next);
-        self.delete_snapshots(|snapshot| {
+        self.snapshots.retain(|snapshot| {
             // The cleaned segment takes over the first source's base offset, and with it that snapshot.
             let is_merged = output.sources[1..].contains(&snapshot.offset);
             // A recovery that finds a `.swap` file deletes all other files in its range.
@@ -157,7 +124,8 @@ impl Broker {
                 Moment::AllDeleted => is_covered || is_merged,
                 Moment::Renamed => is_merged,
             };
-            goes_with_segment || added.rules.outdated_snapshot == OutdatedSnapshot::Deleted && is_outdated(snapshot)
+            !(goes_with_segment
+                || setting.rules.outdated_snapshot == OutdatedSnapshot::Deleted && is_outdated(snapshot))
         });
     }
 
@@ -168,13 +136,13 @@ impl Broker {
     /// log       p: k=v  | COMMIT  l=v
     ///                   ^ snapshot: p has a transaction open since 0
     /// ```
-    pub(super) fn reload_after_truncation(&mut self, setting: &Setting, added: &Added) {
-        let mut snapshots = self.snapshots();
+    pub(super) fn reload_after_truncation(&mut self, setting: &Setting) {
+        let mut snapshots = self.stored_snapshots();
         let (from, mut state) = snapshots.load(setting, self, self.log.end);
         // Kafka assumes that a log without producers has none after a truncation either, and skips the replay. It still
         // loads the snapshot, which reopens the transaction above (docs/findings/reopened-transaction.md).
         let had_producers = self.log.producers.iter().any(|producer| producer.exists || producer.undecided != NONE);
-        if had_producers || added.rules.snapshot_replay == SnapshotReplay::Always {
+        if had_producers || setting.rules.snapshot_replay == SnapshotReplay::Always {
             snapshots.replay(setting, &self.log, (from, self.log.end), &mut state);
         }
         snapshots.take(&self.log, self.log.end, state.producers);
@@ -184,7 +152,7 @@ impl Broker {
 
     /// Rebuilds the producers and the active segment's transaction index after a crash.
     pub(super) fn reload_after_crash(&mut self, setting: &Setting, keeps_snapshots: bool) {
-        let mut snapshots = if keeps_snapshots { self.snapshots() } else { Snapshots::default() };
+        let mut snapshots = if keeps_snapshots { self.stored_snapshots() } else { Snapshots::default() };
         let (log, active) = (&self.log, self.log.active());
         // Recovery reads the whole active segment, starting from the state at its base offset.
         let (from, mut state) = snapshots.load(setting, self, active);
@@ -199,6 +167,6 @@ impl Broker {
         self.log.aborted.retain(|entry| entry.last < active);
         self.log.aborted.extend(state.aborted.into_iter().filter(|entry| entry.last >= active));
         // The log then starts from the snapshot that recovery has just written.
-        self.log.producers = self.snapshots().load(setting, self, self.log.end).1.producers;
+        self.log.producers = self.stored_snapshots().load(setting, self, self.log.end).1.producers;
     }
 }

@@ -6,7 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::bounds::Setting;
+use super::Setting;
 use super::labels::{Label, Trail};
 use super::log::{Epoch, EpochEnd, Epochs, Kind, Log, Offset, Record, UNDEFINED};
 use super::message::{Fetch, Fetched, NOBODY, Refusal, Spec};
@@ -15,7 +15,6 @@ use crate::protocols::replication::labels::Trail as CacheTrail;
 
 /// One broker's replica of the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Broker {
     /// The replica's records.
     pub log: Log,
@@ -125,7 +124,7 @@ impl Broker {
             return Fetched::Error(refusal);
         }
         // In the drafts of KIP-320, the leader detects truncation from the epoch of the consumer's last record.
-        if setting.rules.leader_detects() && fetch.last_epoch != UNDEFINED {
+        if setting.leader_detects() && fetch.last_epoch != UNDEFINED {
             // The consumer has read from a newer leader, so this broker cannot judge its position.
             if self.leader_epoch < fetch.last_epoch {
                 return Fetched::Error(Refusal::UnknownLeaderEpoch);
@@ -162,7 +161,7 @@ impl Broker {
         trail: &mut Trail,
     ) -> Result<EpochEnd, Refusal> {
         // Mutant: `FollowerAnswers` responds even as a follower, whose log may differ from the leader's.
-        if let Some(refusal) = self.check(current, !setting.has(Mutant::FollowerAnswers), trail) {
+        if let Some(refusal) = self.check(current, !setting.bugs.has(Mutant::FollowerAnswers), trail) {
             return Err(refusal);
         }
         let end = self.log.end();
@@ -170,13 +169,13 @@ impl Broker {
         if at == EpochEnd::UNDEFINED {
             trail.mark(Label::EndUndefined);
             // Mutant: `FutureEpochEndsAtLogEnd` claims to have an epoch that it has never seen.
-            if setting.has(Mutant::FutureEpochEndsAtLogEnd) && (0..epoch).contains(&self.epochs.latest()) {
+            if setting.bugs.has(Mutant::FutureEpochEndsAtLogEnd) && (0..epoch).contains(&self.epochs.latest()) {
                 at = EpochEnd { epoch, end };
             }
         } else {
             trail.mark(if at.epoch == epoch { Label::EndExact } else { Label::EndFloor });
             // Mutant: `CurrentEpochAnswered` returns its current epoch instead of the one that ends at this offset.
-            if setting.has(Mutant::CurrentEpochAnswered) {
+            if setting.bugs.has(Mutant::CurrentEpochAnswered) {
                 at.epoch = self.leader_epoch;
             }
         }
@@ -205,7 +204,7 @@ impl Broker {
         match spec {
             Spec::Earliest => {
                 trail.mark(Label::ListEarliest);
-                let epoch = if setting.has(Mutant::ListsCurrentEpoch) { self.leader_epoch } else { epoch_of(0) };
+                let epoch = if setting.bugs.has(Mutant::ListsCurrentEpoch) { self.leader_epoch } else { epoch_of(0) };
                 Ok((0, epoch))
             }
             Spec::Latest => end.inspect(|_| trail.mark(Label::ListLatest)),

@@ -2,17 +2,18 @@
 //! (`docs/protocols/consumers.md` 2, 3, 4 and 7). In Kafka, see `Metadata#updateLatestMetadata`,
 //! `SubscriptionState#maybeCompleteValidation` and `FetchCollector#handleInitializeErrors`.
 
-use super::bounds::Setting;
+use fencepost_fixtures::variants::{
+    Confirmation, Detection, EpochMemory, TopicIdentity, UndefinedAnswer, UnknownDivergence,
+};
+
+use super::Setting;
 use super::labels::{Label, Trail};
 use super::log::{Epoch, EpochEnd, Epochs, Offset, UNDEFINED};
 use super::message::{Heard, Position, Refusal, Spec};
-use super::mutant::Mutant;
-use super::rules::{Check, History, Identity, OnePair};
 use crate::protocols::replication::labels::Trail as CacheTrail;
 
 /// The client's reaction to an `OffsetsForLeaderEpoch` response during position validation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Reaction {
     /// The position is accepted, and fetching resumes.
     Fetches,
@@ -64,8 +65,7 @@ pub fn on_validation_reply(
     if at.epoch == UNDEFINED || at.end == UNDEFINED {
         trail.mark(Label::ValidationUndefined);
         // franz-go keeps its position in this case.
-        // Mutant: `UndefinedIgnored` keeps it in any variant, and so misses the truncation.
-        if rules.undefined_is_fine || setting.has(Mutant::UndefinedIgnored) {
+        if rules.undefined == UndefinedAnswer::CannotTell {
             return Reaction::Fetches;
         }
         return policy.map_or(Reaction::Throws(EpochEnd::UNDEFINED), Reaction::Resets);
@@ -74,7 +74,7 @@ pub fn on_validation_reply(
     let below = at.end < position.offset;
     // A lower epoch means that the leader has no record of the consumer's epoch, whatever the end offset (leader Z).
     // The Java client does not check this.
-    let other = rules.check == Check::EpochAndEnd && at.epoch != position.epoch;
+    let other = rules.confirmation == Confirmation::EndOffsetAndEpoch && at.epoch != position.epoch;
     if !below && !other {
         trail.mark(Label::ValidationHolds);
         return Reaction::Fetches;
@@ -85,7 +85,7 @@ pub fn on_validation_reply(
     }
     let throws = policy.is_none();
     // A client with an epoch history can find the exact divergence. It throws only when that search is complete.
-    if rules.history != History::OnePair && !history.is_empty() {
+    if rules.memory != EpochMemory::LastRecord && !history.is_empty() {
         let (offset, epoch, finished) = divergence(history, position.offset, at, trail);
         return if throws && finished {
             Reaction::Throws(EpochEnd { epoch, end: offset })
@@ -99,18 +99,20 @@ pub fn on_validation_reply(
     }
     // The logs may diverge anywhere in an earlier epoch, and one offset and epoch cannot show where. The variants guess
     // differently (`docs/protocols/consumers.md` 7j).
-    if at.epoch != position.epoch && rules.check == Check::EpochAndEnd {
+    if at.epoch != position.epoch && rules.confirmation == Confirmation::EndOffsetAndEpoch {
         trail.mark(Label::OnePairDoesNotTell);
-        match rules.one_pair {
-            OnePair::EndOffset => {
+        match rules.unknown {
+            UnknownDivergence::EndOffset => {
                 if let (false, Some(strategy)) = (below, policy) {
                     return Reaction::Resets(strategy);
                 }
             }
-            OnePair::FirstLargerEpoch => {}
-            OnePair::Timestamp => return Reaction::Resets(Spec::At(10 * position.epoch + position.offset - 1)),
-            OnePair::Earliest => return Reaction::Resets(Spec::Earliest),
-            OnePair::Latest => return Reaction::Resets(Spec::Latest),
+            UnknownDivergence::FirstLargerEpoch => {}
+            UnknownDivergence::Timestamp => {
+                return Reaction::Resets(Spec::At(10 * position.epoch + position.offset - 1));
+            }
+            UnknownDivergence::Earliest => return Reaction::Resets(Spec::Earliest),
+            UnknownDivergence::Latest => return Reaction::Resets(Spec::Latest),
         }
     }
     // Resume where the returned epoch ends, but never move forward, because that would skip records.
@@ -155,7 +157,6 @@ pub(super) fn epoch_at(history: &Epochs, offset: Offset) -> Option<Epoch> {
 
 /// The client's reaction to an error in a fetch response (`docs/protocols/consumers.md` 4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum FetchError {
     /// The client refreshes its metadata, forgets the preferred replica, and keeps fetching.
     AsksForMetadata,
@@ -222,14 +223,14 @@ pub fn on_fetch_error(
 /// (`docs/protocols/consumers.md` 2 and 8).
 pub fn accepts_metadata(setting: &Setting, (topic, last_seen): (u8, Epoch), heard: &Heard, trail: &mut Trail) -> bool {
     let rules = &setting.rules;
-    let accepted = match rules.identity {
-        _ if !rules.fenced => true,
+    let accepted = match rules.topic {
+        _ if rules.detection == Detection::None => true,
         // A lower epoch would lead back to a stale leader. This also rejects a recreated topic, whose epochs restart.
-        Identity::LeaderEpoch => heard.epoch >= last_seen,
+        TopicIdentity::LeaderEpoch => heard.epoch >= last_seen,
         // Epochs of different topic ids cannot be compared, so a new id is always accepted (KIP-516).
-        Identity::IdOfMetadata | Identity::Id => heard.topic != topic || heard.epoch >= last_seen,
+        TopicIdentity::TopicIdOfMetadata | TopicIdentity::TopicId => heard.topic != topic || heard.epoch >= last_seen,
         // The partition epoch rises when the topic is recreated, so it orders all metadata (KIP-232).
-        Identity::PartitionEpoch => (heard.topic, heard.epoch) >= (topic, last_seen),
+        TopicIdentity::PartitionEpoch => (heard.topic, heard.epoch) >= (topic, last_seen),
     };
     trail.mark(match (accepted, heard.topic == topic) {
         (true, true) => Label::MetadataAccepted,

@@ -13,7 +13,6 @@ pub use crate::protocols::replication::log::{Epoch, MAX_EPOCHS, MAX_OFFSETS, Off
 
 /// The role of a record in a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Kind {
     /// A non-transactional record.
     Plain,

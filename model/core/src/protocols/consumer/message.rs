@@ -19,7 +19,6 @@ pub const CONSUMER: u8 = 1;
 
 /// An error that a broker returns to the consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Refusal {
     /// The request's current leader epoch is older than the broker's.
     FencedLeaderEpoch,
@@ -54,7 +53,6 @@ impl From<Refusal> for KafkaError {
 
 /// The consumer's fetch position (`SubscriptionState.FetchPosition`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Position {
     /// The offset of the next record to read. It is undefined if there is no position.
     pub offset: Offset,
@@ -68,7 +66,6 @@ pub struct Position {
 
 /// The offset that a `ListOffsets` request looks up. It also serves as a reset strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Spec {
     /// The log start offset.
     Earliest,
@@ -80,7 +77,6 @@ pub enum Spec {
 
 /// The broker and connection that a request and its response use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Way {
     /// The index of the broker.
     pub broker: u8,
@@ -90,7 +86,6 @@ pub struct Way {
 
 /// The fields of a `Fetch` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Fetch {
     /// The fetch offset.
     pub offset: Offset,
@@ -105,7 +100,6 @@ pub struct Fetch {
 
 /// The content of a `Fetch` response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Fetched {
     /// The records from the fetch offset up to `to`. There may be none.
     Records {
@@ -127,7 +121,6 @@ pub enum Fetched {
 
 /// Ghost state in an `OffsetsForLeaderEpoch` response, from which the properties judge the consumer's reaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Logs {
     /// The log of the broker that responded.
     pub own: Log,
@@ -137,7 +130,6 @@ pub struct Logs {
 
 /// The reason for an `OffsetsForLeaderEpoch` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Purpose {
     /// The client validates its position.
     Validate,
@@ -147,7 +139,6 @@ pub enum Purpose {
 
 /// A message between the consumer and a broker. Stored paths depend on the order, so only append variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Msg {
     /// A `Fetch` request.
     Fetch(Way, Fetch),
@@ -167,7 +158,6 @@ pub enum Msg {
 
 /// The partition's metadata from one election, current or past.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Heard {
     /// The topic id: 0 for the original topic, 1 for the recreated one.
     pub topic: u8,
@@ -179,7 +169,6 @@ pub struct Heard {
 
 /// The destination of a seek by the application.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Target {
     /// An offset without a leader epoch.
     Offset(Offset),
@@ -207,7 +196,6 @@ pub enum Target {
 /// An action that an actor takes without receiving a message. Stored paths depend on the order, so only append
 /// variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Timer {
     /// The controller elects this broker as leader.
     Elect(u8),

@@ -49,6 +49,7 @@
 
 pub mod actors;
 pub mod broker;
+mod budget;
 mod checker;
 pub mod client;
 pub mod cluster;
@@ -57,36 +58,33 @@ pub mod configurations;
 mod corruptions;
 pub mod decisions;
 pub mod display;
-pub mod enabled;
 pub mod export;
 pub mod log;
 pub mod message;
-#[doc(hidden)]
 pub mod monitor;
+pub mod next;
 pub mod properties;
 mod setting;
 
 use std::sync::Arc;
 
 use self::actors::Actor;
-use self::bounds::Setting;
 pub use self::checker::labels;
 use self::client::Effect;
 use self::cluster::Answered;
 use self::labels::Trail;
-use self::message::{CONSUMER, Input};
-use self::setting::added::{AddedBounds, AddedRules};
-pub use self::setting::{bounds, mutant, rules};
+use self::message::CONSUMER;
+pub use self::setting::{Setting, bounds, mutant};
 use crate::engine::events::Events;
 use crate::engine::world::{Action, ActionOf, WorldState};
 
 /// The consumer model for one configuration.
 #[derive(Clone, Debug)]
 pub struct Consumer {
-    /// The rules, mutant and bounds of this model.
+    /// The rules, bugs and bounds of this model.
     pub setting: Setting,
-    added: AddedBounds,
-    added_rules: AddedRules,
+    /// The name of the variant from which the rules come.
+    variant: &'static str,
     actors: Arc<[Actor; 2]>,
     unconditional: bool,
     events: Events<Self>,
@@ -94,7 +92,6 @@ pub struct Consumer {
 
 /// The result of one step, by the actor that took it.
 #[derive(Clone, Debug)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Done {
     /// The cluster took the step.
     Cluster(Answered),
@@ -105,11 +102,10 @@ pub enum Done {
 impl Consumer {
     /// Creates the cluster and consumer actors for `setting`.
     #[must_use]
-    pub fn new(setting: Setting) -> Self {
+    pub fn new(variant: &'static str, setting: Setting) -> Self {
         Self {
             setting,
-            added: AddedBounds::default(),
-            added_rules: AddedRules::default(),
+            variant,
             actors: Arc::new([false, true].map(|reads| Actor { reads, setting })),
             unconditional: false,
             events: Events::new(),
@@ -122,12 +118,7 @@ impl Consumer {
     pub fn with_metadata_messages(&self) -> Self {
         let mut setting = self.setting;
         setting.bounds.told_by_message = true;
-        Self { unconditional: self.unconditional, ..self.with_setting(setting) }
-    }
-
-    /// Another configuration with the same added bounds and rules.
-    fn with_setting(&self, setting: Setting) -> Self {
-        Self { added: self.added, added_rules: self.added_rules, ..Self::new(setting) }
+        Self { unconditional: self.unconditional, ..Self::new(self.variant, setting) }
     }
 
     /// Repeats a step on a copy of `before` and returns its result. Returns `None` for a dropped message, which no
@@ -141,9 +132,7 @@ impl Consumer {
                 Done::Consumer(before.actors.client.clone().receive(setting, envelope.msg))
             }
             Action::Deliver(envelope) => Done::Cluster(before.actors.cluster.clone().receive(setting, envelope.msg)),
-            Action::Timeout(CONSUMER, timer) => {
-                Done::Consumer(before.actors.client.clone().step(setting, self.added_rules, Input::Timer(*timer)))
-            }
+            Action::Timeout(CONSUMER, timer) => Done::Consumer(before.actors.client.clone().time_out(setting, *timer)),
             Action::Timeout(_, timer) => Done::Cluster(before.actors.cluster.clone().time_out(setting, *timer)),
         })
     }

@@ -42,7 +42,7 @@ pub(super) fn cancelled(mut change: Change<'_>) -> Result<Change<'_>, Error> {
 }
 
 fn removed_by_cancellation(change: &Change<'_>) -> Set {
-    if change.setting.has(Mutant::CancelKeepsAdded) {
+    if change.setting.bugs.has(Mutant::CancelKeepsAdded) {
         return Set::EMPTY;
     }
     change.old.adding
@@ -51,7 +51,7 @@ fn removed_by_cancellation(change: &Change<'_>) -> Set {
 /// True if setting `min.insync.replicas` changes the partition
 /// (`ConfigurationControlManager#createClearElrRecordsAsNeeded`).
 pub(super) fn minimum_clears_elr(setting: &Setting, image: &Image, partition: &Partition) -> bool {
-    if setting.has(Mutant::MinimumKeepsElr) {
+    if setting.bugs.has(Mutant::MinimumKeepsElr) {
         return false;
     }
     // With the feature off, Kafka supposes that no partition has an ELR.
@@ -95,7 +95,7 @@ impl Quorum {
 
     /// Kafka visits only the current members of the ELR, so the stale entries of other brokers stay.
     fn remove_from_elr_index(&mut self, setting: &Setting, elr: Set) {
-        let left = u8::from(setting.has(Mutant::DeletionKeepsElrIndex));
+        let left = u8::from(setting.bugs.has(Mutant::DeletionKeepsElrIndex));
         for broker in elr.iter() {
             self.stale_entries[usize::from(broker)] = left;
         }

@@ -141,7 +141,7 @@ impl Broker {
         // directory, the broker creates an empty log in another one.
         if self.failed && image.partition.is_some_and(|partition| partition.lacks_disk(id)) {
             (self.disks, self.log, self.failed) = (self.working_disks(), None, false);
-            out.labels.add(Label::LogCreatedAgain);
+            out.labels.mark(Label::LogCreatedAgain);
         }
     }
 
@@ -259,7 +259,7 @@ impl Brokers {
             Step::Apply(id) => self.apply_metadata(setting, id, out),
             Step::Fetch(follower) => self.fetch(setting, follower, out),
             Step::FetchWaits(follower) => {
-                out.labels.add(Label::JoinsWithOldStart);
+                out.labels.mark(Label::JoinsWithOldStart);
                 self.expand_isr(follower);
             }
             Step::Write(id) => {
@@ -326,6 +326,6 @@ impl Brokers {
         }
         // The last replica that `DeleteRecords` waited for may now be fenced or removed.
         self.answer_deletion(setting, id, out);
-        out.labels.add_if(before.log.is_some() && self.broker(id).log.is_none(), Label::LogDeleted);
+        out.labels.mark_if(before.log.is_some() && self.broker(id).log.is_none(), Label::LogDeleted);
     }
 }

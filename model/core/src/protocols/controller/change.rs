@@ -106,7 +106,7 @@ impl<'a> Change<'a> {
         let new = &mut self.new;
         (new.replicas, new.isr) = (new.replicas.without(new.removing), new.isr - new.removing);
         (new.adding, new.removing) = (Set::EMPTY, Set::EMPTY);
-        labels.add(Label::ReassignmentCompletes);
+        labels.mark(Label::ReassignmentCompletes);
     }
 
     /// `PartitionReassignmentReplicas#maybeCompleteReassignment`.
@@ -116,7 +116,7 @@ impl<'a> Change<'a> {
             return false;
         }
         let (replicas, isr) = (new.replicas.set() - new.removing, new.isr - new.removing);
-        if self.setting.has(Mutant::CompletionNeedsAll) {
+        if self.setting.bugs.has(Mutant::CompletionNeedsAll) {
             return !isr.is_empty() && isr.covers(replicas);
         }
         // Some replica that stays must have the committed records.
@@ -210,7 +210,7 @@ impl<'a> Change<'a> {
 
     /// The ISR, or the ELR once the ISR is empty.
     fn electable(&self) -> Set {
-        if self.setting.has(Mutant::ElrNotElected) {
+        if self.setting.bugs.has(Mutant::ElrNotElected) {
             return self.new.isr;
         }
         if self.new.isr.is_empty() { self.new.elr } else { self.new.isr }

@@ -13,8 +13,9 @@ use super::setting::{Bounds, Mutant, Setting};
 use crate::engine::keys::{Key, only_existing_brokers, positive, within};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::scenario::Scenarios;
-use crate::protocols::shared::tunable::{Bugs, Tunable, Variant, mutants};
+use crate::protocols::shared::tunable::{Tunable, Variant, mutants};
 
 pub(super) const KAFKA: &str = "kafka-4.4";
 pub(super) const FIXED: &str = "fixed";
@@ -129,7 +130,7 @@ impl Catalogue for Controller {
     fn configurations() -> Vec<Configuration<Self>> {
         scenarios().configurations(|variant, mutant, scenario| {
             let rules = if variant == FIXED { ControllerRules::FIXED } else { ControllerRules::KAFKA };
-            Some(Self::new(Setting::new(rules, mutant, scenario.bounds)))
+            Some(Self::new(Setting { rules, bugs: Bugs::of(&[mutant]), bounds: scenario.bounds }))
         })
     }
 
@@ -258,12 +259,8 @@ impl Tunable for Controller {
         only_existing_brokers(NAMES, bounds.brokers, &sets, &[])
     }
 
-    fn rebuilt(&self, _: &'static str, rules: ControllerRules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::new(Setting::new(rules, mutant, bounds))
-    }
-
-    fn with_bugs(self, bugs: &[Mutant]) -> Self {
-        Self::new(Setting { bugs: Bugs::of(bugs.iter().copied()), ..self.setting })
+    fn rebuilt(&self, _: &'static str, rules: ControllerRules, mutants: &[Mutant], bounds: Bounds) -> Self {
+        Self::new(Setting { rules, bugs: Bugs::of(mutants), bounds })
     }
 
     fn blind_spot(bounds: &Bounds) -> Option<&'static str> {

@@ -114,7 +114,7 @@ pub(super) fn register_unclean_without_elr(
     broker: u8,
     labels: &mut Labels,
 ) -> Option<Result<(), Error>> {
-    if elr_outlasts_feature(setting) && !setting.has(Mutant::RegistersUnfenced) {
+    if elr_outlasts_feature(setting) && !setting.bugs.has(Mutant::RegistersUnfenced) {
         return Some(quorum.remove_unclean(change, broker, labels));
     }
     let change = change?;

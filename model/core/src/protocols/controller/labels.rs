@@ -72,9 +72,9 @@ impl Labels {
         (before, after): (&Image, &Image),
         error: Option<Error>,
     ) {
-        self.add_if(before.partition.is_some_and(|old| old.leader.is_none()), Label::WithoutLeader);
-        self.add_if(!before.elr, Label::WithoutElr);
-        self.add_if(error == Some(Error::UnknownServerError), Label::Exception);
+        self.mark_if(before.partition.is_some_and(|old| old.leader.is_none()), Label::WithoutLeader);
+        self.mark_if(!before.elr, Label::WithoutElr);
+        self.mark_if(error == Some(Error::UnknownServerError), Label::Exception);
         match (step, &before.partition) {
             (Step::Abandoned(request), _) => {
                 if let Some(step) = request.late_step(before) {
@@ -82,22 +82,22 @@ impl Labels {
                 }
             }
             (Step::Heartbeat { broker, failed }, _) => {
-                self.add_if(before.broker(broker).fenced && !after.broker(broker).fenced, Label::Unfenced);
-                self.add_if(failed.is_some(), Label::DiskReported);
+                self.mark_if(before.broker(broker).fenced && !after.broker(broker).fenced, Label::Unfenced);
+                self.mark_if(failed.is_some(), Label::DiskReported);
             }
             (Step::Register { broker, clean, .. }, old) => {
-                self.add(if clean { Label::RegisteredClean } else { Label::RegisteredUnclean });
-                self.add_if(!before.broker(broker).fenced, Label::RegisteredBeforeFencing);
-                self.add_if(old.is_some_and(|old| old.lacks_disk(broker)), Label::WithUnknownDisk);
+                self.mark(if clean { Label::RegisteredClean } else { Label::RegisteredUnclean });
+                self.mark_if(!before.broker(broker).fenced, Label::RegisteredBeforeFencing);
+                self.mark_if(old.is_some_and(|old| old.lacks_disk(broker)), Label::WithUnknownDisk);
             }
-            (Step::Expire(_) | Step::Fence(_) | Step::Stop { .. }, _) => self.add(Label::Fenced),
+            (Step::Expire(_) | Step::Fence(_) | Step::Stop { .. }, _) => self.mark(Label::Fenced),
             (Step::AlterPartition(proposal), Some(_)) => match error {
-                Some(Error::FencedLeaderEpoch) => self.add(Label::OldLeaderEpoch),
-                Some(Error::InvalidUpdateVersion) => self.add(Label::OldPartitionEpoch),
-                Some(Error::IneligibleReplica) => self.add(Label::IneligibleReplica),
+                Some(Error::FencedLeaderEpoch) => self.mark(Label::OldLeaderEpoch),
+                Some(Error::InvalidUpdateVersion) => self.mark(Label::OldPartitionEpoch),
+                Some(Error::IneligibleReplica) => self.mark(Label::IneligibleReplica),
                 _ => {
-                    self.add(Label::IsrChanged);
-                    self.add_if(
+                    self.mark(Label::IsrChanged);
+                    self.mark_if(
                         proposal.isr.iter().any(|id| before.is_on_offline_disk(id)),
                         Label::OfflineReplicaJoins,
                     );
@@ -105,21 +105,21 @@ impl Labels {
             },
             (Step::AssignDisk { broker, disk }, Some(_)) if error != Some(Error::NotLeaderOrFollower) => {
                 let is_online = before.broker(broker).disks.has(disk);
-                self.add(if is_online { Label::DiskAssigned } else { Label::OfflineDiskAssigned });
-                self.add_if(before.is_on_offline_disk(broker), Label::LostDiskReplaced);
+                self.mark(if is_online { Label::DiskAssigned } else { Label::OfflineDiskAssigned });
+                self.mark_if(before.is_on_offline_disk(broker), Label::LostDiskReplaced);
             }
             (Step::Reassign(_), Some(old)) => {
-                self.add(if old.is_reassigning() { Label::ReassignmentChanged } else { Label::ReassignmentStarts });
+                self.mark(if old.is_reassigning() { Label::ReassignmentChanged } else { Label::ReassignmentStarts });
             }
             (Step::Cancel, Some(_)) => {
                 let is_refused = error == Some(Error::InvalidReplicaAssignment);
-                self.add(if is_refused { Label::CancelRefused } else { Label::Cancelled });
+                self.mark(if is_refused { Label::CancelRefused } else { Label::Cancelled });
             }
             (Step::SetMinimum(_) | Step::SetDefaultMinimum, Some(old)) => {
-                self.add(Label::MinimumChanged);
-                self.add_if(minimum_clears_elr(setting, before, old), Label::MinimumClearsElr);
+                self.mark(Label::MinimumChanged);
+                self.mark_if(minimum_clears_elr(setting, before, old), Label::MinimumClearsElr);
             }
-            (Step::DeleteTopic, Some(_)) => self.add(Label::TopicDeleted),
+            (Step::DeleteTopic, Some(_)) => self.mark(Label::TopicDeleted),
             _ => {}
         }
     }
@@ -127,14 +127,14 @@ impl Labels {
     /// Labels a change's new ELR, which it chose from `candidates`.
     pub(super) fn note_elr(&mut self, change: &Change<'_>, candidates: Set) {
         let clean = candidates - change.unclean;
-        self.add_if(clean != candidates, Label::UncleanLeavesElr);
-        self.add_if(!change.new.replicas.set().covers(clean), Label::RemovedWhileEligible);
-        self.add_if(!change.old.elr.covers(change.new.elr), Label::ElrGrows);
+        self.mark_if(clean != candidates, Label::UncleanLeavesElr);
+        self.mark_if(!change.new.replicas.set().covers(clean), Label::RemovedWhileEligible);
+        self.mark_if(!change.old.elr.covers(change.new.elr), Label::ElrGrows);
     }
 
     /// Labels an election that changes the leader.
     pub(super) fn note_election(&mut self, election: Election) {
-        self.add(match election {
+        self.mark(match election {
             Election::FromIsr(_) => Label::ElectedFromIsr,
             Election::FromElr(_) => Label::ElectedFromElr,
             Election::Unclean(_) => Label::LastLeaderElected,
@@ -143,19 +143,19 @@ impl Labels {
     }
 
     pub(super) fn note_record(&mut self, old: &Partition, new: &Partition) {
-        self.add_if(!old.elr.is_empty() && new.elr.is_empty(), Label::ElrEmptied);
+        self.mark_if(!old.elr.is_empty() && new.elr.is_empty(), Label::ElrEmptied);
     }
 
     /// Labels the acknowledgement of `records` by a leader that uses the minimum ISR `min_isr`.
     pub(super) fn note_acknowledgement(&mut self, records: Set, min_isr: u8, latest: &Image) {
-        self.add_if(!records.is_empty(), Label::Acknowledged);
-        self.add_if(!records.is_empty() && min_isr < latest.min_isr, Label::UnderOldMinimum);
+        self.mark_if(!records.is_empty(), Label::Acknowledged);
+        self.mark_if(!records.is_empty() && min_isr < latest.min_isr, Label::UnderOldMinimum);
     }
 
     /// Labels a `DeleteRecords` response. Only the replicas in `fetched` have the new log start offset.
     pub(super) fn note_deletion(&mut self, leader: &Leader, fetched: Set) {
-        self.add(Label::DeletionAnswered);
-        self.add_if(!fetched.covers(leader.replicas), Label::FencedReplicaSkipped);
-        self.add_if(!fetched.covers(leader.proposed()), Label::ProposedReplicaSkipped);
+        self.mark(Label::DeletionAnswered);
+        self.mark_if(!fetched.covers(leader.replicas), Label::FencedReplicaSkipped);
+        self.mark_if(!fetched.covers(leader.proposed()), Label::ProposedReplicaSkipped);
     }
 }

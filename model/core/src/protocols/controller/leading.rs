@@ -10,7 +10,7 @@ use super::setting::{Mutant, Setting};
 impl Broker {
     /// Below the minimum ISR, a leader accepts no write with acks=all, and its high watermark stops (KIP-966).
     pub(super) fn can_commit(&self, setting: &Setting) -> bool {
-        if setting.has(Mutant::WatermarkBelowMinimum) {
+        if setting.bugs.has(Mutant::WatermarkBelowMinimum) {
             return true;
         }
         !self.is_below_minimum()
@@ -181,7 +181,7 @@ impl Brokers {
 
 /// The leader takes `INELIGIBLE_REPLICA` to mean that its ISR is still current, so it stops waiting for the new member.
 fn withdraw_proposal(setting: &Setting, leader: &mut Leader) {
-    if setting.has(Mutant::RejectedProposalKept) {
+    if setting.bugs.has(Mutant::RejectedProposalKept) {
         leader.is_rejected = true;
         return;
     }
@@ -190,7 +190,7 @@ fn withdraw_proposal(setting: &Setting, leader: &mut Leader) {
 
 /// `Partition#lowWatermarkIfLeader`: a fenced replica may be down, so the response waits only for the others.
 fn awaited_by_deletion(setting: &Setting, broker: &Broker, leader: &Leader) -> Set {
-    if setting.has(Mutant::DeletionAnsweredAtOnce) {
+    if setting.bugs.has(Mutant::DeletionAnsweredAtOnce) {
         return Set::EMPTY;
     }
     let unfenced = leader.replicas.filter(|replica| leader.alive[usize::from(replica)].is_some());

@@ -116,7 +116,7 @@ impl Quorum {
         broker: u8,
         labels: &mut Labels,
     ) -> Result<(), Error> {
-        if setting.has(Mutant::RegistersUnfenced) {
+        if setting.bugs.has(Mutant::RegistersUnfenced) {
             return Ok(());
         }
         self.remove_from_isr(change, broker, labels)
@@ -167,7 +167,7 @@ impl Quorum {
         }
         let mut assignment = change;
         assignment.new.disks[usize::from(broker)] = Some(disk);
-        assignment.has_elr &= !change.setting.has(Mutant::DirectoryClearsElr);
+        assignment.has_elr &= !change.setting.bugs.has(Mutant::DirectoryClearsElr);
         fixes::recreated_replica_leaves_elr(&mut assignment, &self.image, broker);
         self.apply(assignment, labels)?;
         // If the disk's failure was reported first, the controller could not know then that this replica is on it.
@@ -179,7 +179,7 @@ impl Quorum {
 }
 
 fn is_outdated(change: &Change<'_>, proposal: Proposal) -> bool {
-    if change.setting.has(Mutant::PartitionEpochIgnored) {
+    if change.setting.bugs.has(Mutant::PartitionEpochIgnored) {
         return false;
     }
     proposal.partition_epoch < change.old.partition_epoch

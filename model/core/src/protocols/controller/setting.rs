@@ -1,33 +1,22 @@
-//! The parameters of a run: rules, mutant and bounds.
+//! The parameters of a run: rules, bugs and bounds.
 
 use fencepost_fixtures::variants::controller::ControllerRules;
 use serde::{Deserialize, Serialize};
 
 use super::metadata::Set;
 use crate::engine::keys::ANY;
-use crate::protocols::shared::tunable::{Bugs, planted};
+use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Setting {
     pub(super) rules: ControllerRules,
-    pub(super) mutant: Mutant,
-    /// All bugs of a release. `mutant` is the first of them.
-    pub(super) bugs: Bugs,
+    pub(super) bugs: Bugs<Mutant>,
     pub(super) bounds: Bounds,
 }
 
-impl Setting {
-    pub(super) fn new(rules: ControllerRules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self { rules, mutant, bugs: Bugs::default(), bounds }
-    }
-
-    pub(super) fn has(&self, mutant: Mutant) -> bool {
-        self.bugs.with(self.mutant).has(mutant)
-    }
-}
-
 /// A planted bug. Each comment is also its summary.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::Display, strum::EnumMessage, strum::VariantArray)]
+#[derive(Debug, Default, strum::Display, strum::EnumMessage, strum::VariantArray, enumset::EnumSetType)]
+#[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Mutant {
     /// No bug.
@@ -56,8 +45,6 @@ pub(crate) enum Mutant {
     /// The controller handles the report of a replica's directory as if ELR were off, which clears the ELR (PR-20716).
     DirectoryClearsElr,
 }
-
-planted!(Mutant);
 
 /// The cluster, its first state and the budgets. `keys` in `configurations.rs` describes the fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

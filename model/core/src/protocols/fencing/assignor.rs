@@ -3,12 +3,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::bounds::Setting;
-use super::message::{Msg, Timer};
+use super::Setting;
+use super::message::Msg;
 
 /// The state of the assignor actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Assignor {
     /// The latest target assignment, as a 4-bit partition set per consumer.
     pub target: u16,
@@ -17,12 +16,8 @@ pub struct Assignor {
 }
 
 impl Assignor {
-    /// Calls `each` for every possible new target: any other assignment that gives each partition to exactly one
-    /// consumer.
-    pub fn timers(self, setting: &Setting, each: &mut dyn FnMut(Timer)) {
-        if self.moves >= setting.bounds.targets {
-            return;
-        }
+    /// Every assignment that gives each partition to exactly one consumer, in ascending order.
+    pub(super) fn targets(setting: &Setting) -> Vec<u16> {
         let members = u16::from(setting.bounds.members);
         let partitions = u16::from(setting.bounds.topics.count());
         let mut targets: Vec<u16> = vec![0];
@@ -33,16 +28,13 @@ impl Assignor {
                 .collect();
         }
         targets.sort_unstable();
-        for target in targets.into_iter().filter(|target| *target != self.target) {
-            each(Timer::Move(target));
-        }
+        targets
     }
 
     /// Switches to a new target, and returns the message that delivers it to the coordinator.
-    pub fn act(&mut self, timer: Timer) -> Option<Msg> {
-        let Timer::Move(target) = timer else { return None };
+    pub(super) fn switch_to(&mut self, target: u16) -> Msg {
         self.target = target;
         self.moves += 1;
-        Some(Msg::Target(target))
+        Msg::Target(target)
     }
 }

@@ -2,18 +2,18 @@
 //! `ConsumerGroup#validateOffsetCommit`, `OffsetMetadataManager`).
 
 use fencepost_fixtures::KafkaError;
-use fencepost_fixtures::variants::added::{self, CurrentEpoch};
-use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
+use fencepost_fixtures::variants::{CommitCheck, CurrentEpoch, FencingRules, Release};
 
-use super::bounds::{MAX_SLOTS, Setting};
+use super::Setting;
+use super::bounds::MAX_SLOTS;
 use super::coordinator::{Coordinator, Member, Phase};
 use super::labels::{Label, Trail};
 use super::mutant::Mutant;
 use super::partitions::Partitions;
+use super::planted::accepts_partition;
 
 /// The fields of a commit request that the commit check reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct CommitRequest {
     /// The sender's member id, or [`NO_MEMBER`].
     pub slot: u8,
@@ -45,9 +45,8 @@ pub const STRANGER: u8 = u8::MAX - 1;
 /// partition released      stale  stale   stale   accept  stale
 ///                                                ^ the fixed variant rejects this
 /// ```
-fn check_partition(
-    setting: &Setting,
-    rules: &FencingRules,
+pub(super) fn check_partition(
+    check: CommitCheck,
     member: &Member,
     epoch: i8,
     partition: u8,
@@ -57,7 +56,7 @@ fn check_partition(
     assert!(member.exists(), "the commit of an unknown member is decided before its epoch is compared");
     let owned = member.owned().contains(partition);
     // The `no-fencing` variant accepts every epoch.
-    if rules.commit_check == CommitCheck::None {
+    if check == CommitCheck::None {
         return Ok(());
     }
     if epoch == member.epoch {
@@ -68,7 +67,7 @@ fn check_partition(
         } else {
             Label::CommitEqualNotOwner
         });
-        let accepted = match rules.commit_check {
+        let accepted = match check {
             // The fixed variant checks ownership here too, because a member can release a partition and keep its epoch.
             CommitCheck::AssignmentEpochOwned => owned && member.since[usize::from(partition)] <= epoch,
             CommitCheck::None | CommitCheck::Strict | CommitCheck::AssignmentEpoch | CommitCheck::RevocationEpoch => {
@@ -80,11 +79,10 @@ fn check_partition(
     // The coordinator has no record of this epoch, so it cannot tell what the client owned.
     if epoch > member.epoch {
         trail.mark(Label::CommitAbove);
-        // Mutant: `NewerAccepted` accepts it.
-        return if setting.mutant == Mutant::NewerAccepted { Ok(()) } else { Err(()) };
+        return Err(());
     }
     // The epoch is older. Either a heartbeat overtook a valid commit, or the commit comes from a former owner.
-    match rules.commit_check {
+    match check {
         CommitCheck::None => Ok(()),
         // Before KIP-1251, the coordinator cannot tell these cases apart, so it rejects both.
         CommitCheck::Strict => {
@@ -101,40 +99,25 @@ fn check_partition(
             Err(())
         }
         CommitCheck::AssignmentEpoch | CommitCheck::AssignmentEpochOwned => {
-            check_assignment_epoch(setting, member, epoch, partition, trail)
+            check_assignment_epoch(member, epoch, partition, trail)
         }
     }
 }
 
 /// The check of KIP-1251: an older epoch is valid if the member has owned the partition ever since that epoch.
-fn check_assignment_epoch(
-    setting: &Setting,
-    member: &Member,
-    epoch: i8,
-    partition: u8,
-    trail: &mut Trail,
-) -> Result<(), ()> {
+fn check_assignment_epoch(member: &Member, epoch: i8, partition: u8, trail: &mut Trail) -> Result<(), ()> {
     let owned = member.owned().contains(partition);
     let since = member.since[usize::from(partition)];
     let pending = member.pending.contains(partition);
     // A released partition may have a new owner. A pending one still belongs to the member, which must be able
     // to commit its final offset.
-    // Mutant: `PendingRefused` rejects pending partitions too.
-    if !owned || (pending && setting.mutant == Mutant::PendingRefused) {
+    if !owned {
         trail.mark(Label::CommitOlderNotAssigned);
-        // Mutant: `OwnershipIgnored` accepts a partition that the member does not own.
-        return if setting.mutant == Mutant::OwnershipIgnored { Ok(()) } else { Err(()) };
+        return Err(());
     }
     // An epoch below the assignment epoch dates from an earlier period of ownership. Another member may have
     // committed in between.
-    let fenced = match setting.mutant {
-        // Mutant: `EpochIgnored` accepts such a commit.
-        Mutant::EpochIgnored => false,
-        // Mutant: `OffByOne` also rejects the assignment epoch itself, which is valid.
-        Mutant::OffByOne => epoch <= since,
-        _ => epoch < since,
-    };
-    if fenced {
+    if epoch < since {
         trail.mark(Label::CommitOlderThanAssignment);
         return Err(());
     }
@@ -143,36 +126,19 @@ fn check_assignment_epoch(
 }
 
 impl Coordinator {
-    /// Handles an `OffsetCommit` or a `TxnOffsetCommit` under all rules. Both the actor and the exporter call it.
-    pub(super) fn commit_with(
-        &mut self,
-        setting: &Setting,
-        (rules, added): (FencingRules, added::FencingRules),
-        request: &CommitRequest,
-        id: u8,
-        trail: &mut Trail,
-    ) -> Result<(), KafkaError> {
-        let rules = self.commit_rules(rules, added, request.slot);
-        if request.transactional {
-            self.stage(setting, &rules, request, id, trail)
-        } else {
-            self.commit(setting, &rules, request, id, trail)
-        }
-    }
-
-    /// The rules for a commit from the member in `slot`. The rule `current_epoch` selects the fixed variant's check for
+    /// The check for a commit from the member in `slot`. The rule `current_epoch` selects the fixed variant's check for
     /// some members.
-    fn commit_rules(&self, rules: FencingRules, added: added::FencingRules, slot: u8) -> FencingRules {
-        let needs_ownership = self.members.get(usize::from(slot)).is_some_and(|member| match added.current_epoch {
+    fn check_for(&self, rules: &FencingRules, slot: u8) -> CommitCheck {
+        let needs_ownership = self.members.get(usize::from(slot)).is_some_and(|member| match rules.current_epoch {
             CurrentEpoch::Trusted => false,
             CurrentEpoch::CheckedWhileRevoking => member.phase == Phase::Unrevoked,
             // Another member can get a released partition only from a newer target than the one of this member's epoch.
             CurrentEpoch::CheckedWhileBehind => member.epoch < self.assignment_epoch,
         });
         if needs_ownership && rules.commit_check == CommitCheck::AssignmentEpoch {
-            return FencingRules { commit_check: CommitCheck::AssignmentEpochOwned, ..rules };
+            return CommitCheck::AssignmentEpochOwned;
         }
-        rules
+        rules.commit_check
     }
 
     /// Decides if a commit is accepted (`docs/protocols/fencing.md` 3.2 to 3.4). One rejected partition fails the whole
@@ -206,7 +172,7 @@ impl Coordinator {
         // Producers from before KIP-447 send no member id or epoch, so they cannot be fenced here.
         // Mutant: `TxnNeedsMember` rejects their commits.
         let unnamed = slot == NO_MEMBER && epoch == -1 && !instance;
-        if transactional && unnamed && setting.mutant != Mutant::TxnNeedsMember {
+        if transactional && unnamed && !setting.bugs.has(Mutant::TxnNeedsMember) {
             return Ok(());
         }
         // The partitions of a removed or replaced member may already have a new owner.
@@ -214,7 +180,7 @@ impl Coordinator {
         if !known {
             let replaced = self.replaced(setting, slot);
             // Mutant: `UnknownAccepted` accepts any unknown member, and `ReplacedAccepted` a static member's old id.
-            if setting.mutant == Mutant::UnknownAccepted || (setting.mutant == Mutant::ReplacedAccepted && replaced) {
+            if setting.bugs.has(Mutant::UnknownAccepted) || (setting.bugs.has(Mutant::ReplacedAccepted) && replaced) {
                 return Ok(());
             }
             trail.mark(Label::CommitUnknown);
@@ -224,11 +190,11 @@ impl Coordinator {
         if !transactional && version.is_some_and(|version| version < 9) {
             return refuse(KafkaError::UnsupportedVersion);
         }
-        let member = self.member(slot);
+        let (member, check) = (self.member(slot), self.check_for(rules, slot));
         let others = self.owned_by_others(setting, slot);
         let mut before = Partitions::NONE;
         for partition in partitions.iter() {
-            if check_partition(setting, rules, member, epoch, partition, others, trail).is_err() {
+            if !accepts_partition(setting.bugs, check, member, epoch, partition, others, trail) {
                 let error = if transactional && !own_error {
                     trail.mark(Label::TxnIllegalGeneration);
                     KafkaError::IllegalGeneration
@@ -240,7 +206,7 @@ impl Coordinator {
                 };
                 // Mutant: `PartialCommit` stores the partitions that passed before this one, although the request
                 // fails.
-                let stored = if setting.mutant == Mutant::PartialCommit { before } else { Partitions::NONE };
+                let stored = if setting.bugs.has(Mutant::PartialCommit) { before } else { Partitions::NONE };
                 return Err((error, stored));
             }
             before = before | Partitions::one(partition);
@@ -322,7 +288,7 @@ impl Coordinator {
             let newer = u8::try_from(index).is_ok_and(|index| self.newer.contains(index));
             if !commit {
                 trail.mark(Label::MarkerAborts);
-            } else if newer && setting.mutant != Mutant::MarkerWins {
+            } else if newer && !setting.bugs.has(Mutant::MarkerWins) {
                 trail.mark(Label::MarkerOlder);
             } else {
                 trail.mark(Label::MarkerCommits);
@@ -347,7 +313,7 @@ impl Coordinator {
         }
         // KIP-1251 relaxes only commits. A fetch still needs the exact member epoch.
         // Mutant: `FetchRelaxed` accepts any epoch.
-        if epoch != self.member(slot).epoch && setting.mutant != Mutant::FetchRelaxed {
+        if epoch != self.member(slot).epoch && !setting.bugs.has(Mutant::FetchRelaxed) {
             trail.mark(Label::FetchStale);
             return Err(KafkaError::StaleMemberEpoch);
         }
@@ -359,7 +325,7 @@ impl Coordinator {
         let index = usize::from(partition);
         // The open transaction may still commit, and the new owner would then process its records again.
         // Mutant: `FetchIgnoresStaged` returns the old offset.
-        if stable && self.staged[index] != 0 && setting.mutant != Mutant::FetchIgnoresStaged {
+        if stable && self.staged[index] != 0 && !setting.bugs.has(Mutant::FetchIgnoresStaged) {
             trail.mark(Label::FetchUnstable);
             return Err(KafkaError::UnstableOffsetCommit);
         }

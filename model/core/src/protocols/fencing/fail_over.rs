@@ -9,11 +9,11 @@
 //! requests fail with `NOT_COORDINATOR`.
 
 use fencepost_fixtures::KafkaError;
-use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit, added};
+use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release};
 use serde::{Deserialize, Serialize};
 use smallvec::SmallVec;
 
-use super::bounds::Setting;
+use super::Setting;
 use super::coordinator::{AWAY, Coordinator, Phase};
 use super::labels::{Label, Trail};
 use super::message::Msg;
@@ -25,7 +25,6 @@ pub const MISSING: i8 = 15;
 
 /// The replicated state, and the responses that wait for the high watermark.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Held {
     /// The coordinator's state as of the high watermark.
     pub replicated: Coordinator,
@@ -62,16 +61,22 @@ impl Held {
     }
 }
 
-/// Like [`rules_of`], for the added rules. The other release rejects a static member's repeated join.
-pub(super) fn added_rules_of(
-    setting: &Setting,
-    coordinator: &Coordinator,
-    own: added::FencingRules,
-) -> added::FencingRules {
-    let Some(other) = setting.bounds.other.filter(|_| coordinator.other) else { return own };
-    added::FencingRules {
-        static_rejoin: added::StaticRejoin::Rejected,
-        ..own.after_fail_over(setting.rules.release, other)
+/// The rules of a coordinator that runs `next`, after a fail-over in the design `own`. The clients' rules and our proposed
+/// ones stay. A fail-over names only a line of releases, so the design's own line also keeps the design's patches.
+pub(super) fn after_fail_over(own: FencingRules, next: FencingRules) -> FencingRules {
+    let FencingRules { client, heartbeat_fields, revocation_sent, current_epoch, static_leave, .. } = own;
+    let FencingRules { epoch_zero_rejoins, full_group_takes_successor, empty_group_catches_up, .. } =
+        if own.release == next.release { own } else { next };
+    FencingRules {
+        client,
+        heartbeat_fields,
+        revocation_sent,
+        current_epoch,
+        static_leave,
+        epoch_zero_rejoins,
+        full_group_takes_successor,
+        empty_group_catches_up,
+        ..next
     }
 }
 
@@ -79,17 +84,7 @@ pub(super) fn added_rules_of(
 #[must_use]
 pub fn rules_of(setting: &Setting, coordinator: &Coordinator) -> FencingRules {
     match setting.bounds.other {
-        Some(release) if coordinator.other => FencingRules {
-            commit_check: if release >= Release::V4_3 { CommitCheck::AssignmentEpoch } else { CommitCheck::Strict },
-            unrevoked_exit: if release >= Release::V4_2 {
-                UnrevokedExit::EpochKept
-            } else {
-                UnrevokedExit::EpochBumped
-            },
-            assignment_delay: release >= Release::V4_3,
-            release,
-            ..setting.rules
-        },
+        Some(release) if coordinator.other => after_fail_over(setting.rules, release.rules()),
         _ => setting.rules,
     }
 }
@@ -157,7 +152,7 @@ impl Coordinator {
         };
         self.load(setting, rules, trail);
         // Mutant: `LoadForgets` loses committed offsets that were below the high watermark.
-        if setting.mutant == Mutant::LoadForgets {
+        if setting.bugs.has(Mutant::LoadForgets) {
             self.committed = [0; MAX_PARTITIONS];
         }
         held.replicated = self.persisted();
@@ -173,7 +168,7 @@ impl Coordinator {
                     // The member epoch is never below the true assignment epoch, so this default can only reject more
                     // commits.
                     // Mutant: `LoadsZero` uses 0, which accepts commits from before the assignment.
-                    *since = if setting.mutant == Mutant::LoadsZero { 0 } else { member.epoch.max(0) };
+                    *since = if setting.bugs.has(Mutant::LoadsZero) { 0 } else { member.epoch.max(0) };
                 }
             }
             if rules.commit_check == CommitCheck::RevocationEpoch {
@@ -183,7 +178,7 @@ impl Coordinator {
             }
             // Timers are not in the log, so the new coordinator must start them again.
             // Mutant: `TimersNotArmed` does not, so a crashed member is never removed.
-            let arms = setting.mutant != Mutant::TimersNotArmed;
+            let arms = !setting.bugs.has(Mutant::TimersNotArmed);
             member.timed = arms;
             member.armed =
                 if arms && member.phase == Phase::Unrevoked && member.epoch != AWAY { member.epoch } else { 0 };

@@ -3,9 +3,9 @@
 //! The consumers join in reverse order, and the target gives every partition to the first consumer. The others then
 //! send heartbeats until all members have the same epoch. The member that creates the group gets epoch 1.
 
+use super::Setting;
 use super::actors::{MAX_CONSUMERS, Start, instance_of};
 use super::assignor::Assignor;
-use super::bounds::Setting;
 use super::consumer::{Consumer, Life};
 use super::coordinator::{Coordinator, HeartbeatRequest};
 use super::labels::Trail;
@@ -13,7 +13,6 @@ use super::partitions::Partitions;
 
 /// One of the steps that build the initial state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum SetupStep {
     /// The member in this slot joins the group.
     Join(u8),

@@ -10,7 +10,6 @@ use super::partitions::Partitions;
 /// A message between two actors. A *slot* is the number that stands for a member id: see
 /// [`super::bounds::Bounds::slot`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Msg {
     /// A `ConsumerGroupHeartbeat` request with an epoch of 0 or more.
     Heartbeat(Heartbeat),
@@ -102,7 +101,6 @@ impl Msg {
 
 /// The fields of a `ConsumerGroupHeartbeat` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Heartbeat {
     /// The sender's member id.
     pub slot: u8,
@@ -121,7 +119,6 @@ pub struct Heartbeat {
 
 /// The fields of an `OffsetCommit` or `TxnOffsetCommit` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Commit {
     /// The sender's member id.
     pub slot: u8,
@@ -138,7 +135,6 @@ pub struct Commit {
 
 /// The fields of an `OffsetFetch` request for one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Fetch {
     /// The sender's member id.
     pub slot: u8,
@@ -152,7 +148,6 @@ pub struct Fetch {
 
 /// A timeout, or another action that an actor takes without receiving a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Timer {
     /// A consumer sends a heartbeat.
     Heartbeat,

@@ -38,7 +38,8 @@
 //! | the high watermark rises, or the coordinator fails over | `CoordinatorRuntime`, loading `__consumer_offsets` |
 //! | a client reconciles, times out or leaves | the Java client's membership manager |
 //!
-//! Read [`message`], [`coordinator`], [`reconciliation`], [`commit`] and [`consumer`] first, then [`properties`].
+//! [`next`] lists every step with its guard and its handler. Then read [`coordinator`], [`reconciliation`], [`commit`],
+//! [`consumer`] and [`properties`].
 //! [`configurations::scenarios`] lists the bounds, each with its reason.
 //!
 //! Sending a request, handling it and receiving the response are separate steps, so the shortest late commit takes 13
@@ -74,7 +75,9 @@ pub mod fail_over;
 pub mod initial_state;
 pub mod message;
 mod monitor;
+pub mod next;
 pub mod partitions;
+mod planted;
 pub mod producer;
 pub mod properties;
 pub mod reconciliation;
@@ -82,29 +85,22 @@ mod setting;
 
 use std::sync::Arc;
 
-use fencepost_fixtures::variants::added;
-
 use self::actors::{Actor, Broker, COORDINATOR, Input, Role};
-use self::bounds::Setting;
 pub use self::checker::labels;
 use self::coordinator::Coordinator;
 use self::labels::Trail;
 use self::message::Msg;
-pub use self::setting::{bounds, mutant};
+pub use self::setting::{Setting, bounds, mutant};
 use crate::engine::events::Events;
 use crate::engine::world::{Action, ActionOf, WorldState};
 
 /// The fencing model for one configuration.
 #[derive(Clone, Debug)]
 pub struct Fencing {
-    /// The rules, mutant and bounds of this model.
+    /// The rules, bugs and bounds of this model.
     pub setting: Setting,
-    /// The rules that `setting` cannot hold.
-    added: added::FencingRules,
     actors: Arc<[Actor]>,
     unconditional: bool,
-    /// A state is quiescent even if the bounds allow further targets, faults or changes of the members.
-    settles: bool,
     events: Events<Self>,
 }
 
@@ -120,18 +116,7 @@ impl Fencing {
             roles.push(Role::Producer);
         }
         let actors = roles.into_iter().map(|role| Actor { role, setting, start }).collect();
-        Self {
-            setting,
-            added: added::FencingRules::implied_by(&setting.rules),
-            actors,
-            unconditional: false,
-            settles: false,
-            events: Events::new(),
-        }
-    }
-
-    fn with_added(setting: Setting, added: added::FencingRules) -> Self {
-        Self { added, ..Self::new(setting) }
+        Self { setting, actors, unconditional: false, events: Events::new() }
     }
 
     /// Returns the role of the actor with index `id`.
@@ -143,7 +128,7 @@ impl Fencing {
     /// Returns the state after `coordinator` has handled `msg`, or `None` if it responds with an error.
     fn accepting(&self, coordinator: &Coordinator, msg: Msg) -> Option<Coordinator> {
         let mut broker = Broker { now: *coordinator, held: None };
-        let effect = broker.step(&self.setting, self.added, Input::Message(1, msg));
+        let effect = broker.step(&self.setting, Input::Message(1, msg));
         let is_rejected = effect.sends.first().map_or(effect.refused, |(_, response)| response.error().is_some());
         (!is_rejected).then_some(broker.now)
     }
@@ -154,9 +139,9 @@ impl Fencing {
         let mut broker = before.actors.broker.clone();
         match action {
             Action::Deliver(envelope) if envelope.dst == COORDINATOR => {
-                broker.receive_with(&self.setting, self.added, envelope.src, envelope.msg).trail
+                broker.receive(&self.setting, envelope.src, envelope.msg).trail
             }
-            Action::Timeout(COORDINATOR, timer) => broker.step(&self.setting, self.added, Input::Timer(*timer)).trail,
+            Action::Timeout(COORDINATOR, timer) => broker.step(&self.setting, Input::Timer(*timer)).trail,
             _ => Trail::default(),
         }
     }

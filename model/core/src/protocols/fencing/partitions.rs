@@ -11,7 +11,6 @@ pub const MAX_PARTITIONS: usize = 4;
 
 /// A set of partitions. Bit `i` stands for the partition with index `i`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Partitions(pub u8);
 
 impl Partitions {
@@ -97,7 +96,6 @@ impl Not for Partitions {
 
 /// The partition counts of the two topics. Partition indices cover topic `t` first, then topic `u`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Topics {
     /// The number of partitions in topic `t`.
     pub t: u8,

@@ -3,12 +3,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::message::{Msg, Timer};
+use super::message::Msg;
 
 /// The progress of the producer's transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[repr(u8)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Stage {
     /// No transaction is open.
     #[default]
@@ -25,7 +24,6 @@ pub enum Stage {
 
 /// The state of the transactional producer, which runs one transaction at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Producer {
     /// The progress of the current transaction.
     pub stage: Stage,
@@ -34,24 +32,10 @@ pub struct Producer {
 }
 
 impl Producer {
-    /// Calls `each` for every way in which the producer can end its transaction now.
-    pub fn timers(self, each: &mut dyn FnMut(Timer)) {
-        match self.stage {
-            Stage::Added => {
-                each(Timer::End { commit: false });
-                each(Timer::End { commit: true });
-            }
-            // After a rejected commit, the transaction can only abort.
-            Stage::Refused => each(Timer::End { commit: false }),
-            Stage::Idle | Stage::Adding | Stage::Ending => {}
-        }
-    }
-
     /// Starts to end the transaction, and returns the marker request for the coordinator.
-    pub fn act(&mut self, timer: Timer) -> Option<Msg> {
-        let Timer::End { commit } = timer else { return None };
+    pub(super) fn end(&mut self, commit: bool) -> Msg {
         self.stage = Stage::Ending;
-        Some(Msg::EndTransaction { commit })
+        Msg::EndTransaction { commit }
     }
 
     /// Handles a message and returns the next one to send. [`Msg::Handed`] goes to the consumer, and all others to the

@@ -15,7 +15,7 @@
 
 use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit};
 
-use super::bounds::Setting;
+use super::Setting;
 use super::coordinator::{Coordinator, Member, Phase};
 use super::labels::{Label, Trail};
 use super::mutant::Mutant;
@@ -45,7 +45,7 @@ impl Inputs {
             Some(owned) => owned.meets(partitions),
             // Clients omit the field when it is unchanged, so its absence does not confirm a release.
             // Mutant: `AbsentIsEmpty` reads an absent field as "owns nothing".
-            None => setting.mutant != Mutant::AbsentIsEmpty,
+            None => !setting.bugs.has(Mutant::AbsentIsEmpty),
         }
     }
 }
@@ -66,11 +66,11 @@ pub fn reconcile(
     let strips = rules.release >= Release::V4_2;
     let subscribed = setting.bounds.topics.of(before.topics);
     // Mutant: `KeepUnsubscribed` skips the filter, so the member keeps partitions of unsubscribed topics.
-    let filter = strips && setting.mutant != Mutant::KeepUnsubscribed;
+    let filter = strips && !setting.bugs.has(Mutant::KeepUnsubscribed);
     let target = if filter { coordinator.target[index] & subscribed } else { coordinator.target[index] };
     let mut free = !coordinator.owned_by_others(setting, slot) | coordinator.forgotten;
     // Mutant: `OwnPendingTaken` treats the member's own pending partitions as taken, which delays their return.
-    if setting.mutant == Mutant::OwnPendingTaken {
+    if setting.bugs.has(Mutant::OwnPendingTaken) {
         free = free.minus(before.pending);
     }
     let inputs = Inputs {
@@ -88,7 +88,7 @@ pub fn reconcile(
     mark_change(&before, &after, trail);
     coordinator.members[index] = after;
     // Mutant: `RegrantForgetsOwner` loses the owner of a pending partition that is assigned back, so it looks free.
-    if setting.mutant == Mutant::RegrantForgetsOwner {
+    if setting.bugs.has(Mutant::RegrantForgetsOwner) {
         let back = before.pending & after.assigned;
         coordinator.forgotten = coordinator.forgotten.minus(after.owned()) | back;
     }
@@ -114,7 +114,7 @@ fn table(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
         Phase::Stable => *member,
         // Mutant: `AckMissed` restarts the revocation for a newer target and ignores the reported partitions, so it
         // misses the client's acknowledgement.
-        Phase::Unrevoked if setting.mutant == Mutant::AckMissed && member.mark < inputs.epoch => {
+        Phase::Unrevoked if setting.bugs.has(Mutant::AckMissed) && member.mark < inputs.epoch => {
             let mut silent = *inputs;
             silent.owned = None;
             let mut whole = *member;
@@ -169,12 +169,12 @@ fn next(
     let want = inputs.target.minus(keep);
     // A partition can have only one owner, so the member receives only free partitions.
     // Mutant: `GrantsAtOnce` also assigns partitions that another member still owns.
-    let available = if setting.mutant == Mutant::GrantsAtOnce { want } else { want & inputs.free };
+    let available = if setting.bugs.has(Mutant::GrantsAtOnce) { want } else { want & inputs.free };
     let blocked = want.minus(available);
     let mut after = *member;
     // A revocation is needed only if the client may still own the partitions. Otherwise they are dropped at once.
     // Mutant: `RevokesAtOnce` frees them without waiting for the client.
-    let asked_back = inputs.reports(setting, revoke) && setting.mutant != Mutant::RevokesAtOnce;
+    let asked_back = inputs.reports(setting, revoke) && !setting.bugs.has(Mutant::RevokesAtOnce);
     if !revoke.is_empty() && asked_back {
         trail.mark(Label::NextRevokes);
         after.phase = Phase::Unrevoked;
@@ -183,11 +183,11 @@ fn next(
         // The member receives nothing new and does not advance to the target epoch yet. That later change of epoch is
         // what fences its commits for the revoked partitions.
         // Mutant: `UnreleasedEarly` advances now, so those commits carry an epoch that stays valid after the handover.
-        let early = setting.mutant == Mutant::UnreleasedEarly;
+        let early = setting.bugs.has(Mutant::UnreleasedEarly);
         after.set_epoch(if early { inputs.epoch } else { epoch });
         // Pending partitions keep their assignment epochs, so that the member can commit its final offsets.
         // Mutant: `PendingRenews` gives them the target epoch.
-        if setting.mutant == Mutant::PendingRenews {
+        if setting.bugs.has(Mutant::PendingRenews) {
             after.grant(revoke, inputs.epoch);
         }
     } else {
@@ -210,13 +210,14 @@ fn next(
         after.set_epoch(inputs.epoch);
         // Only new partitions get the target epoch as their assignment epoch. This fences commits from an earlier
         // period of ownership, while in-flight commits for the kept partitions stay valid.
-        let renewed = match setting.mutant {
-            // Mutant: `GrantKeepsOld` keeps the old epoch of a partition that is released and assigned again in one
-            // step.
-            Mutant::GrantKeepsOld => available.minus(member.pending),
-            // Mutant: `KeepRenews` also renews the kept partitions, which rejects their valid commits.
-            Mutant::KeepRenews => available | keep,
-            _ => available,
+        let renewed = if setting.bugs.has(Mutant::GrantKeepsOld) {
+            // Mutant: a partition that is released and assigned again in one step keeps its old epoch.
+            available.minus(member.pending)
+        } else if setting.bugs.has(Mutant::KeepRenews) {
+            // Mutant: the kept partitions are renewed too, which rejects their valid commits.
+            available | keep
+        } else {
+            available
         };
         after.grant(renewed, inputs.epoch);
     }
@@ -232,7 +233,7 @@ fn next(
         after.mark = after.epoch - 1;
     }
     // Mutant: `AckMissed` records the target epoch, in order to recognise a newer target.
-    if setting.mutant == Mutant::AckMissed {
+    if setting.bugs.has(Mutant::AckMissed) {
         after.mark = inputs.epoch;
     }
     after
@@ -260,7 +261,7 @@ fn strip(setting: &Setting, rules: &FencingRules, member: &Member, inputs: &Inpu
     }
     // Since 4.3, this step also sets the previous epoch (PR 21325). 4.2 leaves it unchanged.
     // Mutant: `NotStrippedPrevious` behaves like 4.2.
-    if rules.release >= Release::V4_3 && setting.mutant != Mutant::NotStrippedPrevious {
+    if rules.release >= Release::V4_3 && !setting.bugs.has(Mutant::NotStrippedPrevious) {
         after.previous = after.epoch;
     }
     after.forget_released();

@@ -8,6 +8,7 @@ use super::setting::{Bounds, Budget, Mutant, Rules, Setting};
 use crate::engine::keys::{Key, within};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::scenario::Scenarios;
 use crate::protocols::shared::tunable::{Tunable, Variant, mutants};
 
@@ -115,7 +116,7 @@ impl Catalogue for Gaps {
     fn configurations() -> Vec<Configuration<Self>> {
         scenarios().configurations(|variant, mutant, scenario| {
             let rules = if variant == FIXED { Rules::FIXED } else { Rules::KAFKA };
-            Some(Self::new(variant, Setting { rules, mutant, bounds: scenario.bounds }))
+            Some(Self::new(variant, Setting { rules, bugs: Bugs::of(&[mutant]), bounds: scenario.bounds }))
         })
     }
 
@@ -222,7 +223,7 @@ impl Tunable for Gaps {
         within("min_isr", bounds.min_isr, 1..=bounds.brokers - if bounds.committed { bounds.outside } else { 0 })
     }
 
-    fn rebuilt(&self, variant: &'static str, rules: Rules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::new(variant, Setting { rules, mutant, bounds })
+    fn rebuilt(&self, variant: &'static str, rules: Rules, mutants: &[Mutant], bounds: Bounds) -> Self {
+        Self::new(variant, Setting { rules, bugs: Bugs::of(mutants), bounds })
     }
 }

@@ -9,6 +9,7 @@ use super::fixes;
 use super::labels::{Label, Labels};
 use super::log::{Batch, Epoch, Log, Offset};
 use super::setting::{Mutant, Setting};
+use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy)]
 pub(super) enum Response {
@@ -29,7 +30,7 @@ pub(super) enum Response {
 }
 
 /// Returns the response to a follower that cannot continue at its log end offset.
-fn check(leader: &Log, follower: &Log, mutant: Mutant, labels: &mut Labels) -> Option<Response> {
+fn check(leader: &Log, follower: &Log, bugs: Bugs<Mutant>, labels: &mut Labels) -> Option<Response> {
     let (offset, out_of_range) = (follower.end, Some(Response::OutOfRange { start: leader.start, end: leader.end }));
     // The leader has deleted the records that the follower needs next.
     if offset < leader.start {
@@ -39,9 +40,9 @@ fn check(leader: &Log, follower: &Log, mutant: Mutant, labels: &mut Labels) -> O
     if let Some(last) = follower.latest_epoch() {
         // The leader knows neither this epoch nor a later one, so it cannot say where the logs diverge.
         let Some((epoch, end)) = leader.end_of_epoch(last) else { return out_of_range };
-        labels.add_if(leader.epochs[0].0 > last, Label::EpochUnknown);
+        labels.mark_if(leader.epochs[0].0 > last, Label::EpochUnknown);
         // The leader never had the follower's epoch, so every record of that epoch diverges, whatever its offset.
-        if lacks_epoch(epoch, last, mutant) {
+        if lacks_epoch(epoch, last, bugs) {
             return Some(Response::Diverging { epoch, end });
         }
         // The follower received more of this epoch than the leader did before the next election.
@@ -56,8 +57,8 @@ fn check(leader: &Log, follower: &Log, mutant: Mutant, labels: &mut Labels) -> O
 }
 
 /// `found` is the leader's largest epoch up to the follower's `last` one.
-fn lacks_epoch(found: Epoch, last: Epoch, mutant: Mutant) -> bool {
-    if mutant == Mutant::DivergenceByOffsetAlone {
+fn lacks_epoch(found: Epoch, last: Epoch, bugs: Bugs<Mutant>) -> bool {
+    if bugs.has(Mutant::DivergenceByOffsetAlone) {
         return false;
     }
     found < last
@@ -68,7 +69,7 @@ impl Cluster {
     pub(super) fn serve(&mut self, setting: &Setting, follower: Broker, labels: &mut Labels) -> Response {
         assert!(follower != self.leader, "a leader does not fetch");
         let (log, replica) = (self.leader_log(), self.replica(follower));
-        if let Some(refusal) = check(log, &replica.log, setting.mutant, labels) {
+        if let Some(refusal) = check(log, &replica.log, setting.bugs, labels) {
             labels.note_refusal(refusal);
             return refusal;
         }
@@ -96,7 +97,7 @@ impl Cluster {
     pub(super) fn has_batch_for(&self, setting: &Setting, follower: &Replica) -> bool {
         let (leader, log) = (self.leader_log(), &follower.log);
         leader.batch_from(log.end).is_some_and(|batch| batch.base >= log.end)
-            && check(leader, log, setting.mutant, &mut Labels::default()).is_none()
+            && check(leader, log, setting.bugs, &mut Labels::default()).is_none()
     }
 
     /// `Partition#needsExpandIsr`, for a follower that the leader counts at `position`.
@@ -108,15 +109,15 @@ impl Cluster {
         if position < self.leader_log().high_watermark {
             return false;
         }
-        if !self.has_reached_epoch(position, setting.mutant) {
+        if !self.has_reached_epoch(position, setting.bugs) {
             return false;
         }
         !fixes::lacks_log_start(setting.rules, self.leader_log(), &follower.log)
     }
 
     /// A new leader's high watermark can lag, so any record from before its election may be committed (KAFKA-7128).
-    fn has_reached_epoch(&self, position: Offset, mutant: Mutant) -> bool {
-        if mutant == Mutant::JoinsBelowEpochStart {
+    fn has_reached_epoch(&self, position: Offset, bugs: Bugs<Mutant>) -> bool {
+        if bugs.has(Mutant::JoinsBelowEpochStart) {
             return true;
         }
         position >= self.epoch_start
@@ -136,13 +137,13 @@ impl Replica {
             Response::OutOfRange { end, .. } if end < self.log.end => self.log.truncate(end, setting, labels),
             // The leader has deleted the records that would follow ours, and a log cannot skip them.
             Response::OutOfRange { start, .. } if start > self.log.end => {
-                restart_at(&mut self.log, start, setting.mutant);
-                labels.add(Label::RestartsAtLogStart);
+                restart_at(&mut self.log, start, setting.bugs);
+                labels.mark(Label::RestartsAtLogStart);
             }
             // Our log end offset is within the leader's log, so the fetcher only tries again.
             Response::OutOfRange { .. } => {}
             Response::Records { batch, high_watermark, start } => {
-                labels.add_if(self.is_unchecked(start), Label::LogUnchecked);
+                labels.mark_if(self.is_unchecked(start), Label::LogUnchecked);
                 fixes::discards_unchecked_log(setting.rules, self, start);
                 // An exception in either part makes the fetcher drop the partition.
                 let log = &mut self.log;
@@ -172,8 +173,8 @@ fn truncation_offset(log: &Log, epoch: Epoch, end: Offset) -> Offset {
 }
 
 /// `UnifiedLog#truncateFullyAndStartAt`.
-fn restart_at(log: &mut Log, start: Offset, mutant: Mutant) {
-    if mutant == Mutant::FullTruncationKeepsHighWatermark {
+fn restart_at(log: &mut Log, start: Offset, bugs: Bugs<Mutant>) {
+    if bugs.has(Mutant::FullTruncationKeepsHighWatermark) {
         *log = Log { high_watermark: log.high_watermark, ..Log::at(start) };
         return;
     }
@@ -184,12 +185,12 @@ fn restart_at(log: &mut Log, start: Offset, mutant: Mutant) {
 fn copy(log: &mut Log, setting: &Setting, batch: Option<Batch>, labels: &mut Labels) -> bool {
     let Some(batch) = batch else { return true };
     if batch.base < log.end {
-        if !can_restart_at_batch(log, setting.mutant) {
-            labels.add(Label::FailsAtOverlap);
+        if !can_restart_at_batch(log, setting.bugs) {
+            labels.mark(Label::FailsAtOverlap);
             return false;
         }
         *log = Log::at(batch.base);
-        labels.add(Label::RestartsAtBatch);
+        labels.mark(Label::RestartsAtBatch);
     }
     labels.note_copy(log, batch);
     log.append(batch, setting.rules);
@@ -198,8 +199,8 @@ fn copy(log: &mut Log, setting: &Setting, batch: Option<Batch>, labels: &mut Lab
 
 /// `DeleteRecords` can leave the leader's log start offset inside a batch. Only an empty log can start over at its base
 /// offset (KAFKA-6975).
-fn can_restart_at_batch(log: &Log, mutant: Mutant) -> bool {
-    if mutant == Mutant::BatchAroundStartRejected {
+fn can_restart_at_batch(log: &Log, bugs: Bugs<Mutant>) -> bool {
+    if bugs.has(Mutant::BatchAroundStartRejected) {
         return false;
     }
     log.start == log.end
@@ -210,17 +211,17 @@ fn follow(log: &mut Log, setting: &Setting, high_watermark: Offset, start: Offse
     log.set_high_watermark(high_watermark);
     // `UnifiedLog#maybeIncrementLogStartOffset` throws rather than delete records that are not committed.
     if start > log.high_watermark {
-        labels.add(Label::FailsAtLogStart);
+        labels.mark(Label::FailsAtLogStart);
         return false;
     }
-    follow_log_start(log, start, setting.mutant, labels);
+    follow_log_start(log, start, setting.bugs, labels);
     true
 }
 
-fn follow_log_start(log: &mut Log, start: Offset, mutant: Mutant, labels: &mut Labels) {
-    if mutant == Mutant::LogStartIgnored {
+fn follow_log_start(log: &mut Log, start: Offset, bugs: Bugs<Mutant>, labels: &mut Labels) {
+    if bugs.has(Mutant::LogStartIgnored) {
         return;
     }
-    labels.add_if(start > log.start, Label::FollowsLogStart);
+    labels.mark_if(start > log.start, Label::FollowsLogStart);
     log.advance_start(start, labels);
 }

@@ -50,43 +50,43 @@ pub(super) type Labels = LabelSet<Label>;
 
 impl Labels {
     pub(super) fn note_refusal(&mut self, refusal: Response) {
-        self.add(if matches!(refusal, Response::Diverging { .. }) { Label::Diverging } else { Label::OutOfRange });
+        self.mark(if matches!(refusal, Response::Diverging { .. }) { Label::Diverging } else { Label::OutOfRange });
     }
 
     /// Labels an accepted fetch, after which the leader counts the follower at `position`.
     pub(super) fn note_fetch(&mut self, leader: &Log, follower: &Log, position: Offset, joins: bool) {
-        self.add(Label::Accepted);
-        self.add_if(position != follower.end, Label::PositionMoved);
-        self.add_if(joins, Label::Joins);
-        self.add_if(joins && follower.start < leader.start, Label::JoinsBelowLogStart);
+        self.mark(Label::Accepted);
+        self.mark_if(position != follower.end, Label::PositionMoved);
+        self.mark_if(joins, Label::Joins);
+        self.mark_if(joins && follower.start < leader.start, Label::JoinsBelowLogStart);
     }
 
     /// Labels a batch that a follower is about to append.
     pub(super) fn note_copy(&mut self, log: &Log, batch: Batch) {
-        self.add_if(batch.base > log.end, Label::AppendsAfterGap);
-        self.add_if(batch.base > log.end && log.latest_epoch() != Some(batch.epoch), Label::EpochAfterGap);
-        self.add_if(batch.kind == Kind::Plain && batch.keys == [None; 2], Label::AppendsEmptyBatch);
+        self.mark_if(batch.base > log.end, Label::AppendsAfterGap);
+        self.mark_if(batch.base > log.end && log.latest_epoch() != Some(batch.epoch), Label::EpochAfterGap);
+        self.mark_if(batch.kind == Kind::Plain && batch.keys == [None; 2], Label::AppendsEmptyBatch);
     }
 
     /// Labels a truncation that is about to remove records.
     pub(super) fn note_truncation(&mut self, log: &Log, offset: Offset) {
-        self.add(Label::Truncates);
-        self.add_if(log.locate(offset) < offset, Label::TruncatesInsideBatch);
-        self.add_if(offset < log.start, Label::TruncatesBelowLogStart);
+        self.mark(Label::Truncates);
+        self.mark_if(log.locate(offset) < offset, Label::TruncatesInsideBatch);
+        self.mark_if(offset < log.start, Label::TruncatesBelowLogStart);
     }
 
     pub(super) fn note_new_start(&mut self, log: &Log, has_dropped_epochs: bool) {
         let located = log.locate(log.start);
-        self.add_if(located < log.start, Label::StartInsideBatch);
-        self.add_if(located > log.start, Label::StartInsideGap);
-        self.add_if(has_dropped_epochs, Label::EpochsDropped);
+        self.mark_if(located < log.start, Label::StartInsideBatch);
+        self.mark_if(located > log.start, Label::StartInsideGap);
+        self.mark_if(has_dropped_epochs, Label::EpochsDropped);
     }
 
     /// Labels what the cleaner has done to one batch of `log`.
     pub(super) fn note_cleaning(&mut self, log: &Log, (before, after): (Batch, Batch), stays: bool) {
         let is_plain = before.kind == Kind::Plain;
-        self.add_if(after != before, if is_plain { Label::BatchThinned } else { Label::AbortedRecordRemoved });
-        self.add_if(is_plain && after.keys == [None; 2] && log.starts_epoch(after), Label::EpochStartCleaned);
-        self.add_if(!stays, Label::BatchRemoved);
+        self.mark_if(after != before, if is_plain { Label::BatchThinned } else { Label::AbortedRecordRemoved });
+        self.mark_if(is_plain && after.keys == [None; 2] && log.starts_epoch(after), Label::EpochStartCleaned);
+        self.mark_if(!stays, Label::BatchRemoved);
     }
 }

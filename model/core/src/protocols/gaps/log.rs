@@ -11,6 +11,7 @@ use super::fixes;
 use super::labels::{Label, Labels};
 use super::setting::{Mutant, Rules, Setting};
 use crate::engine::copying::clone_by_field;
+use crate::protocols::shared::bugs::Bugs;
 
 pub(super) type Offset = u8;
 pub(super) type Epoch = u8;
@@ -198,7 +199,7 @@ impl Log {
             self.high_watermark = self.locate(self.high_watermark);
         }
         fixes::clamps_watermark(rules, self);
-        labels.add_if(self.high_watermark < self.start, Label::WatermarkBelowStart);
+        labels.mark_if(self.high_watermark < self.start, Label::WatermarkBelowStart);
     }
 
     /// The offset below which no transaction is undecided, as far as the replicated records show.
@@ -234,7 +235,7 @@ impl Log {
     /// `UnifiedLog#truncateTo`. A batch around `offset` is removed whole, but the log still ends at `offset`.
     pub(super) fn truncate(&mut self, offset: Offset, setting: &Setting, labels: &mut Labels) {
         if offset >= self.end {
-            return self.drop_empty_epoch(setting.mutant);
+            return self.drop_empty_epoch(setting.bugs);
         }
         labels.note_truncation(self, offset);
         self.segments.retain(|segment| segment.base <= offset);
@@ -253,8 +254,8 @@ impl Log {
     }
 
     /// A former leader can have an epoch without records, which the new leader does not know (KAFKA-10706).
-    fn drop_empty_epoch(&mut self, mutant: Mutant) {
-        if mutant == Mutant::EmptyEpochKept {
+    fn drop_empty_epoch(&mut self, bugs: Bugs<Mutant>) {
+        if bugs.has(Mutant::EmptyEpochKept) {
             return;
         }
         self.epochs.retain(|(_, start)| *start < self.end);
@@ -367,7 +368,7 @@ impl Log {
         }
         // The checkpoint can be older than the last deletion, but deleted segments do not return.
         let start = start.max(self.segments[0].base);
-        labels.add_if(start < self.start, Label::StartForgotten);
+        labels.mark_if(start < self.start, Label::StartForgotten);
         self.start = start;
         // The epoch cache and the high watermark have their own files, which may not match the segments.
         self.epochs.retain(|(_, start)| *start < self.end);

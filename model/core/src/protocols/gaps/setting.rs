@@ -1,18 +1,21 @@
-//! The parameters of a run: rules, mutant and bounds.
+//! The parameters of a run: rules, bugs and bounds.
 
-pub(super) use fencepost_fixtures::variants::added::GapRules as Rules;
+pub(super) use fencepost_fixtures::variants::gaps::GapRules as Rules;
 use serde::{Deserialize, Serialize};
 use strum::{Display, EnumMessage, VariantArray};
+
+use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {
     pub(super) rules: Rules,
-    pub(super) mutant: Mutant,
+    pub(super) bugs: Bugs<Mutant>,
     pub(super) bounds: Bounds,
 }
 
 /// A planted bug. Each comment is also its summary. The reference has a mutant of each name.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Display, EnumMessage, VariantArray)]
+#[derive(Debug, Default, Display, EnumMessage, VariantArray, enumset::EnumSetType)]
+#[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Mutant {
     /// No bug.

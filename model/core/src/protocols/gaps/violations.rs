@@ -107,14 +107,15 @@ pub(super) fn undeleted_record(cluster: &Cluster) -> Option<Record> {
 #[cfg(test)]
 mod tests {
     use super::super::properties::step_violations;
-    use super::super::setting::{Bounds, Budget, Mutant, Rules};
+    use super::super::setting::{Bounds, Budget, Rules};
     use super::*;
+    use crate::protocols::shared::bugs::Bugs;
 
     #[test]
     fn a_log_start_rises_only_as_far_as_a_deletion_asked() {
         let budget = Budget { writes: 1, deletions: 1, ..Budget::NONE };
         let bounds = Bounds { committed: true, keys: 2, budget, ..Bounds::IDLE };
-        let (setting, fetch) = (Setting { rules: Rules::KAFKA, mutant: Mutant::None, bounds }, Step::Fetch(1));
+        let (setting, fetch) = (Setting { rules: Rules::KAFKA, bugs: Bugs::default(), bounds }, Step::Fetch(1));
         let mut before = Cluster::new(&setting);
         for step in [Step::Write(1), fetch, fetch, Step::Delete(1)] {
             let after = before.after(&setting, step);

@@ -11,7 +11,6 @@ use super::log::{Epoch, MAX_EPOCHS, Offset, UNDEFINED};
 
 /// The result of an epoch lookup: the largest cached epoch at or below the requested one, and its end offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct EpochEnd {
     /// The epoch that was found. It is [`UNDEFINED`] if the lookup failed, and in an `OffsetsForLeaderEpoch` v0
     /// response.

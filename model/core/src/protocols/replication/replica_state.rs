@@ -8,7 +8,6 @@ use super::message::Sent;
 
 /// A broker's role for the partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Role {
     /// The broker has no metadata for the partition yet.
     None,
@@ -20,7 +19,6 @@ pub enum Role {
 
 /// The leader's view of one follower (`docs/protocols/replication.md` 4.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Remote {
     /// The follower's log end offset according to its last fetch, or [`UNDEFINED`] if it is unknown.
     pub end: Offset,
@@ -41,7 +39,6 @@ impl Remote {
 
 /// A fetch that the leader delays until it has records to return (`DelayedFetch`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Parked {
     /// The follower that sent the fetch, or [`NOBODY`] in an unused slot.
     pub from: u8,
@@ -56,7 +53,6 @@ impl Parked {
 
 /// The replica fetcher's next action for the partition (`docs/protocols/replication.md` 2.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Phase {
     /// The fetcher is stopped, because this broker is not following a leader.
     Idle,
@@ -74,7 +70,6 @@ pub enum Phase {
 
 /// The replica fetcher's state for the partition (`PartitionFetchState`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Entry {
     /// The kind of request that the fetcher sends next.
     pub phase: Phase,

@@ -1,12 +1,10 @@
-//! The coverage labels of one step, for the private models.
+//! The coverage labels of one step.
 
 use enumset::{EnumSet, EnumSetType};
 
-use crate::engine::survey::ones;
-
-/// A model adds its own `note_` methods to this type.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct LabelSet<L: EnumSetType>(EnumSet<L>);
+/// The cases of a model's decision tables that one step has reached. No handler or property reads them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LabelSet<L: EnumSetType>(EnumSet<L>);
 
 impl<L: EnumSetType> Default for LabelSet<L> {
     fn default() -> Self {
@@ -15,26 +13,38 @@ impl<L: EnumSetType> Default for LabelSet<L> {
 }
 
 impl<L: EnumSetType> LabelSet<L> {
-    pub(in crate::protocols) fn add(&mut self, label: L) {
-        self.0 |= label;
+    /// Records that the step has reached `label`.
+    #[inline]
+    pub fn mark(&mut self, label: L) {
+        self.0.insert(label);
     }
 
-    pub(in crate::protocols) fn add_if(&mut self, applies: bool, label: L) {
+    #[inline]
+    pub(crate) fn mark_if(&mut self, applies: bool, label: L) {
         if applies {
-            self.add(label);
+            self.mark(label);
         }
     }
 
-    pub(in crate::protocols) fn has(self, label: L) -> bool {
+    /// True if the step has reached `label`.
+    pub fn has(self, label: L) -> bool {
         self.0.contains(label)
     }
 
-    pub(in crate::protocols) fn iter(self) -> impl Iterator<Item = L> {
+    /// The labels, in the order of their enum.
+    pub fn iter(self) -> impl Iterator<Item = L> {
         self.0.iter()
     }
 
-    /// The labels' positions in their enum.
-    pub(in crate::protocols) fn numbers(self) -> Vec<u16> {
-        ones(self.0.as_u64()).filter_map(|number| number.try_into().ok()).collect()
+    /// The labels' positions in their enum, which has at most 256.
+    pub(crate) fn numbers(self) -> Vec<u16> {
+        let mut numbers = Vec::new();
+        for (base, mut word) in [0, 64, 128, 192].into_iter().zip(self.0.as_array::<4>()) {
+            while word != 0 {
+                numbers.push(base + u16::from(word.trailing_zeros().to_le_bytes()[0]));
+                word &= word - 1;
+            }
+        }
+        numbers
     }
 }

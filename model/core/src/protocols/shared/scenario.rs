@@ -73,7 +73,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
 
     /// Panics if `model` does not know a variant, or a scenario is incomplete or has bounds that a user could not set, because
     /// these are our own tables.
-    pub(in crate::protocols) fn configurations<P: Tunable<Mutant: From<M>>>(
+    pub(in crate::protocols) fn configurations<P: Tunable<Mutant = M>>(
         self,
         model: impl Fn(&'static str, M, &Scenario<M, B>) -> Option<P>,
     ) -> Vec<Configuration<P>>
@@ -84,8 +84,7 @@ impl<M: Copy + Default + PartialEq + Display, B> Scenarios<M, B> {
             let protocol = model(variant, mutant, scenario)
                 .unwrap_or_else(|| panic!("scenario {} names the unknown variant {variant}", scenario.name));
             let name = format!("{}/{name}", P::NAME);
-            P::validate(&protocol.bounds(), P::Mutant::from(mutant))
-                .unwrap_or_else(|problem| panic!("{name}: {problem}"));
+            P::validate(&protocol.bounds(), mutant).unwrap_or_else(|problem| panic!("{name}: {problem}"));
             let protocol = if STARTERS.contains(&scenario.name) { protocol.without_conditions() } else { protocol };
             Configuration { name, tier, reason, walks: scenario.walks, protocol }
         };

@@ -7,8 +7,9 @@ use super::{Tiering, keys};
 use crate::engine::keys::Key;
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::scenario::{EXPOSES, Scenarios};
-use crate::protocols::shared::tunable::{Bugs, Tunable, Variant, mutants};
+use crate::protocols::shared::tunable::{Tunable, Variant, mutants};
 
 pub(super) const KAFKA: &str = "kafka-4.4";
 pub(super) const FIXED: &str = "tier-checked";
@@ -192,7 +193,7 @@ impl Catalogue for Tiering {
     fn configurations() -> Vec<Configuration<Self>> {
         scenarios().configurations(|variant, mutant, scenario| {
             let rules = if variant == FIXED { Rules::FIXED } else { Rules::KAFKA };
-            Some(Self::new(variant, Setting { rules, mutants: Bugs::of([mutant]), bounds: scenario.bounds }))
+            Some(Self::new(variant, Setting { rules, bugs: Bugs::of(&[mutant]), bounds: scenario.bounds }))
         })
     }
 
@@ -241,15 +242,7 @@ impl Tunable for Tiering {
         keys::validate(bounds)
     }
 
-    fn rebuilt(&self, variant: &'static str, rules: Rules, mutant: Mutant, bounds: Bounds) -> Self {
-        Self::new(variant, Setting { rules, mutants: Bugs::of([mutant]), bounds })
-    }
-
-    fn with_bugs(self, mutants: &[Mutant]) -> Self {
-        // A variant's name brings no bugs, and keeps the mutant that the user has named.
-        if mutants.is_empty() {
-            return self;
-        }
-        Self::new(self.variant, Setting { mutants: Bugs::of(mutants.iter().copied()), ..*self.setting() })
+    fn rebuilt(&self, variant: &'static str, rules: Rules, mutants: &[Mutant], bounds: Bounds) -> Self {
+        Self::new(variant, Setting { rules, bugs: Bugs::of(mutants), bounds })
     }
 }

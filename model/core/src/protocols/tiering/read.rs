@@ -61,7 +61,7 @@ fn read_segment(log: &Log, view: &View<'_>, offset: Offset, setting: &Setting) -
     if !log.is_tiered || offset >= log.local_start {
         return None;
     }
-    if setting.mutants.has(Mutant::ReadIgnoresEpoch) {
+    if setting.bugs.has(Mutant::ReadIgnoresEpoch) {
         let id = view.finished().find(|id| view.segment(*id).has(offset))?;
         return Some(Fetched {
             records: view.segment(id).records,

@@ -1,6 +1,6 @@
 //! The parameters of a run: rules, mutants and bounds.
 
-use fencepost_fixtures::variants::added::GapRules;
+use fencepost_fixtures::variants::gaps::GapRules;
 use fencepost_fixtures::variants::tiering::TieringRules;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -8,13 +8,13 @@ use strum::{Display, EnumMessage, VariantArray};
 
 use super::labels::{Label, Labels};
 use super::steps::Step;
-use crate::protocols::shared::tunable::{Bugs, planted};
+use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {
     pub(super) rules: Rules,
     /// An old release has several.
-    pub(super) mutants: Bugs,
+    pub(super) bugs: Bugs<Mutant>,
     pub(super) bounds: Bounds,
 }
 
@@ -34,7 +34,7 @@ impl<'a> Context<'a> {
     }
 
     pub(super) fn has(&self, mutant: Mutant) -> bool {
-        self.setting.mutants.has(mutant)
+        self.setting.bugs.has(mutant)
     }
 
     pub(super) fn mark(&mut self, label: Label) {
@@ -42,7 +42,7 @@ impl<'a> Context<'a> {
     }
 
     pub(super) fn mark_if(&mut self, applies: bool, label: Label) {
-        self.labels.add_if(applies, label);
+        self.labels.mark_if(applies, label);
     }
 }
 
@@ -70,7 +70,8 @@ impl Rules {
 }
 
 /// A planted bug. Each comment is also its summary.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Display, EnumMessage, VariantArray)]
+#[derive(Debug, Default, Display, EnumMessage, VariantArray, enumset::EnumSetType)]
+#[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Mutant {
     /// No bug.
@@ -107,8 +108,6 @@ pub(crate) enum Mutant {
     /// A remote read takes the oldest segment with the offset, whatever its epoch.
     ReadIgnoresEpoch,
 }
-
-planted!(Mutant);
 
 /// The size of the cluster and the budget for each kind of event. `keys.rs` describes the fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use super::steps::Step::{self, *};
 use super::violations::{
     Culprit, exposed_abort, stuck_follower, unjustified_start, unreadable_record, unreadable_start,
 };
-use crate::protocols::shared::tunable::Bugs;
+use crate::protocols::shared::bugs::Bugs;
 
 const A: u8 = 0;
 const B: u8 = 1;
@@ -29,7 +29,7 @@ struct Run {
 
 impl Run {
     fn new(rules: Rules, bounds: Bounds, path: &[&[Step]]) -> Self {
-        let setting = Setting { rules, mutants: Bugs::default(), bounds };
+        let setting = Setting { rules, bugs: Bugs::default(), bounds };
         let (mut cluster, mut labels) = (Cluster::new(&setting), Vec::new());
         for step in path.concat() {
             assert!(cluster.steps(&setting).contains(&step), "{step:?} is not enabled");

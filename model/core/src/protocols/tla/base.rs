@@ -11,7 +11,6 @@ use super::state::{Id, Ids, Record, Request, State};
 
 /// The constants that bound the TLA+ modules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Constants {
     /// The number of replicas.
     pub replicas: u8,
@@ -108,7 +107,6 @@ impl Constants {
 
 /// The branch of `ControllerShrinkIsr` that applies to a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Shrink {
     /// The replica is the leader and the only ISR member. It loses leadership but stays in the ISR.
     LeaderAlone,

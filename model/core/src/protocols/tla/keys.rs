@@ -14,7 +14,6 @@ use crate::protocols::shared::tunable::{Tunable, Variant};
 
 /// An empty set of rules: unlike the other models, a TLA+ module has no rules that users can change separately.
 #[derive(Deserialize, JsonSchema)]
-#[doc(hidden)]
 pub struct NoRules {}
 
 fn module(name: &'static str) -> Variant {
@@ -58,7 +57,8 @@ impl Tunable for Tla<Replication> {
         ]
     }
 
-    fn rebuilt(&self, name: &'static str, _: NoRules, mutation: Mutation, constants: Constants) -> Self {
+    fn rebuilt(&self, name: &'static str, _: NoRules, mutations: &[Mutation], constants: Constants) -> Self {
+        let &[mutation] = mutations else { unreachable!("no release has a bug of a TLA+ module") };
         let variant = variants::Variant::ALL.into_iter().find(|variant| variant.name() == name);
         Self::new(Replication { variant: variant.expect("the name is a variant's"), mutation, constants })
     }
@@ -91,7 +91,7 @@ impl Tunable for Tla<AsyncIsr> {
         ]
     }
 
-    fn rebuilt(&self, _: &'static str, _: NoRules, (): (), constants: AsyncIsr) -> Self {
+    fn rebuilt(&self, _: &'static str, _: NoRules, _: &[()], constants: AsyncIsr) -> Self {
         Self::new(constants)
     }
 }

@@ -41,7 +41,6 @@ pub trait Module: Clone + Debug + Send + Sync + Sized + 'static {
     /// Returns the state after a step, or `None` if the step's guard is false.
     fn next(&self, state: &Self::State, step: Self::Step) -> Option<Self::State>;
     /// Appends the state after each step of [`Self::enabled`]. A module can override this to evaluate each guard only once.
-    #[doc(hidden)]
     fn successors(&self, state: &Self::State, next: &mut Vec<Self::State>) {
         self.enabled(state, &mut |step| next.push(self.next(state, step).unwrap_or(*state)));
     }
@@ -52,18 +51,15 @@ pub trait Module: Clone + Debug + Send + Sync + Sized + 'static {
     /// Describes a step in a few words.
     fn describe_step(&self, step: Self::Step) -> String;
     /// See [`Protocol::lanes`]. [`Self::scene`] names the lane of each step.
-    #[doc(hidden)]
     fn lanes(&self) -> Vec<String> {
         vec![Self::NAME.to_owned()]
     }
     /// See [`Protocol::scene`]. `step` has led to `state`.
-    #[doc(hidden)]
     fn scene(&self, state: &Self::State, step: Option<Self::Step>) -> Scene {
         let _ = (state, step);
         Scene::default()
     }
     /// See [`Protocol::harm`].
-    #[doc(hidden)]
     fn harm(&self, state: &Self::State, property: &str) -> Option<Harm> {
         let _ = (state, property);
         None
@@ -74,7 +70,6 @@ pub trait Module: Clone + Debug + Send + Sync + Sized + 'static {
 
 /// The message type of a TLA+ module. It has no values, because a module sends no messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum NoMessage {}
 
 /// The single actor that holds a module's whole state.

@@ -13,7 +13,6 @@ pub const ROOM: u8 = 4;
 
 /// The index of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Id(pub u8);
 
 /// A set of replicas, with one bit each.
@@ -67,7 +66,6 @@ impl Ids {
 
 /// A record in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Record {
     /// The record's unique id, assigned in write order.
     pub id: u8,
@@ -229,7 +227,6 @@ impl Packed {
 
 /// A `LeaderAndIsr` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Request {
     /// The leader epoch that the request starts.
     pub epoch: u8,

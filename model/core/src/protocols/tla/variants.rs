@@ -15,7 +15,6 @@ use super::state::{Id, Ids, State};
 
 /// A version of the replication protocol. Each has its own TLA+ module.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Variant {
     /// `KafkaTruncateToHighWatermark`: a new follower truncates to its own high watermark.
     HighWatermark,
@@ -31,7 +30,6 @@ pub enum Variant {
 
 /// A mutant: one deliberate change to a variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Mutation {
     /// The variant is unchanged.
     None,
@@ -48,7 +46,6 @@ pub enum Mutation {
 /// The reason for removing a follower from the ISR. In `Kip320`, two reasons can apply at once, and each is a separate
 /// step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Reason {
     /// The follower is not caught up. All variants except `Kip320` use this reason.
     NotCaughtUp,
@@ -60,7 +57,6 @@ pub enum Reason {
 
 /// The disjunct of a `BecomeFollower` action that a step takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Disjunct {
     /// The special case for an empty log, in `Kip101` and `Kip279`.
     Empty,
@@ -70,7 +66,6 @@ pub enum Disjunct {
 
 /// A disjunct of `Next`, with the values of its quantified variables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Step {
     /// The controller elects this ISR member in a new epoch.
     ControllerElectLeader(Id),
@@ -138,7 +133,6 @@ pub(super) fn label(state: &State, step: Step) -> u16 {
 
 /// One version of the replication protocol, with its mutant and bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Replication {
     /// The version of the protocol.
     pub variant: Variant,

@@ -15,7 +15,6 @@ use crate::protocols::compaction::{Compaction, log_selection, properties, round}
 use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
-#[doc(hidden)]
 pub enum Event {
     Written,
     /// A cleaning round ends with its checkpoint.
@@ -75,7 +74,7 @@ pub enum Event {
 impl Compaction {
     #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn mark_timer(&self, old: &Broker, timer: Timer, marks: &mut Marks<Event>) {
-        let reloads = |end: u8| self.added.bounds.snapshots && old.snapshots().0.iter().any(|one| one.offset <= end);
+        let reloads = |end: u8| self.setting.bounds.snapshots && old.snapshots.iter().any(|one| one.offset <= end);
         match timer {
             Timer::Write { .. } | Timer::WritePair { .. } | Timer::WriteUnkeyed => marks.add(Event::Written),
             Timer::WriteStamped { .. } => {
@@ -172,7 +171,7 @@ impl Eventful for Compaction {
         let mapped_end = old.round.as_ref().filter(|round| round.is_mapped()).map_or(NONE, |round| round.cleaned_to);
         let mut unmapped = new.log.batches.iter().filter(|batch| batch.last() >= mapped_end);
         marks.add_if(unmapped.any(is_stamped), Event::StampedAboveMap);
-        let is_reload = self.added.bounds.snapshots && matches!(timer, Timer::Truncate { .. });
+        let is_reload = self.setting.bounds.snapshots && matches!(timer, Timer::Truncate { .. });
         marks.add_if(is_reload && old.log.producers.iter().all(|producer| !producer.exists), Event::ReplaySkipped);
         let mut producers = old.log.producers.iter().zip(&new.log.producers).zip(new.truth.ended);
         let is_reopened = producers.any(|((was, is), ended)| is.open < ended.min(was.open));
@@ -189,9 +188,9 @@ impl Eventful for Compaction {
 impl Compaction {
     fn in_log(&self, broker: &Broker, marks: &mut Marks<Event>) {
         let (setting, log, clock) = (&self.setting, &broker.log, broker.clock);
-        let (from, bound) = round::bounds_of_with(setting, self.bugs(), log, clock, &mut Trail::default());
-        let is_eligible = round::choose_with(setting, self.bugs(), log, clock, &mut Trail::default()).is_some();
-        let turn = log_selection::turn_with(setting, &self.added, broker);
+        let (from, bound) = round::bounds_of(setting, log, clock, &mut Trail::default());
+        let is_eligible = round::choose(setting, log, clock, &mut Trail::default()).is_some();
+        let turn = log_selection::turn(setting, broker);
         let is_expired = |batch: &Batch| (1..=clock).contains(&batch.due);
         marks.add_if(!is_eligible && log.batches.iter().any(is_expired), Event::ExpiredInIdleLog);
         // A cleaner that overlooks a log must not pass for this limit, so the settings have to permit the wait.

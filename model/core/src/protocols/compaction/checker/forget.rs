@@ -7,13 +7,13 @@ use smallvec::SmallVec;
 
 use crate::engine::survey::{Forgetting, Needs, Piece};
 use crate::engine::world::{Action, ActionOf, Envelope};
-use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::ActorState;
 use crate::protocols::compaction::batch::{Batch, Kind, Record};
-use crate::protocols::compaction::bounds::{Bounds, Grain, Setting};
+use crate::protocols::compaction::bounds::{Bounds, Grain};
 use crate::protocols::compaction::broker::Broker;
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::reader::Reader;
+use crate::protocols::compaction::{Compaction, Setting};
 
 /// The readers are in the order of the indices below.
 pub(super) const DECLARATION: Forgetting<Compaction> =

@@ -8,9 +8,10 @@ use crate::protocols::compaction::actors::Actors;
 use crate::protocols::compaction::batch::Batch;
 use crate::protocols::compaction::broker::{Broker, World};
 use crate::protocols::compaction::history::Truth;
-use crate::protocols::compaction::log::{Log, Producer};
+use crate::protocols::compaction::log::Log;
 use crate::protocols::compaction::reader::Reader;
 use crate::protocols::compaction::round::Round;
+use crate::protocols::compaction::snapshots::Snapshot;
 
 impl Hash for Actors {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
@@ -26,19 +27,24 @@ impl Hash for Actors {
 
 impl Hash for Broker {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let Self { log, round, clock, role, replicated, pairs, world, truth, wrong } = self;
+        let Self { log, round, clock, role, replicated, pairs, snapshots, has_failed, world, truth, wrong } = self;
         let World { epochs, rolls, cuts, policies, forgets, compacts, retention, elected, other, other_writes } =
             *world;
         let Truth { dead, ended, aborted, slack } = *truth;
         log.hash(hasher);
         hasher.write_u64(word([rolls, cuts, policies, forgets, compacts.into(), retention, other, other_writes]));
-        let shape = [pairs.len().to_le_bytes()[0], round.is_some().into()];
-        hasher.write_u64(
-            word([*clock, *role as u8, *replicated, elected.into()]) << 32 | word(epochs) << 16 | word(shape),
-        );
+        let shape = [pairs.len(), snapshots.len()].map(|length| length.to_le_bytes()[0]);
+        let flags = u8::from(elected) | u8::from(round.is_some()) << 1 | u8::from(*has_failed) << 2;
+        hasher.write_u64(word([*clock, *role as u8, *replicated, flags]) << 32 | word(epochs) << 16 | word(shape));
         hasher.write_u64(word(dead) << 40 | word(slack) << 16 | word(ended));
         hasher.write_u64(u64::from(aborted) << 32 | u64::from(*wrong));
         Hash::hash_slice(pairs, hasher);
+        for Snapshot { offset, producers } in snapshots {
+            hasher.write_u8(*offset);
+            for producer in producers {
+                hasher.write_u64(word(producer.image()));
+            }
+        }
         if let Some(round) = round {
             let Round { now, from, bound, cleaned_to, map, next, first, tracker, clean_mtime } = *round;
             hasher.write_u64(word([now, from, bound, cleaned_to, next, first, clean_mtime]));
@@ -60,8 +66,8 @@ impl Hash for Log {
         for entry in aborted {
             hasher.write_u64(word([entry.last, entry.first, entry.producer]));
         }
-        for &Producer { exists, epoch, last_data, open, undecided, seen } in producers {
-            hasher.write_u64(word([exists.into(), epoch, last_data, open, undecided, seen]));
+        for producer in producers {
+            hasher.write_u64(word(producer.image()));
         }
         for time in times {
             hasher.write_u8(*time);

@@ -6,13 +6,14 @@
 
 use strum::{EnumString, IntoStaticStr, VariantArray, VariantNames};
 
+use crate::protocols::shared::label_set::LabelSet;
+
 /// A case of a decision table, or a state change.
 ///
 /// Append new labels, and never reword a `serialize` string, because trace ids derive from it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString, IntoStaticStr, VariantArray, VariantNames)]
-#[repr(u8)]
+#[derive(Debug, enumset::EnumSetType, EnumString, IntoStaticStr, VariantArray, VariantNames)]
+#[enumset(no_ops)]
 #[allow(missing_docs, reason = "each label's text describes it")]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Label {
     /// The log is eligible because its dirty ratio is above the minimum.
     #[strum(serialize = "2.1 a log is worth a round: it is dirty")]
@@ -304,30 +305,5 @@ pub enum Label {
 /// The name of each label, indexed by its discriminant.
 pub const NAMES: &[&str] = <Label as VariantNames>::VARIANTS;
 
-/// The set of labels that one step reached, as a bit mask.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct Trail(pub u128);
-
-impl Trail {
-    /// Adds a label to the set.
-    pub fn mark(&mut self, label: Label) {
-        self.0 |= 1 << label as u8;
-    }
-
-    /// Returns true if the set contains `label`.
-    #[must_use]
-    pub fn has(self, label: Label) -> bool {
-        self.0 >> label as u8 & 1 == 1
-    }
-
-    /// Returns the labels' indices into [`NAMES`], in ascending order.
-    pub fn iter(self) -> impl Iterator<Item = u16> {
-        let mut left = self.0;
-        std::iter::from_fn(move || {
-            let index = u16::try_from(left.trailing_zeros()).ok();
-            left &= left.checked_sub(1)?;
-            index
-        })
-    }
-}
+/// The labels that one step has reached.
+pub type Trail = LabelSet<Label>;

@@ -9,17 +9,14 @@ mod reads;
 mod repeats;
 mod verbs;
 
-use std::borrow::Cow;
 use std::fmt;
-
-use stateright::actor::{Id, Out};
 
 use self::labels::NAMES;
 use super::actors::{Actor, ActorState, Actors, Part};
 use super::broker::Broker;
 use super::message::{Msg, Timer};
 use super::reader::Reader;
-use super::{Compaction, display, enabled, properties};
+use super::{Compaction, display, next, properties};
 use crate::engine::comparison::{Outcome, Role, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
@@ -72,25 +69,17 @@ impl Protocol for Compaction {
 
     fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
         match (self.part(id), &actors.other) {
-            (Part::Broker(0), _) => enabled::timers_with(&self.setting, &self.added, 0, &actors.broker, each),
-            (Part::Broker(id), Some(other)) => enabled::timers_with(&self.setting, &self.added, id, other, each),
+            (Part::Broker(0), _) => next::at_replica(&self.setting, 0, &actors.broker, each),
+            (Part::Broker(id), Some(other)) => next::at_replica(&self.setting, id, other, each),
             _ => {}
         }
-    }
-
-    fn handle_msg(&self, id: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Actor>) {
-        self.actors[usize::from(id)].deliver(&self.added, state, src, msg, out);
-    }
-
-    fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
-        self.actors[usize::from(id)].fire(&self.added, state, timer, out);
     }
 
     #[inline]
     fn handle_in_place(&self, before: &Actors, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
         // Without a second replica, a timer sends no message.
         let (Action::Timeout(0, timer), None) = (action, &before.other) else { return false };
-        after.actors.broker.time_out_from(&before.broker, &self.setting, &self.added, *timer);
+        after.actors.broker.time_out_from(&before.broker, &self.setting, *timer);
         self.events.mark(|marks| self.mark_timer(&before.broker, *timer, marks));
         true
     }
@@ -149,7 +138,7 @@ impl Protocol for Compaction {
     }
 
     fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
-        self.trail(before, action).iter().collect()
+        self.trail(before, action).numbers()
     }
 
     fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -14,9 +14,9 @@ impl Compaction {
         match timer {
             // A larger offset map changes nothing unless the smaller one fills up.
             Timer::Clean { entries } if entries > self.setting.bounds.map_least => {
-                !self.bugs().has(Mutant::MarkersMapped) && !may_fill_map(&broker.log, entries - 1)
+                !self.setting.bugs.has(Mutant::MarkersMapped) && !may_fill_map(&broker.log, entries - 1)
             }
-            Timer::Crash { moment, .. } if !self.added.bounds.snapshots => match moment {
+            Timer::Crash { moment, .. } if !self.setting.bounds.snapshots => match moment {
                 Moment::Between | Moment::SwapNamed => false,
                 // Recovery discards the `.cleaned` files, and completes a swap whose sources are all deleted.
                 Moment::Cleaned | Moment::Renamed => true,

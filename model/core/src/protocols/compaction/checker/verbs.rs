@@ -4,14 +4,14 @@ use crate::engine::plot::By::{self, Check, Limit, NoEffect, Story};
 use crate::engine::plot::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
 use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
-use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::Part;
 use crate::protocols::compaction::batch::NONE;
-use crate::protocols::compaction::bounds::{Bounds, Setting};
+use crate::protocols::compaction::bounds::Bounds;
 use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::recovery::Moment;
 use crate::protocols::compaction::round::Round;
+use crate::protocols::compaction::{Compaction, Setting};
 
 pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit, play };
 const KEYS: [&str; 3] = ["k", "l", "m"];
@@ -106,7 +106,7 @@ fn swap_step(moment: Moment) -> &'static str {
 
 fn unlimited(model: &Compaction) -> Compaction {
     let bounds = Bounds { rolls: u8::MAX, ..model.setting.bounds };
-    Compaction::with_added(Setting { bounds, ..model.setting }, model.added)
+    Compaction::new(Setting { bounds, ..model.setting })
 }
 
 fn limit(_: &Compaction, _: &WorldState<Compaction>, _: &Move) -> String {

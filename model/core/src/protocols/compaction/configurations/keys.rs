@@ -1,15 +1,14 @@
 //! The compaction bounds that users can change, and their limits.
 
 use fencepost_fixtures::variants::CompactionRules;
-use fencepost_fixtures::variants::added::{self, AllRules};
 
 use crate::engine::keys::{Key, require, within};
-use crate::protocols::compaction::Compaction;
-use crate::protocols::compaction::added::{Added, AddedMutant, AllBounds};
-use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation, Setting};
+use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation};
 use crate::protocols::compaction::checker::events::Event;
 use crate::protocols::compaction::mutant::Mutant;
-use crate::protocols::shared::tunable::{AnyMutant, Bugs, Tunable, any_mutants};
+use crate::protocols::compaction::{Compaction, Setting};
+use crate::protocols::shared::bugs::Bugs;
+use crate::protocols::shared::tunable::{Tunable, mutants};
 
 /// The largest time or duration that a user can set, in clock ticks. The model adds up to three of them in a `u8`.
 const TICKS: u8 = 60;
@@ -21,23 +20,23 @@ const READERS: [(&str, Option<Isolation>); 3] = [
 ];
 
 impl Tunable for Compaction {
-    type Bounds = AllBounds;
-    type Mutant = AnyMutant<Mutant, AddedMutant>;
-    type Rules = AllRules<CompactionRules, added::CompactionRules>;
+    type Bounds = Bounds;
+    type Mutant = Mutant;
+    type Rules = CompactionRules;
 
     const FIXED: &'static str = super::ORACLE;
 
     fn mutants() -> Vec<(Self::Mutant, String, &'static str)> {
-        any_mutants()
+        mutants()
     }
 
-    fn bounds(&self) -> AllBounds {
-        (self.setting.bounds, self.added.bounds)
+    fn bounds(&self) -> Bounds {
+        self.setting.bounds
     }
 
-    fn keys((bounds, added): &mut AllBounds) -> Vec<Key<'_>> {
+    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
         let Bounds { crashes, producers, clock, expiry, altered, .. } = *bounds;
-        let cuts_below = bounds.truncations > 0 && !added.above_watermark;
+        let cuts_below = bounds.truncations > 0 && !bounds.above_watermark;
         let expires = producers > 0 && expiry.is_some_and(|ticks| ticks < clock);
         let changes = bounds.truncations + bounds.policies > 0 || bounds.deletes_records;
         let reloads = bounds.truncations + bounds.losses > 0 || crashes;
@@ -116,20 +115,20 @@ impl Tunable for Compaction {
                 .fault(Event::LeaderChange, "leader changes"),
             Key::flag("watch", &mut bounds.watch, "Check that tombstones and markers are eventually removed"),
             Key::flag("idempotence", &mut bounds.idempotence, "Check that an idle cleaning round changes nothing"),
-            Key::flag("snapshots", &mut added.snapshots, "Truncations and crashes load stored producer snapshots")
+            Key::flag("snapshots", &mut bounds.snapshots, "Truncations and crashes load stored producer snapshots")
                 .fault(Event::SnapshotReload, "reloading an older producer snapshot")
                 .needs(reloads, "a segment roll, and then a truncation or a crash"),
-            Key::flag("above_watermark", &mut added.above_watermark, "Truncations stay above the high watermark"),
+            Key::flag("above_watermark", &mut bounds.above_watermark, "Truncations stay above the high watermark"),
             Key::flag(
                 "round_events",
-                &mut added.round_events,
+                &mut bounds.round_events,
                 "Truncations, policy changes and DeleteRecords can happen during a round",
             )
             .fault(Event::ChangeDuringRound, "truncations, policy changes and DeleteRecords during a cleaning round")
             .needs(changes, "a cleaning round, and truncations, policies or deletes_records"),
             Key::per_broker(
                 "idle_at",
-                &mut added.idle_at,
+                &mut bounds.idle_at,
                 TICKS,
                 "Where the log is idle once it has rolled, whatever the budgets allow",
             )
@@ -137,7 +136,7 @@ impl Tunable for Compaction {
         ]
     }
 
-    fn validate((bounds, added): &AllBounds, _: Self::Mutant) -> Result<(), String> {
+    fn validate(bounds: &Bounds, _: Self::Mutant) -> Result<(), String> {
         within("deletable", bounds.deletable, 0..=bounds.keys)?;
         within("map_least", bounds.map_least, 1..=bounds.map_most)?;
         require(!bounds.pairs || bounds.keys > 1, "pairs requires at least 2 keys")?;
@@ -147,34 +146,27 @@ impl Tunable for Compaction {
         require(!bounds.aborts || stepwise, "aborts requires grain=steps")?;
         require(!bounds.crashes || stepwise || bounds.replays, "crashes requires grain=steps or replays=true")?;
         require(!bounds.elects || bounds.replicas == 2, "elects requires replicas=2")?;
-        require(!added.round_events || stepwise, "round_events requires grain=steps")?;
+        require(!bounds.round_events || stepwise, "round_events requires grain=steps")?;
         require(
-            !added.above_watermark || bounds.lagging || bounds.truncations == 0,
+            !bounds.above_watermark || bounds.lagging || bounds.truncations == 0,
             "above_watermark requires lagging=true",
         )?;
         // The producer snapshots decide whether a truncation brings an expired producer back.
         require(
-            added.snapshots || bounds.expiry.is_none() || bounds.truncations + bounds.losses == 0,
+            bounds.snapshots || bounds.expiry.is_none() || bounds.truncations + bounds.losses == 0,
             "expiry with truncations or losses requires snapshots=true",
         )?;
         // Some settings cannot be combined with a follower, because the modelled follower has neither leader epochs nor
         // its leader's timestamps.
-        require(bounds.replicas == 1 || !added.snapshots, "snapshots requires replicas=1")?;
+        require(bounds.replicas == 1 || !bounds.snapshots, "snapshots requires replicas=1")?;
         require(
             bounds.replicas == 1 || !bounds.asks_for_times() && bounds.truncations + bounds.losses == 0,
             "max_lag, patience, truncations and losses require replicas=1",
         )
     }
 
-    fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutant: Self::Mutant, bounds: AllBounds) -> Self {
-        let (mutant, added_mutant) = mutant.split();
-        let added = Added { rules: rules.added, planted: Bugs::of(added_mutant), bounds: bounds.1 };
-        Self::with_added(Setting { rules: rules.released, mutant, bounds: bounds.0 }, added)
-    }
-
-    fn with_bugs(self, bugs: &[Self::Mutant]) -> Self {
-        let planted = bugs.iter().copied().fold(self.added.planted, Bugs::with);
-        Self::with_added(self.setting, Added { planted, ..self.added })
+    fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutants: &[Mutant], bounds: Bounds) -> Self {
+        Self::new(Setting { rules, bugs: Bugs::of(mutants), bounds })
     }
 }
 

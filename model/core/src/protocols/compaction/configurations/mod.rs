@@ -6,14 +6,12 @@ pub mod scenarios;
 use fencepost_fixtures::trace::Protocol as ProtocolName;
 use fencepost_fixtures::variants::{CompactionRules, Rules, find};
 
-use super::Compaction;
-use super::added::{self, Added, AddedMutant, AllBounds};
-use super::bounds::{Bounds, Isolation, Setting};
+use super::bounds::{Bounds, Isolation};
 use super::mutant::{self, Mutant};
+use super::{Compaction, Setting};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::scenario::{Scenario, Scenarios};
-use crate::protocols::shared::tunable::AnyMutant;
-use crate::protocols::shared::tunable::Bugs;
 
 /// The name of the fixed variant, which is KIP-534 with our fixes.
 pub const ORACLE: &str = "delete-horizon-repaired";
@@ -28,24 +26,8 @@ pub fn rules(variant: &str) -> Option<CompactionRules> {
 }
 
 type List = Scenarios<Mutant, Bounds>;
-/// The scenarios that need an added mutant or bound.
-type AddedList = Scenarios<AnyMutant<Mutant, AddedMutant>, AllBounds>;
-
 fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Compaction> {
-    Some(Compaction::with_added(
-        Setting { rules: rules(variant)?, mutant, bounds: scenario.bounds },
-        Added::of(variant),
-    ))
-}
-
-fn added_model<M: Into<AnyMutant<Mutant, AddedMutant>>>(
-    variant: &'static str,
-    mutant: M,
-    scenario: &Scenario<M, AllBounds>,
-) -> Option<Compaction> {
-    let ((mutant, added_mutant), (bounds, added_bounds)) = (mutant.into().split(), scenario.bounds);
-    let added = Added { planted: Bugs::of(added_mutant), bounds: added_bounds, ..Added::of(variant) };
-    Some(Compaction::with_added(Setting { rules: rules(variant)?, mutant, bounds }, added))
+    Some(Compaction::new(Setting { rules: rules(variant)?, bugs: Bugs::of(&[mutant]), bounds: scenario.bounds }))
 }
 
 const GENERAL: Bounds = Bounds { offsets: 1, rolls: 0, clock: 1, retention: 1, ..Bounds::BASE };
@@ -76,8 +58,8 @@ impl Catalogue for Compaction {
         ];
         let list = List::of(ORACLE, &groups).with_general(GENERAL).with_starters("kafka-4.4", [STARTER, STARTER_2]);
         let mut configurations = list.configurations(model);
-        let added = AddedList::of(ORACLE, &[scenarios::snapshots, scenarios::round_events, added::scenarios]);
-        configurations.extend(added.configurations(added_model));
+        let last = List::of(ORACLE, &[scenarios::snapshots, scenarios::round_events, mutant::untraced_scenarios]);
+        configurations.extend(last.configurations(model));
         configurations
     }
 

@@ -4,9 +4,8 @@
 //! The scenarios for mutants are in `setting/mutant.rs`. N1 to N8 are the findings in
 //! `docs/protocols/compaction.md` 5.3.
 
-use super::{AddedList, List, ORACLE};
+use super::{List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
-use crate::protocols::compaction::added::AddedBounds;
 use crate::protocols::compaction::bounds::{Bounds, Grain, Isolation};
 
 const READER: Option<Isolation> = Some(Isolation::ReadCommitted);
@@ -311,32 +310,31 @@ pub(super) fn larger(list: &mut List) {
 }
 
 /// Adds the scenarios in which a truncation or a crash loads a stored producer snapshot.
-pub(super) fn snapshots(list: &mut AddedList) {
-    let stored = AddedBounds { snapshots: true, ..AddedBounds::default() };
-    let one_cut = Bounds { deletable: 0, offsets: 4, rolls: 1, clock: 2, truncations: 1, ..Bounds::TRANSACTION };
+pub(super) fn snapshots(list: &mut List) {
+    let one_cut =
+        Bounds { deletable: 0, offsets: 4, rolls: 1, clock: 2, truncations: 1, snapshots: true, ..Bounds::TRANSACTION };
     let expires = Bounds { expiry: Some(1), lagging: true, ..one_cut };
-    list.add(Full, "reopened-transaction", (expires, AddedBounds { above_watermark: true, ..stored }))
+    list.add(Full, "reopened-transaction", Bounds { above_watermark: true, ..expires })
         .about("a follower truncates after its last producer has expired, and loads a snapshot inside a transaction")
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds { losses: 1, crashes: true, replays: true, offsets: 3, rolls: 2, expiry: Some(1), ..one_cut };
-    list.add(Full, "snapshots-and-crashes", (bounds, stored))
+    list.add(Full, "snapshots-and-crashes", bounds)
         .about("a crash or a truncation at any offset loads a producer snapshot")
         .under(&[KAFKA, ORACLE]);
 }
 
 /// Adds the scenarios in which the log or its policy changes while the cleaner runs.
-pub(super) fn round_events(list: &mut AddedList) {
-    let during = AddedBounds { round_events: true, ..AddedBounds::default() };
-    let steps = Bounds { grain: Grain::Steps, offsets: 3, retention: 1, clock: 2, ..Bounds::BASE };
-    list.add(Full, "truncation-during-a-round", (Bounds { truncations: 1, ..steps }, during))
+pub(super) fn round_events(list: &mut List) {
+    let steps = Bounds { grain: Grain::Steps, offsets: 3, retention: 1, clock: 2, round_events: true, ..Bounds::BASE };
+    list.add(Full, "truncation-during-a-round", Bounds { truncations: 1, ..steps })
         .about("the log is truncated during a cleaning round")
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds { producers: 1, deletable: 0, rolls: 1, clock: 1, truncations: 1, ..steps };
-    list.add(Full, "abort-truncated-during-a-round", (bounds, AddedBounds { snapshots: true, ..during }))
+    list.add(Full, "abort-truncated-during-a-round", Bounds { snapshots: true, ..bounds })
         .about("a truncation below the high watermark removes a transaction's marker before the round maps its data")
         .under(&[KAFKA, ORACLE]);
     let bounds = Bounds { policies: 2, deletes_records: true, ..steps };
-    list.add(Full, "policy-and-deletion-during-a-round", (bounds, during))
+    list.add(Full, "policy-and-deletion-during-a-round", bounds)
         .about("cleanup.policy changes, or DeleteRecords moves the log start, during a cleaning round")
         .under(&[KAFKA, ORACLE]);
 }

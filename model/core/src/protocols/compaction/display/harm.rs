@@ -127,7 +127,7 @@ fn broken_promise(
             (new.promise_broken_by(&protocol.setting.bounds, old, timer)?, protocol.describe_action(action))
         }
         Action::Deliver(sent) | Action::Drop(sent) => {
-            let response = old.clone().receive_with(&protocol.setting, &protocol.added, sent.msg).sends;
+            let response = old.clone().receive(&protocol.setting, sent.msg).sends;
             (new.judge_message(old, sent.msg, response).err()?, protocol.describe_message(&sent.msg))
         }
     };
@@ -152,7 +152,7 @@ fn summary(log: &Log) -> String {
 fn wrong_response(protocol: &Compaction, broker: &Broker, action: &ActionOf<Compaction>) -> Option<Harm> {
     let Action::Deliver(fetch) = action else { return None };
     let Msg::Fetch { from } = fetch.msg else { return None };
-    let response = broker.serve_consumer(&protocol.setting, &protocol.added, from, &mut Trail::default());
+    let response = broker.serve_consumer(&protocol.setting, from, &mut Trail::default());
     let (offset, label, problem) = match wrong_fetch(protocol, broker, from, response)? {
         WrongFetch::Returned(offset) => (offset, "returned", "returns a record that the consumer must not receive, at"),
         WrongFetch::Skipped(offset) => (offset, "skipped", "skips the record at"),

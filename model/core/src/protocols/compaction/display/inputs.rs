@@ -18,7 +18,7 @@ pub(super) fn of_broker(row: &mut Row, protocol: &Compaction, broker: &Broker) {
     for ((label, _), time) in row.spans.iter_mut().zip(&times).filter(|_| reads_times(protocol)) {
         *label = format!("modified at {time}");
     }
-    let rounds: Vec<_> = broker.past_rounds().iter().map(|(end, time)| format!("below {end} at time {time}")).collect();
+    let rounds: Vec<_> = broker.pairs.iter().map(|(end, time)| format!("below {end} at time {time}")).collect();
     row.input_if(!rounds.is_empty(), "cleaned", rounds.join(", "));
 }
 

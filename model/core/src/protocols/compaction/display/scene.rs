@@ -113,7 +113,7 @@ pub(super) fn removed<'a>(old: &'a Log, new: &Log) -> impl Iterator<Item = (u8, 
 
 /// True if a snapshot has made the log treat the producer's record at `offset` as open although its transaction has ended.
 fn is_reopened(broker: &Broker, producer: u8, offset: u8) -> bool {
-    !broker.snapshots().0.is_empty()
+    !broker.snapshots.is_empty()
         && (broker.log.producer(producer).open..broker.truth.after_last_marker(&broker.log, producer)).contains(&offset)
 }
 
@@ -187,7 +187,7 @@ fn log_choice(row: &mut Row, protocol: &Compaction, broker: &Broker) {
     if bounds.max_lag.is_none() && bounds.other == 0 && bounds.dirty_percent == 0 {
         return;
     }
-    let (from, bound) = round::bounds_of_with(setting, protocol.bugs(), log, broker.clock, &mut Trail::default());
+    let (from, bound) = round::bounds_of(setting, log, broker.clock, &mut Trail::default());
     let percent = |share: Share| format!("{}%", (100 * share.dirty).checked_div(share.total).unwrap_or(0));
     row.fact("min.cleanable.dirty.ratio", format!("{}%", bounds.dirty_percent))
         .fact("dirty ratio", percent(Share::of(log, from, bound)))
@@ -196,7 +196,7 @@ fn log_choice(row: &mut Row, protocol: &Compaction, broker: &Broker) {
         let is_overdue = log_selection::is_overdue(setting, log, from, broker.clock);
         row.fact("max.compaction.lag.ms", lag).fact("overdue", if is_overdue { "yes" } else { "no" });
     }
-    let turn = log_selection::turn_with(setting, &protocol.added, broker);
+    let turn = log_selection::turn(setting, broker);
     let next = match (turn.this, turn.other) {
         (true, true) => "either log",
         (true, false) => "this log",
@@ -255,9 +255,8 @@ fn events(
         }
     }
     let is_passed_over = |broker: &Broker| {
-        let (from, _) =
-            round::bounds_of_with(&protocol.setting, protocol.bugs(), &broker.log, broker.clock, &mut Trail::default());
-        let turn = log_selection::turn_with(&protocol.setting, &protocol.added, broker);
+        let (from, _) = round::bounds_of(&protocol.setting, &broker.log, broker.clock, &mut Trail::default());
+        let turn = log_selection::turn(&protocol.setting, broker);
         log_selection::is_overdue(&protocol.setting, &broker.log, from, broker.clock) && turn.other && !turn.this
     };
     let text = "this log is past max.compaction.lag.ms, but the cleaner prefers the other one";

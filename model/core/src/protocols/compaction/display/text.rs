@@ -68,7 +68,7 @@ pub(super) fn snapshots(broker: &Broker) -> Option<String> {
         }
         words
     };
-    let all: Vec<_> = broker.snapshots().0.iter().map(describe).collect();
+    let all: Vec<_> = broker.snapshots.iter().map(describe).collect();
     (!all.is_empty()).then(|| all.join(", "))
 }
 

@@ -4,8 +4,8 @@ use fencepost_fixtures::variants::HorizonRule;
 
 use super::rounds::is_superseded;
 use super::{bit, write_time};
+use crate::protocols::compaction::Setting;
 use crate::protocols::compaction::batch::{Batch, Kind, UNKEYED};
-use crate::protocols::compaction::bounds::Setting;
 use crate::protocols::compaction::broker::Broker;
 use crate::protocols::compaction::labels::{Label, Trail};
 use crate::protocols::compaction::log::{Log, is_listed};

@@ -9,10 +9,9 @@ mod requests;
 mod rounds;
 
 pub(super) use self::copies::Scanned;
-pub(super) use self::rounds::is_recovered;
 pub use self::rounds::{finished, swapped};
+use super::Setting;
 use super::batch::Batch;
-use super::bounds::Setting;
 use super::broker::Broker;
 use super::log::Log;
 

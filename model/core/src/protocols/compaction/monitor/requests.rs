@@ -3,8 +3,9 @@
 use fencepost_fixtures::variants::HorizonRule;
 
 use super::{bit, write_time};
+use crate::protocols::compaction::Setting;
 use crate::protocols::compaction::batch::{Batch, CLIENT_BIT, Kind, NONE, Record, UNKEYED};
-use crate::protocols::compaction::bounds::{Bounds, Setting};
+use crate::protocols::compaction::bounds::Bounds;
 use crate::protocols::compaction::broker::{Broker, Role, World};
 use crate::protocols::compaction::log::{Log, Producer};
 use crate::protocols::compaction::message::{Msg, Timer};

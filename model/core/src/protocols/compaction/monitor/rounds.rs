@@ -3,8 +3,8 @@
 use fencepost_fixtures::variants::Worth;
 
 use super::{bit, first_dirty};
+use crate::protocols::compaction::Setting;
 use crate::protocols::compaction::batch::{Batch, NONE};
-use crate::protocols::compaction::bounds::Setting;
 use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::history::Truth;
 use crate::protocols::compaction::log::Log;
@@ -101,7 +101,7 @@ fn is_replaced(before: &Log, after: &Log, output: &Output, end: u8) -> bool {
 }
 
 /// True if `after` has the cleaned segment, followed by a suffix of the old segments.
-pub(crate) fn is_recovered(before: &Log, after: &Log, output: &Output) -> bool {
+fn is_recovered(before: &Log, after: &Log, output: &Output) -> bool {
     let later = &after.segments[after.segments.partition_point(|segment| segment.base <= output.base)..];
     let end = later.first().map_or(output.end, |segment| segment.base);
     before.segments.ends_with(later) && end <= output.end && is_replaced(before, after, output, end)

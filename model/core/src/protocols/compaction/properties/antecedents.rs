@@ -28,10 +28,8 @@ fn will_copy(world: &Model, state: &State, test: impl Fn(&Broker, &Batch, u8) ->
         first.is_some_and(|batch| match &broker.round {
             Some(round) => batch.base < round.bound.min(round.cleaned_to),
             None => {
-                log_selection::turn_with(setting, &world.protocol.added, broker).this
-                    && batch.base
-                        < round::bounds_of_with(setting, world.protocol.bugs(), &broker.log, now, &mut Trail::default())
-                            .1
+                log_selection::turn(setting, broker).this
+                    && batch.base < round::bounds_of(setting, &broker.log, now, &mut Trail::default()).1
             }
         })
     })
@@ -161,9 +159,7 @@ pub(super) fn copies_tombstone_above_superseded(world: &Model, state: &State) ->
 pub(super) fn may_crash_in_a_merge(world: &Model, state: &State) -> bool {
     let setting = &world.protocol.setting;
     let merges = |broker: &Broker| {
-        broker
-            .rewritten(setting, &world.protocol.added, &mut Trail::default())
-            .is_some_and(|(output, _)| output.sources.len() > 1)
+        broker.rewritten(setting, &mut Trail::default()).is_some_and(|(output, _)| output.sources.len() > 1)
     };
     setting.bounds.crashes && state.actors.leaders().any(merges)
 }

@@ -23,7 +23,7 @@ pub(super) const REOPENED: Condition<Compaction> = Condition::new(
     &["S12"],
     |world, state| {
         let (model, Broker { log, world, .. }) = (&world.protocol, &state.actors.broker);
-        let cuts_committed = !model.added.bounds.above_watermark || model.setting.bounds.losses > 0;
+        let cuts_committed = !model.setting.bounds.above_watermark || model.setting.bounds.losses > 0;
         world.cuts > 0 && cuts_committed && log.first_unstable() < log.checkpoint && log.checkpoint <= log.high
     },
 );
@@ -39,7 +39,7 @@ pub(super) const PRODUCER_DELETED: Condition<Compaction> =
 /// its producer's last although the cleaner has removed that batch since.
 pub(super) const RELOADED: Condition<Compaction> =
     Condition::new("after a truncation has loaded a producer snapshot", &["S16", "S16'"], |world, state| {
-        world.protocol.added.bounds.snapshots && state.actors.broker.world.cuts > 0
+        world.protocol.setting.bounds.snapshots && state.actors.broker.world.cuts > 0
     });
 
 /// Suspends the properties about timing once `delete.retention.ms` is lowered. A new delete horizon then gives a

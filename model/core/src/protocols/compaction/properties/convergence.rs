@@ -3,31 +3,28 @@
 use super::State;
 use crate::engine::world::World;
 use crate::protocols::compaction::batch::{Batch, NONE};
-use crate::protocols::compaction::bounds::Setting;
 use crate::protocols::compaction::broker::{Broker, Role};
 use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::message::Msg;
 use crate::protocols::compaction::monitor::{first_dirty, write_time};
-use crate::protocols::compaction::{Compaction, log_selection, round};
+use crate::protocols::compaction::{Compaction, Setting, log_selection, round};
 
 /// Returns true if no write or clock tick is left, and no log is being cleaned or is eligible for cleaning.
 fn quiet(world: &World<Compaction>, state: &State) -> bool {
-    let (setting, added) = (&world.protocol.setting, world.protocol.added.bounds);
+    let setting = &world.protocol.setting;
     state.actors.brokers().enumerate().all(|(id, broker)| {
         // The second replica has a clock and a cleaner only with `follower_cleans`.
         let is_passive = id > 0 && !setting.bounds.follower_cleans;
         // The first leader does not fetch after it resigns.
         let has_resigned = id == 0 && broker.role == Role::Follower;
-        let is_eligible = || {
-            round::choose_with(setting, world.protocol.bugs(), &broker.log, broker.clock, &mut Trail::default())
-                .is_some()
-        };
+        let is_eligible = || round::choose(setting, &broker.log, broker.clock, &mut Trail::default()).is_some();
         broker.round.is_none()
-            && (has_resigned || added.has_all_writes(&setting.bounds, id, broker))
+            && (has_resigned || log_selection::has_all_writes(&setting.bounds, id, broker))
             && (is_passive
-                || added.has_all_ticks(&setting.bounds, id, broker) && (broker.is_uncleanable() || !is_eligible()))
+                || log_selection::has_all_ticks(&setting.bounds, id, broker)
+                    && (broker.is_uncleanable() || !is_eligible()))
             && !log_selection::other_is_written(setting, broker)
-            && !log_selection::turn_with(setting, &world.protocol.added, broker).other
+            && !log_selection::turn(setting, broker).other
     })
 }
 

@@ -9,7 +9,7 @@ use crate::protocols::compaction::batch::{Batch, Kind, NONE};
 use crate::protocols::compaction::broker::Broker;
 use crate::protocols::compaction::labels::Trail;
 use crate::protocols::compaction::log::is_listed;
-use crate::protocols::compaction::recopy::{Pass, Rewrite};
+use crate::protocols::compaction::recopy::Pass;
 use crate::protocols::compaction::round::{MAP_SLOTS, Round};
 use crate::protocols::compaction::transactions::Tracker;
 
@@ -78,7 +78,7 @@ pub(crate) fn unlisted_abort<'a>(
 ) -> Option<(&'a Batch, &'a Batch)> {
     let is_readable = |batch: &Batch| !batch.is_empty() && (log.start..log.stable()).contains(&batch.base);
     let mut aborted = log.batches.iter().filter(|batch| truth.is_aborted(batch) && is_readable(batch));
-    aborted.find_map(|batch| Some((batch, log.search_stops_before(&model.setting, &model.added, batch)?)))
+    aborted.find_map(|batch| Some((batch, log.search_stops_before(&model.setting, batch)?)))
 }
 
 fn response_is_right(broker: &Broker, batches: &[Batch], stable: u8) -> bool {
@@ -153,7 +153,7 @@ pub(super) fn end_is_known(broker: &Broker) -> bool {
 
 /// Checks `idle-round-changes-nothing`: a cleaning round with an empty offset map and no expired delete horizon would
 /// keep every record.
-pub(super) fn idle_round_is_idle(Compaction { setting, added, .. }: &Compaction, broker: &Broker) -> bool {
+pub(super) fn idle_round_is_idle(Compaction { setting, .. }: &Compaction, broker: &Broker) -> bool {
     let log = &broker.log;
     if broker.round.is_some() || log.checkpoint == NONE || log.checkpoint > log.end {
         return true;
@@ -180,7 +180,7 @@ pub(super) fn idle_round_is_idle(Compaction { setting, added, .. }: &Compaction,
             replicated: NONE,
             pairs: &[],
         };
-        let mut output = Rewrite::new(pass, added).clean(&mut tracker, &mut Trail::default());
+        let mut output = pass.clean(&mut tracker, &mut Trail::default());
         let same = |old: &&Batch, new: &&Batch| {
             let stamped = old.horizon == 0 && (old.is_control() || old.has_tombstone());
             old.has_same_identity(new) && old.has_same_records(new) && (stamped || old.horizon == new.horizon)

@@ -314,8 +314,7 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
             let Some(patience) = setting.bounds.patience else { return true };
             NOT_COMPACTED.excuses(world, state)
                 || state.actors.brokers().all(|broker| {
-                    !has_waited(setting, broker, patience)
-                        || !log_selection::is_left_alone_with(setting, &world.protocol.added, broker)
+                    !has_waited(setting, broker, patience) || !log_selection::is_left_alone(setting, broker)
                 })
         },
         applies: |world, state| {
@@ -324,7 +323,7 @@ pub static CLAIMS: &[Claim<Compaction>] = &[
                 && !NOT_COMPACTED.excuses(world, state)
                 && state.actors.brokers().any(|broker| {
                     log_selection::has_waited(setting, broker, 0, broker.log.active())
-                        && log_selection::is_left_alone_with(setting, &world.protocol.added, broker)
+                        && log_selection::is_left_alone(setting, broker)
                 })
         },
     },

@@ -1,10 +1,4 @@
-//! The bounds that make the model finite, and the [`Setting`] that combines them with rules and a mutant.
-//!
-//! Most bounds need no counter in the state. For example, the log end offset limits writes, and the clock limits ticks.
-
-use fencepost_fixtures::variants::CompactionRules;
-
-use super::mutant::Mutant;
+//! The bounds that make the model finite.
 
 /// The maximum number of keys in a configuration.
 pub const MAX_KEYS: usize = 3;
@@ -13,7 +7,6 @@ pub const MAX_PRODUCERS: usize = 2;
 
 /// Selects how many steps a cleaning round takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Grain {
     /// A whole round is one step.
     Atomic,
@@ -23,7 +16,6 @@ pub enum Grain {
 
 /// A consumer's `isolation.level`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Isolation {
     /// The consumer receives all records below the high watermark.
     ReadUncommitted,
@@ -34,7 +26,6 @@ pub enum Isolation {
 /// The topic's settings, and limits on each kind of event on a path. Times are in ticks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each flag enables one kind of event")]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Bounds {
     /// The maximum log end offset.
     pub offsets: u8,
@@ -129,6 +120,15 @@ pub struct Bounds {
     /// True to check in every state that a cleaning round without dirty records would change nothing
     /// (`idle-round-changes-nothing`).
     pub idempotence: bool,
+    /// True if the replica stores producer snapshots. Otherwise a truncation rebuilds the producers from the log alone.
+    pub snapshots: bool,
+    /// True if a truncation removes only records above the high watermark, as it does after a clean election.
+    pub above_watermark: bool,
+    /// True if truncations, policy changes and DeleteRecords can happen during a cleaning round.
+    pub round_events: bool,
+    /// Where a story's events end: the log end offset, the clocks of A and B, and the number of truncations. A clock
+    /// starts at 1, so zeros mean that the budgets decide.
+    pub idle_at: [u8; 4],
 }
 
 impl Bounds {
@@ -178,6 +178,10 @@ impl Bounds {
         elects: false,
         watch: false,
         idempotence: false,
+        snapshots: false,
+        above_watermark: false,
+        round_events: false,
+        idle_at: [0; 4],
     };
 
     /// Returns true if these bounds require the log to record write times.
@@ -198,16 +202,4 @@ impl Bounds {
 
     /// [`Self::BASE`] with a transactional producer and room for one more record.
     pub const TRANSACTION: Self = Self { producers: 1, offsets: 5, ..Self::BASE };
-}
-
-/// Everything that defines a run: the rules, a mutant and the bounds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct Setting {
-    /// The rules of the variant under test.
-    pub rules: CompactionRules,
-    /// The planted bug, or [`Mutant::None`].
-    pub mutant: Mutant,
-    /// The limits that make the model finite.
-    pub bounds: Bounds,
 }

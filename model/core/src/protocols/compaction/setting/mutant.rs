@@ -12,13 +12,13 @@
 use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
 
 use super::bounds::{Bounds, Grain, Isolation};
-use crate::engine::protocol::Tier::Smoke;
+use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::shared::scenario::{EXPOSES, Scenarios};
 
-/// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]
+/// A planted bug. Each one-line comment is also the mutant's summary.
+#[derive(Debug, Default, Display, EnumMessage, IntoStaticStr, VariantArray, enumset::EnumSetType)]
+#[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Mutant {
     /// No bug.
     #[default]
@@ -96,24 +96,13 @@ pub enum Mutant {
     EmptyRangeCleaned,
     /// A cleaned segment loses its transaction index.
     IndexNotCopied,
+    /// The cleaner numbers the remaining records of a batch from its base offset.
+    RecordsRenumbered,
+    /// The cleaner rewrites only the dirty segments, so older values stay in the clean ones.
+    CleanSegmentsSkipped,
 }
 
 impl Mutant {
-    /// Every mutant except [`Mutant::None`].
-    pub const ALL: &'static [Self] = Self::VARIANTS.split_at(1).1;
-
-    /// The name that configurations use.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        self.into()
-    }
-
-    /// The bug and its source, in one line.
-    #[must_use]
-    pub fn summary(self) -> &'static str {
-        if self == Self::None { "" } else { self.get_documentation().unwrap_or_default() }
-    }
-
     /// The reason why no property detects this mutant, if none does.
     #[must_use]
     pub fn unseen(self) -> Option<&'static str> {
@@ -216,4 +205,15 @@ pub(in crate::protocols) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
     list.case(Mutant::StartInsideActive, ("deleted-records", deleted));
     list.case(Mutant::EmptyRangeCleaned, ("deleted-records", deleted));
     list.case(Mutant::IndexNotCopied, many_protocol_1).violates(&["S8"]);
+}
+
+/// The bounds that expose the mutants that have no trace of their own.
+pub(in crate::protocols) fn untraced_scenarios(list: &mut Scenarios<Mutant, Bounds>) {
+    let pair = Bounds { keys: 2, pairs: true, offsets: 3, rolls: 1, clock: 1, ..Bounds::BASE };
+    list.add(Full, "pair-and-a-newer-record", pair)
+        .about("a newer record supersedes the first of a batch's two records")
+        .mutant("kafka-4.4", Mutant::RecordsRenumbered);
+    list.add(Full, "two-rounds", Bounds { offsets: 2, clock: 1, ..Bounds::BASE })
+        .about("a second cleaning round maps the tombstone of a value that is already clean")
+        .mutant("kafka-4.4", Mutant::CleanSegmentsSkipped);
 }

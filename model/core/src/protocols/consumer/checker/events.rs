@@ -13,7 +13,6 @@ use crate::protocols::consumer::message::{Msg, Target, Timer};
 use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
-#[doc(hidden)]
 pub enum Event {
     /// The application has received a record.
     Read,

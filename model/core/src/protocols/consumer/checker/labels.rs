@@ -10,15 +10,14 @@
 
 use strum::{EnumMessage, IntoStaticStr, VariantArray, VariantNames};
 
+use crate::protocols::shared::label_set::LabelSet;
+
 /// A branch of a decision, or a change of state. `message` is the description that users see.
 ///
 /// Append new labels, and never reword a `serialize` text: trace ids derive from them.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumMessage, IntoStaticStr, VariantArray, VariantNames,
-)]
-#[repr(u8)]
+#[derive(Debug, enumset::EnumSetType, EnumMessage, IntoStaticStr, VariantArray, VariantNames)]
+#[enumset(no_ops)]
 #[allow(missing_docs, reason = "each label's text describes it")]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Label {
     #[strum(serialize = "7 a clean election", message = "an in-sync replica is elected")]
     ElectedClean,
@@ -212,32 +211,10 @@ pub enum Label {
 /// The `serialize` text of each label, indexed by its discriminant.
 pub const NAMES: &[&str] = <Label as VariantNames>::VARIANTS;
 
-/// The text that a step's description shows for the label with this index.
-pub(crate) fn description(index: u16) -> &'static str {
-    let label = <Label as VariantArray>::VARIANTS[usize::from(index)];
+/// The text that a step's description shows for a label.
+pub(crate) fn description(label: Label) -> &'static str {
     label.get_message().unwrap_or(label.into())
 }
 
-/// The set of labels that one step reached, as one bit per label.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Trail([u64; 4]);
-
-impl Trail {
-    /// Adds `label` to the set.
-    pub fn mark(&mut self, label: Label) {
-        let label = label as u8;
-        self.0[usize::from(label >> 6)] |= 1 << (label & 63);
-    }
-
-    /// True if the step reached `label`.
-    #[must_use]
-    pub fn has(&self, label: Label) -> bool {
-        let label = label as u8;
-        self.0[usize::from(label >> 6)] >> (label & 63) & 1 == 1
-    }
-
-    /// Returns the indices of the reached labels in ascending order.
-    pub fn iter(self) -> impl Iterator<Item = u16> {
-        (0..256_u16).filter(move |index| self.0[usize::from(*index >> 6)] >> (*index & 63) & 1 == 1)
-    }
-}
+/// The labels that one step has reached.
+pub type Trail = LabelSet<Label>;

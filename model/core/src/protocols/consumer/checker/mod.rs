@@ -6,23 +6,19 @@ pub mod labels;
 mod reads;
 mod verbs;
 
-use std::borrow::Cow;
 use std::fmt;
-
-use stateright::actor::{Actor as _, Id, Out};
 
 use self::labels::NAMES;
 use super::actors::{Actor, ActorState, Actors};
-use super::enabled::at_consumer;
-use super::message::{CLUSTER, CONSUMER, Input, Msg, Timer};
-use super::{Consumer, client, cluster, display, properties};
+use super::message::{CONSUMER, Msg, Timer};
+use super::{Consumer, client, cluster, display, next, properties};
 use crate::engine::comparison::{Outcome, Role, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
 use crate::engine::plot::Verbs;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
-use crate::engine::world::{ActionOf, World, WorldState, to};
+use crate::engine::world::{ActionOf, World, WorldState};
 
 impl Protocol for Consumer {
     type Msg = Msg;
@@ -74,29 +70,10 @@ impl Protocol for Consumer {
 
     fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
         if id == CONSUMER {
-            let cluster = (!self.setting.bounds.told_by_message).then_some(&actors.cluster);
-            at_consumer(&self.setting, &actors.client, cluster, each);
+            next::at_consumer(&self.setting, &actors.client, &actors.cluster, each);
         } else {
-            actors.cluster.timers(&self.setting, each);
+            next::at_cluster(&self.setting, &actors.cluster, each);
         }
-    }
-
-    fn handle_start(&self, id: Id, out: &mut Out<Actor>) -> ActorState {
-        match self.actors[usize::from(id)].on_start(id, &None, out) {
-            ActorState::Client(_) => ActorState::Client(self.added.first_client(&self.setting)),
-            cluster @ ActorState::Cluster(_) => cluster,
-        }
-    }
-
-    fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
-        // A released `Actor` cannot hold the added rules, which concern only the client's timers.
-        if let ActorState::Client(client) = state.to_mut() {
-            let effect = client.step(&self.setting, self.added_rules, Input::Timer(*timer));
-            effect.sends.into_iter().for_each(|msg| out.send(to(CLUSTER), msg));
-        } else {
-            self.actors[usize::from(id)].on_timeout(id, state, timer, out);
-        }
-        self.added.refund(state.to_mut(), *timer);
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {
@@ -146,7 +123,7 @@ impl Protocol for Consumer {
     }
 
     fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
-        self.trail(before, action).iter().collect()
+        self.trail(before, action).numbers()
     }
 
     fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

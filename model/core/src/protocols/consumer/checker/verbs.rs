@@ -1,18 +1,20 @@
 //! The names of the consumer model's steps in stories, and the reasons why one cannot happen.
 
+use fencepost_fixtures::variants::Lookup;
+
 use crate::engine::plot::By::{Check, Limit, NoEffect, Story};
 use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
 use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
-use crate::protocols::consumer::Consumer;
 use crate::protocols::consumer::actors::Actors;
-use crate::protocols::consumer::bounds::{Bounds, Commits, Setting};
+use crate::protocols::consumer::bounds::{Bounds, Commits};
+use crate::protocols::consumer::budget::Budget;
 use crate::protocols::consumer::client::{State, Thrown};
 use crate::protocols::consumer::cluster::Cluster;
 use crate::protocols::consumer::display::text::place;
-use crate::protocols::consumer::enabled::Budget;
 use crate::protocols::consumer::log::UNDEFINED;
 use crate::protocols::consumer::message::{CONSUMER, MAX_BROKERS, Msg, NOBODY, Target, Timer};
+use crate::protocols::consumer::{Consumer, Setting};
 
 pub(super) const VERBS: Verbs<Consumer> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit, play };
 const CLIENT: &str = "consumer";
@@ -117,7 +119,7 @@ fn message(msg: &Msg) -> &'static str {
 fn unlimited(model: &Consumer) -> Consumer {
     let bounds =
         Bounds { follows: [u8::MAX; MAX_BROKERS], metadata: u8::MAX, elapses: u8::MAX, ..model.setting.bounds };
-    model.with_setting(Setting { bounds, ..model.setting })
+    Consumer::new(model.variant, Setting { bounds, ..model.setting })
 }
 
 fn limit(_: &Consumer, _: &WorldState<Consumer>, step: &Move) -> String {
@@ -153,7 +155,8 @@ fn obstacle(model: &Consumer, state: &WorldState<Consumer>, verb: &str, argument
             let has_moved_on = client.found != UNDEFINED
                 || client.spent[Budget::Seeks as usize] > 0
                 || client.spent[Budget::Restarts as usize] > 0;
-            let is_reported = to.starts_with("divergence") || to == "found" && model.setting.rules.finds_offsets;
+            let is_reported =
+                to.starts_with("divergence") || to == "found" && model.setting.rules.lookup == Lookup::FindThenSeek;
             Obstacle::first(&[
                 (
                     is_reported && has_moved_on && cluster.unclean,
@@ -163,12 +166,16 @@ fn obstacle(model: &Consumer, state: &WorldState<Consumer>, verb: &str, argument
                 (to == "beginning", Limit, "the model seeks there only after an error; use `seek: 0`"),
                 (to.starts_with("divergence") && !has_divergence, Story, "no exception has reported a divergence"),
                 ((to.starts_with("stored") || to == "nearest") && !has_stored, Story, "no position was stored"),
-                (to == "nearest" && !model.setting.rules.seeks_nearest, Story, "this design has no such call"),
+                (
+                    to == "nearest" && model.setting.rules.lookup != Lookup::SeekToNearest,
+                    Story,
+                    "this design has no such call",
+                ),
                 (to == "found", Story, "`find_offset` has returned no offset"),
             ])
         }
         "find_offset" => Obstacle::first(&[
-            (!model.setting.rules.finds_offsets, Story, "this design has no such call"),
+            (model.setting.rules.lookup != Lookup::FindThenSeek, Story, "this design has no such call"),
             (true, Limit, "the model makes that call only after a reported truncation, when the leader is known"),
         ]),
         "metadata" => {

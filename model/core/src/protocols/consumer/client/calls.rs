@@ -1,14 +1,15 @@
 //! The application's calls: assign, seek, commit and restart (`docs/protocols/consumers.md` 5; `KafkaConsumer`).
 
+use fencepost_fixtures::variants::{Detection, EpochMemory};
+
 use super::{Client, Effect, NO_POSITION, State, Thrown};
-use crate::protocols::consumer::bounds::{Commits, Setting};
+use crate::protocols::consumer::Setting;
+use crate::protocols::consumer::bounds::Commits;
+use crate::protocols::consumer::budget::Budget;
 use crate::protocols::consumer::decisions::{divergence, epoch_at};
-use crate::protocols::consumer::enabled::Budget;
 use crate::protocols::consumer::labels::Label;
 use crate::protocols::consumer::log::{Epoch, EpochEnd, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Heard, Logs, Msg, NOBODY, Position, Purpose, Refusal, Spec, Target};
-use crate::protocols::consumer::rules::{Detection, History};
-use crate::protocols::consumer::setting::added::AddedRules;
 
 impl Client {
     /// Assigns the partition, and starts from the committed position if there is one.
@@ -38,7 +39,7 @@ impl Client {
         initial.unwrap_or((self.committed.0, self.committed.1))
     }
 
-    pub(super) fn seek(&mut self, setting: &Setting, added: AddedRules, target: Target, effect: &mut Effect) {
+    pub(in crate::protocols::consumer) fn seek(&mut self, setting: &Setting, target: Target, effect: &mut Effect) {
         self.spend(Budget::Seeks);
         let divergence = match self.thrown.take() {
             Some(Thrown::Truncation(_, _, at)) => at,
@@ -62,14 +63,14 @@ impl Client {
         };
         // A seek without a leader epoch can take one from the epochs that the client has read. In the `leader-detects`
         // variant (an early KIP-320 proposal), it keeps the old position's epoch.
-        let remembered = match setting.rules.history {
+        let remembered = match setting.rules.memory {
             _ if setting.rules.detection == Detection::LeaderNotAfterSeek => UNDEFINED,
-            History::Cache | History::Kept => epoch_at(&self.history, offset - 1).unwrap_or(UNDEFINED),
-            History::OnePair if setting.rules.detection == Detection::Leader => self.position.epoch,
-            History::OnePair => UNDEFINED,
+            EpochMemory::UntilRestart | EpochMemory::Kept => epoch_at(&self.history, offset - 1).unwrap_or(UNDEFINED),
+            EpochMemory::LastRecord if setting.rules.detection == Detection::Leader => self.position.epoch,
+            EpochMemory::LastRecord => UNDEFINED,
         };
         let epoch = if epoch == UNDEFINED { remembered } else { epoch };
-        if added.classic_seek {
+        if setting.rules.classic_seek {
             // The position keeps the known leader, even if that has not reached the epoch (`ClassicKafkaConsumer#seek`).
             self.go_to(setting, offset, epoch, effect);
             self.saw(setting, epoch);
@@ -81,7 +82,7 @@ impl Client {
         self.closest = target == Target::Nearest && self.state == State::AwaitValidation;
     }
 
-    pub(super) fn find(&mut self, setting: &Setting, effect: &mut Effect) {
+    pub(in crate::protocols::consumer) fn find(&mut self, setting: &Setting, effect: &mut Effect) {
         effect.trail.mark(Label::LooksUp);
         self.look_up(setting, self.position.offset, self.position.epoch, effect);
         self.thrown = None;
@@ -100,7 +101,7 @@ impl Client {
 
     /// Handles the response for the proposed `findOffsets` call (`docs/protocols/consumers.md` 7e). An error ends the
     /// call without a result.
-    pub(super) fn looked_up(
+    pub(in crate::protocols::consumer) fn looked_up(
         &mut self,
         setting: &Setting,
         sent: &Position,
@@ -123,7 +124,7 @@ impl Client {
         effect.found = Some(found);
     }
 
-    pub(super) fn commit(&mut self, setting: &Setting, effect: &mut Effect) {
+    pub(in crate::protocols::consumer) fn commit(&mut self, setting: &Setting, effect: &mut Effect) {
         self.spend(Budget::Commits);
         let epoch = match setting.bounds.committed {
             Commits::Pair => self.position.epoch,
@@ -131,13 +132,13 @@ impl Client {
         };
         effect.trail.mark(Label::Commits);
         self.committed = (self.position.offset, epoch, 0);
-        if setting.rules.history == History::Kept {
+        if setting.rules.memory == EpochMemory::Kept {
             self.stored = self.history;
         }
     }
 
     /// Restarts the application with new connections, so responses to earlier requests are dropped.
-    pub(super) fn restart(&mut self, setting: &Setting, effect: &mut Effect) {
+    pub(in crate::protocols::consumer) fn restart(&mut self, setting: &Setting, effect: &mut Effect) {
         effect.trail.mark(Label::Restarts);
         self.spend(Budget::Restarts);
         for connection in &mut self.connections {

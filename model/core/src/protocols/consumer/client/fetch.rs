@@ -1,13 +1,14 @@
 //! Fetch requests and their responses (`docs/protocols/consumers.md` 4; `FetchCollector`).
 
+use fencepost_fixtures::variants::{LateFetch, TopicIdentity};
+
 use super::{Client, Effect, State, Thrown};
-use crate::protocols::consumer::bounds::Setting;
+use crate::protocols::consumer::Setting;
 use crate::protocols::consumer::decisions::{FetchError, on_fetch_error};
 use crate::protocols::consumer::labels::Label;
 use crate::protocols::consumer::log::{Kind, Log, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Fetch, Fetched, Msg, NOBODY, Refusal};
 use crate::protocols::consumer::mutant::Mutant;
-use crate::protocols::consumer::rules::Identity;
 
 impl Client {
     pub(super) fn fetch(&mut self, setting: &Setting, effect: &mut Effect) {
@@ -16,8 +17,8 @@ impl Client {
             return;
         }
         // KIP-232 does not add the partition epoch to Fetch requests.
-        let names_topic = matches!(setting.rules.identity, Identity::IdOfMetadata | Identity::Id);
-        let leader_detects = setting.rules.leader_detects() && !setting.bounds.old_brokers;
+        let names_topic = matches!(setting.rules.topic, TopicIdentity::TopicIdOfMetadata | TopicIdentity::TopicId);
+        let leader_detects = setting.leader_detects() && !setting.bounds.old_brokers;
         let fetch = Fetch {
             offset: self.position.offset,
             leader_epoch: if setting.fenced() { self.position.leader_epoch } else { UNDEFINED },
@@ -29,7 +30,7 @@ impl Client {
     }
 
     /// Handles a fetch response from broker `from` (`docs/protocols/consumers.md` 4).
-    pub(super) fn fetched(
+    pub(in crate::protocols::consumer) fn fetched(
         &mut self,
         setting: &Setting,
         from: u8,
@@ -39,10 +40,12 @@ impl Client {
     ) {
         // The Java client checks only the fetch state and offset, so it accepts a late response from the previous
         // leader. The fixed variant also requires the same leader epoch, topic and broker.
-        let same_epoch = !setting.rules.late_fetch_checked || fetch.leader_epoch == self.position.leader_epoch;
-        let same_topic = !setting.rules.late_fetch_checked || [NOBODY, self.known.topic].contains(&fetch.topic);
+        let same_epoch =
+            setting.rules.late_fetch == LateFetch::ByOffset || fetch.leader_epoch == self.position.leader_epoch;
+        let same_topic =
+            setting.rules.late_fetch == LateFetch::ByOffset || [NOBODY, self.known.topic].contains(&fetch.topic);
         let to_leader = from == self.position.leader || from == self.preferred;
-        let same_epoch = same_epoch && same_topic && (to_leader || !setting.rules.late_fetch_checked);
+        let same_epoch = same_epoch && same_topic && (to_leader || setting.rules.late_fetch == LateFetch::ByOffset);
         let current = self.state == State::Fetching && self.position.offset == fetch.offset && same_epoch;
         match fetched {
             Fetched::Records { .. } | Fetched::Preferred(_) if !current => effect.trail.mark(Label::FetchDropped),
@@ -53,7 +56,7 @@ impl Client {
             Fetched::Records { log, to, .. } => self.take(setting, log, to, effect),
             Fetched::Error(error) => {
                 // Mutant: `EpochErrorThrown` passes a retriable leader epoch error to the application.
-                let slip = setting.has(Mutant::EpochErrorThrown)
+                let slip = setting.bugs.has(Mutant::EpochErrorThrown)
                     && matches!(error, Refusal::FencedLeaderEpoch | Refusal::UnknownLeaderEpoch);
                 if slip {
                     self.idle = true;

@@ -1,14 +1,15 @@
 //! How the consumer learns of a new leader or a recreated topic (`docs/protocols/consumers.md` 2, 8; `Metadata`).
 
+use fencepost_fixtures::variants::TopicIdentity;
+
 use super::position::skips_validation;
 use super::{Client, Effect, State, Thrown};
-use crate::protocols::consumer::bounds::Setting;
+use crate::protocols::consumer::Setting;
 use crate::protocols::consumer::decisions::accepts_metadata;
 use crate::protocols::consumer::labels::Label;
 use crate::protocols::consumer::log::{EpochEnd, Epochs, UNDEFINED};
 use crate::protocols::consumer::message::{Heard, NOBODY};
 use crate::protocols::consumer::mutant::Mutant;
-use crate::protocols::consumer::rules::Identity;
 
 impl Client {
     /// True if [`Self::hear`] ignores this metadata.
@@ -19,7 +20,7 @@ impl Client {
     }
 
     /// Handles a metadata response (`docs/protocols/consumers.md` 2).
-    pub(super) fn hear(&mut self, setting: &Setting, heard: Heard, effect: &mut Effect) {
+    pub(in crate::protocols::consumer) fn hear(&mut self, setting: &Setting, heard: Heard, effect: &mut Effect) {
         // A restarted consumer knows no topic id, and a committed offset has none. So its position is assumed to belong
         // to the topic in the first metadata.
         let first = self.known.leader == NOBODY;
@@ -36,7 +37,7 @@ impl Client {
             self.history = Epochs::default();
             if !matches!(self.state, State::Fetching | State::AwaitValidation) {
                 self.topic = heard.topic;
-                if setting.has(Mutant::ResetHasPosition) {
+                if setting.bugs.has(Mutant::ResetHasPosition) {
                     self.on_new_leader(setting, effect);
                 }
                 return;
@@ -78,7 +79,7 @@ impl Client {
         // Only an existing position can be validated.
         // Mutant: `ResetHasPosition` also validates during a reset, when there is no offset.
         let has_position = match self.state {
-            State::AwaitReset => setting.has(Mutant::ResetHasPosition),
+            State::AwaitReset => setting.bugs.has(Mutant::ResetHasPosition),
             State::Initializing => false,
             State::Fetching | State::AwaitValidation => true,
         };
@@ -102,5 +103,5 @@ impl Client {
 }
 
 fn tells_topics_apart(setting: &Setting) -> bool {
-    matches!(setting.rules.identity, Identity::Id | Identity::PartitionEpoch)
+    matches!(setting.rules.topic, TopicIdentity::TopicId | TopicIdentity::PartitionEpoch)
 }

@@ -1,18 +1,21 @@
 //! How a position is validated and reset (`docs/protocols/consumers.md` 1 to 3; `SubscriptionState`, `OffsetFetcher`).
 
+use fencepost_fixtures::variants::{ConsumerRules, Detection, ResetEpoch, UndefinedAnswer};
+
 use super::{Client, Effect, NO_POSITION, State, Thrown};
-use crate::protocols::consumer::bounds::Setting;
+use crate::protocols::consumer::Setting;
 use crate::protocols::consumer::decisions::{Reaction, epoch_at, on_validation_reply};
 use crate::protocols::consumer::labels::{Label, Trail};
 use crate::protocols::consumer::log::{Epoch, EpochEnd, Epochs, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Logs, NOBODY, Position, Refusal, Spec};
 use crate::protocols::consumer::mutant::Mutant;
-use crate::protocols::consumer::rules::Detection;
 
 /// Old brokers lack `OffsetsForLeaderEpoch` version 3, so waiting for them would block the consumer forever.
 pub(super) fn skips_validation(setting: &Setting) -> bool {
     // Mutant: `VersionIgnored` and `OldBrokersAwait` wait anyway.
-    setting.bounds.old_brokers && !setting.has(Mutant::VersionIgnored) && !setting.has(Mutant::OldBrokersAwait)
+    setting.bounds.old_brokers
+        && !setting.bugs.has(Mutant::VersionIgnored)
+        && !setting.bugs.has(Mutant::OldBrokersAwait)
 }
 
 impl Client {
@@ -74,7 +77,7 @@ impl Client {
     }
 
     /// Handles the `OffsetsForLeaderEpoch` response for the position `sent` (`docs/protocols/consumers.md` 3).
-    pub(super) fn validated(
+    pub(in crate::protocols::consumer) fn validated(
         &mut self,
         setting: &Setting,
         sent: &Position,
@@ -85,18 +88,18 @@ impl Client {
         // The response applies only to the position in the request, so a seek or a new leader invalidates it
         // (KAFKA-8429).
         // Mutant: `ReplyAfterSeek` compares only the leader epoch, and ignores the fetch state.
-        let same = if setting.has(Mutant::ReplyAfterSeek) {
+        let same = if setting.bugs.has(Mutant::ReplyAfterSeek) {
             self.position.leader_epoch == sent.leader_epoch
         } else {
             asked == *sent && !self.has_lost_topic(setting)
         };
-        if self.state != State::AwaitValidation && !setting.has(Mutant::ReplyAfterSeek) || !same {
+        if self.state != State::AwaitValidation && !setting.bugs.has(Mutant::ReplyAfterSeek) || !same {
             effect.trail.mark(Label::ValidationDropped);
             return self.back_off_after_late_error(answer.is_err());
         }
         self.asking = NOBODY;
         // Mutant: `EpochErrorThrown` passes a retriable leader epoch error to the application.
-        if setting.has(Mutant::EpochErrorThrown)
+        if setting.bugs.has(Mutant::EpochErrorThrown)
             && let Err(error @ (Refusal::FencedLeaderEpoch | Refusal::UnknownLeaderEpoch)) = answer
         {
             self.throw(Thrown::EpochError(error), effect);
@@ -104,13 +107,19 @@ impl Client {
         }
         let reply = answer.map(|(at, _)| at);
         // Mutant: `VersionIgnored` sends a version that the broker lacks, so every attempt fails.
-        let reply = if setting.bounds.old_brokers && setting.has(Mutant::VersionIgnored) {
+        let reply = if setting.bounds.old_brokers && setting.bugs.has(Mutant::VersionIgnored) {
             Err(Refusal::NotLeaderOrFollower)
         } else {
             reply
         };
-        let reaction = match on_validation_reply(setting, &asked, &self.history, self.closest, reply, &mut effect.trail)
-        {
+        let reaction = match on_validation_reply(
+            &as_validated(setting),
+            &asked,
+            &self.history,
+            self.closest,
+            reply,
+            &mut effect.trail,
+        ) {
             // The search has reached a record that the leader has, so the logs diverge right after it.
             Reaction::Fetches if asked != self.position => {
                 Reaction::Throws(EpochEnd { epoch: asked.epoch, end: asked.offset })
@@ -144,7 +153,7 @@ impl Client {
             Reaction::Throws(parts) => {
                 let Position { mut offset, epoch, .. } = self.position;
                 // Mutant: `DivergentAsPosition` reports the divergent offset as the fetch position.
-                if setting.has(Mutant::DivergentAsPosition) && parts.end != UNDEFINED {
+                if setting.bugs.has(Mutant::DivergentAsPosition) && parts.end != UNDEFINED {
                     offset = parts.end;
                 }
                 self.end_search(setting);
@@ -155,7 +164,7 @@ impl Client {
     }
 
     /// Handles a `ListOffsets` response, which completes the reset if the same one is still pending.
-    pub(super) fn listed(
+    pub(in crate::protocols::consumer) fn listed(
         &mut self,
         setting: &Setting,
         spec: Spec,
@@ -178,9 +187,21 @@ impl Client {
         let (leader, leader_epoch) = self.current_leader(setting);
         self.saw(setting, epoch);
         // A client from before KIP-320 uses a version of ListOffsets that has no epoch.
-        let epoch = if setting.rules.listed_epoch && setting.rules.fenced { epoch } else { UNDEFINED };
+        let epoch = if setting.rules.reset_epoch == ResetEpoch::Taken && setting.rules.detection != Detection::None {
+            epoch
+        } else {
+            UNDEFINED
+        };
         self.state = State::Fetching;
         self.topic = self.known.topic;
         self.position = Position { offset, epoch, leader, leader_epoch };
     }
+}
+
+/// The setting under which the client judges a validation.
+fn as_validated(setting: &Setting) -> Setting {
+    // Mutant: `UndefinedIgnored` keeps the position after a response without an end offset, and so misses the truncation.
+    let undefined =
+        if setting.bugs.has(Mutant::UndefinedIgnored) { UndefinedAnswer::CannotTell } else { setting.rules.undefined };
+    Setting { rules: ConsumerRules { undefined, ..setting.rules }, ..*setting }
 }

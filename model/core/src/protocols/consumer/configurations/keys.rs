@@ -1,16 +1,16 @@
 //! The consumer bounds that users can change, and their limits.
 
 use fencepost_fixtures::variants::ConsumerRules;
-use fencepost_fixtures::variants::added::AllRules;
 use serde_json::json;
 
 use crate::engine::keys::{Key, only_existing_brokers, require, within};
-use crate::protocols::consumer::Consumer;
-use crate::protocols::consumer::bounds::{Bounds, Commits, Setting};
+use crate::protocols::consumer::bounds::{Bounds, Commits};
+use crate::protocols::consumer::budget::ROUTINE_BUDGETS;
 use crate::protocols::consumer::checker::events::Event;
 use crate::protocols::consumer::message::{NOBODY, Spec, Target};
 use crate::protocols::consumer::mutant::Mutant;
-use crate::protocols::consumer::setting::added::{AddedBounds, AddedRules, ROUTINE_BUDGETS};
+use crate::protocols::consumer::{Consumer, Setting};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::tunable::{Tunable, mutants};
 
 const BROKERS: &[&str] = &["A", "B", "C"];
@@ -20,9 +20,9 @@ const FOLLOWERS: [(&str, u8); 3] = [("none", NOBODY), ("B", 1), ("C", 2)];
 const COMMITS: [(&str, Commits); 2] = [("offset-and-epoch", Commits::Pair), ("offset", Commits::OffsetAlone)];
 
 impl Tunable for Consumer {
-    type Bounds = (Bounds, AddedBounds);
+    type Bounds = Bounds;
     type Mutant = Mutant;
-    type Rules = AllRules<ConsumerRules, AddedRules>;
+    type Rules = ConsumerRules;
 
     const FIXED: &'static str = super::ORACLE;
 
@@ -30,11 +30,11 @@ impl Tunable for Consumer {
         mutants()
     }
 
-    fn bounds(&self) -> Self::Bounds {
-        (self.setting.bounds, self.added)
+    fn bounds(&self) -> Bounds {
+        self.setting.bounds
     }
 
-    fn keys((bounds, added): &mut Self::Bounds) -> Vec<Key<'_>> {
+    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
         let Bounds { clean, unclean, elected, metadata, .. } = *bounds;
         vec![
             Key::number("brokers", &mut bounds.brokers, 2..=3, "Brokers in the cluster").kafka("replication.factor"),
@@ -88,15 +88,15 @@ impl Tunable for Consumer {
                 .fault(Event::Restart, "application restarts"),
             Key::choice(
                 "start.at_end",
-                &mut added.starts_at_end,
+                &mut bounds.starts_at_end,
                 [(json!("none"), None), (json!(true), Some(true)), (json!(false), Some(false))],
                 "The application starts with seekToEnd; with none, it does if targets has end",
             ),
-            Key::set("uncounted", &mut added.uncounted, ROUTINE_BUDGETS, "Budgets above 0 that never run out"),
+            Key::set("uncounted", &mut bounds.uncounted, ROUTINE_BUDGETS, "Budgets above 0 that never run out"),
         ]
     }
 
-    fn validate((bounds, added): &Self::Bounds, _: Mutant) -> Result<(), String> {
+    fn validate(bounds: &Bounds, _: Mutant) -> Result<(), String> {
         let start = bounds.start;
         // If the topic can be recreated, the old and new topic share the bits that record what was read, so fewer
         // leader epochs fit.
@@ -107,22 +107,15 @@ impl Tunable for Consumer {
             within("start.high", start.high, 0..=start.ends[0])?;
         }
         within("start.read", start.read, 0..=if start.alone { start.ends[0] } else { start.high })?;
-        require(added.starts_at_end != Some(true) || start.read == 0, "start.at_end requires start.read=0")?;
+        require(bounds.starts_at_end != Some(true) || start.read == 0, "start.at_end requires start.read=0")?;
         require(bounds.preferred == NOBODY || bounds.preferred < bounds.brokers, "preferred=C requires brokers=3")?;
         let budgets = [("start.ends", &start.ends[..]), ("follows", &bounds.follows), ("appends", &bounds.appends)];
         only_existing_brokers(BROKERS, bounds.brokers, &[("elected", bounds.elected)], &budgets)?;
         require(bounds.seeks == 0 || !bounds.targets.is_empty(), "seeks requires targets")
     }
 
-    fn rebuilt(
-        &self,
-        variant: &'static str,
-        rules: Self::Rules,
-        mutant: Mutant,
-        (bounds, added): Self::Bounds,
-    ) -> Self {
-        let setting = Setting { variant, rules: rules.released.into(), mutant, bounds };
-        Self { added, added_rules: rules.added, ..Self::new(setting) }
+    fn rebuilt(&self, variant: &'static str, rules: Self::Rules, mutants: &[Mutant], bounds: Bounds) -> Self {
+        Self::new(variant, Setting { rules, bugs: Bugs::of(mutants), bounds })
     }
 }
 

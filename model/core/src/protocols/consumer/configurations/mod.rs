@@ -3,21 +3,33 @@
 mod keys;
 pub mod scenarios;
 
-use super::Consumer;
-use super::bounds::{Bounds, Setting, Start};
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::{ConsumerRules, Rules, find};
+
+use super::bounds::{Bounds, Start};
 use super::mutant::{self, Mutant};
-use super::rules::{KIP_320, rules};
-use super::setting::added::AddedRules;
+use super::{Consumer, Setting};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::scenario::{Scenario, Scenarios};
 
-pub use super::rules::ORACLE;
+/// The name of the fixed variant.
+pub const ORACLE: &str = "strict";
+/// The name of the variant that models the Java client, from 2.3 to 4.4.
+pub const KIP_320: &str = "kip-320";
+
+/// The rules of the named variant.
+#[must_use]
+pub fn rules(variant: &str) -> Option<ConsumerRules> {
+    let Rules::Consumer(rules) = find(Protocol::Consumer, variant)?.rules else { return None };
+    Some(rules)
+}
 
 type List = Scenarios<Mutant, Bounds>;
 
 fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Consumer> {
-    let setting = Setting { variant, rules: rules(variant)?, mutant, bounds: scenario.bounds };
-    Some(Consumer { added_rules: AddedRules::of(variant), ..Consumer::new(setting) })
+    let setting = Setting { rules: rules(variant)?, bugs: Bugs::of(&[mutant]), bounds: scenario.bounds };
+    Some(Consumer::new(variant, setting))
 }
 
 const GENERAL: Bounds = Bounds {

@@ -3,12 +3,11 @@
 //!
 //! An array has one number for each of the brokers A, B and C. A pair is an offset and a leader epoch.
 
-use super::{List, ORACLE};
+use super::{KIP_320, List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::consumer::bounds::{Bounds, Commits, LOST, REACTS, RECREATED, Start};
 use crate::protocols::consumer::log::UNDEFINED;
 use crate::protocols::consumer::message::Target;
-use crate::protocols::consumer::rules::KIP_320;
 
 /// The brokers' bits in [`Bounds::elected`].
 const BROKER_B: u8 = 1 << 1;

@@ -2,9 +2,9 @@
 //! labelled branches. If some variant fixes a violation, a second trace (its twin) shows the correct responses.
 
 use crate::engine::protocol::Goal;
+use crate::protocols::consumer::configurations::ORACLE;
 use crate::protocols::consumer::labels::Label;
 use crate::protocols::consumer::mutant;
-use crate::protocols::consumer::rules::ORACLE;
 use crate::protocols::shared::goal_list::{Broken, Coverage, GoalList};
 use crate::protocols::shared::scenario::Scenarios;
 

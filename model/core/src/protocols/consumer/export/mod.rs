@@ -8,20 +8,18 @@ pub mod steps;
 
 use fencepost_fixtures::consumer::{CONSUMER, Consumer as Vocabulary, State};
 use fencepost_fixtures::trace::{Behaviour, Step, Trace};
-use fencepost_fixtures::variants::{self, Variant};
+use fencepost_fixtures::variants::{self, ConsumerRules, Detection, EpochMemory, Lookup, Variant};
 use fencepost_fixtures::{Document, KafkaError};
 
 use self::steps::{Choice, Rendering};
-use super::Consumer;
-use super::bounds::Setting;
+use super::configurations::{ORACLE, rules};
 use super::display::text::place;
 use super::message::{Target, Timer};
-use super::mutant::Mutant;
-use super::rules::{Detection, History, ORACLE, Rules, rules};
-use super::setting::added::AddedRules;
+use super::{Consumer, Setting};
 use crate::engine::protocol::{Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::exporter::{Exporter, Rendered, differ_in_a_message, until_rest};
 
 fn begin(world: &World<Consumer>) -> Result<(Rendering<'_>, Behaviour<Vocabulary>), String> {
@@ -42,12 +40,7 @@ fn render(world: &World<Consumer>, walk: &Walk<Consumer>) -> Result<(Behaviour<V
 
 /// The same bounds under another variant, without a mutant.
 fn under(setting: &Setting, variant: &'static str) -> Setting {
-    Setting { variant, rules: rules(variant).expect("every variant has rules"), mutant: Mutant::None, ..*setting }
-}
-
-/// A model with the added bounds of `own`, and the added rules of the variant in `setting`.
-fn model_of(setting: Setting, own: &Consumer) -> Consumer {
-    Consumer { added_rules: AddedRules::of(setting.variant), ..own.with_setting(setting) }
+    Setting { rules: rules(variant).expect("every variant has rules"), bugs: Bugs::default(), ..*setting }
 }
 
 /// Returns the state without the consumer's epoch history, so that variants without one can be compared.
@@ -76,7 +69,7 @@ fn meets(
     variant: &'static str,
 ) -> Result<bool, String> {
     let theirs = with_application(under(&own.setting, variant), own.setting.rules);
-    let world = World::new(model_of(theirs, own));
+    let world = World::new(Consumer::new(variant, theirs));
     let (mut rendering, behaviour) = begin(&world)?;
     let remembers = |state: &State| state.consumer.as_ref().is_some_and(|consumer| consumer.history.is_some());
     let told = remembers(&trace.start);
@@ -96,28 +89,30 @@ fn meets(
 }
 
 /// Combines another variant's client with this trace's application, which may not use that client's optional API calls.
-fn with_application(mut client: Setting, application: Rules) -> Setting {
-    client.rules.seeks_nearest &= application.seeks_nearest;
-    if client.rules.history == History::Kept && application.history != History::Kept {
-        client.rules.history = History::Cache;
+fn with_application(mut client: Setting, application: ConsumerRules) -> Setting {
+    if client.rules.lookup == Lookup::SeekToNearest && application.lookup != Lookup::SeekToNearest {
+        client.rules.lookup = Lookup::SeekWithEpoch;
+    }
+    if client.rules.memory == EpochMemory::Kept && application.memory != EpochMemory::Kept {
+        client.rules.memory = EpochMemory::UntilRestart;
     }
     client
 }
 
 /// Returns the variant that supplies the correct responses for a counterexample. It is not always the fixed variant,
 /// which remembers only one epoch and offset.
-fn fixed_variant(setting: &Setting) -> &'static str {
-    let broken = setting.rules;
+fn fixed_variant(Consumer { setting, variant, .. }: &Consumer) -> &'static str {
+    let broken = ConsumerRules { classic_seek: false, ..setting.rules };
     let repaired = match broken.detection {
-        _ if setting.mutant != Mutant::None => return setting.variant,
+        _ if !setting.bugs.is_empty() => return variant,
         // The fetch after a seek needs a leader epoch. After `findOffsets`, only a client that remembers past epochs
         // can supply one.
         Detection::LeaderNotAfterSeek => {
-            let history = if broken.finds_offsets { History::Cache } else { broken.history };
-            Rules { detection: Detection::Leader, history, ..broken }
+            let memory = if broken.lookup == Lookup::FindThenSeek { EpochMemory::UntilRestart } else { broken.memory };
+            ConsumerRules { detection: Detection::Leader, memory, ..broken }
         }
-        _ if broken.history == History::Cache => {
-            Rules { detection: Detection::Validation, history: History::Kept, ..broken }
+        _ if broken.memory == EpochMemory::UntilRestart => {
+            ConsumerRules { detection: Detection::Validation, memory: EpochMemory::Kept, ..broken }
         }
         _ => return ORACLE,
     };
@@ -134,7 +129,7 @@ fn with_late_consumer(model: &Consumer, walk: &Walk<Consumer>) -> Option<Rendere
         *budget += 1;
     }
     bounds.follows = bounds.follows.map(|follows| follows + 2);
-    let world = World::new(model.with_setting(setting));
+    let world = World::new(Consumer::new(model.variant, setting));
     let mut run = Repetition::of(&world, walk);
     let mut fire = |wanted: &dyn Fn(&Timer) -> bool| {
         run.take_first(&|action| matches!(action, Action::Timeout(_, timer) if wanted(timer)))
@@ -165,16 +160,16 @@ impl Exporter for Consumer {
     ];
 
     fn has_rules_of(&self, variant: &Variant) -> bool {
-        rules(variant.name) == Some(self.setting.rules) && AddedRules::of(variant.name) == self.added_rules
+        rules(variant.name) == Some(self.setting.rules)
     }
 
     fn mutant_name(&self) -> Option<&'static str> {
-        (self.setting.mutant != Mutant::None).then(|| self.setting.mutant.name())
+        self.setting.bugs.first().map(Into::into)
     }
 
     fn with_fix(&self) -> (&'static str, Self) {
-        let variant = fixed_variant(&self.setting);
-        (variant, model_of(under(&self.setting, variant), self))
+        let variant = fixed_variant(self);
+        (variant, Self::new(variant, under(&self.setting, variant)))
     }
 
     fn render(_: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {

@@ -1,6 +1,6 @@
 //! Checks `response-matches-log` (P5-broker). It reads a broker's records, and not its epoch cache.
 
-use crate::protocols::consumer::bounds::Setting;
+use crate::protocols::consumer::Setting;
 use crate::protocols::consumer::broker::Broker;
 use crate::protocols::consumer::cluster::Cluster;
 use crate::protocols::consumer::display::text;

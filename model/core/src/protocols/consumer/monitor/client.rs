@@ -1,22 +1,22 @@
 //! Checks `poll-returns-fetched` (P5-poll), `position-follows-calls` (P5-position), `consumer-keeps-fetching` (P7e), and the
 //! divergent offset for `truncation-throws` (P5-exception).
 
+use fencepost_fixtures::variants::Detection;
+
 use super::{Step, is_hidden};
 use crate::protocols::consumer::bounds::Commits;
+use crate::protocols::consumer::budget::Budget;
 use crate::protocols::consumer::client::{State, Thrown};
-use crate::protocols::consumer::enabled::Budget;
 use crate::protocols::consumer::log::{Epoch, EpochEnd, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Fetched, Input, Msg, NOBODY, Purpose, Refusal, Spec, Target, Timer};
 use crate::protocols::consumer::properties::{EXCEPTION, POLL, POSITION, PROGRESS};
-use crate::protocols::consumer::rules::Detection;
-use crate::protocols::consumer::setting::added::AddedRules;
 use crate::protocols::shared::breaches::{Breaches, require};
 
 impl Step<'_> {
-    pub(super) fn check(&self, added: AddedRules, found: &mut Breaches) {
+    pub(super) fn check(&self, found: &mut Breaches) {
         self.check_poll(found);
         self.check_position(found);
-        self.check_epochs(added, found);
+        self.check_epochs(found);
         self.check_last_seen(found);
         self.check_reset(found);
         self.check_divergence(found);
@@ -118,11 +118,12 @@ impl Step<'_> {
     }
 
     /// A broker can fence only a request that has a leader epoch, and can validate only an epoch that it has reached.
-    fn check_epochs(&self, added: AddedRules, found: &mut Breaches) {
+    fn check_epochs(&self, found: &mut Breaches) {
         // The Java client forgets a committed epoch, its classic seek keeps an older leader, and a recreated topic starts
         // its epochs again.
-        let knows_better =
-            self.setting.rules.committed_is_seen && !added.classic_seek && self.setting.bounds.recreations == 0;
+        let knows_better = self.setting.sees_committed_epoch()
+            && !self.setting.rules.classic_seek
+            && self.setting.bounds.recreations == 0;
         for request in self.effect.sends.iter().filter(|_| self.setting.fenced()) {
             let is_current = match *request {
                 Msg::Fetch(_, fetch) => fetch.leader_epoch == self.after.position.leader_epoch,

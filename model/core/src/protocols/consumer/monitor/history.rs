@@ -4,10 +4,10 @@
 //! every record that was ever returned.
 
 use super::{Step, fault, is_hidden, left};
-use crate::protocols::consumer::bounds::Setting;
+use crate::protocols::consumer::Setting;
+use crate::protocols::consumer::budget::Budget;
 use crate::protocols::consumer::client::{Client, Effect, State, Thrown};
 use crate::protocols::consumer::cluster::Cluster;
-use crate::protocols::consumer::enabled::Budget;
 use crate::protocols::consumer::log::{Epoch, Kind, Log, Offset, Record, UNDEFINED};
 use crate::protocols::consumer::message::{Fetched, Heard, Input, Logs, Msg, Purpose, Refusal, Spec, Target, Timer};
 
@@ -36,7 +36,7 @@ pub(in crate::protocols::consumer) fn observe_start(setting: &Setting, client: &
         client.note_initial_position(setting, offset, epoch);
     }
     (0..bounds.read_up_to()).for_each(|offset| client.note_skipped(offset, record));
-    if bounds.read_up_to() == 0 && bounds.targets.contains(&Target::End) {
+    if bounds.read_up_to() == 0 && bounds.has_sought_end() {
         client.base = UNDEFINED;
     }
 }

@@ -8,13 +8,12 @@ mod client;
 mod history;
 
 pub(super) use self::history::{observe_client, observe_cluster, observe_start};
-use super::Consumer;
 use super::actors::Actors;
-use super::bounds::Setting;
 use super::client::{Client, Effect, State};
 use super::log::{Kind, Log, Offset, Record, UNDEFINED};
 use super::message::{CONSUMER, Input, Msg, Timer, Way};
 use super::properties::{BROKER, PROGRESS};
+use super::{Consumer, Setting};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::shared::breaches::{Breaches, require};
 
@@ -108,7 +107,7 @@ pub(super) fn judge(
     action: &ActionOf<Consumer>,
     network: &[Envelope<Msg>],
 ) -> Breaches {
-    let (setting, added) = (&protocol.setting, protocol.added_rules);
+    let setting = &protocol.setting;
     let is_sent = |msg: &Msg| network.iter().any(|envelope| envelope.msg == *msg);
     let mut found = Breaches::default();
     let input = match *action {
@@ -118,8 +117,8 @@ pub(super) fn judge(
     };
     if action.actor() == CONSUMER {
         let mut after = actors.client.clone();
-        let effect = after.step(setting, added, input);
-        Step { setting, before: &actors.client, input, effect: &effect, after: &after }.check(added, &mut found);
+        let effect = after.step(setting, input);
+        Step { setting, before: &actors.client, input, effect: &effect, after: &after }.check(&mut found);
         require!(found, PROGRESS, effect.sends.iter().all(is_sent), "The client's request is not sent.");
     } else if let Input::Message(request) = input {
         let answered = actors.cluster.clone().receive(setting, request);

@@ -1,13 +1,10 @@
 //! The initial state and bounds of a configuration, and the `Setting` that combines them with rules and a mutant.
 
-use super::mutant::Mutant;
-use super::rules::Rules;
 use crate::protocols::consumer::log::{Epoch, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{MAX_BROKERS, NOBODY, Spec, Target};
 
 /// The initial state, in which broker A leads. It matches the state after the `setup` section of an exported trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Start {
     /// The initial leader epoch.
     pub epoch: Epoch,
@@ -27,7 +24,6 @@ pub struct Start {
 
 /// The parts of its position that the application commits or stores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Commits {
     /// The offset and its leader epoch.
     Pair,
@@ -38,7 +34,6 @@ pub enum Commits {
 /// The initial state, the settings, and the limits on the events in one path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each says whether one kind of thing happens at all")]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Bounds {
     /// The number of brokers: 2 or 3.
     pub brokers: u8,
@@ -97,6 +92,10 @@ pub struct Bounds {
     /// True to send metadata as messages. The comparison with Stateright's `ActorModel` needs this, because its actors
     /// see only their own state.
     pub told_by_message: bool,
+    /// True if the application has called `seekToEnd` at the start. With `None`, it has if it can also seek there later.
+    pub starts_at_end: Option<bool>,
+    /// The budgets among `follows`, `metadata` and `elapses` that no step uses up, one bit each. A retry then leads back to an earlier state.
+    pub uncounted: u8,
 }
 
 impl Bounds {
@@ -130,7 +129,14 @@ impl Bounds {
         restarts: 0,
         counts: false,
         told_by_message: false,
+        starts_at_end: None,
+        uncounted: 0,
     };
+
+    /// True if the application has called `seekToEnd` before the first step.
+    pub(crate) fn has_sought_end(&self) -> bool {
+        self.starts_at_end.unwrap_or_else(|| self.targets.contains(&Target::End))
+    }
 
     /// True if the consumer starts with the partition assigned but has read nothing.
     #[must_use]
@@ -148,35 +154,6 @@ impl Bounds {
     #[must_use]
     pub fn visible(&self, epoch: Epoch) -> Epoch {
         if self.old_format { UNDEFINED } else { epoch }
-    }
-}
-
-/// All parameters of a run: the variant, the mutant and the bounds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct Setting {
-    /// The name of the variant being checked.
-    pub variant: &'static str,
-    /// The client rules of that variant.
-    pub rules: Rules,
-    /// The planted bug, or [`Mutant::None`].
-    pub mutant: Mutant,
-    /// The initial state, and the limits that make the state space finite.
-    pub bounds: Bounds,
-}
-
-impl Setting {
-    /// True if requests carry the current leader epoch. With old brokers they do not, because those brokers report
-    /// unreliable epochs.
-    #[must_use]
-    pub fn fenced(&self) -> bool {
-        self.rules.fenced && !self.bounds.old_brokers
-    }
-
-    /// True if `mutant` is the planted bug.
-    #[must_use]
-    pub fn has(&self, mutant: Mutant) -> bool {
-        self.mutant == mutant
     }
 }
 

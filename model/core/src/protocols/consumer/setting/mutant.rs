@@ -3,15 +3,15 @@
 use strum::{Display, EnumMessage, IntoStaticStr, VariantArray};
 
 use super::bounds::{Bounds, LOST, REACTS, RECREATED, Start, read};
-use super::rules::{KIP_320, ORACLE};
 use crate::engine::protocol::Tier::Smoke;
+use crate::protocols::consumer::configurations::{KIP_320, ORACLE};
 use crate::protocols::consumer::message::Target;
 use crate::protocols::shared::scenario::Scenarios;
 
-/// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]
+/// A planted bug. Each one-line comment is also the mutant's summary.
+#[derive(Debug, Default, Display, EnumMessage, IntoStaticStr, VariantArray, enumset::EnumSetType)]
+#[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Mutant {
     /// No bug.
     #[default]
@@ -41,21 +41,6 @@ pub enum Mutant {
 }
 
 impl Mutant {
-    /// Every mutant except [`Mutant::None`].
-    pub const ALL: &'static [Self] = Self::VARIANTS.split_at(1).1;
-
-    /// The name that configurations use.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        self.into()
-    }
-
-    /// The bug and its source, in one line.
-    #[must_use]
-    pub fn summary(self) -> &'static str {
-        if self == Self::None { "" } else { self.get_documentation().unwrap_or_default() }
-    }
-
     /// The reason why no property detects this mutant, if none does.
     #[must_use]
     pub fn unseen(self) -> Option<&'static str> {

@@ -15,7 +15,6 @@ use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::shared::tunable::faults_of;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
-#[doc(hidden)]
 pub enum Event {
     /// The coordinator stores a commit.
     OffsetStored,
@@ -138,7 +137,7 @@ impl Fencing {
     fn stores_commit(&self, broker: &Broker, sent: &Envelope<Msg>) -> bool {
         let (Msg::Commit(_) | Msg::TxnCommit(_)) = sent.msg else { return false };
         let mut after = Broker { now: broker.now, held: None };
-        let effect = after.step(&self.setting, self.added, Input::Message(sent.src, sent.msg));
+        let effect = after.step(&self.setting, Input::Message(sent.src, sent.msg));
         after.now.committed != broker.now.committed
             || effect.sends.iter().any(|(_, response)| response.error().is_none())
     }

@@ -7,17 +7,14 @@ pub mod labels;
 mod reads;
 mod verbs;
 
-use std::borrow::Cow;
 use std::fmt;
 
-use stateright::actor::{Id, Out};
-
 use self::labels::NAMES;
-use super::actors::{Actor, ActorState, Actors, Role};
+use super::actors::{self, Actor, ActorState, Actors, Role};
 use super::consumer::Consumer;
 use super::message::{Msg, Timer};
 use super::producer::Producer;
-use super::{Fencing, actors, display, properties};
+use super::{Fencing, display, next, properties};
 use crate::engine::comparison::{self, Outcome, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
@@ -79,19 +76,13 @@ impl Protocol for Fencing {
 
     fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
         match self.role(id) {
-            Role::Coordinator => actors.broker.timers(&self.setting, each),
-            Role::Consumer(consumer) => actors.consumers[usize::from(consumer)].timers(&self.setting, consumer, each),
-            Role::Assignor => actors.assignor.timers(&self.setting, each),
-            Role::Producer => actors.producer.timers(each),
+            Role::Coordinator => next::at_coordinator(&self.setting, &actors.broker, each),
+            Role::Consumer(consumer) => {
+                next::at_consumer(&self.setting, consumer, &actors.consumers[usize::from(consumer)], each)
+            }
+            Role::Assignor => next::at_assignor(&self.setting, actors.assignor, each),
+            Role::Producer => next::at_producer(actors.producer, each),
         }
-    }
-
-    fn handle_msg(&self, id: Id, state: &mut Cow<'_, ActorState>, src: Id, msg: Msg, out: &mut Out<Actor>) {
-        self.actors[usize::from(id)].deliver(self.added, state, src, msg, out);
-    }
-
-    fn handle_timer(&self, id: Id, state: &mut Cow<'_, ActorState>, timer: &Timer, out: &mut Out<Actor>) {
-        self.actors[usize::from(id)].fire(self.added, state, *timer, out);
     }
 
     fn properties(&self) -> &'static [Claim<Self>] {
@@ -140,7 +131,7 @@ impl Protocol for Fencing {
     }
 
     fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
-        self.trail(before, action).iter().collect()
+        self.trail(before, action).numbers()
     }
 
     fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

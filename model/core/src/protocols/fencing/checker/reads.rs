@@ -11,7 +11,6 @@ use crate::protocols::fencing::properties::{STEP_PROPERTIES, is_owed};
 
 /// What the properties read while a message is in flight.
 #[derive(PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum View {
     Nothing,
     Coordinator(Coordinator),
@@ -37,7 +36,11 @@ impl Reads for Fencing {
     fn hints(&self) -> Hints<Self> {
         Hints {
             network_views_combine: true,
-            is_busy: if self.settles { |timer| is_owed(*timer, true) } else { |timer| is_owed(*timer, false) },
+            is_busy: if self.setting.bounds.settles {
+                |timer| is_owed(*timer, true)
+            } else {
+                |timer| is_owed(*timer, false)
+            },
             progress: |state| {
                 let ActorState::Broker(broker) = state else { return 0 };
                 let epochs = broker.now.members.iter().map(|member| u32::try_from(member.epoch).unwrap_or(0));

@@ -6,15 +6,15 @@ use crate::engine::plot::By::{self, Check, Limit, NoEffect, Story};
 use crate::engine::plot::{Move, Obstacle, Verbs, named};
 use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
-use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::Role;
-use crate::protocols::fencing::bounds::{Bounds, Setting};
+use crate::protocols::fencing::bounds::Bounds;
 use crate::protocols::fencing::consumer::{Consumer, Life};
 use crate::protocols::fencing::coordinator::{AWAY, Phase};
 use crate::protocols::fencing::message::{Msg, Timer};
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::fencing::producer::Stage;
+use crate::protocols::fencing::{Fencing, Setting};
 
 type State = WorldState<Fencing>;
 
@@ -279,7 +279,7 @@ fn of_offsets(
     let has = |partitions: Partitions| {
         partitions.iter().any(|index| ["", "all", PARTITIONS[place(state, index)]].contains(&named))
     };
-    let commits_own = model.setting.mutant != Mutant::CommitsUnowned;
+    let commits_own = !model.setting.bugs.has(Mutant::CommitsUnowned);
     let reason = match verb {
         "txn_commit" if client.transaction => "has an open transaction, and the model allows one commit in each",
         _ if client.epoch <= 0 => "is still joining, and the model's client waits for that",

@@ -1,14 +1,14 @@
 //! The fencing bounds that users can change, and their limits.
 
-use fencepost_fixtures::variants::added::{self, AllRules};
 use fencepost_fixtures::variants::{FencingRules, Release};
 
 use crate::engine::keys::{Key, positive, require, within};
-use crate::protocols::fencing::Fencing;
-use crate::protocols::fencing::bounds::{Bounds, Setting};
+use crate::protocols::fencing::bounds::Bounds;
 use crate::protocols::fencing::checker::events::Event;
 use crate::protocols::fencing::fail_over::MISSING;
 use crate::protocols::fencing::mutant::Mutant;
+use crate::protocols::fencing::{Fencing, Setting};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::tunable::{Tunable, mutants};
 
 const RELEASES: [(&str, Option<Release>); 5] = [
@@ -20,10 +20,9 @@ const RELEASES: [(&str, Option<Release>); 5] = [
 ];
 
 impl Tunable for Fencing {
-    /// The flag is the key `settles`.
-    type Bounds = (Bounds, bool);
+    type Bounds = Bounds;
     type Mutant = Mutant;
-    type Rules = AllRules<FencingRules, added::FencingRules>;
+    type Rules = FencingRules;
 
     const FIXED: &'static str = crate::protocols::fencing::export::ORACLE;
 
@@ -31,11 +30,11 @@ impl Tunable for Fencing {
         mutants()
     }
 
-    fn bounds(&self) -> Self::Bounds {
-        (self.setting.bounds, self.settles)
+    fn bounds(&self) -> Bounds {
+        self.setting.bounds
     }
 
-    fn keys((bounds, settles): &mut Self::Bounds) -> Vec<Key<'_>> {
+    fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
         let Bounds { commits, leaves, statics, fail_overs, .. } = *bounds;
         vec![
             Key::number("members", &mut bounds.members, 1..=3, "Consumers in the group"),
@@ -87,11 +86,15 @@ impl Tunable for Fencing {
                 .fault(Event::JoinRejected, "a full group")
                 .needs(true, "more members than max_size"),
             Key::flag("grip", &mut bounds.grip, "Track which partitions a client has owned without a break"),
-            Key::flag("settles", settles, "Convergence is checked at rest, even if further events are allowed"),
+            Key::flag(
+                "settles",
+                &mut bounds.settles,
+                "Convergence is checked at rest, even if further events are allowed",
+            ),
         ]
     }
 
-    fn validate((bounds, _): &Self::Bounds, mutant: Mutant) -> Result<(), String> {
+    fn validate(bounds: &Bounds, mutant: Mutant) -> Result<(), String> {
         let Bounds { members, targets, leaves, subscriptions, give_ups, .. } = *bounds;
         within("partitions + other_partitions", bounds.topics.count(), 1..=4)?;
         within("the number of member ids, members * (1 + restarts),", bounds.slots(), 1..=4)?;
@@ -122,7 +125,7 @@ impl Tunable for Fencing {
         )
     }
 
-    fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutant: Mutant, (bounds, settles): Self::Bounds) -> Self {
-        Self { settles, ..Self::with_added(Setting { rules: rules.released, mutant, bounds }, rules.added) }
+    fn rebuilt(&self, _: &'static str, rules: Self::Rules, mutants: &[Mutant], bounds: Bounds) -> Self {
+        Self::new(Setting { rules, bugs: Bugs::of(mutants), bounds })
     }
 }

@@ -4,14 +4,15 @@ mod keys;
 pub mod scenarios;
 
 use fencepost_fixtures::trace::Protocol as ProtocolName;
-use fencepost_fixtures::variants::{FencingRules, Rules, added, find};
+use fencepost_fixtures::variants::{FencingRules, Rules, find};
 
-use super::Fencing;
-use super::bounds::{Bounds, Setting};
+use super::bounds::Bounds;
 use super::export::ORACLE;
 use super::mutant::{self, Mutant};
+use super::partitions::Topics;
+use super::{Fencing, Setting};
 use crate::engine::protocol::{Catalogue, Configuration, Goal};
-use crate::protocols::fencing::partitions::Topics;
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::scenario::{Scenario, Scenarios};
 
 /// Returns the rules of the fencing variant with this name, or `None` if there is no such variant.
@@ -26,8 +27,8 @@ pub fn rules(variant: &str) -> Option<FencingRules> {
 type List = Scenarios<Mutant, Bounds>;
 
 fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Fencing> {
-    let setting = Setting { rules: rules(variant)?, mutant, bounds: scenario.bounds };
-    Some(Fencing::with_added(setting, added::FencingRules::of(variant)))
+    let setting = Setting { rules: rules(variant)?, bugs: Bugs::of(&[mutant]), bounds: scenario.bounds };
+    Some(Fencing::new(setting))
 }
 
 const GENERAL: Bounds = Bounds { topics: Topics { t: 1, u: 0 }, targets: 0, commits: 0, ..Bounds::BASE };

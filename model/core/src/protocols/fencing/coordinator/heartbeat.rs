@@ -1,11 +1,11 @@
 //! Heartbeat handling (`docs/protocols/fencing.md` 2.1 to 2.5 and 2.7; `GroupMetadataManager#consumerGroupHeartbeat`).
 
 use fencepost_fixtures::KafkaError;
-use fencepost_fixtures::variants::added::{self, RevocationSent, StaticRejoin};
-use fencepost_fixtures::variants::{FencingRules, Release};
+use fencepost_fixtures::variants::{FencingRules, Release, RevocationSent, StaticRejoin};
 
 use super::{AWAY, Coordinator, HeartbeatAnswer, HeartbeatRequest, Member, Phase};
-use crate::protocols::fencing::bounds::{MAX_SLOTS, Setting};
+use crate::protocols::fencing::Setting;
+use crate::protocols::fencing::bounds::MAX_SLOTS;
 use crate::protocols::fencing::fail_over::{MISSING, stores_assignment_epochs};
 use crate::protocols::fencing::labels::{Label, Trail};
 use crate::protocols::fencing::mutant::Mutant;
@@ -21,23 +21,12 @@ impl Coordinator {
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<HeartbeatAnswer, KafkaError> {
-        self.heartbeat_with(setting, rules, added::FencingRules::implied_by(rules), request, trail)
-    }
-
-    pub(in crate::protocols::fencing) fn heartbeat_with(
-        &mut self,
-        setting: &Setting,
-        rules: &FencingRules,
-        added: added::FencingRules,
-        request: &HeartbeatRequest,
-        trail: &mut Trail,
-    ) -> Result<HeartbeatAnswer, KafkaError> {
         let before = *self;
-        let result = self.accept_heartbeat(setting, rules, added, request, trail);
+        let result = self.accept_heartbeat(setting, rules, request, trail);
         if result.is_err() {
             *self = before;
             // Mutant: `RefusalBumps` raises the group epoch, although a rejected request must change nothing.
-            if setting.mutant == Mutant::RefusalBumps {
+            if setting.bugs.has(Mutant::RefusalBumps) {
                 self.group_epoch += 1;
             }
         }
@@ -48,7 +37,6 @@ impl Coordinator {
         &mut self,
         setting: &Setting,
         rules: &FencingRules,
-        added: added::FencingRules,
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<HeartbeatAnswer, KafkaError> {
@@ -56,7 +44,7 @@ impl Coordinator {
         if request.epoch == 0 && request.owned != Some(Partitions::NONE) {
             return Err(KafkaError::InvalidRequest);
         }
-        let slot = self.find_or_create(setting, added, request, trail)?;
+        let slot = self.find_or_create(setting, rules, request, trail)?;
         let index = usize::from(slot);
         assert!(self.members[index].exists(), "an accepted heartbeat has a member");
         assert!(self.assignment_epoch <= self.group_epoch, "a target is computed for an epoch that the group has had");
@@ -111,7 +99,7 @@ impl Coordinator {
             // The member is unchanged, so a running rebalance timer keeps its deadline and may now expire.
             // Mutant: `RebalanceRestarts` restarts the timer at every heartbeat, so it never expires.
             let member = &mut self.members[index];
-            member.heard = member.armed != 0 && setting.mutant != Mutant::RebalanceRestarts;
+            member.heard = member.armed != 0 && !setting.bugs.has(Mutant::RebalanceRestarts);
         }
         // The response includes the assignment if it changed, or if the client may have lost it.
         let member = &mut self.members[index];
@@ -120,7 +108,7 @@ impl Coordinator {
         let carries = request.epoch == 0
             || request.full
             // The client may have ignored the response that started its revocation.
-            || added.revocation_sent == RevocationSent::UntilRevoked && member.phase == Phase::Unrevoked
+            || rules.revocation_sent == RevocationSent::UntilRevoked && member.phase == Phase::Unrevoked
             || member.assigned != before.assigned
             // With KIP-1251, the assignment epochs are part of the assignment.
             || stores_assignment_epochs(rules)
@@ -135,7 +123,7 @@ impl Coordinator {
         &mut self,
         setting: &Setting,
 
-        added: added::FencingRules,
+        rules: &FencingRules,
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<u8, KafkaError> {
@@ -148,7 +136,7 @@ impl Coordinator {
         let resident = if instance == 0 { None } else { self.static_member(instance) };
         let max_size = setting.bounds.max_size;
         // A full group readmits a static member with a known instance id (KAFKA-20601).
-        let known_instance = resident.is_some() && added.full_group_takes_successor;
+        let known_instance = resident.is_some() && rules.full_group_takes_successor;
         if !known_instance && max_size > 0 && !exists && self.slots().count() >= usize::from(max_size) {
             trail.mark(Label::GroupFull);
             return Err(KafkaError::GroupMaxSizeReached);
@@ -163,7 +151,7 @@ impl Coordinator {
                 self.create(slot, instance);
                 Ok(slot)
             }
-            (0, _, _) => self.check_epoch(setting, added, request, trail).map(|()| slot),
+            (0, _, _) => self.check_epoch(setting, rules, request, trail).map(|()| slot),
             (_, 0, None) => {
                 trail.mark(Label::StaticCreated);
                 if !exists {
@@ -175,8 +163,8 @@ impl Coordinator {
             (_, 0, Some(resident)) if self.member(resident).epoch != AWAY => {
                 // The fixed variant lets a static member repeat its own join, like a dynamic member. Kafka returns
                 // `UNRELEASED_INSTANCE_ID` until the session expires.
-                if resident == slot && added.static_rejoin == StaticRejoin::Accepted {
-                    return self.check_epoch(setting, added, request, trail).map(|()| slot);
+                if resident == slot && rules.static_rejoin == StaticRejoin::Accepted {
+                    return self.check_epoch(setting, rules, request, trail).map(|()| slot);
                 }
                 trail.mark(Label::StaticUnreleased);
                 Err(KafkaError::UnreleasedInstanceId)
@@ -196,7 +184,7 @@ impl Coordinator {
                 trail.mark(Label::StaticFenced);
                 Err(KafkaError::FencedInstanceId)
             }
-            (_, _, Some(_)) => self.check_epoch(setting, added, request, trail).map(|()| slot),
+            (_, _, Some(_)) => self.check_epoch(setting, rules, request, trail).map(|()| slot),
         }
     }
 
@@ -217,7 +205,7 @@ impl Coordinator {
     fn check_epoch(
         &self,
         setting: &Setting,
-        added: added::FencingRules,
+        rules: &FencingRules,
         request: &HeartbeatRequest,
         trail: &mut Trail,
     ) -> Result<(), KafkaError> {
@@ -226,7 +214,7 @@ impl Coordinator {
         let fenced = Err(KafkaError::FencedMemberEpoch);
         let received = request.epoch;
         // Mutant: `RejoinFenced` fences a known member that rejoins, as releases with KAFKA-19233 do.
-        let rejoins = added.epoch_zero_rejoins && setting.mutant != Mutant::RejoinFenced;
+        let rejoins = rules.epoch_zero_rejoins && !setting.bugs.has(Mutant::RejoinFenced);
         // A client that was fenced or lost the response to its join knows no epoch, and must be able to return.
         if received == 0 && rejoins {
             trail.mark(Label::EpochZero);
@@ -236,14 +224,14 @@ impl Coordinator {
         if received > member.epoch {
             trail.mark(Label::EpochAbove);
             // Mutant: `NewerHeartbeat` accepts the unknown epoch.
-            return if setting.mutant == Mutant::NewerHeartbeat { Ok(()) } else { fenced };
+            return if setting.bugs.has(Mutant::NewerHeartbeat) { Ok(()) } else { fenced };
         }
         if received == member.epoch {
             trail.mark(Label::EpochEqual);
             return Ok(());
         }
         // Mutant: `OlderHeartbeat` accepts every older epoch, without the checks below.
-        if setting.mutant == Mutant::OlderHeartbeat {
+        if setting.bugs.has(Mutant::OlderHeartbeat) {
             return Ok(());
         }
         // One lost response leaves the client at the previous epoch. That is safe only if it reports no foreign partition.

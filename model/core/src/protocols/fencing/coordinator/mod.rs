@@ -6,7 +6,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::bounds::{MAX_SLOTS, Setting};
+use super::Setting;
+use super::bounds::MAX_SLOTS;
 use super::mutant::Mutant;
 use super::partitions::{MAX_PARTITIONS, Partitions};
 
@@ -21,7 +22,6 @@ pub const AWAY: i8 = -2;
 /// A member's reconciliation state (Kafka's `MemberState`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[repr(u8)]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Phase {
     /// The member has all partitions of the target at its member epoch.
     #[default]
@@ -34,7 +34,6 @@ pub enum Phase {
 
 /// The coordinator's record of one member (`ConsumerGroupMember`; `docs/protocols/fencing.md` 1.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Member {
     /// The member epoch, or one of the special values [`ABSENT`] and [`AWAY`].
     pub epoch: i8,
@@ -114,7 +113,6 @@ impl Member {
 
 /// The fields of a heartbeat request that the coordinator reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct HeartbeatRequest {
     /// The sender's member id.
     pub slot: u8,
@@ -132,7 +130,6 @@ pub struct HeartbeatRequest {
 
 /// A successful heartbeat response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct HeartbeatAnswer {
     /// The member epoch after reconciliation.
     pub epoch: i8,
@@ -143,7 +140,6 @@ pub struct HeartbeatAnswer {
 /// The coordinator's state for one group (`docs/protocols/fencing.md` 1.1), plus the ghost state that only properties
 /// read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Coordinator {
     /// The members, indexed by slot (member id).
     pub members: [Member; MAX_SLOTS],
@@ -186,6 +182,15 @@ pub struct Coordinator {
 }
 
 impl Coordinator {
+    /// Stores the assignor's next result, which is a 4-bit partition set per consumer.
+    pub(super) fn set_script(&mut self, setting: &Setting, target: u16) {
+        for slot in 0..setting.bounds.slots() {
+            let nibble = target >> (4 * setting.bounds.consumer(slot)) & 0xf;
+            self.script[usize::from(slot)] = Partitions(nibble.to_le_bytes()[0]);
+        }
+        self.script_version += 1;
+    }
+
     /// Returns the state before the group is created.
     #[must_use]
     pub fn empty() -> Self {
@@ -248,7 +253,7 @@ impl Coordinator {
             let member = self.member(other);
             // A pending partition still counts, because its owner may be consuming it.
             // Mutant: `PendingIsFree` treats it as free.
-            owned = owned | if setting.mutant == Mutant::PendingIsFree { member.assigned } else { member.owned() };
+            owned = owned | if setting.bugs.has(Mutant::PendingIsFree) { member.assigned } else { member.owned() };
         }
         owned
     }

@@ -150,7 +150,7 @@ pub(super) fn commit_in(envelope: &Envelope<Msg>) -> Option<Commit> {
 }
 
 fn accepts(protocol: &Fencing, state: &WorldState<Fencing>, envelope: &Envelope<Msg>) -> bool {
-    !state.actors.broker.clone().receive_with(&protocol.setting, protocol.added, envelope.src, envelope.msg).refused
+    !state.actors.broker.clone().receive(&protocol.setting, envelope.src, envelope.msg).refused
 }
 
 pub(super) fn outcome(protocol: &Fencing, state: &WorldState<Fencing>, envelope: &Envelope<Msg>) -> &'static str {
@@ -159,8 +159,7 @@ pub(super) fn outcome(protocol: &Fencing, state: &WorldState<Fencing>, envelope:
 
 /// Like [`outcome`], as in "rejected with `STALE_MEMBER_EPOCH`".
 pub(super) fn outcome_with_error(protocol: &Fencing, state: &WorldState<Fencing>, envelope: &Envelope<Msg>) -> String {
-    let effect =
-        state.actors.broker.clone().step(&protocol.setting, protocol.added, Input::Message(envelope.src, envelope.msg));
+    let effect = state.actors.broker.clone().step(&protocol.setting, Input::Message(envelope.src, envelope.msg));
     let error = effect.sends.iter().find_map(|(_, response)| response.error());
     error.map_or_else(|| outcome(protocol, state, envelope).to_owned(), |error| format!("rejected with {error}"))
 }

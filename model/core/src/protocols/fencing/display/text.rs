@@ -3,15 +3,14 @@
 use std::fmt::{self, Write as _};
 
 use crate::engine::world::{Action, ActionOf, WorldState};
-use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::{COORDINATOR, Role};
-use crate::protocols::fencing::bounds::Setting;
 use crate::protocols::fencing::consumer::{Consumer, Life};
 use crate::protocols::fencing::coordinator::{AWAY, Coordinator, Member, Phase};
 use crate::protocols::fencing::fail_over::MISSING;
 use crate::protocols::fencing::message::{Commit, Fetch, Heartbeat, Msg, Timer};
 use crate::protocols::fencing::partitions::{Partitions, Topics};
 use crate::protocols::fencing::properties::clients;
+use crate::protocols::fencing::{Fencing, Setting};
 
 /// Returns the name of the member in `slot`: the consumer's letter, plus a number after a restart (`a`, `a2`).
 #[must_use]
@@ -312,12 +311,7 @@ pub fn step(
     if let Action::Deliver(envelope) = taken
         && let (COORDINATOR, Msg::Commit(_) | Msg::TxnCommit(_)) = (envelope.dst, envelope.msg)
     {
-        let refused = before
-            .actors
-            .broker
-            .clone()
-            .receive_with(&protocol.setting, protocol.added, envelope.src, envelope.msg)
-            .refused;
+        let refused = before.actors.broker.clone().receive(&protocol.setting, envelope.src, envelope.msg).refused;
         words += if refused { "; rejected" } else { "; accepted" };
     }
     words

@@ -6,18 +6,18 @@ use fencepost_fixtures::KafkaError;
 use fencepost_fixtures::fencing::{Commit, Fencing as Vocabulary, Fetch, Heartbeat, Leave, Offset, Operation, State};
 use fencepost_fixtures::names::{Epoch, MemberName, TopicPartition};
 use fencepost_fixtures::trace::{Behaviour, Refusal, Step};
-use fencepost_fixtures::variants::{FencingRules, added};
+use fencepost_fixtures::variants::FencingRules;
 
 use super::Behaved;
 use super::interpreter::{Interpreter, Reply};
 use super::naming::{Naming, configure, name, setup_operations};
 use crate::engine::protocol::Walk;
 use crate::engine::world::{Action, WorldState};
-use crate::protocols::fencing::bounds::Setting;
 use crate::protocols::fencing::fail_over::MISSING;
 use crate::protocols::fencing::message::Msg;
 use crate::protocols::fencing::mutant::Mutant;
-use crate::protocols::fencing::{Fencing, configurations};
+use crate::protocols::fencing::{Fencing, Setting, configurations};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::rendering::bare_step;
 
 /// The maximum number of probes (extra requests that must be rejected) per trace step. More would obscure the step
@@ -34,7 +34,7 @@ pub(super) struct Rendering<'a> {
     /// True if steps get probes: extra requests that must be rejected. `asked` holds the errors and labels probed so
     /// far.
     pub(super) asks: bool,
-    asked: BTreeSet<(KafkaError, u128)>,
+    asked: BTreeSet<(KafkaError, Vec<u16>)>,
     number: u32,
     pub(super) behaviour: Behaved,
 }
@@ -45,9 +45,8 @@ impl<'a> Rendering<'a> {
         let configure = configure(setting)?;
         let mut number = 0;
         let operations = setup_operations(setting, &mut number)?;
-        let begin = |rules: FencingRules, added: added::FencingRules, mutant: Mutant| -> Result<Interpreter, String> {
-            let mut interpreter = Interpreter::new(&configure, rules, mutant, mixed(setting))?;
-            interpreter.added = added;
+        let begin = |rules: FencingRules, bugs: Bugs<Mutant>| -> Result<Interpreter, String> {
+            let mut interpreter = Interpreter::new(&configure, rules, bugs, mixed(setting))?;
             for operation in &operations {
                 if let Some(error) = interpreter.apply(operation)?.error {
                     return Err(format!("the setup is refused: {error}"));
@@ -55,10 +54,9 @@ impl<'a> Rendering<'a> {
             }
             Ok(interpreter)
         };
-        let interpreter = begin(setting.rules, protocol.added, setting.mutant)?;
+        let interpreter = begin(setting.rules, setting.bugs)?;
         let shipped = configurations::rules("kafka-4.4").ok_or("there is no kafka-4.4")?;
-        let companion =
-            if both { Some(begin(shipped, added::FencingRules::of("kafka-4.4"), Mutant::None)?) } else { None };
+        let companion = if both { Some(begin(shipped, Bugs::default())?) } else { None };
         let start = interpreter.observe();
         let behaviour = Behaviour { configure, setup: operations, start, steps: Vec::new() };
         Ok(Self {
@@ -68,7 +66,7 @@ impl<'a> Rendering<'a> {
             companion,
             // A probe (an extra request that must be rejected) must not change the state, but under
             // `Mutant::RefusalBumps` it would.
-            asks: setting.mutant != Mutant::RefusalBumps,
+            asks: !setting.bugs.has(Mutant::RefusalBumps),
             asked: BTreeSet::new(),
             number,
             behaviour,
@@ -122,7 +120,7 @@ impl<'a> Rendering<'a> {
             {
                 continue;
             }
-            if self.asked.insert((error, trail.0)) {
+            if self.asked.insert((error, trail.numbers())) {
                 refuse.push(Refusal { at: None, operation, error });
             }
         }

@@ -3,12 +3,12 @@
 use fencepost_fixtures::KafkaError;
 
 use crate::protocols::fencing::actors::Input;
-use crate::protocols::fencing::bounds::Setting;
 use crate::protocols::fencing::consumer::{Consumer, Life};
 use crate::protocols::fencing::message::{Msg, Timer};
 use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::fencing::producer::{Producer, Stage};
 use crate::protocols::fencing::properties::bit::S19;
+use crate::protocols::fencing::{Setting, next};
 use crate::protocols::shared::breaches::{Breaches, require};
 
 pub(super) fn check_consumer(
@@ -67,7 +67,9 @@ pub(super) fn check_consumer(
     require!(found, S19, is_in_step, "The client has lost track of its heartbeat.");
     let mut goes_on = after.life != Life::Active || is_open || after.open != 0;
     if !goes_on {
-        after.timers(setting, setting.bounds.consumer(after.slot), &mut |timer| goes_on |= timer == Timer::Heartbeat);
+        next::at_consumer(setting, setting.bounds.consumer(after.slot), after, &mut |timer| {
+            goes_on |= timer == Timer::Heartbeat
+        });
     }
     require!(found, S19, goes_on, "The client stops sending heartbeats.");
     let is_true = sent.is_none_or(|request| describes(request, before));

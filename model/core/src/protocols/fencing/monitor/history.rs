@@ -2,8 +2,9 @@
 //! `commits-survive-fail-over` (S10).
 
 use super::{record, response};
+use crate::protocols::fencing::Setting;
 use crate::protocols::fencing::actors::{Broker, Effect, Input};
-use crate::protocols::fencing::bounds::{Bounds, Setting};
+use crate::protocols::fencing::bounds::Bounds;
 use crate::protocols::fencing::consumer::Consumer;
 use crate::protocols::fencing::coordinator::Coordinator;
 use crate::protocols::fencing::message::{Msg, Timer};

@@ -10,13 +10,12 @@ mod offsets;
 mod responses;
 
 pub(super) use self::history::{observe_broker, observe_consumer, omit_untracked};
-use super::Fencing;
 use super::actors::{Actors, Broker, COORDINATOR, Effect, Input, Role};
-use super::bounds::Setting;
 use super::coordinator::{Coordinator, Member};
 use super::display::text;
 use super::message::{Heartbeat, Msg};
 use super::properties::bit::{S17, S19};
+use super::{Fencing, Setting, next};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::shared::breaches::{Breaches, require};
 
@@ -89,12 +88,12 @@ pub(super) fn judge(
     let sent = match protocol.role(action.actor()) {
         Role::Coordinator => {
             let mut after = actors.broker.clone();
-            let effect = after.step(setting, protocol.added, input);
+            let effect = after.step(setting, input);
             let step = Step { setting, before: &actors.broker, input, effect: &effect, after: &after };
             step.check_responses(&mut found);
             step.check_offsets(&mut found);
             step.check_outsider(protocol, &mut found);
-            step.check_removed_reader(protocol, &mut found);
+            step.check_removed_reader(&mut found);
             step.check_membership(&mut found);
             for &(dst, msg) in &effect.sends {
                 let is_omitted = matches!(msg, Msg::CommitAnswer { .. }) && !setting.bounds.answers;
@@ -105,7 +104,7 @@ pub(super) fn judge(
         Role::Consumer(consumer) => {
             let before = &actors.consumers[usize::from(consumer)];
             let mut after = *before;
-            let sent = after.step(setting, protocol.added, consumer, input);
+            let sent = after.step(setting, consumer, input);
             clients::check_consumer(setting, before, input, sent, &after, &mut found);
             sent
         }
@@ -113,7 +112,7 @@ pub(super) fn judge(
             let mut after = actors.producer;
             let sent = match input {
                 Input::Message(_, msg) => after.receive(msg),
-                Input::Timer(timer) => after.act(timer),
+                Input::Timer(timer) => Some(next::producer_starts(&mut after, timer)),
             };
             clients::check_producer(actors.producer, input, sent, after, &mut found);
             sent

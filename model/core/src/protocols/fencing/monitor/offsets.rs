@@ -81,11 +81,11 @@ impl Step<'_> {
     }
 
     /// A removal rarely overtakes a fetch, so each fetch is tried on a group that lacks its sender.
-    pub(super) fn check_removed_reader(&self, protocol: &Fencing, found: &mut Breaches) {
+    pub(super) fn check_removed_reader(&self, found: &mut Breaches) {
         let Input::Message(src, request @ Msg::Fetch(fetch)) = self.input else { return };
         let mut broker = Broker { now: self.before.now, held: None };
         broker.now.members[usize::from(fetch.slot)] = Member::NONE;
-        let effect = broker.step(self.setting, protocol.added, Input::Message(src, request));
+        let effect = broker.step(self.setting, Input::Message(src, request));
         let error = response(&effect, &broker).and_then(Msg::error);
         let is_fenced = matches!(error, Some(KafkaError::UnknownMemberId | KafkaError::FencedInstanceId));
         require!(

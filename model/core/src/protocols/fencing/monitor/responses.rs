@@ -8,6 +8,7 @@ use crate::protocols::fencing::actors::Input;
 use crate::protocols::fencing::coordinator::{AWAY, Coordinator, Member};
 use crate::protocols::fencing::fail_over::MISSING;
 use crate::protocols::fencing::message::{Heartbeat, Msg, Timer};
+use crate::protocols::fencing::next;
 use crate::protocols::fencing::properties::bit::{S8, S10, S17};
 use crate::protocols::shared::breaches::{Breaches, require};
 
@@ -50,7 +51,7 @@ impl Step<'_> {
         let (waited, waits, sent) = (waiting(self.before), waiting(self.after), &self.effect.sends[..]);
         let mut can_end = waits.is_empty();
         if !can_end {
-            self.after.timers(self.setting, &mut |timer| can_end |= timer == Timer::Replicate);
+            next::at_coordinator(self.setting, self.after, &mut |timer| can_end |= timer == Timer::Replicate);
         }
         require!(found, S17, can_end, "A response waits for the high watermark, which cannot advance.");
         match self.input {

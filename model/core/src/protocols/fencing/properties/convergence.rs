@@ -6,13 +6,13 @@ use fencepost_fixtures::variants::Release;
 use super::in_flight::{accepted, probe};
 use super::{NO_TIMEOUT, State, clients, member_of, now};
 use crate::engine::world::World;
-use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::{COORDINATOR, Input};
 use crate::protocols::fencing::consumer::{Consumer, Life};
 use crate::protocols::fencing::coordinator::{AWAY, Phase};
 use crate::protocols::fencing::fail_over::rules_of;
 use crate::protocols::fencing::message::Timer;
 use crate::protocols::fencing::partitions::Partitions;
+use crate::protocols::fencing::{Fencing, next};
 
 /// True for a timer that must fire before the group is quiescent. A session timeout depends on its member.
 pub(in crate::protocols::fencing) fn is_owed(timer: Timer, settles: bool) -> bool {
@@ -154,7 +154,7 @@ pub(super) fn owners_get_through(world: &World<Fencing>, state: &State) -> bool 
 /// True if the only remaining actions are commits, offset fetches and heartbeats that change nothing.
 #[must_use]
 pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
-    let (setting, settles) = (&world.protocol.setting, world.protocol.settles);
+    let (setting, settles) = (&world.protocol.setting, world.protocol.setting.bounds.settles);
     if !state.network.is_empty() || !settles && state.actors.assignor.moves < setting.bounds.targets {
         return false;
     }
@@ -168,14 +168,14 @@ pub fn is_quiescent(world: &World<Fencing>, state: &State) -> bool {
         return false;
     }
     let mut busy = false;
-    state.actors.broker.timers(setting, &mut |timer| {
+    next::at_coordinator(setting, &state.actors.broker, &mut |timer| {
         // A live member's session timeout is an optional fault.
         busy |=
             if let Timer::Session(slot) = timer { !heartbeats(world, state, slot) } else { is_owed(timer, settles) };
     });
-    state.actors.producer.timers(&mut |_| busy = true);
+    next::at_producer(state.actors.producer, &mut |_| busy = true);
     for (index, client) in clients(state) {
-        client.timers(setting, index, &mut |timer| {
+        next::at_consumer(setting, index, client, &mut |timer| {
             busy |= is_owed(timer, settles);
         });
     }
@@ -193,15 +193,14 @@ fn heartbeat_is_idle(world: &World<Fencing>, state: &State, consumer: u8) -> boo
     let setting = &world.protocol.setting;
     let mut client = state.actors.consumers[usize::from(consumer)];
     let before = client;
-    let added = world.protocol.added;
-    let Some(msg) = client.step(setting, added, consumer, Input::Timer(Timer::Heartbeat)) else { return true };
+    let Some(msg) = client.step(setting, consumer, Input::Timer(Timer::Heartbeat)) else { return true };
     let mut broker = state.actors.broker.clone();
-    let effect = broker.receive_with(setting, added, consumer + 1, msg);
+    let effect = broker.receive(setting, consumer + 1, msg);
     if broker != state.actors.broker {
         return false;
     }
     for (_, answer) in effect.sends {
-        client.step(setting, added, consumer, Input::Message(COORDINATOR, answer));
+        client.step(setting, consumer, Input::Message(COORDINATOR, answer));
     }
     client == before
 }

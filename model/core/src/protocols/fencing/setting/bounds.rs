@@ -1,8 +1,7 @@
-//! The bounds that make the model finite, and the `Setting` that combines them with rules and a mutant.
+//! The bounds that make the model finite.
 
-use fencepost_fixtures::variants::{FencingRules, Release};
+use fencepost_fixtures::variants::Release;
 
-use super::mutant::Mutant;
 use crate::protocols::fencing::partitions::Topics;
 
 /// The maximum number of member ids in a configuration. Each restart of a static member uses another id.
@@ -11,7 +10,6 @@ pub const MAX_SLOTS: usize = 4;
 /// Limits on the size of the group and on the events in one path. Heartbeats, responses and reconciliations need no
 /// limit, because they lead to finitely many states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
 pub struct Bounds {
     /// The number of consumers.
     pub members: u8,
@@ -65,6 +63,8 @@ pub struct Bounds {
     pub max_size: u8,
     /// True to count each client's partition releases, which `held-partition-commit-accepted` (S4') needs.
     pub grip: bool,
+    /// A state is quiescent even if the bounds allow further targets, faults or changes of the members.
+    pub settles: bool,
 }
 
 impl Bounds {
@@ -97,6 +97,7 @@ impl Bounds {
         other: None,
         max_size: 0,
         grip: false,
+        settles: false,
     };
 
     /// Returns the slot of a consumer after `restarts` restarts. A slot is the model's member id, and indexes the
@@ -130,18 +131,6 @@ impl Bounds {
     pub fn tracks_offsets(&self) -> bool {
         self.fetches > 0 || self.transactions > 0 || self.fail_overs > 0 || self.wide_commits
     }
-}
-
-/// All parameters of a run: the rules, the mutant and the bounds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::exhaustive_structs, reason = "released")]
-pub struct Setting {
-    /// The rules of the variant being checked.
-    pub rules: FencingRules,
-    /// The planted bug, or [`Mutant::None`].
-    pub mutant: Mutant,
-    /// The limits that make the state space finite.
-    pub bounds: Bounds,
 }
 
 pub(crate) const ONE_TARGET: Bounds = Bounds { targets: 1, ..Bounds::BASE };

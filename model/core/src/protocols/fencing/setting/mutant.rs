@@ -11,10 +11,10 @@ use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::fencing::partitions::Topics;
 use crate::protocols::shared::scenario::{EXPOSES, Scenarios};
 
-/// A planted bug. Each one-line comment is also the mutant's [summary](Self::summary).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Display, EnumMessage, IntoStaticStr, VariantArray)]
+/// A planted bug. Each one-line comment is also the mutant's summary.
+#[derive(Debug, Default, Display, EnumMessage, IntoStaticStr, VariantArray, enumset::EnumSetType)]
+#[enumset(no_ops)]
 #[strum(serialize_all = "kebab-case")]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Mutant {
     /// No bug.
     #[default]
@@ -128,21 +128,6 @@ pub enum Mutant {
 }
 
 impl Mutant {
-    /// Every mutant except [`Mutant::None`].
-    pub const ALL: &'static [Self] = Self::VARIANTS.split_at(1).1;
-
-    /// The name that configurations use.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        self.into()
-    }
-
-    /// The bug and its source, in one line.
-    #[must_use]
-    pub fn summary(self) -> &'static str {
-        if self == Self::None { "" } else { self.get_documentation().unwrap_or_default() }
-    }
-
     /// True if the bug is in the client, so the coordinator still behaves correctly.
     #[must_use]
     pub fn is_clients(self) -> bool {

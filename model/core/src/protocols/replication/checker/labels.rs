@@ -13,15 +13,14 @@
 
 use strum::{EnumMessage, IntoStaticStr, VariantArray, VariantNames};
 
+use crate::protocols::shared::label_set::LabelSet;
+
 /// A case of a decision table, or a state change.
 ///
 /// Append new labels, and never reword a `serialize` string, because trace ids derive from it. Readers see `message`.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumMessage, IntoStaticStr, VariantArray, VariantNames,
-)]
-#[repr(u8)]
+#[derive(Debug, enumset::EnumSetType, EnumMessage, IntoStaticStr, VariantArray, VariantNames)]
+#[enumset(no_ops)]
 #[allow(missing_docs, reason = "each label's text describes it")]
-#[expect(clippy::exhaustive_enums, reason = "released")]
 pub enum Label {
     #[strum(serialize = "1.3 assign: the first entry", message = "the epoch cache gets its first entry (1.3)")]
     AssignFirst,
@@ -543,32 +542,10 @@ pub enum Label {
 /// The name of each label, indexed by its discriminant.
 pub const NAMES: &[&str] = <Label as VariantNames>::VARIANTS;
 
-/// The text that a step's description shows for the label with this index.
-pub(crate) fn description(index: u16) -> &'static str {
-    let label = <Label as VariantArray>::VARIANTS[usize::from(index)];
+/// The text that a step's description shows for a label.
+pub(crate) fn description(label: Label) -> &'static str {
     label.get_message().unwrap_or(label.into())
 }
 
-/// The set of labels that one step reached.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Trail([u64; 4]);
-
-impl Trail {
-    /// Adds a label to the set.
-    pub fn mark(&mut self, label: Label) {
-        let label = label as u8;
-        self.0[usize::from(label >> 6)] |= 1 << (label & 63);
-    }
-
-    /// Returns true if the set contains `label`.
-    #[must_use]
-    pub fn has(&self, label: Label) -> bool {
-        let label = label as u8;
-        self.0[usize::from(label >> 6)] >> (label & 63) & 1 == 1
-    }
-
-    /// Returns the labels' indices into [`NAMES`], in ascending order.
-    pub fn iter(self) -> impl Iterator<Item = u16> {
-        (0..256_u16).filter(move |index| self.0[usize::from(*index >> 6)] >> (*index & 63) & 1 == 1)
-    }
-}
+/// The labels that one step has reached.
+pub type Trail = LabelSet<Label>;

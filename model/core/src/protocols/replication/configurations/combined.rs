@@ -1,10 +1,9 @@
 //! Larger configurations, which combine several faults or raise one bound, and clusters of mixed versions.
 
-use super::{List, ORACLE};
+use super::{KAFKA, List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::replication::bounds::{Bounds, LOST_MESSAGE, Start};
 use crate::protocols::replication::mutant::Mutant;
-use crate::protocols::replication::rules::KAFKA;
 
 const BELOW: &str = "kip-320-below-ibp-2.0";
 

@@ -3,10 +3,9 @@
 //! They compare the truncation rules for future replicas from the review of KIP-279
 //! (`docs/protocols/replication.md` 2.10).
 
-use super::{List, ORACLE};
+use super::{KAFKA, List, ORACLE};
 use crate::engine::protocol::Tier::{Full, Smoke};
 use crate::protocols::replication::bounds::{Bounds, Start, led_by};
-use crate::protocols::replication::rules::KAFKA;
 
 const MARKED: &str = "future-replica-marked";
 const ASKS_ONCE: &str = "future-replica-asks-once";

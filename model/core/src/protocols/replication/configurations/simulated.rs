@@ -3,11 +3,10 @@
 //! Walks that find no violation prove nothing. The matrix only records their result and the number of states that they
 //! visit.
 
+use super::{KAFKA, List, ORACLE};
 use crate::engine::protocol::Tier::Full;
 use crate::engine::protocol::Walks;
 use crate::protocols::replication::bounds::Bounds;
-use crate::protocols::replication::configurations::{List, ORACLE};
-use crate::protocols::replication::rules::KAFKA;
 
 const WALKS: Walks = Walks { seed: 7, number: 5_000, steps: 100 };
 

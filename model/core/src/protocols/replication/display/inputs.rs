@@ -1,5 +1,7 @@
 //! The values from which a broker decides where to truncate and what to report.
 
+use fencepost_fixtures::variants::TruncationRule;
+
 use super::text::broker;
 use crate::engine::scene::{Row, Scene};
 use crate::engine::world::{Action, ActionOf};
@@ -10,7 +12,6 @@ use crate::protocols::replication::labels::Label;
 use crate::protocols::replication::message::Msg;
 use crate::protocols::replication::mutant::Mutant;
 use crate::protocols::replication::replica_state::{Phase, Role};
-use crate::protocols::replication::rules::Truncation;
 
 pub(super) fn epoch_cache(row: &mut Row, epochs: Epochs) {
     let entries: Vec<_> = epochs.iter().map(|(epoch, start)| format!("e{epoch}@{start}")).collect();
@@ -18,11 +19,11 @@ pub(super) fn epoch_cache(row: &mut Row, epochs: Epochs) {
 }
 
 pub(super) fn of_broker(row: &mut Row, protocol: &Replication, id: u8, one: &Broker) {
-    if protocol.setting.rules(id).truncation != Truncation::HighWatermark {
+    if protocol.setting.rules(id).truncation != TruncationRule::HighWatermark {
         epoch_cache(row, one.epochs);
     }
     row.fact_if(one.up && one.role == Role::Follower && one.entry.phase == Phase::Truncating, "truncation", "pending");
-    let reports = protocol.bugs().has(Mutant::LatestAtOnce);
+    let reports = protocol.setting.bugs.has(Mutant::LatestAtOnce);
     row.input_if(reports && one.leads() && one.high < one.epoch_start, "reported latest offset", one.high);
 }
 

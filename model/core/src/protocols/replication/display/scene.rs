@@ -1,11 +1,11 @@
 //! The replicas' logs, aligned by offset, with the controller's view and the acknowledged records.
 
 use super::inputs;
-use super::messages::{can_lose_records, of_brokers};
+use super::messages::{can_lose_records, fetch_in_progress, of_brokers};
 use super::text::{broker, end, epoch, leader, message, name, set};
 use crate::engine::protocol::{Protocol, Walk};
 use crate::engine::scene::{Row, Scene, Status, last_step, when};
-use crate::engine::world::{Action, ActionOf, WorldState};
+use crate::engine::world::{Action, ActionOf, Envelope, WorldState};
 use crate::protocols::replication::actors::Actors;
 use crate::protocols::replication::broker::Broker;
 use crate::protocols::replication::controller::{bit, members};
@@ -24,11 +24,6 @@ pub(super) fn future_row(id: u8) -> String {
 }
 
 pub(crate) fn scene(protocol: &Replication, walk: &Walk<Replication>) -> Scene {
-    scene_after(protocol, walk, last_step(walk).and_then(|(before, action, _)| protocol.done(before, action)))
-}
-
-/// `done` has the outputs of the last step.
-pub(crate) fn scene_after(protocol: &Replication, walk: &Walk<Replication>, done: Option<Done>) -> Scene {
     let state = &walk[walk.len() - 1].0;
     let ends = walk.iter().flat_map(|(state, _)| state.actors.brokers()).map(|one| one.log.end.max(one.high));
     let mut scene = Scene::of_offsets(ends.max().unwrap_or(0).unsigned_abs());
@@ -51,6 +46,8 @@ pub(crate) fn scene_after(protocol: &Replication, walk: &Walk<Replication>, done
         let row = scene.add_row(broker(id));
         replica(row, id, one, &state.actors);
         inputs::of_broker(row, protocol, id, one);
+        let fetches: Vec<_> = one.fetches.iter().map(fetch_in_progress).collect();
+        row.fact_if(!fetches.is_empty(), "fetch in progress", fetches.join(" and "));
         if one.future.disk != Disk::None {
             let row = scene.add_row(future_row(id));
             row.fact("disk", if one.future.disk == Disk::Away { "offline" } else { "online" });
@@ -80,7 +77,12 @@ pub(crate) fn scene_after(protocol: &Replication, walk: &Walk<Replication>, done
         {
             scene.note(format!("the controller does not notice that {} was down", broker(id)));
         }
-        events(&mut scene, done, before, action, after);
+        events(&mut scene, protocol.done(before, action), before, action, after);
+        if let Action::Deliver(Envelope { dst, msg: Msg::AlterPartitionReply { connection, .. }, .. }) = *action
+            && connection != before.actors.all[usize::from(dst)].connection
+        {
+            scene.note(format!("the response is lost, because {} has closed that connection", broker(dst)));
+        }
     }
     scene
 }

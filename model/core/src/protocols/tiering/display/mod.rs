@@ -18,8 +18,8 @@ use super::setting::{Bounds, Rules, Setting};
 use super::steps::Step;
 use crate::engine::protocol::Walk;
 use crate::engine::scene::{Row, Scene, Status, last_step};
+use crate::protocols::shared::bugs::Bugs;
 use crate::protocols::shared::one_actor::step_of;
-use crate::protocols::shared::tunable::Bugs;
 
 const COMMITTED: &str = "committed";
 
@@ -104,7 +104,7 @@ pub(super) fn state(cluster: &Cluster, formatter: &mut fmt::Formatter<'_>) -> fm
     }
     writeln!(formatter, "tiering: {}", tiering(cluster))?;
     // A segment's state depends on no rule.
-    let setting = Setting { rules: Rules::KAFKA, mutants: Bugs::default(), bounds: Bounds::IDLE };
+    let setting = Setting { rules: Rules::KAFKA, bugs: Bugs::default(), bounds: Bounds::IDLE };
     let view = cluster.remote.latest(&setting);
     for id in view.all() {
         let Segment { base, records, .. } = view.segment(id);

@@ -8,13 +8,13 @@ use fencepost_fixtures::consumer::{
     LogRecord, Message, OffsetSpec, Position as Place, Role,
 };
 use fencepost_fixtures::names::{BrokerName, RecordName};
+use fencepost_fixtures::variants::EpochMemory;
 
 use super::{NOTHING, Rendering};
 use crate::protocols::consumer::client::{State as PositionState, Thrown};
 use crate::protocols::consumer::display::text;
 use crate::protocols::consumer::log::{Epoch, Epochs, Kind, Log, Offset, Record, UNDEFINED};
 use crate::protocols::consumer::message::{Fetched, Msg, NOBODY, Spec};
-use crate::protocols::consumer::rules::History;
 use crate::protocols::shared::rendering::parsed;
 
 impl Rendering<'_> {
@@ -46,7 +46,7 @@ impl Rendering<'_> {
             PositionState::AwaitReset => FetchState::AwaitReset,
             PositionState::AwaitValidation => FetchState::AwaitValidation,
         };
-        let remembers = self.world.protocol.setting.rules.history != History::OnePair;
+        let remembers = self.world.protocol.setting.rules.memory != EpochMemory::LastRecord;
         let mut state = ConsumerState {
             fetch_state,
             offset: None,

@@ -4,16 +4,15 @@ use fencepost_fixtures::consumer::{
     Answer, Append, Assign, CONSUMER as PLACE, Edge, EndTransaction, Follow, Lead, Metadata, Operation,
     Record as Behind, Recreate,
 };
+use fencepost_fixtures::variants::EpochMemory;
 
 use super::content::{epochs, exception, known, name, place, record_name, topic_id};
 use super::{NOTHING, Rendering};
 use crate::engine::world::WorldState;
-use crate::protocols::consumer::Consumer;
-use crate::protocols::consumer::bounds::Setting;
 use crate::protocols::consumer::client::{Client, Effect, Thrown};
 use crate::protocols::consumer::log::{EpochEnd, Offset, UNDEFINED};
 use crate::protocols::consumer::message::{Target, Timer};
-use crate::protocols::consumer::rules::History;
+use crate::protocols::consumer::{Consumer, Setting};
 use crate::protocols::shared::rendering::{bare_step, parsed};
 
 impl Rendering<'_> {
@@ -112,7 +111,7 @@ impl Rendering<'_> {
                 self.steps.push(bare_step(Some(parsed(PLACE)), Operation::Restart(NOTHING)));
                 let committed = (offset != UNDEFINED).then(|| place(offset, epoch));
                 let stored = epochs(&before.actors.client.stored);
-                let kept = self.world.protocol.setting.rules.history == History::Kept && !stored.is_empty();
+                let kept = self.world.protocol.setting.rules.memory == EpochMemory::Kept && !stored.is_empty();
                 let assign = Assign { committed, history: kept.then_some(stored) };
                 self.steps.push(bare_step(Some(parsed(PLACE)), Operation::Assign(assign)));
                 self.polled(Operation::Poll(NOTHING), effect)

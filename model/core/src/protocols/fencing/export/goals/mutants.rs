@@ -1,6 +1,8 @@
 //! Requests a test trace for each property that a planted bug (mutant) violates in [`mutant::scenarios`].
 //! [`Mutant::untraced`] names the mutants that no trace can show.
 
+use strum::EnumMessage;
+
 use super::ORACLE;
 use crate::protocols::fencing::mutant::{self, Mutant};
 use crate::protocols::shared::goal_list::GoalList;
@@ -27,7 +29,7 @@ pub(super) fn goals(list: &mut GoalList) {
 /// Returns the sources that a mutant's traces cite: the bug reports before the colon in its summary, or else KIP-848
 /// and KIP-1251.
 fn rests_on(mutant: Mutant) -> Vec<&'static str> {
-    let source = mutant.summary().split_once(':').map_or("", |(source, _)| source);
+    let source = mutant.get_documentation().unwrap_or_default().split_once(':').map_or("", |(source, _)| source);
     let reports: Vec<_> = source
         .split(", ")
         .filter(|word| word.starts_with("KAFKA-") || word.contains(" #") || word.starts_with("PR "))
