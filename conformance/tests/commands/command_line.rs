@@ -136,5 +136,5 @@ fn a_failed_smoke_check_comes_with_advice() {
 
 #[test]
 fn a_driver_without_output_is_an_error() {
-    assert_contains(&run("test --target true", 2), "instead of answering hello");
+    assert_contains(&Sandbox::new().run("fencepost-conformance test --target true", 2), "instead of answering hello");
 }

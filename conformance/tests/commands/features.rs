@@ -22,6 +22,7 @@ use crate::sandbox::{PASSING, Sandbox};
 /// The features of the first drivers end with this one.
 const LAST_OF_THE_FIRST_FEATURES: Feature = Feature::RequestTimeouts;
 /// What a driver with those features knows. Each line has a protocol, a key, and the keys that can be below that key.
+/// Add a key only if the schemas of release 0.1.5 allow it in a trace of format version 0.
 const KNOWN_KEYS: &str = include_str!("../data/keys_of_the_first_drivers.txt");
 
 #[test]
