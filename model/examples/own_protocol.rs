@@ -14,9 +14,9 @@ use std::process::ExitCode;
 
 use fencepost_model::cli;
 use fencepost_model::engine::keys::Key;
-use fencepost_model::engine::protocol::{Catalogue, Claim, Configuration, Exported, Goal, Protocol, Tier, Walk};
+use fencepost_model::engine::protocol::{Catalogue, Claim, Configuration, Exported, Protocol, Tier, Walk};
 use fencepost_model::engine::scene::{Harm, Scene};
-use fencepost_model::engine::world::{Action, ActionOf, World, WorldState};
+use fencepost_model::engine::world::{Action, ActionOf, WorldState};
 use fencepost_model::registry::Registry;
 use serde::{Deserialize, Serialize};
 use stateright::actor::{Actor, Id, Out, model_timeout};
@@ -153,22 +153,6 @@ impl Protocol for Lease {
         PROPERTIES
     }
 
-    fn is_quiescent(_: &World<Self>, state: &WorldState<Self>) -> bool {
-        state.network.is_empty() && !state.actors.contains(&State::Idle)
-    }
-
-    fn label_names(&self) -> &'static [&'static str] {
-        &["write rejected", "write accepted"]
-    }
-
-    fn labels(&self, _: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
-        let Action::Deliver(envelope) = action else { return Vec::new() };
-        match envelope.msg {
-            Message::WriteResult { accepted } => vec![u16::from(accepted)],
-            _ => Vec::new(),
-        }
-    }
-
     fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(formatter, "{:?}", state.actors)
     }
@@ -181,14 +165,6 @@ impl Protocol for Lease {
             }
             Action::Drop(sent) => format!("{:?} from {} is lost", sent.msg, self.actor_name(sent.src)),
         }
-    }
-
-    fn describe_step(&self, _: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> String {
-        self.describe_action(action)
-    }
-
-    fn describe_message(&self, message: &Message) -> String {
-        format!("{message:?}")
     }
 
     fn scene(&self, walk: &Walk<Self>) -> Scene {
@@ -232,10 +208,6 @@ impl Catalogue for Lease {
             protocol: Self::new(fenced, 2),
         };
         vec![configuration("unfenced", false), configuration("fenced", true)]
-    }
-
-    fn goals() -> Vec<Goal> {
-        Vec::new()
     }
 
     fn adjustable(&mut self) -> Vec<Key<'_>> {

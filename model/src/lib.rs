@@ -74,7 +74,7 @@ pub mod engine {
 
     /// What a protocol declares to get a faster search.
     pub mod survey {
-        pub use fencepost_core::engine::survey::{Hints, Reads, Scope};
+        pub use fencepost_core::engine::reads::{Hints, Reads, Scope};
     }
 
     /// The actors and their network, as a Stateright model.

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use fencepost_core::engine::facts::Facts;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::story::Story;
-use fencepost_core::engine::survey::Facts;
 use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::shipped::Shipped;
 use fencepost_core::registry::{Registry, Subject};

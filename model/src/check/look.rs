@@ -2,9 +2,9 @@
 //!
 //! A time limit or Ctrl-C then leaves every question with its shallow violations, and a small question with its verdict.
 
+use fencepost_core::engine::facts::ones;
 use fencepost_core::engine::limits::{Cut, Limits};
 use fencepost_core::engine::runs::Shortest;
-use fencepost_core::engine::survey::ones;
 
 use super::Options;
 use super::plan::Results;

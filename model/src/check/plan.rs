@@ -7,12 +7,13 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use fencepost_core::engine::facts::ones;
 use fencepost_core::engine::limits::{Cut, Observer, Progress};
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::protocol::Tier;
 use fencepost_core::engine::runs::{Counted, Order, Shortest};
 use fencepost_core::engine::search::Labels;
-use fencepost_core::engine::survey::{Request, Strategy, ones};
+use fencepost_core::engine::survey::{Request, Strategy};
 use fencepost_core::engine::symbolic::Findings;
 use fencepost_core::registry::Subject;
 

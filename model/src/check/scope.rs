@@ -3,10 +3,11 @@
 use std::fmt;
 
 use fencepost_core::engine::events::{Fault, Observed};
+use fencepost_core::engine::facts::Facts;
 use fencepost_core::engine::keys::text;
 use fencepost_core::engine::limits::{Limits, Silent};
 use fencepost_core::engine::runs::Counted;
-use fencepost_core::engine::survey::{Facts, Request};
+use fencepost_core::engine::survey::Request;
 use fencepost_core::findings::terms;
 use fencepost_core::registry::custom::{Custom, Question};
 use fencepost_core::registry::names::Name;

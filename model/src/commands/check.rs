@@ -12,7 +12,7 @@ use fencepost_core::engine::distributed::team::Team;
 use fencepost_core::engine::distributed::watch::ENGINE_QUEUE;
 use fencepost_core::engine::program;
 use fencepost_core::engine::protocol::{Tier, Walks};
-use fencepost_core::engine::survey::StateSpace;
+use fencepost_core::engine::state_space::StateSpace;
 use fencepost_core::registry::custom::{MAX_WALK_STEPS, Question};
 use fencepost_core::registry::{Registry, Subject, matches};
 use fencepost_fixtures::program::Outputs;

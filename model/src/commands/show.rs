@@ -5,9 +5,9 @@ use std::fmt::Write;
 use std::sync::Arc;
 
 use clap::{Args, ValueEnum};
+use fencepost_core::engine::facts::Facts;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::program;
-use fencepost_core::engine::survey::Facts;
 use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::{Registry, RenderError, Subject};
 

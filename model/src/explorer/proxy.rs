@@ -8,9 +8,9 @@
 
 use std::sync::Arc;
 
+use fencepost_core::engine::facts::Facts;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::story::Story;
-use fencepost_core::engine::survey::Facts;
 use fencepost_core::registry::Subject;
 use minijinja::HtmlEscape;
 use serde_json::{Value, json};

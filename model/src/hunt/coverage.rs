@@ -5,9 +5,9 @@ use std::fmt;
 use std::time::Duration;
 
 use fencepost_core::engine::events::Observed;
+use fencepost_core::engine::facts::{Facts, ones};
 use fencepost_core::engine::fair;
 use fencepost_core::engine::keys::text;
-use fencepost_core::engine::survey::{Facts, ones};
 use fencepost_core::registry::custom::Custom;
 use indexmap::IndexMap;
 use serde::Serialize;

@@ -4,11 +4,12 @@
 use std::time::Duration;
 
 use fencepost_core::engine::effort;
+use fencepost_core::engine::facts::{Facts, ones};
 use fencepost_core::engine::limits::{Cut, Silent};
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::runs::Counted;
 use fencepost_core::engine::simulate::Random;
-use fencepost_core::engine::survey::{Facts, Request, Strategy, Survey, ones};
+use fencepost_core::engine::survey::{Request, Strategy, Survey};
 use fencepost_core::registry::custom::{Custom, Question};
 
 use super::ladder::Rung;

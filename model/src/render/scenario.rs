@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use fencepost_core::engine::facts::Facts;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::program;
-use fencepost_core::engine::survey::Facts;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{RenderError, Subject};
 

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::plot::{Blocked, By, Played, Since};
+use fencepost_core::engine::plot::{Blocked, Played};
+use fencepost_core::engine::verbs::{By, Since};
 use fencepost_core::registry::Subject;
 use indexmap::IndexSet;
 

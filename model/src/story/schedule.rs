@@ -8,7 +8,8 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use fencepost_core::engine::limits::Limits;
-use fencepost_core::engine::plot::{Line, Move, Played, Plot, Turn};
+use fencepost_core::engine::plot::{Line, Played, Plot, Turn};
+use fencepost_core::engine::verbs::Move;
 use fencepost_core::registry::Subject;
 
 use super::coverage::oldest_release;

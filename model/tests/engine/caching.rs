@@ -3,7 +3,9 @@
 
 use fencepost_core::engine::limits::{Cut, Limits, Silent};
 use fencepost_core::engine::protocol::Catalogue;
-use fencepost_core::engine::survey::{Hints, Reads, Request, Scope, StateSpace};
+use fencepost_core::engine::reads::{Hints, Reads, Scope};
+use fencepost_core::engine::state_space::StateSpace;
+use fencepost_core::engine::survey::Request;
 use fencepost_core::engine::world::{Action, ActionOf, Envelope};
 use fencepost_core::protocols::fencing::Fencing;
 use serde_json::Value;

@@ -2,14 +2,16 @@
 
 use std::net::TcpListener;
 
+use fencepost_core::drawing::diagram;
 use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::path::Indices;
+use fencepost_core::engine::path::{Indices, walk};
+use fencepost_core::engine::world::World;
 use fencepost_core::registry::Subject;
 use fencepost_model::render::show;
 use fencepost_model::testing::trace;
 use fencepost_model::testing::{ServeError, free_address, page};
 
-use crate::toy::registry;
+use crate::toy::{Rule, Toy, registry};
 
 fn counterexample(subject: &dyn Subject) -> Indices {
     subject.shortest(0, &Limits::default(), &Silent).path.expect("two holders")
@@ -29,11 +31,13 @@ fn a_counterexample_is_shown_in_three_formats() {
 fn a_diagram_has_an_arrow_for_each_message_and_says_what_is_violated() {
     let registry = registry();
     let subject = registry.find("toy/careless/one-ask").expect("a configuration");
-    let svg = subject.svg(&counterexample(subject.as_ref())).expect("a path").expect("a diagram");
+    let svg = subject.story(&counterexample(subject.as_ref())).expect("a path").svg(None);
     assert_eq!(svg.matches("class=\"message\"").count(), 4, "two requests and two answers");
     assert_eq!(svg.matches("class=\"event\"").count(), 2, "each client asks once");
     assert!(svg.contains("violates T1: one client at most holds the ticket"));
-    assert_eq!(subject.svg(&Indices(vec![0])).expect("a path"), None, "a path without a step has none");
+    let world = World::new(Toy::new(Rule::Careless, 1));
+    let start = walk(&world, &Indices(vec![0])).expect("a path");
+    assert_eq!(diagram::svg(&world.protocol, &start), None, "a path without a step has none");
 }
 
 #[test]
@@ -42,7 +46,7 @@ fn a_lost_message_and_one_under_way_do_not_arrive_in_a_diagram() {
     let subject = registry.find("toy/polite/lossy").expect("a configuration");
     // Both clients send a request. Client 1's is lost, and client 2's is still in flight.
     let path = "0/0/2/0".parse().expect("a path");
-    let svg = subject.svg(&path).expect("a path").expect("a diagram");
+    let svg = subject.story(&path).expect("a path").svg(None);
     let count = |class: &str| svg.matches(&format!("class=\"{class}\"")).count();
     assert_eq!((count("message"), count("lost"), count("flying")), (0, 1, 1));
     insta::assert_snapshot!("mermaid_lost", subject.mermaid(&path).expect("a diagram"));

@@ -3,9 +3,10 @@
 
 use std::sync::LazyLock;
 
+use fencepost_core::engine::facts::ones;
 use fencepost_core::engine::keys::text;
 use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_core::engine::survey::{Request, Strategy, Survey, ones};
+use fencepost_core::engine::survey::{Request, Strategy, Survey};
 use fencepost_core::registry::custom::{Custom, Question};
 use fencepost_core::registry::{Registry, Subject};
 use proptest::prelude::{ProptestConfig, any, prop, proptest};

@@ -25,7 +25,7 @@ pub struct ConditionScope {
 
 impl<P: Protocol> Condition<P> {
     /// Creates a condition. `is_left` must return true in the states after the excluded event. Like a property, it may
-    /// read only the parts of a state that [`Reads`](super::survey::Reads) declares.
+    /// read only the parts of a state that [`Reads`](super::reads::Reads) declares.
     pub const fn new(
         outside: &'static str,
         properties: &'static [&'static str],

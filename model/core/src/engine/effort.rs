@@ -8,8 +8,6 @@ use std::time::Duration;
 
 use serde::Deserialize;
 
-use super::limits::Cut;
-
 /// The usual duration of each kind of work.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -50,7 +48,7 @@ pub fn measured<T>(work: impl FnOnce() -> T) -> (T, Duration) {
     (result, SPENT.get().saturating_sub(before))
 }
 
-/// Runs `work`. Its searches end with [`Cut::Time`] once it has cost `budget`.
+/// Runs `work`. Its searches end with `Cut::Time` once it has cost `budget`.
 pub fn within<T>(budget: Duration, work: impl FnOnce() -> T) -> T {
     let outer = LIMIT.replace(LIMIT.get().min(SPENT.get().saturating_add(budget)));
     let result = work();
@@ -58,6 +56,6 @@ pub fn within<T>(budget: Duration, work: impl FnOnce() -> T) -> T {
     result
 }
 
-pub(crate) fn used_up() -> Option<Cut> {
-    (SPENT.get() >= LIMIT.get()).then_some(Cut::Time)
+pub(crate) fn is_used_up() -> bool {
+    SPENT.get() >= LIMIT.get()
 }

@@ -3,7 +3,7 @@
 //! A model lists its *events* in one enum and implements [`Eventful`]. A key names the event of each fault that it allows
 //! (`Key::fault`), and the triggers of findings and known limits name events and labels.
 //!
-//! Every search runs its steps through [`World`], which records their events in the model's
+//! Every search runs its steps through `World`, which records their events in the model's
 //! [`Events`]. So no search needs code of its own for that, and no state grows.
 
 use std::fmt;
@@ -13,10 +13,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use strum::VariantArray;
 
-use super::fair;
 use super::protocol::{Protocol, Walk};
 use super::scene::last_step;
-use super::world::{ActionOf, World, WorldState};
+use super::world::{ActionOf, WorldState};
 
 /// Every path has this event at its last step.
 const LAST: &str = "Last";
@@ -211,15 +210,15 @@ impl<P: Protocol> Events<P> {
         events.into_iter().chain([LAST]).map(str::to_owned).chain(labels).collect()
     }
 
-    /// The names of the events and labels of a path to a violation of `property`: those of its initial state, those of each
-    /// step, and those of the steps that the property looks ahead.
-    pub(crate) fn of_path(&self, model: &P, path: &Walk<P>, property: &str) -> Vec<Vec<String>> {
+    /// See [`Eventful::look_ahead`].
+    pub(crate) fn look_ahead(&self, model: &P, path: &Walk<P>, property: &str) -> Steps<P> {
+        (self.look_ahead)(model, path, property)
+    }
+
+    /// The names of the events and labels of a path to a violation: those of its initial state, those of each step, and
+    /// those of the steps `ahead`, which the violated property has supposed.
+    pub(crate) fn of_path(&self, model: &P, path: &Walk<P>, ahead: Steps<P>) -> Vec<Vec<String>> {
         let (declared, mut steps, mut walk) = ((self.declared)(model), Vec::new(), path.to_vec());
-        let ahead = if property == fair::NAME {
-            fair::steps(&World::new(model.clone()), &path[path.len() - 1].0)
-        } else {
-            (self.look_ahead)(model, path, property)
-        };
         for (action, state) in ahead {
             walk.last_mut().expect("a path has a state").1 = Some(action);
             walk.push((state, None));

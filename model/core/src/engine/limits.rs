@@ -76,7 +76,8 @@ impl Limits {
         if self.interrupted.load(Ordering::Relaxed) {
             return Some(Cut::Interrupted);
         }
-        self.deadline.filter(|deadline| Instant::now() >= *deadline).map(|_| Cut::Time).or_else(super::effort::used_up)
+        let is_late = self.deadline.is_some_and(|deadline| Instant::now() >= deadline);
+        (is_late || super::effort::is_used_up()).then_some(Cut::Time)
     }
 
     /// Checks only the state limit.

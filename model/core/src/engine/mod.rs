@@ -1,35 +1,50 @@
 //! The model checker: the `Protocol` trait, the `World` that runs its actors, and the searches.
 //!
-//! Nothing here knows a particular protocol.
+//! Nothing here knows a particular protocol. The modules form the groups below, and `fixtures/tests/format/layers.rs` checks
+//! that none imports a later one.
 
-pub mod actors;
-pub mod assertion;
-pub mod comparison;
+// The floor: what a model implements and uses.
 pub mod condition;
 pub(crate) mod copying;
-pub mod distributed;
-pub mod effort;
 pub mod events;
-pub mod fair;
-pub mod goals;
+pub mod fairness;
 pub mod keys;
-pub mod limits;
-pub mod parity;
-pub mod path;
-pub mod plot;
+pub mod outcome;
 pub mod protocol;
-pub(crate) mod repeat;
-pub mod runs;
 pub mod scene;
-pub mod script;
-pub mod search;
+pub mod verbs;
+pub mod world;
+
+// What the searches share.
+pub mod actors;
+pub mod assertion;
+pub mod effort;
+pub mod facts;
+pub mod limits;
+pub mod path;
+pub mod reads;
+pub(crate) mod repeat;
 pub mod simulate;
 pub mod story;
+
+// The searches.
+pub mod comparison;
+pub mod distributed;
+pub mod fair;
+pub(crate) mod panic_search;
+pub mod parity;
+pub mod plot;
+pub mod runs;
+pub mod script;
 pub mod survey;
 pub(crate) mod swarm;
 pub mod symbolic;
 pub mod walks;
-pub mod world;
+
+// The choice of a search, and its users.
+pub mod goals;
+pub mod search;
+pub mod state_space;
 
 /// The name of a program that runs other protocols than ours.
 pub static OTHER_PROGRAM: std::sync::OnceLock<String> = std::sync::OnceLock::new();

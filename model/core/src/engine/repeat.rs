@@ -5,7 +5,7 @@ use std::mem::discriminant;
 
 use stateright::Model;
 
-use super::comparison::Role;
+use super::outcome::Role;
 use super::path::States;
 use super::protocol::{Exported, Walk};
 use super::world::{Action, ActionOf, World, WorldState};

@@ -10,11 +10,11 @@ use smallvec::SmallVec;
 use stateright::Model;
 
 use super::assertion::with_steps;
+use super::facts::{Facts, ones};
 use super::limits::Limits;
 use super::path::{Indices, walk};
 use super::protocol::Protocol;
 use super::simulate::Random;
-use super::survey::{Facts, ones};
 use super::world::{Action, ActionOf, World};
 
 const WALK_STEPS: usize = 100;

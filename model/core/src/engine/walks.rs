@@ -14,12 +14,12 @@ use std::time::Instant;
 use nohash_hasher::NoHashHasher;
 use stateright::Model;
 
+use crate::engine::facts::ones;
 use crate::engine::limits::{Cut, Limits, Observer, Progress};
 use crate::engine::path::Indices;
 use crate::engine::protocol::{Claim, Protocol, Walks};
 use crate::engine::runs::{Cost, Counted, Shortest};
 use crate::engine::simulate::Random;
-use crate::engine::survey::ones;
 use crate::engine::world::{World, WorldState};
 
 /// Steps between two checks of the clock and the memory.

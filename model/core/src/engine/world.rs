@@ -29,7 +29,7 @@ use stateright::{Model, Path, Property};
 
 use crate::engine::condition::observation;
 use crate::engine::copying::overwrite;
-use crate::engine::protocol::{Claim, Protocol};
+use crate::engine::protocol::{Claim, Protocol, Walk};
 
 /// Stateright's id for the actor with this index.
 #[inline]
@@ -154,12 +154,14 @@ pub struct World<P: Protocol> {
     pub marks: bool,
     /// The stop flag and the results, shared with the thread that watches the search.
     pub control: Arc<Control>,
+    /// Draws a path as SVG, for Stateright's explorer.
+    pub(crate) draw: fn(&P, &Walk<P>) -> Option<String>,
 }
 
 impl<P: Protocol> World<P> {
     /// Creates a model of `protocol` with an empty list of properties.
     pub fn new(protocol: P) -> Self {
-        Self { protocol, properties: Vec::new(), marks: true, control: Arc::default() }
+        Self { protocol, properties: Vec::new(), marks: true, control: Arc::default(), draw: |_, _| None }
     }
 
     /// Records in [`Control`] which properties a state violates and which antecedents it meets.
@@ -375,7 +377,7 @@ impl<P: Protocol> Model for World<P> {
     }
 
     fn as_svg(&self, path: Path<Self::State, Self::Action>) -> Option<String> {
-        self.protocol.diagram(&path.into_vec())
+        (self.draw)(&self.protocol, &path.into_vec())
     }
 }
 

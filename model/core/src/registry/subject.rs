@@ -17,19 +17,21 @@ use crate::engine::distributed::fingerprint::Width;
 use crate::engine::distributed::live::{Live, Stopped};
 use crate::engine::distributed::settle::Explored;
 use crate::engine::events::Observed;
+use crate::engine::facts::Facts;
 use crate::engine::fair::{Runs, Stall};
 use crate::engine::goals::{AimError, MissError, Sought};
 use crate::engine::limits::{Limits, Observer};
 use crate::engine::path::{Indices, PathError};
-use crate::engine::plot::{Move, Obstacle, Played, Plot};
+use crate::engine::plot::{Played, Plot};
 use crate::engine::protocol::{Aim, Claim, Goal, Protocol, Tier, Walks};
 use crate::engine::runs::{Counted, Order, Shortest};
 use crate::engine::script::{Script, Steering};
 use crate::engine::search::Labels;
 use crate::engine::simulate::Random;
+use crate::engine::state_space::StateSpace;
 use crate::engine::story::{FixedStory, Story};
-use crate::engine::survey::{Facts, StateSpace};
 use crate::engine::swarm::Sample;
+use crate::engine::verbs::{Move, Obstacle};
 
 /// The description of a property, for reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,8 +78,6 @@ pub trait Subject: Send + Sync {
     fn narrate(&self, path: &Indices) -> Result<Vec<String>, PathError>;
     /// Returns the properties that the last state of a path violates.
     fn violated(&self, path: &Indices) -> Result<Vec<Property>, PathError>;
-    /// Draws a path as SVG. Returns `None` if there is nothing to draw.
-    fn svg(&self, path: &Indices) -> Result<Option<String>, PathError>;
     /// Returns the sequence diagram of a path as Mermaid text.
     fn mermaid(&self, path: &Indices) -> Result<String, PathError>;
     /// Finds the shortest path to each of `aims`, which are property violations or steps with given coverage labels.

@@ -14,35 +14,62 @@ use super::own_question::{self, Wanted};
 use super::subject::{Property, RenderError, Subject};
 use super::traces;
 use crate::drawing::diagram;
-use crate::engine::assertion::{self, FailedAssertion, within};
+use crate::engine::assertion::{FailedAssertion, within};
 use crate::engine::comparison::{Graph, graph_of};
 use crate::engine::condition::ConditionScope;
 use crate::engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
 use crate::engine::distributed::live::{Live, Stopped};
 use crate::engine::distributed::settle::{Explored, united};
 use crate::engine::events::Observed;
+use crate::engine::facts::Facts;
 use crate::engine::fair::{self, Runs, Stall};
 use crate::engine::goals::{self, AimError, MissError, Sought};
 use crate::engine::limits::{Limits, Observer};
 use crate::engine::path::{Indices, PathError, States, walk};
-use crate::engine::plot::{Move, Obstacle, Played, Plot};
+use crate::engine::plot::{Played, Plot};
 use crate::engine::protocol::{Aim, Claim, Configuration, Exported, Goal, Protocol, Tier, Walks};
+use crate::engine::reads::Reads;
 use crate::engine::repeat::Repetition;
 use crate::engine::runs::{self, Counted, Order, Shortest};
 use crate::engine::script::{Script, Steering};
 use crate::engine::search::{self, Labels, Number, Visit};
 use crate::engine::simulate::{Random, random_path};
+use crate::engine::state_space::StateSpace;
 use crate::engine::story::{FixedStory, Story};
-use crate::engine::survey::{Facts, Request, StateSpace, Survey};
+use crate::engine::survey::{Request, Survey};
 use crate::engine::swarm::{self, Choice, Sample};
+use crate::engine::verbs::{Move, Obstacle};
 use crate::engine::world::{World, WorldState};
-use crate::engine::{distributed, parity, walks};
+use crate::engine::{distributed, panic_search, parity, survey, walks};
 
 /// The number of states that [`Subject::identity`] hashes.
 const FIRST_STATES: usize = 300;
 
-/// A configuration with the representation of states that its protocol allows.
-pub(super) struct Typed<P>(pub(super) Configuration<P>, pub(super) fn(&P) -> StateSpace);
+/// The searches of a protocol that need more from it than [`Exported`] promises.
+#[derive(Clone)]
+pub(super) struct Searches<P> {
+    /// Builds the representation of states that the protocol allows.
+    space: fn(&P) -> StateSpace,
+    /// Searches for the runs that tell a story.
+    play: Option<fn(&P, &Plot<'_>, &Limits) -> Played>,
+}
+
+impl<P> Searches<P> {
+    pub(super) const fn new(space: fn(&P) -> StateSpace) -> Self {
+        Self { space, play: None }
+    }
+
+    /// For a model that has [`Protocol::VERBS`].
+    pub(super) const fn with_stories(space: fn(&P) -> StateSpace) -> Self
+    where
+        P: Reads,
+    {
+        Self { space, play: Some(survey::play) }
+    }
+}
+
+/// A configuration with the searches of its protocol.
+pub(super) struct Typed<P>(pub(super) Configuration<P>, pub(super) Searches<P>);
 
 impl<P: Protocol> Typed<P> {
     fn world(&self) -> World<P> {
@@ -103,11 +130,11 @@ impl<P: Exported> Subject for Typed<P> {
     }
 
     fn state_space(&self) -> Option<StateSpace> {
-        self.0.walks.is_none().then(|| self.1(&self.0.protocol).with_walker(&self.0.protocol))
+        self.0.walks.is_none().then(|| (self.1.space)(&self.0.protocol).with_walker(&self.0.protocol))
     }
 
     fn with_walks(&self, name: String, walks: Option<Walks>) -> Arc<dyn Subject> {
-        Arc::new(Self(Configuration { name, walks, ..self.0.clone() }, self.1))
+        Arc::new(Self(Configuration { name, walks, ..self.0.clone() }, self.1.clone()))
     }
 
     fn conditions(&self) -> Vec<ConditionScope> {
@@ -117,7 +144,7 @@ impl<P: Exported> Subject for Typed<P> {
     fn without_conditions(&self, name: String) -> Option<Arc<dyn Subject>> {
         let protocol = self.0.protocol.without_conditions();
         let dropped = protocol.conditions().is_empty();
-        dropped.then(|| Arc::new(Self(Configuration { name, protocol, ..self.0.clone() }, self.1)) as _)
+        dropped.then(|| Arc::new(Self(Configuration { name, protocol, ..self.0.clone() }, self.1.clone())) as _)
     }
 
     fn impossible_faults(&self) -> Vec<&'static str> {
@@ -140,7 +167,7 @@ impl<P: Exported> Subject for Typed<P> {
     }
 
     fn labels(&self, bound: usize, limits: &Limits) -> Labels {
-        let search = || search::labels_in(self.1(&self.0.protocol), self.label_names().len(), bound, limits);
+        let search = || search::labels_in((self.1.space)(&self.0.protocol), self.label_names().len(), bound, limits);
         // In a sampled configuration, this search takes steps that the walks never checked.
         self.0.protocol.events().map_or_else(search, |events| events.unrecorded(search))
     }
@@ -160,11 +187,6 @@ impl<P: Exported> Subject for Typed<P> {
         Ok(last.map_or_else(Vec::new, |state| world.violations(state).map(Property::of).collect()))
     }
 
-    fn svg(&self, path: &Indices) -> Result<Option<String>, PathError> {
-        let (world, states) = self.walked(path)?;
-        Ok(world.protocol.diagram(&states))
-    }
-
     fn story(&self, path: &Indices) -> Option<Story> {
         Some(Story::new(&self.0.protocol, &self.walked(path).ok()?.1))
     }
@@ -179,7 +201,7 @@ impl<P: Exported> Subject for Typed<P> {
     }
 
     fn seek(&self, aims: &[&Aim], limits: &Limits) -> Result<Sought, AimError> {
-        goals::seek_in(self.1(&self.0.protocol), &self.0.protocol, aims, limits)
+        goals::seek_in((self.1.space)(&self.0.protocol), &self.0.protocol, aims, limits)
     }
 
     fn met_at(&self, aim: &Aim, path: &Indices) -> Result<Option<usize>, MissError> {
@@ -297,7 +319,7 @@ impl<P: Exported> Subject for Typed<P> {
     }
 
     fn play(&self, plot: &Plot<'_>, limits: &Limits) -> Option<Played> {
-        Some((P::VERBS?.play)(&self.0.protocol, plot, limits))
+        Some(self.1.play?(&self.0.protocol, plot, limits))
     }
 
     fn replayed(&self, script: &Script) -> Indices {
@@ -354,7 +376,7 @@ impl<P: Exported> Subject for Typed<P> {
     }
 
     fn failed_assertion(&self, limits: &Limits) -> Option<FailedAssertion> {
-        assertion::find(&self.world(), &self.0.name, limits)
+        panic_search::find(&self.world(), &self.0.name, limits)
     }
 
     fn observed(&self) -> Option<Observed> {
@@ -368,8 +390,13 @@ impl<P: Exported> Subject for Typed<P> {
     fn events_on(&self, path: &Indices, property: usize) -> Vec<Vec<String>> {
         let states = walk(&self.world(), path).expect("the path comes from this configuration");
         let model = &self.0.protocol;
-        let id = if property == fair::PROPERTY { fair::NAME } else { model.properties()[property].id };
-        model.events().map(|events| events.of_path(model, &states, id)).unwrap_or_default()
+        let Some(events) = model.events() else { return Vec::new() };
+        let ahead = if property == fair::PROPERTY {
+            fair::steps(&self.world(), &states[states.len() - 1].0)
+        } else {
+            events.look_ahead(model, &states, model.properties()[property].id)
+        };
+        events.of_path(model, &states, ahead)
     }
 
     fn facts_after(&self, script: &Script) -> Facts {
@@ -379,7 +406,7 @@ impl<P: Exported> Subject for Typed<P> {
     }
 
     fn serve(&self, address: SocketAddr) {
-        let mut world = self.observing_world();
+        let mut world = World { draw: diagram::svg, ..self.observing_world() };
         // Stateright finds a property's result by its name. The process serves one model, so this leaks only once.
         for (index, example) in world.properties.iter_mut().enumerate().skip(self.0.protocol.properties().len()) {
             example.name = format!("example {index}").leak();
@@ -410,7 +437,7 @@ impl<P: Exported> Subject for Typed<P> {
         custom::append_changes(&mut name, "", &custom::about(self.0.protocol.clone().adjustable()), &bounds);
         let protocol = protocol.adjusted().map_err(QuestionError::Invalid)?;
         let tier = if name == self.0.name { self.0.tier } else { Tier::Full };
-        let subject = Arc::new(Self(Configuration { name, tier, protocol, ..self.0.clone() }, self.1));
+        let subject = Arc::new(Self(Configuration { name, tier, protocol, ..self.0.clone() }, self.1.clone()));
         Ok(Custom::without_rules(subject, P::NAME, bounds))
     }
 }

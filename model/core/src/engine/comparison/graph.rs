@@ -1,6 +1,6 @@
 //! The state graph of one side of a comparison. It has no generic types, so the comparison is compiled only once.
 
-use super::role::{Outcome, Role};
+use crate::engine::outcome::{Outcome, Role};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Edge {

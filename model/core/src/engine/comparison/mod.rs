@@ -5,7 +5,6 @@
 //! reach a bad state that the release reaches under no order.
 
 mod graph;
-mod role;
 mod side;
 mod walk;
 
@@ -16,9 +15,9 @@ use strum::VariantArray;
 pub use self::graph::Graph;
 #[cfg(test)]
 pub(crate) use self::graph::at_rest;
-pub use self::role::{Outcome, Role, Service};
 use self::side::{Phase, Side, Successors};
-pub(crate) use self::walk::{graph_of, violates};
+pub(crate) use self::walk::graph_of;
+pub(crate) use super::outcome::{Outcome, Role, Service, violates};
 
 /// When an event can occur. A race in the release can hide a harm that needs none, so a fix must pass with both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display)]

@@ -5,9 +5,9 @@ use indexmap::IndexSet;
 use stateright::Model;
 
 use super::graph::{Edge, Event, Graph, Node};
-use super::role::Role;
+use crate::engine::outcome::Role;
 use crate::engine::protocol::{Claim, Protocol};
-use crate::engine::world::{Action, World, WorldState};
+use crate::engine::world::{Action, World};
 
 /// Returns `None` if there are more than `most` states. The properties are checked outside their conditions too.
 pub(crate) fn graph_of<P: Protocol>(protocol: &P, most: usize) -> Option<Graph> {
@@ -38,10 +38,4 @@ pub(crate) fn graph_of<P: Protocol>(protocol: &P, most: usize) -> Option<Graph> 
     }
     let events = events.iter().map(|event| Event { key: format!("{event:?}"), text: model.describe_action(event) });
     Some(Graph::new(nodes, events.collect(), claims.iter().map(Claim::name).collect()))
-}
-
-/// True if the state violates the property with this id.
-pub(crate) fn violates<P: Protocol>(world: &World<P>, state: &WorldState<P>, id: &str) -> bool {
-    let claim = world.protocol.properties().iter().find(|claim| claim.id == id).expect("the model has this property");
-    !(claim.holds)(world, state)
 }

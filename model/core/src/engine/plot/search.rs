@@ -10,10 +10,11 @@ use foldhash::fast::FixedState;
 use hashbrown::HashTable;
 
 use super::graph::{Edge, Graph, Node, Run, narrow};
-use super::{By, Deviation, Move, Obstacle, Plot, Since, State, Stepper, Turn};
+use super::{Plot, State, Stepper, Turn};
+use crate::engine::facts::{Facts, ones};
 use crate::engine::limits::{Cut, Limits, Progress};
 use crate::engine::runs::{Cost, Counted};
-use crate::engine::survey::{Facts, ones};
+use crate::engine::verbs::{By, Deviation, Move, Obstacle, Since};
 
 /// The memory is measured once per this many states.
 const STATES_PER_MEASUREMENT: usize = 4096;

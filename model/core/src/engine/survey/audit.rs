@@ -5,8 +5,10 @@ use foldhash::HashMap;
 use stateright::Model;
 
 use super::rest::Graph;
-use super::space::{Expand, Facts, LabelSets, Space, Successors, fingerprint, narrow};
-use super::{Request, Searchable, Survey, ones};
+use super::space::{Expand, LabelSets, Space, Successors, fingerprint, narrow};
+use super::{Request, Searchable, Survey};
+use crate::engine::facts::Facts;
+use crate::engine::facts::ones;
 use crate::engine::limits::{Limits, Silent};
 use crate::engine::path::{Indices, walk};
 use crate::engine::protocol::Protocol;
@@ -96,7 +98,11 @@ pub(super) fn run<S: Space>(space: &S, states: usize, rest: bool) -> Result<usiz
 }
 
 /// Compares a lean search with the full one, up to the depth that `audited` has completed.
-pub(super) fn compare_lean(full: &dyn Searchable, lean: &dyn Searchable, audited: &Survey) -> Result<(), String> {
+pub(in crate::engine) fn compare_lean(
+    full: &dyn Searchable,
+    lean: &dyn Searchable,
+    audited: &Survey,
+) -> Result<(), String> {
     let limits = Limits::default();
     let enough = |survey: &Survey| !audited.complete && survey.progress.depth >= audited.progress.depth;
     let [full, lean] = [full, lean].map(|space| {

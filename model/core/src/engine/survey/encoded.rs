@@ -5,9 +5,10 @@ use smallvec::SmallVec;
 use stateright::Model;
 use twox_hash::XxHash3_64;
 
-use super::forgetting::{Forgetter, Piece};
-use super::space::{Expand, Facts, Key, LabelSets, Space, Successors};
+use super::space::{Expand, Key, LabelSets, Space, Successors};
+use crate::engine::facts::Facts;
 use crate::engine::protocol::Protocol;
+use crate::engine::reads::{Forgetter, Piece};
 use crate::engine::world::{ActionOf, World, WorldState};
 
 /// A model that encodes its states much faster than serde can. `audit` checks that the encoding loses nothing.

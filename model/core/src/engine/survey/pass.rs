@@ -12,11 +12,13 @@ use std::collections::VecDeque;
 use std::sync::Mutex;
 use std::sync::atomic::Ordering;
 
-use super::space::{Expand, Facts, Key, LabelSets, Recent, StepAt, Successors, narrow};
-use super::tree::{Branches, ones};
+use super::space::{Expand, Key, LabelSets, Recent, StepAt, Successors, narrow};
+use super::tree::Branches;
 use super::visited::{Mixed, SHARDS, Shard};
 use super::{Request, Searchable, Survey};
 use crate::engine::effort;
+use crate::engine::facts::Facts;
+use crate::engine::facts::ones;
 use crate::engine::limits::{Cut, Progress};
 
 /// States per task: few enough for their successors to stay in the processor's cache.

@@ -3,14 +3,14 @@
 //! It also skips a state if an earlier one differed only in having at least as much of every budget. That state can take
 //! the same steps, no later. So the search finds the same violations as the full one, by the same paths.
 
-use super::forgetting::Forgetter;
 use super::hasher::Collector;
 use super::space::Key;
 use super::visited::with_budgets;
 use crate::engine::protocol::Protocol;
+use crate::engine::reads::Forgetter;
 use crate::engine::world::WorldState;
 
-/// A model that forgets data in whole states ([`Piece::Whole`](super::Piece::Whole)), and whose budgets can be compared.
+/// A model that forgets data in whole states ([`Piece::Whole`](crate::engine::reads::Piece::Whole)), and whose budgets can be compared.
 pub(crate) trait Reducible: Protocol {
     /// A hash of everything but the budgets, and those at four bits each. `None` if no budget can run out. More budget
     /// must only add actions, and change no result of a property, an antecedent or a condition.

@@ -3,7 +3,8 @@
 //! A whole block of states goes through each phase in turn. Neighbouring states are alike, so the processor predicts
 //! the branches of one phase better than those of all phases in a row.
 
-use super::space::{Expand, Facts, Key, LabelSets, Space, Successors, fingerprint};
+use super::space::{Expand, Key, LabelSets, Space, Successors, fingerprint};
+use crate::engine::facts::Facts;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 
@@ -82,7 +83,8 @@ impl<P: Protocol<ActorState: Copy>> Expand<P::ActorState> for Expander<'_, P> {
 mod tests {
     use crate::engine::limits::{Limits, Silent};
     use crate::engine::protocol::Catalogue;
-    use crate::engine::survey::{Replayed, Request, StateSpace};
+    use crate::engine::state_space::StateSpace;
+    use crate::engine::survey::{Replayed, Request};
     use crate::protocols::tla::{Tla, variants::Replication};
 
     /// The audit expands one state at a time, so it cannot see a result that goes to another state of the block.

@@ -5,9 +5,8 @@ use std::hash::Hash;
 use foldhash::HashMap;
 
 use super::hasher::by_field;
-use super::tree::ones;
 use super::visited::home;
-use crate::engine::condition::observation;
+use crate::engine::facts::Facts;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{World, WorldState};
 
@@ -126,58 +125,9 @@ impl Recent {
 
 /// A step, by the number of the state that it leaves and the index of its action.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct StepAt {
+pub(in crate::engine) struct StepAt {
     pub(super) state: u32,
     pub(super) action: usize,
-}
-
-/// The properties that a state violates and the antecedents that it meets, one bit each.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Facts {
-    pub failed: u64,
-    pub applied: u64,
-}
-
-impl Facts {
-    pub(crate) fn add(&mut self, other: Self) {
-        self.failed |= other.failed;
-        self.applied |= other.applied;
-    }
-
-    pub(crate) fn without(self, other: Self) -> Self {
-        Self { failed: self.failed & !other.failed, applied: self.applied & !other.applied }
-    }
-
-    /// Evaluates in `state` the violations and preconditions whose bits are set in `self`, and returns those that are
-    /// true.
-    pub(crate) fn of<P: Protocol>(self, world: &World<P>, state: &WorldState<P>) -> Self {
-        let mut facts = [Self::default()];
-        self.add_to(world, std::slice::from_ref(state), &mut facts);
-        facts[0]
-    }
-
-    /// Appends the result of [`Self::of`] for each state to `facts`.
-    pub(super) fn of_each<P: Protocol>(self, world: &World<P>, states: &[WorldState<P>], facts: &mut Vec<Self>) {
-        let start = facts.len();
-        facts.resize(start + states.len(), Self::default());
-        self.add_to(world, states, &mut facts[start..]);
-    }
-
-    /// Takes one property at a time, which is faster than one state at a time.
-    #[inline]
-    fn add_to<P: Protocol>(self, world: &World<P>, states: &[WorldState<P>], facts: &mut [Self]) {
-        let claims = world.protocol.properties();
-        for (index, claim) in ones(self.failed).map_while(|index| Some((index, claims.get(index)?))) {
-            for (state, facts) in states.iter().zip(&mut *facts) {
-                facts.failed |= u64::from(!(claim.holds)(world, state)) << index;
-            }
-        }
-        for (index, test) in ones(self.applied).map_while(|index| Some((index, observation(&world.protocol, index)?))) {
-            for (state, facts) in states.iter().zip(&mut *facts) {
-                facts.applied |= u64::from(test(world, state)) << index;
-            }
-        }
-    }
 }
 
 /// Numbers the sets of labels that one thread sees.

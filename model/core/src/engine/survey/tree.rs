@@ -1,6 +1,7 @@
 //! How each state was first reached, in two bytes per state and one bit per step.
 
 use super::space::StepAt;
+use crate::engine::facts::ones;
 use crate::engine::path::Indices;
 
 /// The steps from some consecutive states.
@@ -30,18 +31,9 @@ impl Branches {
     }
 }
 
-/// The positions of the bits that are set.
-pub fn ones(mut bits: u64) -> impl Iterator<Item = usize> {
-    std::iter::from_fn(move || {
-        let position = bits.trailing_zeros() as usize;
-        bits &= bits.checked_sub(1)?;
-        Some(position)
-    })
-}
-
 /// The breadth-first search tree, from which the shortest path to a state is rebuilt. State 0 is the initial state.
 #[derive(Default)]
-pub(super) struct Tree {
+pub(in crate::engine) struct Tree {
     /// The blocks of steps in search order, each with the number of the first new state that it found.
     branches: Vec<(usize, Branches)>,
     found: usize,

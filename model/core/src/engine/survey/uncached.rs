@@ -2,7 +2,8 @@
 
 use stateright::Model;
 
-use super::space::{Expand, Facts, Key, LabelSets, Space, Successors, fingerprint};
+use super::space::{Expand, Key, LabelSets, Space, Successors, fingerprint};
+use crate::engine::facts::Facts;
 use crate::engine::protocol::Protocol;
 use crate::engine::world::{ActionOf, World, WorldState};
 

@@ -11,8 +11,9 @@ use stateright::Model;
 use super::diagram::UNKNOWN;
 use super::levels::{Level, read_by};
 use super::memory::numbered_growth;
-use super::{Hints, Numbered, narrow, number};
-use crate::engine::survey::{Facts, Forget, Forgetter, Needs, Piece, Reads, Scope};
+use super::{Numbered, narrow, number};
+use crate::engine::facts::Facts;
+use crate::engine::reads::{Forget, Forgetter, Hints, Needs, Piece, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 
 /// An actor's state, and its copy of the actor that its timers read ([`UNKNOWN`] if there is none).

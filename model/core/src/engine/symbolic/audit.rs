@@ -3,8 +3,8 @@
 use super::judge::Judged;
 use super::shortest::Breadth;
 use super::{Kind, Search, Stop, Symbolic};
+use crate::engine::facts::Facts;
 use crate::engine::limits::{Limits, Silent};
-use crate::engine::survey::Facts;
 
 impl Symbolic {
     /// `within` has the explicit search's number of states within each depth. Returns the first difference in those depths.

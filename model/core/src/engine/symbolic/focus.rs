@@ -10,7 +10,7 @@ use super::diagram::{EMPTY, Node};
 use super::judge::Views;
 use super::values::NOTHING;
 use super::{Search, Stop};
-use crate::engine::survey::Facts;
+use crate::engine::facts::Facts;
 
 /// What the wanted properties read, according to [`Hints`](super::Hints).
 #[derive(Clone, Copy, Default, PartialEq, Eq)]

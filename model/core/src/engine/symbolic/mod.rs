@@ -20,13 +20,12 @@
 //! | `shortest` | a breadth-first search on sets, for the counterexamples |
 //! | `watch` | enforces the limits, and gives the breadth-first search its turns |
 //! | `memory` | predicts the growth of tables |
-//! | `audit` | checks a protocol's [`Hints`] |
+//! | `audit` | checks a protocol's `Hints` |
 
 mod actors;
 mod audit;
 mod diagram;
 mod focus;
-mod hints;
 mod judge;
 mod levels;
 mod memory;
@@ -35,13 +34,13 @@ mod shortest;
 mod values;
 mod watch;
 
-pub use hints::Hints;
 pub(crate) use watch::Share;
 
 use super::effort;
+use super::facts::Facts;
 use super::limits::{Cut, Limits, Observer, Progress};
 use super::path::Indices;
-use super::survey::{Facts, Forgetter, Reads, bits_of, facts_for};
+use super::reads::{Forgetter, Reads, bits_of, facts_for};
 use super::world::World;
 use actors::{Actors, Typed};
 use diagram::{Diagram, Node};
@@ -55,7 +54,7 @@ pub(crate) struct Symbolic {
     start: Box<dyn Fn(Kind) -> Box<dyn Actors>>,
     /// True if saturation gives the messages between two actors a level of their own.
     has_channels: bool,
-    /// These sets have a bit for each property, as [`Hints`] declares them.
+    /// These sets have a bit for each property, as `Hints` declares them.
     step_properties: u64,
     by_actors: u64,
     one_by_one: u64,

@@ -10,8 +10,8 @@ use super::focus::{Focus, Focused};
 use super::judge::Judged;
 use super::values::{NOTHING, Values};
 use super::{Search, Stop};
+use crate::engine::facts::{Facts, ones};
 use crate::engine::path::Indices;
-use crate::engine::survey::{Facts, ones};
 
 /// Stands for "any step of this level or below" where an operation is expected.
 const ANY_STEP: u32 = u32::MAX;

@@ -5,9 +5,10 @@ use super::actions::{Actions, Chosen};
 use super::interner::Codes;
 use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
-use super::reads::Reads;
 use super::{NETWORK, Node, Tables, VIOLATED, sleep};
-use crate::engine::survey::space::{Expand, Facts, Key, LabelSets, Successors, Taken, narrow};
+use crate::engine::facts::Facts;
+use crate::engine::reads::Reads;
+use crate::engine::survey::space::{Expand, Key, LabelSets, Successors, Taken, narrow};
 
 pub(super) struct Expander<'a> {
     misses: Box<dyn Compute + 'a>,

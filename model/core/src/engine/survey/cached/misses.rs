@@ -7,10 +7,11 @@ use smallvec::SmallVec;
 
 use super::actions::{Enabled, Lists};
 use super::event::Event;
-use super::reads::Reads;
 use super::sleep::Awake;
 use super::{Events, NETWORK, Parts, Tables};
-use crate::engine::survey::space::{Facts, LabelSets, narrow};
+use crate::engine::facts::Facts;
+use crate::engine::reads::Reads;
+use crate::engine::survey::space::{LabelSets, narrow};
 use crate::engine::world::{Action, Network, WorldState};
 
 type Timers<P> = SmallVec<[<P as crate::engine::protocol::Protocol>::Timer; 8]>;

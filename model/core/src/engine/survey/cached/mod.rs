@@ -9,19 +9,18 @@ mod expander;
 mod interner;
 mod memo;
 mod misses;
-pub(super) mod reads;
 mod sleep;
 pub(super) mod stepper;
 
 use smallvec::SmallVec;
 
-use super::forgetting::Forgetter;
 use super::space::{Expand, Key, Space};
+use crate::engine::reads::Forgetter;
+use crate::engine::reads::{Reads, Scope, declares_all};
 use crate::engine::world::{Action, ActionOf, Envelope, Network, World, WorldState};
 use event::Event;
 pub(super) use interner::Interner;
 use interner::KeyBits;
-use reads::{Reads, Scope, declares_all};
 use sleep::{Awake, Footprint};
 
 /// The numbers of up to six local states, then [`NETWORK`] and [`VIOLATED`].

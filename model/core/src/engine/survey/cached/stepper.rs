@@ -4,13 +4,14 @@ use stateright::Model;
 
 use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
-use super::reads::Reads;
 use super::{Events, NETWORK, Parts, Tables, VIOLATED};
+use crate::engine::facts::Facts;
 use crate::engine::limits::Limits;
 use crate::engine::path::walk;
-use crate::engine::plot::{self, Move, Obstacle, Played, Plot, Stepper, Verbs};
-use crate::engine::survey::forgetting::{Forgetter, Piece};
-use crate::engine::survey::space::{Facts, LabelSets};
+use crate::engine::plot::{self, Played, Plot, Stepper};
+use crate::engine::reads::{Forgetter, Piece, Reads};
+use crate::engine::survey::space::LabelSets;
+use crate::engine::verbs::{Move, Obstacle, Verbs};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 
 /// Searches the runs that tell a story, and verifies each violation in the full model, without the caches.

@@ -6,10 +6,11 @@ use std::mem::discriminant;
 
 use foldhash::HashSet;
 
-use super::{Forgetter, Piece, actions_of, bits_of, facts_for};
+use super::actions_of;
+use crate::engine::facts::{Facts, ones};
 use crate::engine::protocol::Protocol;
+use crate::engine::reads::{Forgetter, Piece, Reads, bits_of, facts_for};
 use crate::engine::survey::hasher::by_field;
-use crate::engine::survey::{Facts, Reads, ones};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 
 /// The most states that are compared for each set of properties that a table can want.

@@ -16,11 +16,12 @@ use std::sync::Arc;
 
 use stateright::Model;
 
-use super::forgetting::Piece;
 use super::hasher::Collector;
 use super::reduced::Reduction;
-use super::space::{Expand, Facts, Key, LabelSets, Recent, Space, Successors};
+use super::space::{Expand, Key, LabelSets, Recent, Space, Successors};
+use crate::engine::facts::Facts;
 use crate::engine::protocol::Protocol;
+use crate::engine::reads::Piece;
 use crate::engine::world::{ActionOf, World, WorldState};
 use moves::{Moves, Numbers};
 use path::{Cursor, Path};

@@ -1,7 +1,8 @@
 //! What the timers and properties read, so that the search can cache their results.
 
 use super::forget;
-use crate::engine::survey::{Hints, Reads, Scope, StateSpace};
+use crate::engine::reads::{Hints, Reads, Scope};
+use crate::engine::state_space::StateSpace;
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::ActorState;

@@ -2,7 +2,6 @@
 
 use crate::engine::plot::By::{self, Check, Limit, NoEffect, Story};
 use crate::engine::plot::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
-use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::compaction::actors::Part;
 use crate::protocols::compaction::batch::NONE;
@@ -13,7 +12,7 @@ use crate::protocols::compaction::recovery::Moment;
 use crate::protocols::compaction::round::Round;
 use crate::protocols::compaction::{Compaction, Setting};
 
-pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit, play };
+pub(super) const VERBS: Verbs<Compaction> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit };
 const KEYS: [&str; 3] = ["k", "l", "m"];
 const PRODUCERS: [&str; 3] = ["plain", "p", "q"];
 const POLICY_IGNORED: Since =

@@ -4,7 +4,6 @@ use fencepost_fixtures::variants::Lookup;
 
 use crate::engine::plot::By::{Check, Limit, NoEffect, Story};
 use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
-use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::consumer::actors::Actors;
 use crate::protocols::consumer::bounds::{Bounds, Commits};
@@ -16,7 +15,7 @@ use crate::protocols::consumer::log::UNDEFINED;
 use crate::protocols::consumer::message::{CONSUMER, MAX_BROKERS, Msg, NOBODY, Target, Timer};
 use crate::protocols::consumer::{Consumer, Setting};
 
-pub(super) const VERBS: Verbs<Consumer> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit, play };
+pub(super) const VERBS: Verbs<Consumer> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit };
 const CLIENT: &str = "consumer";
 const STALL: &str = "the consumer rejects the current metadata as outdated. No property requires it to read on";
 

@@ -4,7 +4,6 @@ use fencepost_fixtures::variants::ClientRule;
 
 use crate::engine::plot::By::{self, Check, Limit, NoEffect, Story};
 use crate::engine::plot::{Move, Obstacle, Verbs, named};
-use crate::engine::survey::play;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::fencing::actors::Role;
 use crate::protocols::fencing::bounds::Bounds;
@@ -19,7 +18,7 @@ use crate::protocols::fencing::{Fencing, Setting};
 type State = WorldState<Fencing>;
 
 pub(super) const VERBS: Verbs<Fencing> =
-    Verbs { name, obstacle, may_retry: |state| state.actors.broker.now.fail_overs > 0, unlimited, limit, play };
+    Verbs { name, obstacle, may_retry: |state| state.actors.broker.now.fail_overs > 0, unlimited, limit };
 const MEMBERS: [&str; 3] = ["a", "b", "c"];
 const PARTITIONS: [&str; 7] = ["t-0", "t-1", "t-2", "t-3", "u-0", "u-1", "u-2"];
 const FIRST_OF_U: u8 = 4;

@@ -1,7 +1,7 @@
 //! What a protocol can declare to make the symbolic search faster.
 
+use super::Forgetting;
 use crate::engine::protocol::Protocol;
-use crate::engine::survey::Forgetting;
 
 type Merge<S> = fn(&mut S, &S);
 
@@ -17,7 +17,7 @@ pub struct Hints<P: Protocol> {
     /// A number that an actor's steps tend to raise. It affects only the order of the search.
     pub progress: fn(&P::ActorState) -> u32,
     /// Adds the entries of the second state to the first, in their order and without duplicates. A protocol that
-    /// [prunes](crate::engine::survey::Reads::PRUNES) needs it, and the other actors' timers may read only those entries.
+    /// [prunes](super::Reads::PRUNES) needs it, and the other actors' timers may read only those entries.
     pub merge_entries: Option<Merge<P::ActorState>>,
     /// The number of first actors between which many different sets of messages can be in flight. Saturation gives each
     /// pair of them a level.

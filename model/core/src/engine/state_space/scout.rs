@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use super::Facts;
+use crate::engine::facts::Facts;
 use crate::engine::limits::{Limits, Observer, Progress};
 use crate::engine::path::Indices;
 use crate::engine::protocol::Exported;

@@ -1,9 +1,13 @@
-//! What a protocol declares so that its results can be cached.
+//! What a protocol declares so that a search can cache its results, and forget data.
+
+mod forgetting;
+mod hints;
 
 use std::hash::Hash;
 
+pub(crate) use self::forgetting::{Forget, Forgetter, Forgetting, Needs, Piece, bits_of, facts_for};
+pub use self::hints::Hints;
 use crate::engine::protocol::Protocol;
-use crate::engine::symbolic::Hints;
 use crate::engine::world::{ActionOf, Envelope};
 
 /// What a function reads in addition to the acting actor's state and the event.
@@ -79,10 +83,10 @@ pub trait Reads: Protocol<ActorState: Eq + Send + Sync> {
 }
 
 /// Why a search cannot rely on [`Reads`].
-pub(in super::super) const UNDECLARED: &str =
+pub(super) const UNDECLARED: &str =
     "a property is missing from `declared_properties` in the model's checker/reads.rs or checker.rs";
 
-pub(in super::super) fn declares_all<P: Reads>(protocol: &P) -> bool {
+pub(super) fn declares_all<P: Reads>(protocol: &P) -> bool {
     protocol
         .declared_properties()
         .is_none_or(|ids| protocol.properties().iter().all(|claim| ids.split(' ').any(|id| id == claim.id)))

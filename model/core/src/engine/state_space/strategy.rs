@@ -4,23 +4,15 @@
 //! out to be large, the symbolic search takes over. If that one runs out of memory, the explicit search gets the rest of
 //! the time. No change of engine drops a violation or a completed depth.
 
+use super::StateSpace;
 use super::scout::Scout;
-use super::{Facts, Request, Searchable, StateSpace, Survey};
+use crate::engine::facts::Facts;
 use crate::engine::limits::{Cut, Limits};
+use crate::engine::survey::{Request, Searchable, Strategy, Survey};
 use crate::engine::symbolic::{Findings, Share, Symbolic, Task};
 
 /// Up to this many states, the explicit search is repeated if its count would differ from the symbolic one.
 const RECOUNT_STATES: u64 = 20_000_000;
-
-/// Which search decides.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Strategy {
-    Explicit,
-    /// Falls back to the explicit search only where the symbolic one does not apply.
-    Symbolic,
-    /// Switches to the symbolic search after this many states, if that search is expected to be faster for the model.
-    Beyond(u64),
-}
 
 impl StateSpace {
     pub(super) fn run(&self, request: &Request<'_>, scout: Option<&Scout<'_>>, survey: &mut Survey) {

@@ -1,4 +1,7 @@
-//! What a model tells a comparison about its steps and states.
+//! What a model declares about its steps and states, so that `comparison` can judge a fix.
+
+use super::protocol::Protocol;
+use super::world::{World, WorldState};
 
 /// How a comparison treats a timer. A delivery is always due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,4 +50,10 @@ impl Outcome {
         self.services |= u8::from(is_provided) << service as u8;
         self
     }
+}
+
+/// True if the state violates the property with this id.
+pub(crate) fn violates<P: Protocol>(world: &World<P>, state: &WorldState<P>, id: &str) -> bool {
+    let claim = world.protocol.properties().iter().find(|claim| claim.id == id).expect("the model has this property");
+    !(claim.holds)(world, state)
 }

@@ -1,0 +1,88 @@
+//! The explicit search of one configuration, in each representation of states.
+
+use super::cached::Tables;
+use super::encoded::{Encodable, Encoded};
+use super::forgetting::{self, Forgetful};
+use super::reduced::{Reducible, Reduction};
+use super::replayed::Replayed;
+use super::single::Single;
+use super::space::Space;
+use super::uncached::Uncached;
+use super::{Request, Survey, audit, pass};
+use crate::engine::facts::Facts;
+use crate::engine::path::Indices;
+use crate::engine::protocol::Protocol;
+use crate::engine::reads::{Forgetter, Reads, facts_for};
+use crate::engine::world::{World, WorldState};
+
+/// A small state is always queued whole.
+const fn is_small<P: Protocol>() -> bool {
+    !std::mem::needs_drop::<P::Actors>() && size_of::<WorldState<P>>() <= 128
+}
+
+/// Larger states are queued whole until they fill this much, if a step is about as cheap as a copy.
+const SHORT_QUEUE_BYTES: usize = 1 << 20;
+/// The same for steps of a higher or unknown cost.
+const LONG_QUEUE_BYTES: usize = 16 << 20;
+
+/// A representation of states, with its type hidden.
+pub(in crate::engine) trait Searchable {
+    fn search(&self, request: &Request<'_>, survey: &mut Survey);
+    fn audit(&self, states: usize, rest: bool) -> Result<usize, String>;
+    /// Takes a counterexample's steps without any cache, and panics unless they violate the property with this index.
+    fn verify(&self, property: usize, path: &Indices);
+}
+
+impl<S: Space> Searchable for S {
+    fn search(&self, request: &Request<'_>, survey: &mut Survey) {
+        let open = match *request {
+            Request { properties, forgets: true, .. } => facts_for(&self.world().protocol, properties),
+            Request { properties, stops_at: 0, .. } => Facts { failed: properties, applied: properties },
+            // A verdict also needs the conditions that the run has left.
+            Request { properties, .. } => Facts { failed: properties, applied: u64::MAX },
+        };
+        pass::run(self.initial(), self, self.has_budgets(), &|| Box::new(self.expander()), open, request, survey);
+        survey.ignored = self.world().control.ignored.get().cloned();
+    }
+
+    fn audit(&self, states: usize, rest: bool) -> Result<usize, String> {
+        audit::run(self, states, rest)
+    }
+
+    fn verify(&self, property: usize, path: &Indices) {
+        audit::verify(self.world(), property, path);
+    }
+}
+
+pub(in crate::engine) fn uncached<P: Protocol>(protocol: &P) -> Box<dyn Searchable> {
+    if const { is_small::<P>() } {
+        Box::new(Uncached(World::new(protocol.clone())))
+    } else {
+        Box::new(Replayed::new(protocol, None, LONG_QUEUE_BYTES))
+    }
+}
+
+pub(in crate::engine) fn replayed<P: Protocol>(protocol: &P) -> Box<dyn Searchable> {
+    Box::new(Replayed::new(protocol, None, SHORT_QUEUE_BYTES))
+}
+
+pub(in crate::engine) fn reduced<P: Reducible>(protocol: &P, forgetter: Forgetter<P>) -> Box<dyn Searchable> {
+    Box::new(Replayed::new(protocol, Some(Reduction::new(forgetter)), LONG_QUEUE_BYTES))
+}
+
+pub(in crate::engine) fn single<P: Protocol<ActorState: Copy + Send>>(protocol: &P) -> Box<dyn Searchable> {
+    Box::new(Single(World::new(protocol.clone())))
+}
+
+/// The full search, and those that forget data.
+type WithForgetful = (Box<dyn Searchable>, Option<Box<dyn Forgetful>>);
+
+pub(in crate::engine) fn encoded<P: Encodable + Reads>(protocol: &P) -> WithForgetful {
+    let forgetful = forgetting::spaces(protocol, |world, forgetter| Box::new(Encoded(world, Some(forgetter))));
+    (Box::new(Encoded(World::new(protocol.clone()), None)), forgetful)
+}
+
+pub(in crate::engine) fn cached<P: Reads>(protocol: &P) -> WithForgetful {
+    let forgetful = forgetting::spaces(protocol, |world, forgetter| Box::new(Tables::new(world, Some(forgetter))));
+    (Box::new(Tables::new(World::new(protocol.clone()), None)), forgetful)
+}
