@@ -65,7 +65,7 @@ impl Case {
     /// only what the path needs.
     pub(super) fn fits(&self, finding: &'static Finding, events: &Steps) -> bool {
         let value_of = |name: &str| self.custom.bound(name).as_ref().map(text);
-        let is_excepted = super::Limits::of(self.custom.protocol).is_some_and(|file| file.excepts(events));
+        let is_excepted = super::Limits::of(self.custom.model()).is_some_and(|file| file.excepts(events));
         !is_excepted && trigger_of(finding).is_on(events) && terms::meet(finding.needs, &value_of)
     }
 }

@@ -76,7 +76,9 @@ impl Lab<'_> {
             let is_in_release = fix.kafka_bugs(&case.custom).contains(&bug);
             Some(if is_in_release { Cause::FixedInKafka(bug, fix) } else { Cause::Design(fix) })
         };
-        let lists_it = |one: &&Finding| one.properties.contains(&id) && (one.shows_in(name) || one.story().0 == name);
+        let lists_it = |one: &&Finding| {
+            one.properties.contains(&id) && (one.shows_in(case.custom.model(), name) || one.story().0 == name)
+        };
         let finding = || FINDINGS.iter().filter(lists_it).map(Cause::Finding).find(|cause| cause.fits(case));
         fixed_bugs(&case.custom).find_map(example).or_else(finding)
     }

@@ -83,17 +83,17 @@ impl Limits {
     /// True if the property's kind of harm is worse than that of every limit. Such properties judge a single handler.
     pub(super) fn judges_a_handler(custom: &Custom, id: &'static str) -> bool {
         let name = custom.subject.property_name(id);
-        Self::of(custom.protocol).is_some_and(|file| !file.limits.is_empty() && file.violating(name).next().is_none())
+        Self::of(custom.model()).is_some_and(|file| !file.limits.is_empty() && file.violating(name).next().is_none())
     }
 
     /// True if the property judges a handler, and no finding lists a property of its kind.
     pub(super) fn is_beyond_known_harm(custom: &Custom, id: &'static str) -> bool {
-        let Some(file) = Self::of(custom.protocol) else { return false };
+        let Some(file) = Self::of(custom.model()) else { return false };
         let kind = |id: &'static str| {
             let name = custom.subject.property_name(id);
             file.harms.values().position(|properties| properties.iter().any(|own| own == name))
         };
-        let findings = FINDINGS.iter().filter(|finding| finding.protocol == custom.protocol);
+        let findings = FINDINGS.iter().filter(|finding| finding.protocol == custom.model());
         let own = kind(id);
         Self::judges_a_handler(custom, id)
             && findings.flat_map(|finding| finding.properties).all(|listed| kind(listed) != own)
@@ -118,7 +118,7 @@ impl Limit {
         let has = |wanted: &Repair| {
             case.custom.rules.iter().any(|rule| *wanted == Repair::rule(&rule.name, &text(&rule.value)))
         };
-        let file = Limits::of(case.custom.protocol).filter(|file| !file.excepts(&path));
+        let file = Limits::of(case.custom.model()).filter(|file| !file.excepts(&path));
         let limits = file.into_iter().flat_map(|file| file.violating(property));
         limits.filter(move |limit| limit.with.as_ref().is_none_or(has) && limit.trigger().is_on(&path))
     }

@@ -138,7 +138,7 @@ impl Mistake {
             Cause::Design(Repair::Mutant(mutant)) => {
                 // The explanation of a rejected design says more than its mutant's summary.
                 let flaw = rejected.take_if(|one| one.is_cause).map(|one| one.text);
-                let summary = || summary(case.as_ref()?.custom.protocol, mutant);
+                let summary = || summary(case.as_ref()?.custom.model(), mutant);
                 (Lead::Planted, step, flaw.or_else(summary).unwrap_or_else(observed))
             }
             // The first difference can be a harmless step, so it is not called the mistake.

@@ -108,7 +108,7 @@ impl Cause {
     /// True if the cause is this bug of Kafka's history, which the user's rules or mutant have brought back.
     pub(crate) fn brings_back(&self, id: &str, case: &Case) -> bool {
         let Self::Design(repair) = self else { return false };
-        let own = history().bugs.iter().filter(|bug| bug.id == id && bug.protocol == case.custom.protocol);
+        let own = history().bugs.iter().filter(|bug| bug.id == id && bug.protocol == case.custom.model());
         bug_on_path(own.filter(|bug| repair.removes(bug, &case.custom)), case).is_some()
     }
 
@@ -133,7 +133,7 @@ impl Cause {
     /// harmful finding that is known to violate the property wins, then a known limit, and then any other finding.
     pub(crate) fn of_repair(repair: &Repair, case: &Case) -> Self {
         let path = case.events();
-        let triggered = || repair.findings(case.custom.protocol).filter(|finding| case.fits(finding, &path));
+        let triggered = || repair.findings(case.custom.model()).filter(|finding| case.fits(finding, &path));
         let usual = triggered().find(|finding| finding.properties.contains(&case.property_id())).map(Self::Finding);
         let limit = || Limit::fitting(case).find(|limit| limit.fix.as_ref() == Some(repair)).map(Self::Limit);
         let known = usual.or_else(limit).or_else(|| triggered().next().map(Self::Finding));
@@ -165,7 +165,7 @@ impl Cause {
 
     /// True for a Kafka bug that is not about the case's events, even if its fix stops the steps.
     pub(crate) fn is_unrelated(&self, case: &Case) -> bool {
-        let trigger = self.kafka_bug().and_then(|bug| Limits::of(case.custom.protocol)?.unrelated.get(&bug.id));
+        let trigger = self.kafka_bug().and_then(|bug| Limits::of(case.custom.model())?.unrelated.get(&bug.id));
         trigger.is_some_and(|trigger| Trigger(trigger).is_on(&case.events()))
     }
 

@@ -50,7 +50,7 @@ impl Lab<'_> {
 }
 
 fn is_about_progress(case: &Case, id: &'static str) -> bool {
-    let listed = limits::Limits::of(case.custom.protocol).and_then(|file| file.harms.get("stall"));
+    let listed = limits::Limits::of(case.custom.model()).and_then(|file| file.harms.get("stall"));
     PROGRESS_IDS.iter().any(|start| id.starts_with(start))
         || listed.into_iter().flatten().any(|name| name == case.custom.subject.property_name(id))
 }

@@ -122,7 +122,7 @@ impl Repair {
         let own = Self::rule(&rule.name, &text(&rule.value));
         let is_standard =
             kafka_and_fixed(custom).is_some_and(|all| all.iter().any(|rules| rules[&rule.name] == rule.value));
-        !is_standard && own.findings(custom.protocol).next().is_none()
+        !is_standard && own.findings(custom.model()).next().is_none()
     }
 
     /// The bugs that this change fixes, if the design is a Kafka release that has them.
@@ -131,7 +131,7 @@ impl Repair {
         if bugs.is_empty() {
             return bugs;
         }
-        let (Ok(question), Some(shipped)) = (Question::parse(custom.subject.name()), Shipped::named(custom.protocol))
+        let (Ok(question), Some(shipped)) = (Question::parse(custom.subject.name()), Shipped::named(custom.model()))
         else {
             return Vec::new();
         };
@@ -170,7 +170,7 @@ impl Repair {
 }
 
 pub(super) fn fixed_bugs(custom: &Custom) -> impl Iterator<Item = &'static Bug> {
-    history().bugs.iter().filter(|bug| bug.protocol == custom.protocol && !bug.fixed.is_empty())
+    history().bugs.iter().filter(|bug| bug.protocol == custom.model() && !bug.fixed.is_empty())
 }
 
 /// Completes "It disappears".
@@ -214,7 +214,7 @@ pub(crate) fn repaired<'a>(question: &Question, repairs: impl IntoIterator<Item 
 
 /// The rules of the latest Kafka release, and those of the fixed variant.
 fn kafka_and_fixed(custom: &Custom) -> Option<[serde_json::Value; 2]> {
-    let shipped = Shipped::named(custom.protocol)?;
+    let shipped = Shipped::named(custom.model())?;
     let variants = (shipped.variants)();
     let fixed = variants.iter().find(|variant| variant.name == shipped.fixed).expect("the fixed variant exists");
     let kafka = closest(shipped.name, &variants, KafkaRelease::latest()).unwrap_or(fixed);
@@ -234,11 +234,11 @@ impl Repair {
         let name = Name::of(custom.subject.name().split(':').next().unwrap_or_default());
         // A model can also show a finding of another model, and have its rule.
         let is_shared = |finding: &Finding| {
-            Limit::all(custom.protocol).iter().any(|limit| limit.finding.as_deref() == Some(finding.name))
+            Limit::all(custom.model()).iter().any(|limit| limit.finding.as_deref() == Some(finding.name))
         };
         let known: Vec<_> = FINDINGS
             .iter()
-            .filter(|finding| finding.protocol == custom.protocol || is_shared(finding))
+            .filter(|finding| finding.protocol == custom.model() || is_shared(finding))
             .filter_map(Repair::of)
             .collect();
         let [mut first, mut second, mut third] = [(); 3].map(|()| Vec::new());

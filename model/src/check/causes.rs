@@ -18,15 +18,11 @@ use crate::cause::{Case, Cause, Diagnosis, Lab, Limit, Repair, repaired};
 /// The own names of the model's findings, fixed bugs and known limits that `given` selects.
 pub(crate) fn bugs_of_model(given: &str, custom: &Custom) -> Vec<String> {
     if let Some(Known::Limit(limit, protocol)) = Known::named(given)
-        && protocol == custom.protocol
+        && protocol == custom.model()
     {
         return vec![limit.name()];
     }
-    Fix::named(fixes(), given)
-        .iter()
-        .filter(|fix| fix.model == custom.protocol)
-        .map(|fix| fix.name.to_owned())
-        .collect()
+    Fix::named(fixes(), given).iter().filter(|fix| fix.model == custom.model()).map(|fix| fix.name.to_owned()).collect()
 }
 
 /// Checks a name that a user has written, and returns the causes that it selects. The design need not have them.

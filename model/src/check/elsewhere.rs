@@ -14,7 +14,7 @@ impl Run {
             return Vec::new();
         }
         let breaks = |finding: &&Finding| {
-            finding.protocol == self.protocol
+            finding.protocol == self.subject.model()
                 && finding.properties.contains(&id)
                 && matches!(Presence::of(finding, release), Presence::Present(_))
         };

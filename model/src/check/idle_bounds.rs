@@ -34,7 +34,7 @@ const NEEDS: &[(&str, &str, &str)] = &[
 /// `is_users` selects the keys.
 pub(crate) fn without_effect(custom: &Custom, is_users: &dyn Fn(&str) -> bool) -> Vec<String> {
     let value_of = |key: &str| custom.bound(key).as_ref().map(text);
-    let unmet = NEEDS.iter().filter(|(model, _, needs)| *model == custom.protocol && !terms::meet(needs, &value_of));
+    let unmet = NEEDS.iter().filter(|(model, _, needs)| *model == custom.model() && !terms::meet(needs, &value_of));
     let keys = unmet.flat_map(|(_, keys, needs)| keys.split(' ').map(move |key| (key, needs.replace('|', "` or `"))));
     let set = keys.filter(|(key, _)| is_users(key) && custom.bound(key).is_some_and(|value| is_on(&value)));
     set.map(|(key, needs)| format!("The key `{key}` has no effect without `{needs}`.")).collect()

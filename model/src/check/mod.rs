@@ -101,8 +101,8 @@ pub enum CheckError {
 
 /// Checks the configurations that `options` selects against the matrix.
 pub fn check(registry: &Registry, options: &Options, watcher: &dyn Watcher) -> Result<Report, CheckError> {
-    let outcome = against(registry, options, Method::default(), &[], watcher, &|protocol| {
-        Ok(Matrix::read(&options.matrix, protocol)?.with_later_properties(protocol))
+    let outcome = against(registry, options, Method::default(), &[], watcher, &|entry| {
+        Ok(Matrix::read(&options.matrix, entry.name)?.with_later_properties(entry.model()))
     })?;
     Ok(outcome.report)
 }
@@ -115,7 +115,7 @@ pub(crate) fn against(
     method: Method<'_>,
     own: &[OwnCheck],
     watcher: &dyn Watcher,
-    matrix_of: &dyn Fn(&str) -> Result<Matrix, MatrixError>,
+    matrix_of: &dyn Fn(&Entry) -> Result<Matrix, MatrixError>,
 ) -> Result<Outcome, CheckError> {
     let start = Instant::now();
     let unfiltered = options.globs.is_empty() && own.is_empty();
@@ -234,10 +234,10 @@ fn told(
 
 fn matrices(
     registry: &Registry,
-    matrix_of: &dyn Fn(&str) -> Result<Matrix, MatrixError>,
+    matrix_of: &dyn Fn(&Entry) -> Result<Matrix, MatrixError>,
 ) -> Result<Vec<Matrix>, MatrixError> {
     let complete = |entry: &Entry| {
-        Ok(matrix_of(entry.name)?.with_later_rows(entry.name, entry.subjects.iter().map(|one| one.name())))
+        Ok(matrix_of(entry)?.with_later_rows(entry.model(), entry.subjects.iter().map(|one| one.name())))
     };
     registry.protocols.iter().map(complete).collect()
 }

@@ -36,7 +36,7 @@ pub(crate) fn has_only_faults_to_test(custom: &Custom, registry: &Registry) -> b
     let (subject, value_of) = (custom.subject.as_ref(), |key: &str| custom.bound(key).as_ref().map(text));
     let has_fault =
         |one: &dyn Subject| one.observed().is_some_and(|seen| seen.faults.iter().any(|fault| seen.has(fault)));
-    if MEMBERSHIP.iter().any(|(model, bounds)| *model == custom.protocol && terms::meet(bounds, &value_of)) {
+    if MEMBERSHIP.iter().any(|(model, bounds)| *model == custom.model() && terms::meet(bounds, &value_of)) {
         return has_fault(subject);
     }
     let name = Name::of(subject.name().split(':').next().unwrap_or_default());

@@ -14,7 +14,7 @@ use fencepost_core::engine::program;
 use fencepost_core::engine::protocol::{Tier, Walks};
 use fencepost_core::engine::state_space::StateSpace;
 use fencepost_core::registry::custom::{MAX_WALK_STEPS, Question};
-use fencepost_core::registry::{Registry, Subject, matches};
+use fencepost_core::registry::{Entry, Registry, Subject, matches};
 use fencepost_fixtures::program::Outputs;
 use fencepost_fixtures::program::ledger::Conclusion;
 use indexmap::IndexSet;
@@ -246,7 +246,7 @@ fn run(args: &Arguments, registry: &Registry) -> Result<Option<Conclusion>, CliE
         print(format!("{:#}\n", question_file::schema(registry)?))?;
         return Ok(None);
     }
-    let directory = args.matrix.clone().or_else(|| Some(checkout()?.join("model/matrix")));
+    let directory = args.matrix.clone().or_else(|| Some(checkout(registry)?.join("model/matrix")));
     let matrices =
         directory.iter().flat_map(|dir| registry.protocols.iter().map(|entry| Matrix::file(dir, entry.name)));
     let questions = args.overrides.files.iter().flat_map(|path| question_files::files_in(path).unwrap_or_default());
@@ -360,9 +360,9 @@ fn search(
 ) -> Result<(Outcome, View), CliError> {
     let Arguments { bugs, engine, verbose, .. } = args;
     let columns = bugs.columns(registry)?;
-    let matrix = |protocol: &str| match directory {
-        Some(directory) => Ok(Matrix::read(directory, protocol)?.with_later_properties(protocol)),
-        None => Ok(Matrix::embedded(protocol)),
+    let matrix = |entry: &Entry| match directory {
+        Some(directory) => Ok(Matrix::read(directory, entry.name)?.with_later_properties(entry.model())),
+        None => Ok(Matrix::embedded(entry.model())),
     };
     let search = |only_rows: bool| {
         let is_brief = args.prints_summary() && !verbose;

@@ -3,7 +3,7 @@
 //! Only the summary and the Markdown report print them. They change no verdict, so a job's exit code and its other reports do
 //! not depend on whether it runs on a terminal.
 
-use fencepost_core::registry::Registry;
+use fencepost_core::registry::{Entry, Registry};
 use indexmap::IndexSet;
 
 use super::CliError;
@@ -39,7 +39,7 @@ pub(super) fn missing(
     let latest = rows_of_latest(&view.bugs, outcome)?;
     let method = Method { engine, columns: Some(&latest).filter(|_| !view.verbose) };
     let watchdog = Watchdog::start(&options.limits, |_| {});
-    let no_matrix = |_: &str| Ok(Matrix::default());
+    let no_matrix = |_: &Entry| Ok(Matrix::default());
     let mut further = check::against(registry, &options, method, &checks, Display::start().watcher(), &no_matrix)?;
     drop(watchdog);
     further.attribute(registry, &|_, _| true);

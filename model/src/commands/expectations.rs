@@ -23,7 +23,7 @@ pub(super) fn with_causes(check: &OwnCheck, registry: &Registry, limits: &Limits
     let Ok(question) = Question::parse(subject.name()) else { return (expected, all) };
     let lab = Storyline::lab(check.story.as_ref(), registry);
     let limits = Limits { states: limits.states.or(Some(MOST_STATES)), ..limits.clone() };
-    let matrix = Matrix::embedded(check.custom.protocol);
+    let matrix = Matrix::embedded(check.custom.model());
     let row = matrix.row(check.custom.row_name()).filter(|_| check.file.is_none());
     for (index, property) in subject.properties().iter().enumerate() {
         let is_asked = expected.verdicts.get(&index).is_some_and(|verdict| verdict.is_failure());

@@ -50,7 +50,7 @@ pub(super) struct Arguments {
 impl Arguments {
     pub(super) fn run(&self, registry: &Registry) -> Result<Conclusion, CliError> {
         let Selected { named, globs } = Selected::sorted(&self.globs, registry)?;
-        let root = checkout();
+        let root = checkout(registry);
         let generated = root.as_ref().map(|root| root.join("fixtures/generated"));
         let Some(directory) = self.directory.clone().or_else(|| generated.clone()) else {
             return Err(CliError::Usage("outside a fencepost checkout, export requires --directory DIR"));

@@ -8,7 +8,6 @@ use clap::Args;
 use fencepost_core::engine::keys::text;
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::names::Name;
-use fencepost_core::registry::shipped::Shipped;
 use fencepost_core::registry::{Entry, Registry, UnknownName};
 
 use super::{CliError, print};
@@ -65,7 +64,7 @@ pub(super) fn properties(arguments: &Arguments, registry: &Registry) -> Result<u
 }
 
 pub(super) fn variants(arguments: &VariantArguments, registry: &Registry) -> Result<u8, CliError> {
-    list(&arguments.listing, registry, "Name | Kafka | Summary", &|entry| match Shipped::named(entry.name) {
+    list(&arguments.listing, registry, "Name | Kafka | Summary", &|entry| match entry.shipped {
         Some(shipped) if arguments.mutants => (shipped.mutants)()
             .into_iter()
             .map(|(name, summary)| [name, String::new(), summary.replace('\n', " ")])
@@ -96,7 +95,7 @@ pub(super) fn variants(arguments: &VariantArguments, registry: &Registry) -> Res
 
 /// Says what the fixed variant still violates in the matrix, and which of its rules have a withdrawn patch.
 fn limits_of(variant: &str, values: &serde_json::Value, entry: &Entry) -> String {
-    let mut rows = Matrix::embedded(entry.name).rows;
+    let mut rows = Matrix::embedded(entry.model()).rows;
     rows.retain(|row| row.configuration.starts_with(&format!("{}/{variant}/", entry.name)));
     let subject = with_all_properties(entry).expect("a shipped model has configurations");
     let ids = subject.properties().into_iter().map(|property| property.id);

@@ -35,6 +35,8 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use fencepost_core::engine::program;
+use fencepost_core::registry::Registry;
+use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::program::{ignore_closed_pipe, printable};
 
 use error::CliError;
@@ -52,8 +54,12 @@ fn warn(message: &str) {
     let _ = writeln!(io::stderr(), "{}: {message}", program());
 }
 
-/// The root of the fencepost checkout that contains the working directory.
-fn checkout() -> Option<PathBuf> {
+/// The root of the fencepost checkout that contains the working directory. `None` if a user's protocol has the name of a
+/// built-in one, because the checkout's files under that name are not about it.
+fn checkout(registry: &Registry) -> Option<PathBuf> {
+    if registry.protocols.iter().any(|entry| entry.shipped.is_none() && Shipped::named(entry.name).is_some()) {
+        return None;
+    }
     let package = concat!("name = \"", env!("CARGO_PKG_NAME"), "\"");
     let directory = std::env::current_dir().ok()?;
     let root = directory.ancestors().find(|root| {

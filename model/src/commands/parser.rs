@@ -6,7 +6,6 @@ use std::process::ExitCode;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use fencepost_core::engine::{OTHER_PROGRAM, program};
 use fencepost_core::registry::Registry;
-use fencepost_core::registry::shipped::Shipped;
 
 use super::reports::Reports;
 use super::{
@@ -129,7 +128,7 @@ fn grouped(command: clap::Command) -> clap::Command {
 
 /// A program without Kafka's protocols gets its own name, and no examples about them.
 fn command_for(registry: &Registry) -> clap::Command {
-    if registry.protocols.iter().any(|entry| Shipped::named(entry.name).is_some()) {
+    if registry.protocols.iter().any(|entry| entry.shipped.is_some()) {
         return command();
     }
     let started_as = std::env::args_os().next().map(std::path::PathBuf::from).unwrap_or_default();

@@ -9,8 +9,8 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use fencepost_core::engine::limits::{Cut, Limits};
-use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::Question;
+use fencepost_core::registry::{self, Registry};
 use fencepost_fixtures::program::OutputFolder;
 
 use super::overrides::Overrides;
@@ -255,7 +255,7 @@ impl<'a> Checker<'a> {
             return Err(self.cut_short(cut));
         }
         let own = self.read(draft, fix).map_err(|error| error.to_string())?;
-        let (own, matrix) = (std::slice::from_ref(&own), |protocol: &str| Ok(Matrix::embedded(protocol)));
+        let (own, matrix) = (std::slice::from_ref(&own), |entry: &registry::Entry| Ok(Matrix::embedded(entry.model())));
         let outcome = check::against(self.registry, options, Method::default(), own, &Nothing, &matrix);
         let mut outcome = outcome.map_err(|error| error.to_string())?;
         if !outcome.report.cut {

@@ -112,7 +112,7 @@ impl Scenario {
             });
         }
         let worst = played.violations.iter().min_by_key(|(index, _)| {
-            (Some(**index) != wanted, harm_rank(check.custom.protocol, properties[**index].id))
+            (Some(**index) != wanted, harm_rank(check.custom.model(), properties[**index].id))
         });
         let run = worst.map_or(&played.calm, |(_, run)| run);
         let mut scenario = Self::new(Arc::clone(subject), run.path.clone());

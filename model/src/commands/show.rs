@@ -358,7 +358,7 @@ fn violations(subject: &dyn Subject, search: &Search, registry: &Registry) -> Re
     let custom = Question::parse(name).and_then(|question| registry.customize(&question)).ok();
     let row_name = custom.as_ref().and_then(|custom| custom.equivalent.as_deref()).unwrap_or(name);
     let entry = registry.protocols.iter().find(|entry| entry.subject(row_name).is_some());
-    let row = entry.and_then(|entry| Matrix::embedded(entry.name).row(row_name).cloned());
+    let row = entry.and_then(|entry| Matrix::embedded(entry.model()).row(row_name).cloned());
     let source = match (subject.walks(), &row) {
         (Some(_), _) => "on random walks, which prove nothing about other paths",
         (None, Some(_)) => "according to the stored results",

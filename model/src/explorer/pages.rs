@@ -5,7 +5,7 @@ use std::sync::Arc;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::program;
 use fencepost_core::findings::Finding;
-use fencepost_core::registry::shipped::Shipped;
+use fencepost_core::registry::OWN_MODEL;
 use fencepost_core::registry::{Registry, RenderError, Subject};
 use fencepost_fixtures::variants::KafkaRelease;
 use minijinja::{Environment, UndefinedBehavior, Value, context};
@@ -83,7 +83,7 @@ impl<'a> Pages<'a> {
         if !complete {
             index::list_once(&mut overview, &mut bugs);
         }
-        let is_about_kafka = entries.iter().any(|entry| Shipped::named(&entry.protocol).is_some());
+        let is_about_kafka = entries.iter().any(|entry| entry.subject.model() != OWN_MODEL);
         self.render("index.html", context! { entries, releases, overview, bugs, complete, is_about_kafka })
     }
 

@@ -45,7 +45,7 @@ impl Base {
         let name = Name { mutant: None, ..own }.to_string();
         let changes = design.changed_rules.clone();
         let is_fixed_variant =
-            Shipped::named(design.protocol).is_some_and(|shipped| ["fixed", shipped.fixed].contains(&own.variant));
+            Shipped::named(design.model()).is_some_and(|shipped| ["fixed", shipped.fixed].contains(&own.variant));
         Self { has_no_mutant: name == question.base, name, changes, is_fixed_variant }
     }
 

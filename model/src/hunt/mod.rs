@@ -237,7 +237,7 @@ impl<'a> Hunt<'a> {
         };
         Ok(Self {
             base: Base::new(&question, &custom),
-            stored: Stored::all(registry, custom.protocol),
+            stored: Stored::all(registry, custom.model()),
             general: least,
             limits: Limits { interrupted: Arc::default(), ..limits.clone() },
             repairs: Repair::all(&custom),

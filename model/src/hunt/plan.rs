@@ -102,7 +102,7 @@ impl Plan {
     /// The plan for a protocol, without the keys in `pins`. `is_valid` tells if a size is valid with those.
     pub(super) fn new(custom: &Custom, pins: &[(String, String)], is_valid: &dyn Fn(&Change) -> bool) -> Self {
         let pinned: Vec<_> = pins.iter().map(|(key, _)| key.clone()).collect();
-        let mut plan = Self::stored(custom.protocol).unwrap_or_else(|| Self::of_keys(&custom.bounds));
+        let mut plan = Self::stored(custom.model()).unwrap_or_else(|| Self::of_keys(&custom.bounds));
         for pin in pins.iter().filter(|(key, _)| plan.sized_by.contains(key)) {
             for sizes in [&mut plan.sizes, &mut plan.large] {
                 if sizes.iter().any(|size| size.0.contains(pin)) {

@@ -187,7 +187,7 @@ impl Hunt<'_> {
     /// not apply removes one, and leaves the others to a search that applies it.
     fn report(&self, question: &Question, custom: &Custom, mut paths: Vec<(usize, Indices)>, fixes: &[Repair]) -> bool {
         let properties = custom.subject.properties();
-        paths.sort_by_key(|(property, _)| harm_rank(custom.protocol, properties[*property].id));
+        paths.sort_by_key(|(property, _)| harm_rank(custom.model(), properties[*property].id));
         let mut cases = paths
             .iter()
             .filter_map(|(property, path)| self.lab.case(question.clone(), *property, &custom.subject.script(path)));

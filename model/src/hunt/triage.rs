@@ -81,7 +81,7 @@ impl Entry {
         let finding = self.cause().limit().and_then(Limit::finding);
         finding.is_some_and(|finding| {
             finding.name == name
-                && !FINDINGS.iter().any(|own| own.name == name && own.protocol == self.case.custom.protocol)
+                && !FINDINGS.iter().any(|own| own.name == name && own.protocol == self.case.custom.model())
         })
     }
 
@@ -102,7 +102,7 @@ impl Entry {
     /// If a more telling violation of the cause may exist, returns the index of its property.
     pub(super) fn worse_property(&self) -> Option<usize> {
         let custom = &self.case.custom;
-        let worst = self.cause().finding().or_else(|| FINDINGS.iter().find(|one| one.protocol == custom.protocol))?;
+        let worst = self.cause().finding().or_else(|| FINDINGS.iter().find(|one| one.protocol == custom.model()))?;
         let property = custom.subject.find_property(worst.properties[0]).ok()?;
         let is_worst = property == self.case.property;
         (!(is_worst && self.case.shortest) && self.cause().repair().is_some()).then_some(property)
@@ -137,11 +137,11 @@ fn cause_named(name: &str, custom: &Custom) -> Result<String, UnknownName> {
         }
     }
     let name = Finding::named(name).map_or(name, |finding| finding.name);
-    let findings = FINDINGS.iter().filter(|finding| finding.protocol == custom.protocol);
+    let findings = FINDINGS.iter().filter(|finding| finding.protocol == custom.model());
     let repairs: Vec<_> = Repair::all(custom).into_iter().map(|repair| Cause::Design(repair).name("")).collect();
     let properties = custom.subject.properties();
     let known: Vec<_> = findings
-        .chain(Limit::all(custom.protocol).iter().filter_map(Limit::finding))
+        .chain(Limit::all(custom.model()).iter().filter_map(Limit::finding))
         .map(|finding| finding.name)
         .chain(repairs.iter().map(String::as_str))
         .chain(properties.iter().map(|property| custom.subject.property_name(property.id)))
@@ -164,7 +164,7 @@ fn harm(cause: &Cause, case: &Case) -> usize {
         Cause::Finding(finding) => finding.properties.iter().position(|own| *own == id).unwrap_or(usize::MAX - 1),
         Cause::Limit(Limit { fix: None, .. }) => 0,
         _ if cause.similar_limit(case).is_some() => usize::MAX,
-        _ => harm_rank(case.custom.protocol, id).min(usize::MAX - 1),
+        _ => harm_rank(case.custom.model(), id).min(usize::MAX - 1),
     }
 }
 
@@ -218,13 +218,13 @@ impl Found {
     /// The repair of a new cause may also remove the code that a mutant is planted in.
     pub(super) fn hides_cause(&self, repair: &Repair, custom: &Custom) -> bool {
         let parts = FINDINGS.iter().filter(|finding| finding.rule.is_some_and(|(key, _)| repair.implies(key)));
-        let fixed = repair.findings(custom.protocol).chain(parts.filter(|one| one.protocol == custom.protocol));
+        let fixed = repair.findings(custom.model()).chain(parts.filter(|one| one.protocol == custom.model()));
         let mut missing = fixed.filter(|finding| self.entry(finding.name).is_none());
-        let is_new = || repair.findings(custom.protocol).next().is_none();
+        let is_new = || repair.findings(custom.model()).next().is_none();
         let mutant = Name::of(custom.subject.name().split(':').next().unwrap_or_default()).mutant;
         let Observed { faults, .. } = custom.subject.observed().unwrap_or_default();
         let ruled_out: Vec<_> = faults.iter().filter(|fault| fault.is_ruled_out()).map(|fault| fault.event).collect();
-        let mut limits = Limit::all(custom.protocol).iter().filter(|limit| limit.fix.as_ref() == Some(repair));
+        let mut limits = Limit::all(custom.model()).iter().filter(|limit| limit.fix.as_ref() == Some(repair));
         missing.any(|finding| trigger_of(finding).is_possible_without(&ruled_out))
             || mutant.is_some_and(|mutant| self.entry(mutant).is_none()) && is_new()
             || limits

@@ -53,7 +53,7 @@ impl Outdated {
         let variant = Name::of(start.subject.name()).variant;
         let is_in_range =
             |release| self.from.is_none_or(|from| from <= release) && self.before.is_some_and(|end| release < end);
-        self.model == start.protocol
+        self.model == start.model()
             && (self.variants.iter().any(|own| own == variant) || KafkaRelease::named(variant).is_some_and(is_in_range))
     }
 }

@@ -31,7 +31,7 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
             subject.properties().into_iter().flat_map(|property| [property.id, subject.property_name(property.id)]);
         let verdicts = names.map(|name| (name.to_owned(), json!({"$ref": "#/$defs/verdict"})));
         let has_rule = |fix: &&Fix| fix.rules.iter().any(|(key, _)| custom.rules.iter().any(|rule| rule.name == *key));
-        let own = || fixes().iter().filter(|fix| fix.model == custom.protocol);
+        let own = || fixes().iter().filter(|fix| fix.model == custom.model());
         let mut rules = mapping(key_schemas(&custom.rules));
         if let Some(names) =
             name_pattern(fixes().iter().filter(has_rule).chain(own().filter(|fix| fix.planted().is_some())))
@@ -39,7 +39,7 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
             rules["patternProperties"] = json!({format!("^({names})$"): {"enum": STATES.map(|(word, _)| word)}});
         }
         let bugs = name_pattern(own()).map(|names| format!("|^({names})(:.+)?$")).unwrap_or_default();
-        let vocabulary = vocabularies().get(custom.protocol);
+        let vocabulary = vocabularies().get(custom.model());
         let bounds = if vocabulary.is_some() { "(/[^/]+)?" } else { "/[^/]+" };
         protocols.push(json!({"title": custom.protocol, "properties": {
             "configuration": {"pattern": format!("^{}/[^/]+{bounds}${bugs}", Name::of(subject.name()).protocol)},

@@ -24,7 +24,7 @@ impl Starter {
         if Name::of(&question.base).bounds == THREE_BROKER_STARTER {
             return Some(&WITH_THREE_BROKERS);
         }
-        Model::named(custom.protocol).map(|model| &model.starter)
+        Model::named(custom.model()).map(|model| &model.starter)
     }
 
     /// The comment at the top of the file of the configuration `name`.

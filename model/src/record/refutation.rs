@@ -26,7 +26,7 @@ const STALE_READ: &str = "P5-zombie";
 /// The design of `case` under the condition, or `None` if its model has no key for that setting.
 fn pinned(case: &Case, condition: &str) -> Option<String> {
     let custom = &case.custom;
-    let pins = bounds(custom.protocol, condition)?.split(':').filter(|pin| !pin.is_empty());
+    let pins = bounds(custom.model(), condition)?.split(':').filter(|pin| !pin.is_empty());
     let mut pins: Vec<_> = pins.map(str::to_owned).collect();
     // The claim is about a setting that keeps its value. `settings::exception` names the commands that bypass it.
     let changes = CHANGES.iter().filter(|(setting, ..)| condition.starts_with(setting)).map(|(_, bound, _)| *bound);

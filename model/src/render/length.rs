@@ -1,7 +1,6 @@
 //! The length of a property's shortest violation, for a text that shows a stored or a chosen path.
 
 use fencepost_core::engine::limits::Silent;
-use fencepost_core::registry::names::Name;
 use fencepost_core::registry::{Registry, Subject};
 
 use crate::cause::Lab;
@@ -20,5 +19,5 @@ pub(crate) fn shortest(subject: &dyn Subject, property: &str, registry: &Registr
         let found = subject.shortest(index, &Lab::quick(registry).limits, &Silent);
         Some(found.path.filter(|_| found.cut.is_none())?.steps())
     };
-    recorded(&Matrix::embedded(Name::of(subject.name()).protocol), subject.name(), property).or_else(searched)
+    recorded(&Matrix::embedded(subject.model()), subject.name(), property).or_else(searched)
 }

@@ -6,7 +6,6 @@ use fencepost_core::engine::program;
 use fencepost_core::findings::Finding;
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::names::Name;
-use fencepost_core::registry::shipped::Shipped;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::bug_names::{cites, is_id, normalized, traces_citing};
 use fencepost_fixtures::variants::history::history;
@@ -64,7 +63,7 @@ pub(crate) fn mentions(name: &str, registry: &Registry) -> Option<String> {
         out += &wrapped("  Related findings:", 4, findings);
     }
     for entry in &registry.protocols {
-        let mutants = Shipped::named(entry.name).map(|shipped| (shipped.mutants)()).unwrap_or_default();
+        let mutants = entry.shipped.map(|shipped| (shipped.mutants)()).unwrap_or_default();
         for (mutant, summary) in mutants.iter().filter(|(_, summary)| cites(summary, &id)) {
             out += &paragraph(&format!("The mutant {mutant} of {}: {summary}", entry.name));
             let shown = entry.subjects.iter().find(|one| Name::of(one.name()).mutant == Some(mutant));

@@ -122,7 +122,8 @@ pub(crate) fn release_of(subject: &dyn Subject) -> Option<KafkaRelease> {
         Some(Name::of(subject.name())).filter(|name| name.mutant.is_none() && !name.bounds.contains(":rule."))?;
     let version = KafkaRelease::named(name.variant).filter(|release| release.to_string() == name.variant);
     let latest = KafkaRelease::latest();
-    version.or_else(|| (variant_of_release(name.protocol, &latest.to_string()) == Some(name.variant)).then_some(latest))
+    version
+        .or_else(|| (variant_of_release(subject.model(), &latest.to_string()) == Some(name.variant)).then_some(latest))
 }
 
 /// Why no trace passes with the bug and fails with its fix, if a model has it.

@@ -72,7 +72,7 @@ pub(crate) fn tried(custom: &Custom, seen: &Observed) -> Vec<String> {
         own.peek().is_none() || own.any(|fault| seen.has(fault))
     };
     let (mut words, mut counted) = (Vec::new(), Vec::new());
-    for [_, noun, keys, others] in nouns_of(custom.protocol) {
+    for [_, noun, keys, others] in nouns_of(custom.model()) {
         let keys = keys.split(' ').filter(has_occurred).collect::<Vec<_>>();
         let names = keys.join(" ");
         let most = if *others == LAST_EPOCH { total(custom, LAST_EPOCH) } else { u64::MAX };
@@ -134,7 +134,7 @@ pub(super) fn meant_keys<'a>(custom: &'a Custom, name: &str) -> Option<Vec<&'a A
     // A report can also say "new records", but "new replicas" are a fault.
     let is_fault = faults.iter().any(|fault| stems(fault.words) == stems(name));
     let is_noun = |noun: &str| mentions(noun) || !is_fault && mentions(&format!("new {noun}"));
-    let noun = nouns_of(custom.protocol).find(|[_, noun, ..]| is_noun(&inflected(noun, false)));
+    let noun = nouns_of(custom.model()).find(|[_, noun, ..]| is_noun(&inflected(noun, false)));
     if let Some([_, _, counted, others]) = noun {
         return Some(keys_among(custom, counted).chain(keys_among(custom, others)).collect());
     }
@@ -164,7 +164,7 @@ mod tests {
     #[test]
     fn every_noun_and_every_fault_that_a_report_prints_leads_to_its_keys() {
         for custom in MODELS.iter().map(Model::name).map(general) {
-            for [_, noun, counted, others] in nouns_of(custom.protocol) {
+            for [_, noun, counted, others] in nouns_of(custom.model()) {
                 let keys: Vec<_> = keys_among(&custom, counted).chain(keys_among(&custom, others)).collect();
                 assert_eq!(keys.is_empty(), counted.is_empty() && others.is_empty(), "{}: {noun}", custom.protocol);
                 for (key, is_plural) in keys.iter().flat_map(|key| [(key, false), (key, true)]) {

@@ -74,7 +74,7 @@ pub(super) fn missing_features(
         let is_named = |word: &String| needs.mentions(word) || is_set(word);
         let is_applied = question.rules.iter().any(|(name, _)| name.eq_ignore_ascii_case(&feature.id));
         let mut words = vocabulary.features.get(&feature.id).into_iter().flatten();
-        !is_applied && (feature.without(custom.protocol).any(is_changed) || words.any(is_named))
+        !is_applied && (feature.without(custom.model()).any(is_changed) || words.any(is_named))
     };
     let warning = |Feature { id, title, since, .. }: &Feature| {
         format!("The story uses {title} ({id}), which Kafka {release} lacks. That feature came with {since}.")

@@ -88,9 +88,9 @@ impl Storyline {
         registry: &Registry,
     ) -> Result<(Self, Custom), QuestionError> {
         let base = configured(&given, Vec::new(), registry)?;
-        let Some(vocabulary) = vocabularies().get(base.protocol) else {
+        let Some(vocabulary) = vocabularies().get(base.model()) else {
             let models = vocabularies().keys().cloned().collect::<Vec<_>>().join(", ");
-            let route = if base.protocol == "classic" {
+            let route = if base.model() == "classic" {
                 "Test a client of a classic group with the scenarios of `fencepost-conformance serve --group`, and a \
                  coordinator with a written trace"
             } else {
@@ -120,7 +120,7 @@ impl Storyline {
         timing: Timing,
         registry: &Registry,
     ) -> Result<(Self, Custom), QuestionError> {
-        let (with, vocabulary) = (|bounds| configured(&given, bounds, registry), &vocabularies()[base.protocol]);
+        let (with, vocabulary) = (|bounds| configured(&given, bounds, registry), &vocabularies()[base.model()]);
         let needs = Needs { steps: &steps, base, given: &given.bounds, timing, held: None };
         let all = |count: usize| Needs { steps: &steps[..count], ..needs }.with_given();
         let (count, beyond) = match with(all(steps.len())) {

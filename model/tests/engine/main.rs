@@ -31,6 +31,7 @@ mod lean;
 mod listing;
 mod named;
 mod names;
+mod namesake;
 mod obstacles;
 mod path;
 mod program;

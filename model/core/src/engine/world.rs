@@ -155,7 +155,7 @@ pub struct World<P: Protocol> {
     /// The stop flag and the results, shared with the thread that watches the search.
     pub control: Arc<Control>,
     /// Draws a path as SVG, for Stateright's explorer.
-    pub(crate) draw: fn(&P, &Walk<P>) -> Option<String>,
+    pub draw: fn(&P, &Walk<P>) -> Option<String>,
 }
 
 impl<P: Protocol> World<P> {

@@ -6,7 +6,7 @@ use super::custom::{Question, QuestionError};
 use super::names::Name;
 use super::release::{Release, closest};
 use super::shipped::Shipped;
-use super::{GENERAL, Registry, UnknownName, matches};
+use super::{GENERAL, OWN_MODEL, Registry, UnknownName, matches};
 use crate::engine::protocol::Tier;
 use crate::findings::Finding;
 
@@ -33,7 +33,8 @@ impl Registry {
     /// The finding with this name, if its configuration is registered.
     #[must_use]
     pub fn finding(&self, name: &str) -> Option<&'static Finding> {
-        Finding::named(name).filter(|finding| self.subjects().any(|subject| subject.name() == finding.configuration))
+        let finding = Finding::named(name)?;
+        self.subjects().any(|one| one.name() == finding.configuration && one.model() != OWN_MODEL).then_some(finding)
     }
 
     /// Replaces the name of a finding by that of its configuration.
@@ -49,8 +50,8 @@ impl Registry {
         let (protocols, rules, bounds) = (parts.next().unwrap_or(""), parts.next().unwrap_or(""), parts.next());
         let (variant, mutant) = rules.split_at(rules.find('+').unwrap_or(rules.len()));
         let expanded = self.protocols.iter().filter(|entry| matches(protocols, entry.name)).filter_map(|entry| {
-            let fixed = if variant == "fixed" { Shipped::named(entry.name).map(|shipped| shipped.fixed) } else { None };
-            let variant = fixed.or_else(|| variant_of_release(entry.name, variant))?;
+            let fixed = if variant == "fixed" { entry.shipped.map(|shipped| shipped.fixed) } else { None };
+            let variant = fixed.or_else(|| variant_of_release(entry.model(), variant))?;
             Some(format!("{}/{variant}{mutant}/{}", entry.name, bounds.unwrap_or("")))
         });
         let selects = |glob: &String| self.subjects().any(|subject| matches(glob, subject.name()));
@@ -73,7 +74,7 @@ impl Registry {
         let [protocols, rules, bounds] = [(); 3].map(|()| parts.next().unwrap_or(""));
         let mut expanded = Expanded { globs: self.expand(glob), ..Expanded::default() };
         for entry in self.protocols.iter().filter(|entry| matches(protocols, entry.name)) {
-            let Some(release) = Release::of(entry.name, rules) else { continue };
+            let Some(release) = Release::of(entry.model(), rules) else { continue };
             let is_selected = |name: &&str| bounds.is_empty() || matches(bounds, name);
             let registered = entry.subjects.iter().map(|subject| (Name::of(subject.name()), subject.tier()));
             let registered = registered.filter(|(name, _)| name.variant == release.variant && name.mutant.is_none());
@@ -122,7 +123,7 @@ impl Registry {
             .into());
         };
         let names = || entry.subjects.iter().map(|subject| subject.name());
-        if Shipped::named(protocol).is_some() && names().any(|name| Name::of(name).bounds == GENERAL) {
+        if entry.shipped.is_some() && names().any(|name| Name::of(name).bounds == GENERAL) {
             return Ok(format!("{design}/{GENERAL}"));
         }
         let designs = || names().filter_map(|name| Some((name.rsplit_once('/')?.0, name)));

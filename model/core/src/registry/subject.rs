@@ -58,6 +58,9 @@ impl Property {
 pub trait Subject: Send + Sync {
     /// Returns the full name, in the form `PROTOCOL/VARIANT[+MUTANT]/BOUNDS`.
     fn name(&self) -> &str;
+    /// Returns the name that selects a built-in model's variants, matrix, findings and other data. For a user's protocol,
+    /// that is [`OWN_MODEL`](super::OWN_MODEL), even if it has a built-in one's name.
+    fn model(&self) -> &'static str;
     /// Returns the size class, which decides if `check` runs it by default.
     fn tier(&self) -> Tier;
     /// Returns a one-line description of what the bounds are chosen to test.

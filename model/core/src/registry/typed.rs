@@ -12,7 +12,7 @@ use timely::worker::Worker;
 use super::custom::{self, Custom, Question, QuestionError};
 use super::own_question::{self, Wanted};
 use super::subject::{Property, RenderError, Subject};
-use super::traces;
+use super::{OWN_MODEL, traces};
 use crate::drawing::diagram;
 use crate::engine::assertion::{FailedAssertion, within};
 use crate::engine::comparison::{Graph, graph_of};
@@ -45,31 +45,37 @@ use crate::engine::{distributed, panic_search, parity, survey, walks};
 /// The number of states that [`Subject::identity`] hashes.
 const FIRST_STATES: usize = 300;
 
-/// The searches of a protocol that need more from it than [`Exported`] promises.
+/// What the registry knows about a protocol beyond [`Exported`].
 #[derive(Clone)]
-pub(super) struct Searches<P> {
+pub(super) struct Registration<P> {
+    /// See [`Subject::model`].
+    model: &'static str,
     /// Builds the representation of states that the protocol allows.
     space: fn(&P) -> StateSpace,
     /// Searches for the runs that tell a story.
     play: Option<fn(&P, &Plot<'_>, &Limits) -> Played>,
 }
 
-impl<P> Searches<P> {
-    pub(super) const fn new(space: fn(&P) -> StateSpace) -> Self {
-        Self { space, play: None }
+impl<P: Protocol> Registration<P> {
+    pub(super) const fn own(space: fn(&P) -> StateSpace) -> Self {
+        Self { model: OWN_MODEL, space, play: None }
     }
 
-    /// For a model that has [`Protocol::VERBS`].
+    pub(super) const fn built_in(space: fn(&P) -> StateSpace) -> Self {
+        Self { model: P::NAME, space, play: None }
+    }
+
+    /// For a built-in model that has [`Protocol::VERBS`].
     pub(super) const fn with_stories(space: fn(&P) -> StateSpace) -> Self
     where
         P: Reads,
     {
-        Self { space, play: Some(survey::play) }
+        Self { model: P::NAME, space, play: Some(survey::play) }
     }
 }
 
-/// A configuration with the searches of its protocol.
-pub(super) struct Typed<P>(pub(super) Configuration<P>, pub(super) Searches<P>);
+/// A configuration with the registration of its protocol.
+pub(super) struct Typed<P>(pub(super) Configuration<P>, pub(super) Registration<P>);
 
 impl<P: Protocol> Typed<P> {
     fn world(&self) -> World<P> {
@@ -96,6 +102,10 @@ impl<P: Protocol> Typed<P> {
 impl<P: Exported> Subject for Typed<P> {
     fn name(&self) -> &str {
         &self.0.name
+    }
+
+    fn model(&self) -> &'static str {
+        self.1.model
     }
 
     fn tier(&self) -> Tier {

@@ -79,7 +79,7 @@ impl<'a> Answer<'a> {
         let mut violations: Vec<_> = others.iter().map(|verdict| violation(run, verdict)).collect();
         violations.retain(|one| one.verdict.is_violation() || run.unviolated.is_some());
         violations.sort_by_key(|Violation { verdict, .. }| {
-            (verdict.as_expected, verdict.path.is_none(), harm_rank(run.protocol, &verdict.property))
+            (verdict.as_expected, verdict.path.is_none(), harm_rank(run.subject.model(), &verdict.property))
         });
         let is_undecided = run.unviolated.is_none() || !summary.as_expected && summary.differences.is_empty();
         let problems = is_undecided.then(|| headline(run, summary)).filter(|text| !summary.differences.contains(text));

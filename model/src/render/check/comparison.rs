@@ -37,8 +37,8 @@ fn scenario(run: &Run) -> String {
 /// The variant, and then its mutant and its changed rules.
 fn design(run: &Run) -> Vec<String> {
     let name = Name::of(run.subject.name());
-    let is_fixed =
-        Shipped::named(name.protocol).is_some_and(|one| one.fixed == name.variant && !one.fixed.starts_with("kafka-"));
+    let is_fixed = Shipped::named(run.subject.model())
+        .is_some_and(|one| one.fixed == name.variant && !one.fixed.starts_with("kafka-"));
     let rules = name.bounds.split(':').filter_map(|part| part.strip_prefix("rule.")).map(str::to_owned);
     let variant = if is_fixed { "fixed" } else { name.variant };
     [variant.to_owned()].into_iter().chain(name.mutant.map(|mutant| format!("+{mutant}"))).chain(rules).collect()

@@ -32,7 +32,7 @@ impl Explained {
     /// shows its steps.
     pub(super) fn unexpected(&mut self, outcome: &Outcome, run: &Run, program: &str) -> Vec<String> {
         let mut verdicts: Vec<_> = outcome.unexpected(run).collect();
-        verdicts.sort_by_key(|verdict| (!verdict.is_summary(), harm_rank(run.protocol, &verdict.property)));
+        verdicts.sort_by_key(|verdict| (!verdict.is_summary(), harm_rank(run.subject.model(), &verdict.property)));
         let (mut texts, mut repeated) = (Vec::new(), String::new());
         for verdict in verdicts {
             let cause = run.causes.get(verdict.property.as_str()).filter(|_| !verdict.steps.is_empty());
@@ -173,7 +173,7 @@ pub(super) fn established(outcome: &Outcome, run: &Run) -> String {
 /// The run's heading. Users select a fixed variant as `fixed`, so it explains the name that the variant has of its own.
 pub(super) fn title(run: &Run) -> String {
     let variant = run.subject.name().split(['/', '+']).nth(1).unwrap_or_default();
-    let is_fixed = Shipped::named(run.protocol).is_some_and(|shipped| shipped.fixed == variant);
+    let is_fixed = Shipped::named(run.subject.model()).is_some_and(|shipped| shipped.fixed == variant);
     if is_fixed && variant != "fixed" && !variant.starts_with("kafka-") {
         format!("{} ({variant} is the fixed variant)", run.heading())
     } else {
@@ -298,7 +298,7 @@ pub(super) fn unchecked(runs: &[&Run]) -> String {
 fn adds_no_states(run: &Run, summary: &Verdict) -> bool {
     let changed = Question::parse(&summary.configuration).ok().filter(|question| !question.bounds.is_empty());
     changed.is_some_and(|question| {
-        Matrix::embedded(run.protocol).rows.iter().any(|row| {
+        Matrix::embedded(run.subject.model()).rows.iter().any(|row| {
             Name::of(&row.configuration).bounds == Name::of(&question.base).bounds
                 && (row.unique, row.generated) == (summary.unique, summary.generated)
         })

@@ -41,8 +41,9 @@ pub(super) fn rows(outcome: &Outcome) -> Option<String> {
 pub(super) fn rest(outcome: &Outcome) -> String {
     let has_rows =
         |protocol| designs().overview.values().flatten().any(|row| Name::of(&row.evidence[0]).protocol == protocol);
-    let others =
-        MODELS.iter().filter(|one| !has_rows(one.name()) && outcome.runs.iter().any(|run| run.protocol == one.name()));
+    let others = MODELS
+        .iter()
+        .filter(|one| !has_rows(one.name()) && outcome.runs.iter().any(|run| run.subject.model() == one.name()));
     let others: Vec<_> = others.map(|model| model.subject.to_owned()).collect();
     let also = if others.is_empty() { String::new() } else { wrapped("Also checked:", 2, others) };
     let is_partial = |run: &&Run| run.unviolated.as_ref().is_some_and(|rest| !rest.unchecked.is_empty());
@@ -60,7 +61,7 @@ pub(super) fn rest(outcome: &Outcome) -> String {
 /// One protocol's findings, the properties that each variant violates, and what the runs left open.
 pub(super) fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
     let fixed =
-        Shipped::named(runs[0].protocol).map(|shipped| shipped.fixed).filter(|name| !name.starts_with("kafka-"));
+        Shipped::named(runs[0].subject.model()).map(|shipped| shipped.fixed).filter(|name| !name.starts_with("kafka-"));
     let (mut violated, mut mutants) = (IndexMap::<_, BTreeSet<_>>::new(), IndexMap::new());
     for (run, verdict) in runs.iter().flat_map(|run| outcome.verdicts(run).iter().map(move |verdict| (run, verdict))) {
         match Name::of(run.subject.name()) {
@@ -77,7 +78,8 @@ pub(super) fn protocol(outcome: &Outcome, runs: &[&Run]) -> String {
     let (all, caught) = (mutants.len(), mutants.values().filter(|is_caught| **is_caught).count());
     let mutants = if all == 0 { String::new() } else { format!("; {caught} of {all} mutants fail as expected") };
     let is_shown = |run: &&Run, finding: &fencepost_core::findings::Finding| {
-        finding.shows_in(run.subject.name()) && outcome.verdicts(run).iter().any(Verdict::is_violation)
+        finding.shows_in(run.subject.model(), run.subject.name())
+            && outcome.verdicts(run).iter().any(Verdict::is_violation)
     };
     let findings = FINDINGS.iter().filter(|finding| runs.iter().any(|run| is_shown(run, finding)));
     let sampled =

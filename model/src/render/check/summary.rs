@@ -181,7 +181,9 @@ impl<'a> Summary<'a> {
                 .find(|one| !one.passes && one.commands.is_empty())
                 .map(|one| one.run.arguments().to_owned());
         }
-        let finding = FINDINGS.iter().find(|it| self.answers.iter().any(|one| it.shows_in(one.run.subject.name())));
+        let finding = FINDINGS
+            .iter()
+            .find(|it| self.answers.iter().any(|one| it.shows_in(one.run.subject.model(), one.run.subject.name())));
         let first = |Answer { run, violations, .. }: &Answer<'_>| {
             Some(format!("{} --violates {}", run.arguments(), run.property_name(&violations.first()?.verdict.property)))
         };
