@@ -394,11 +394,13 @@ seeds:
     guards: A reader of traces, batches or indexes survives libFuzzer.
     each: [reader, record_batch, index_files]
     needs: [fuzzer]
-    # The fuzzer saves new inputs in the first folder, and also starts from the examples.
+    # The fuzzer saves new inputs in the first folder, and also starts from the examples and the written traces.
     run: |
       mkdir -p fixtures/fuzz/corpus/{}
       cd fixtures/fuzz
-      cargo "+$nightly" fuzz run {} corpus/{} ../tests/examples -- -seed="$SEED" -timeout=10 \
+      examples=(../tests/examples)
+      [ {} != reader ] || examples+=(../written)
+      cargo "+$nightly" fuzz run {} corpus/{} "${examples[@]}" -- -seed="$SEED" -timeout=10 \
         -max_total_time="${FUZZ_SECONDS:-60}" -rss_limit_mb=2048
 
 # The measurements behind the manual's figures.

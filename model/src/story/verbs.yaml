@@ -1,5 +1,5 @@
 # The words of stories. Users' files contain them, so none may change its meaning. `vocabulary.rs` describes the keys.
-# Each model's `checker/verbs.rs` names its steps with these verbs, and gives the arguments in this order.
+# Each harness's `verbs.rs` names its steps with these verbs, and gives the arguments in this order.
 
 replication:
   nodes: A B C D controller
