@@ -8,5 +8,6 @@
 pub mod drawing;
 pub mod engine;
 pub mod findings;
+pub mod harness;
 pub mod protocols;
 pub mod registry;

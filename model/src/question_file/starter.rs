@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use fencepost_core::protocols::{LATEST_STARTER, THREE_BROKER_STARTER};
+use fencepost_core::harness::{LATEST_STARTER, THREE_BROKER_STARTER};
 use fencepost_core::registry::custom::{Custom, Question};
 use fencepost_core::registry::names::Name;
 use fencepost_fixtures::yaml;

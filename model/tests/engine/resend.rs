@@ -33,3 +33,47 @@ fn a_late_copy_restarts_a_cancelled_reassignment() {
     expect(&folder, check, 1, &["A late copy of a reassignment"]);
     expect(&folder, &format!("{check} --set resends=0"), 0, &[]);
 }
+
+/// The steps of the shortest counterexample to `property`, as a trace.
+fn saved_steps(question: &str, property: &str) -> String {
+    let trace = expect(&Folder::new(), &format!("show {question} --violates {property} --format yaml"), 0, &[]);
+    trace.split_once("\nsteps:").expect("a trace has steps").1.to_owned()
+}
+
+#[test]
+fn a_key_that_a_path_does_not_use_leaves_its_trace_alone() {
+    let question = "replication/proposal-kept+latest-at-once/visible-end";
+    let plain = saved_steps(question, "P4d");
+    assert!(plain.contains("list_offsets"), "only this step shows the mutant: {plain}");
+    for key in ["resends=1", "clean_starts=true", "unnoticed=B"] {
+        assert_eq!(saved_steps(&format!("{question}:{key}"), "P4d"), plain, "{key}");
+    }
+}
+
+#[test]
+fn a_saved_resend_repeats_with_an_idle_third_broker() {
+    let folder = Folder::new();
+    expect(&folder, "show replication/kafka-4.4/resent-proposal --violates P1d --format yaml >resend.yaml", 0, &[]);
+    expect(&folder, "show resend.yaml --set brokers=3", 0, &["resends its AlterPartition request"]);
+}
+
+/// The matrix has no row with `unnoticed` or `clean_starts`, and none that combines these keys.
+#[test]
+fn the_rare_keys_keep_their_state_counts() {
+    let folder = Folder::new();
+    for (keys, unique, generated) in [
+        ("writes=1,1:chosen=2:split_fetches=true", 3536, 9079),
+        ("writes=1,0:start.isr=A:fences=1:fenced=A,B:resends=2", 19867, 90352),
+        ("writes=1,1:chosen=1:crashes=0,1:unnoticed=B", 8428, 25421),
+        (
+            "writes=1,0:start.isr=A:crashes=1,0:stops=A:resends=1:split_fetches=true:clean_starts=true:settles=true",
+            5843,
+            21320,
+        ),
+    ] {
+        folder.run(&format!("check replication/kafka-4.4/general:{keys} --engine fencepost --report r.json"));
+        let report = folder.report();
+        let run = &report["verdicts"][0];
+        assert_eq!([&run["unique"], &run["generated"]], [unique, generated], "{keys}");
+    }
+}

@@ -2,13 +2,16 @@
 
 use fencepost_core::engine::protocol::{Exported as _, Protocol as _};
 use fencepost_core::engine::world::{Action, ActionOf, World, WorldState};
-use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation, Setting};
-use fencepost_core::protocols::compaction::configurations::{ORACLE, rules};
+use fencepost_core::harness::compaction::configurations::{ORACLE, rules};
+use fencepost_core::harness::compaction::export;
+use fencepost_core::protocols::compaction::Compaction;
+use fencepost_core::protocols::compaction::Setting;
+use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation};
 use fencepost_core::protocols::compaction::labels::Trail;
 use fencepost_core::protocols::compaction::message::{Msg, Timer};
 use fencepost_core::protocols::compaction::mutant::Mutant;
 use fencepost_core::protocols::compaction::recovery::Moment;
-use fencepost_core::protocols::compaction::{Compaction, export};
+use fencepost_core::protocols::shared::bugs::Bugs;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
 use stateright::Model as _;
@@ -87,7 +90,8 @@ fn a_truncated_marker_is_written_again_with_the_same_result() {
 fn a_consumer_reads_the_second_record_of_a_cleaned_batch_at_its_own_offset() {
     let pair = Timer::WritePair { first: false, second: false };
     let run = Run::new(Bounds { keys: 2, pairs: true, ..Bounds::BASE }, &[pair, VALUE, Timer::Roll, CLEAN]);
-    let read = run.state().actors.broker.read(Isolation::ReadCommitted, 0, &mut Trail::default());
+    let read =
+        run.state().actors.broker.read(&run.world.protocol.setting, Isolation::ReadCommitted, 0, &mut Trail::default());
     let Msg::Fetched { batch: Some(batch), .. } = read else { panic!("nothing was read") };
     assert_eq!(batch.keyed().map(|(offset, record)| (offset, record.key)).collect::<Vec<_>>(), [(1, 1)]);
 }
@@ -157,14 +161,14 @@ fn the_model_passes_the_traces_of_truncations_restarts_and_deleted_records() {
         else {
             panic!("{name} is not a compaction behaviour");
         };
-        assert_eq!(export::meets(&behaviour, rules(&header.variant).unwrap(), Mutant::None), Ok(true), "{name}");
+        assert_eq!(export::meets(&behaviour, rules(&header.variant).unwrap(), Bugs::default()), Ok(true), "{name}");
     }
 }
 
 #[test]
 fn a_failed_round_stops_cleaning_and_retention_until_a_restart() {
     let bounds = Bounds { map_least: 1, map_most: 1, deletes: true, crashes: true, ..Bounds::BASE };
-    let setting = Setting { rules: rules(ORACLE).unwrap(), mutant: Mutant::SegmentMustFit, bounds };
+    let setting = Setting { rules: rules(ORACLE).unwrap(), bugs: Bugs::of(&[Mutant::SegmentMustFit]), bounds };
     let (clean, restart) = (Timer::Clean { entries: 1 }, Timer::Crash { moment: Moment::Between, replays: false });
     let timers = [VALUE, TOMBSTONE, Timer::Roll, clean, restart];
     for (steps, offered) in [(3, true), (4, false), (5, true)] {

@@ -3,10 +3,11 @@
 //! The tests check the first dirty offset, the first uncleanable offset, the offset cleaned to, and the remaining
 //! records.
 
+use fencepost_core::harness::compaction::display::text as words;
+use fencepost_core::protocols::compaction::Setting;
 use fencepost_core::protocols::compaction::batch::NONE;
-use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation, Setting};
+use fencepost_core::protocols::compaction::bounds::{Bounds, Isolation};
 use fencepost_core::protocols::compaction::broker::Broker;
-use fencepost_core::protocols::compaction::display::text as words;
 use fencepost_core::protocols::compaction::labels::Trail;
 use fencepost_core::protocols::compaction::message::{Msg, Timer};
 
@@ -42,7 +43,7 @@ impl Log {
     fn reads(&self, mut from: u8) -> Vec<String> {
         let mut read = Vec::new();
         loop {
-            match self.broker.read(Isolation::ReadCommitted, from, &mut Trail::default()) {
+            match self.broker.read(&self.setting, Isolation::ReadCommitted, from, &mut Trail::default()) {
                 Msg::Fetched { batch, next, end, .. } if from < end && next > from => {
                     read.extend(batch.as_ref().map(words::batch));
                     from = next;

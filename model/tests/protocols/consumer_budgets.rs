@@ -14,7 +14,7 @@ fn stale_metadata_arrives_only_as_often_as_its_bound_allows() {
     for stale in 0..3 {
         let mut setting = base.protocol.setting;
         (setting.bounds.metadata, setting.bounds.stale) = (9, stale);
-        let world = World::new(Consumer::new(setting));
+        let world = World::new(Consumer::new("kip-320", setting));
         let mut state = world.init_states().remove(0);
         let mut take = |action| {
             let next = world.next_steps(&state).into_iter().find(|(enabled, _)| *enabled == action);

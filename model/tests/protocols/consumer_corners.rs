@@ -3,9 +3,9 @@
 
 use fencepost_core::engine::protocol::Exported;
 use fencepost_core::engine::world::World;
+use fencepost_core::harness::consumer::export::steps::{Choice, Rendering};
 use fencepost_core::protocols::consumer::Consumer;
 use fencepost_core::protocols::consumer::bounds::{Bounds, Commits, Start};
-use fencepost_core::protocols::consumer::export::steps::{Choice, Rendering};
 use fencepost_core::protocols::consumer::message::{CLUSTER, CONSUMER, Heard, Spec, Target, Timer};
 use fencepost_fixtures::trace::Trace;
 use fencepost_fixtures::trace::{Header, Origin};

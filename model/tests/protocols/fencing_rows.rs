@@ -1,12 +1,14 @@
 //! Tests that `export` writes a trace for every violation that the expected results in `model/matrix` list for fencing.
 
 use fencepost_core::engine::protocol::{Aim, Catalogue as _};
+use fencepost_core::harness::fencing::configurations::rules;
+use fencepost_core::harness::fencing::export::{ORACLE, meets};
 use fencepost_core::protocols::fencing::Fencing;
-use fencepost_core::protocols::fencing::configurations::rules;
-use fencepost_core::protocols::fencing::export::{ORACLE, meets};
 use fencepost_core::protocols::fencing::mutant::Mutant;
+use fencepost_core::protocols::shared::bugs::Bugs;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
+use strum::VariantArray as _;
 
 /// Splits a configuration's name into `VARIANT[+MUTANT]` and the bounds.
 fn parts(configuration: &str) -> (&str, &str) {
@@ -25,7 +27,7 @@ fn is_shown_elsewhere(mutant: Mutant, property: &str) -> bool {
     let fixture = corpus::find(&format!("fencing/{id}")).expect("a trace");
     let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = fixture else { return false };
     let fixed = rules(ORACLE).expect("the fixed variant");
-    [Mutant::None, mutant].map(|mutant| meets(&behaviour, fixed, mutant)) == [Ok(true), Ok(false)]
+    [Mutant::None, mutant].map(|mutant| meets(&behaviour, fixed, Bugs::of(&[mutant]))) == [Ok(true), Ok(false)]
 }
 
 #[test]
@@ -47,7 +49,9 @@ fn every_expected_violation_is_a_counterexample() {
     let mut missing = Vec::new();
     for row in &matrix.rows {
         let (rules, bounds) = parts(&row.configuration);
-        let slip = rules.split_once('+').and_then(|(_, slip)| Mutant::ALL.iter().find(|mutant| mutant.name() == slip));
+        let slip = rules
+            .split_once('+')
+            .and_then(|(_, slip)| Mutant::VARIANTS.iter().find(|mutant| mutant.to_string() == slip));
         let oracles = |property: &String| {
             matrix
                 .rows

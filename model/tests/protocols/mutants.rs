@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use fencepost_core::engine::protocol::{Catalogue, Configuration};
 use fencepost_core::protocols::{compaction, consumer, fencing, replication};
+use strum::VariantArray as _;
 
 /// Returns the mutants (planted bugs) that violate a property which holds for the same variant and bounds without the
 /// mutant. `split` returns a configuration's mutant, if any, and its remaining settings.
@@ -30,11 +31,11 @@ macro_rules! assert_detected_or_excused {
         use $module::mutant::Mutant;
         let detected = detected(|protocol: &$module::$protocol| {
             let mut setting = protocol.setting;
-            let mutant = std::mem::take(&mut setting.mutant);
-            ((mutant != Mutant::None).then(|| mutant.name()), setting)
+            let bugs = std::mem::take(&mut setting.bugs);
+            (Mutant::VARIANTS.iter().find(|mutant| bugs.has(**mutant)).map(Into::into), setting)
         });
-        for mutant in Mutant::ALL {
-            let (name, excuse) = (mutant.name(), mutant.unseen());
+        for mutant in &Mutant::VARIANTS[1..] {
+            let (name, excuse): (&str, _) = (mutant.into(), mutant.unseen());
             assert_ne!(detected.contains(name), excuse.is_some(), "{name}: {excuse:?}");
         }
     }};

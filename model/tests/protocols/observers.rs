@@ -23,8 +23,7 @@ const HISTORY: [(&str, &str); 8] = [
 /// The files and folders of the observers and the properties.
 const JUDGES: &str = "monitor history faults properties promises violations";
 /// Those that set up, schedule or describe a run. Every other file counts as a handler's.
-const NEITHER: &str =
-    "checker configurations corruptions display enabled events export labels lean outcome setting steps tests";
+const NEITHER: &str = "enabled labels setting steps words";
 
 /// Values that have a field with such a name, but no history: the bounds, an output and an election's result.
 const NAMESAKES: [&str; 4] = ["bounds", "effect", "elected", "Elected"];
@@ -215,15 +214,11 @@ fn no_observer_or_property_reads_a_mutant() {
     assert!(found.is_empty(), "{found:#?}");
 }
 
-/// A released setting has only the first of a release's bugs.
+/// A release has several bugs, and only a trace's header may single out the first.
 #[test]
-fn a_handler_of_a_model_with_several_bugs_asks_their_set() {
-    let all = ["replication", "compaction", "controller", "tiering"].into_iter().flat_map(lines);
-    let asks_one = |file: &str, line: &str| {
-        ["mutant ==", "mutant !=", "mutant {"].iter().any(|text| line.contains(text))
-            || file.starts_with("replication") && line.contains("setting.has(")
-    };
-    let found: Vec<_> = all.filter(|(file, line)| !is_among(file, NEITHER) && asks_one(file, line)).collect();
+fn a_handler_asks_the_set_of_bugs() {
+    let all = HISTORY.into_iter().flat_map(|(model, _)| lines(model));
+    let found: Vec<_> = all.filter(|(_, line)| line.contains("bugs.first")).collect();
     assert!(found.is_empty(), "{found:#?}");
 }
 

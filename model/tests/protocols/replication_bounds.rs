@@ -1,13 +1,17 @@
 //! Cases of replication that only arise outside the named bounds.
 
 use fencepost_core::engine::world::{Action, World};
+use fencepost_core::harness::replication::export::steps::Rendering;
 use fencepost_core::protocols::replication::Replication;
-use fencepost_core::protocols::replication::bounds::{Bounds, Setting, Start};
+use fencepost_core::protocols::replication::Setting;
+use fencepost_core::protocols::replication::bounds::{Bounds, Start};
 use fencepost_core::protocols::replication::broker::Broker;
 use fencepost_core::protocols::replication::controller::Controller;
-use fencepost_core::protocols::replication::export::steps::Rendering;
 use fencepost_core::protocols::replication::log::{Log, Record, UNDEFINED};
 use fencepost_core::protocols::replication::message::{Msg, Sent, Timer};
+use fencepost_core::protocols::replication::mutant::Mutant;
+use fencepost_core::protocols::replication::step::Input;
+use fencepost_core::protocols::shared::bugs::Bugs;
 use fencepost_fixtures::replication::{Acks, Operation, Setup};
 
 use crate::models::replication;
@@ -88,7 +92,8 @@ fn a_late_registration_does_not_lower_the_broker_epoch() {
     let setting = setting("kafka-4.4", Bounds::BASE);
     let mut controller = Controller::new(&setting);
     for broker_epoch in [3, 2] {
-        controller.register(&setting, B, broker_epoch, false);
+        controller
+            .step(&setting, Input::Message(B, Msg::Register { broker_epoch, lost: false, claims_clean_start: false }));
     }
     assert_eq!(controller.now.broker_epochs[1], 3);
 }
@@ -98,8 +103,8 @@ fn a_loss_is_still_reported_after_a_second_crash() {
     let setting = setting("kafka-4.4", Bounds { start: Start { records: 1, ..Bounds::BASE.start }, ..Bounds::BASE });
     let mut broker = Broker::new(&setting, B);
     for _ in 0..2 {
-        broker.time_out(&setting, B, Timer::Crash);
-        let effect = broker.time_out(&setting, B, Timer::Start { keep: 0 });
+        broker.step(&setting, B, Input::Timer(Timer::Crash));
+        let effect = broker.step(&setting, B, Input::Timer(Timer::Start { keep: 0 }));
         assert!(matches!(effect.sends[0].1, Msg::Register { lost: true, .. }));
     }
 }
@@ -110,9 +115,14 @@ fn a_hole_at_the_log_end_has_no_records_and_does_not_survive_a_restart() {
     let mut leader = Broker { log: log(&[1]), ..Broker::new(&setting, A) };
     leader.log.end_at(2);
     let sent = Sent { round: 0, epoch: 0, offset: 1, last: 0 };
-    assert!(leader.receive(&setting, A, B, Msg::Fetch { sent, broker_epoch: 1, log: log(&[1]) }).sends.is_empty());
-    leader.time_out(&setting, A, Timer::Crash);
-    leader.time_out(&setting, A, Timer::Start { keep: 2 });
+    assert!(
+        leader
+            .step(&setting, A, Input::Message(B, Msg::Fetch { sent, broker_epoch: 1, log: log(&[1]) }))
+            .sends
+            .is_empty()
+    );
+    leader.step(&setting, A, Input::Timer(Timer::Crash));
+    leader.step(&setting, A, Input::Timer(Timer::Start { keep: 2 }));
     assert_eq!(leader.log, log(&[1]));
 }
 
@@ -120,9 +130,9 @@ fn a_hole_at_the_log_end_has_no_records_and_does_not_survive_a_restart() {
 fn a_future_replica_that_ends_inside_a_batch_stops_copying() {
     let setting = setting("future-replica-marked", Bounds::BASE);
     let mut broker = Broker { log: log(&[2]), ..Broker::new(&setting, A) };
-    broker.time_out(&setting, A, Timer::AlterLogDirs);
+    broker.step(&setting, A, Input::Timer(Timer::AlterLogDirs));
     broker.future.log = log(&[1]);
-    broker.time_out(&setting, A, Timer::Copy);
+    broker.step(&setting, A, Input::Timer(Timer::Copy));
     assert_eq!((broker.log, broker.future.log), (log(&[2]), log(&[1])));
 }
 
@@ -131,6 +141,16 @@ fn a_leader_before_kip_101_knows_no_epoch() {
     let setting =
         setting("high-watermark", Bounds { start: Start { records: 1, ..Bounds::BASE.start }, ..Bounds::BASE });
     let sent = Sent { round: 0, epoch: 0, offset: 1, last: 0 };
-    let effect = Broker::new(&setting, A).receive(&setting, A, B, Msg::EpochEndRequest { sent });
+    let effect = Broker::new(&setting, A).step(&setting, A, Input::Message(B, Msg::EpochEndRequest { sent }));
     assert!(matches!(effect.sends[0].1, Msg::EpochEndReply { answer: Ok(end), .. } if end.end == UNDEFINED));
+}
+
+#[test]
+fn the_first_state_has_every_bug_of_a_release() {
+    let caches_epoch = |mutants: &[Mutant]| {
+        let setting = Setting { bugs: Bugs::of(mutants), ..setting("kafka-4.4", Bounds::BASE) };
+        Broker::new(&setting, A).epochs.latest() == 0
+    };
+    assert!(caches_epoch(&[Mutant::OneRound]));
+    assert!(!caches_epoch(&[Mutant::OneRound, Mutant::EpochNotMarked]));
 }

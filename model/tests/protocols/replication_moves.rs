@@ -1,10 +1,10 @@
 //! Step-by-step tests of future replicas and of truncation inside a batch (`docs/protocols/replication.md` 2.8, 2.10).
 
 use fencepost_core::engine::world::{Action, World, WorldState};
+use fencepost_core::harness::replication::configurations::ORACLE;
 use fencepost_core::protocols::replication::Replication;
 use fencepost_core::protocols::replication::bounds::{Bounds, Start};
 use fencepost_core::protocols::replication::broker::Broker;
-use fencepost_core::protocols::replication::configurations::ORACLE;
 use fencepost_core::protocols::replication::future_replica::Disk;
 use fencepost_core::protocols::replication::log::{Epoch, Log, Offset, Record};
 use fencepost_core::protocols::replication::message::{Election, Timer};

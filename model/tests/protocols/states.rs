@@ -22,11 +22,23 @@ fn the_same_timer_at_two_actors_leads_to_two_states() {
         assert_ne!(HASHER.hash_one(&a), HASHER.hash_one(&b), "{}", P::NAME);
     }
     let bounds = fencing::bounds::Bounds::BASE;
-    check(models::fencing(fencing::export::ORACLE, bounds), fencing::message::Timer::Heartbeat, [1, 2]);
+    check(
+        models::fencing(fencepost_core::harness::fencing::export::ORACLE, bounds),
+        fencing::message::Timer::Heartbeat,
+        [1, 2],
+    );
     let bounds = compaction::bounds::Bounds { replicas: 2, follower_cleans: true, ..compaction::bounds::Bounds::BASE };
-    check(models::compaction(compaction::configurations::ORACLE, bounds), compaction::message::Timer::Tick, [0, 1]);
+    check(
+        models::compaction(fencepost_core::harness::compaction::configurations::ORACLE, bounds),
+        compaction::message::Timer::Tick,
+        [0, 1],
+    );
     let bounds = replication::bounds::Bounds::THREE;
-    check(models::replication(replication::rules::ORACLE, bounds), replication::message::Timer::Poll, [1, 2]);
+    check(
+        models::replication(fencepost_core::harness::replication::configurations::ORACLE, bounds),
+        replication::message::Timer::Poll,
+        [1, 2],
+    );
 }
 
 fn assert_distinct_hashes<P: Protocol>(protocol: P, depth: usize) {
@@ -48,7 +60,10 @@ fn assert_distinct_hashes<P: Protocol>(protocol: P, depth: usize) {
 fn replication_states_hash_differently() {
     use replication::bounds::Bounds;
     let bounds = Bounds { chosen: 1, crashes: [1; 4], fails: [1; 4], shrinks: 1, ..Bounds::BASE };
-    assert_distinct_hashes(models::replication(replication::rules::ORACLE, bounds), 7);
+    assert_distinct_hashes(
+        models::replication(fencepost_core::harness::replication::configurations::ORACLE, bounds),
+        7,
+    );
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! Tests the models against the traces in `fixtures/written` that settled a disagreement between a model and
 //! fencepost's reference implementation.
 
-use fencepost_core::protocols::compaction::{self, mutant::Mutant};
+use fencepost_core::harness::compaction;
+use fencepost_core::protocols::shared::bugs::Bugs;
 use fencepost_core::registry::Registry;
 use fencepost_fixtures::trace::{Body, Trace};
 use fencepost_fixtures::{Document, corpus};
@@ -25,7 +26,7 @@ fn the_compaction_model_gives_kafkas_results() {
         let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else {
             panic!("{name} is not a compaction behaviour");
         };
-        assert_eq!(compaction::export::meets(&behaviour, rules, Mutant::None), Ok(true), "{name}");
+        assert_eq!(compaction::export::meets(&behaviour, rules, Bugs::default()), Ok(true), "{name}");
     }
 }
 

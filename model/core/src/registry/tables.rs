@@ -8,7 +8,7 @@ use std::rc::Rc;
 use serde_json::Value;
 
 use crate::engine::protocol::Configuration;
-use crate::protocols::shared::tunable::{Tunable, Variant};
+use crate::harness::shared::tunable::{Tunable, Variant};
 
 pub(super) struct Tables<P> {
     pub(super) variants: Vec<Variant>,

@@ -11,7 +11,7 @@ use super::setting::{Mutant, Setting};
 use crate::protocols::fencing::partitions::Partitions;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) enum Status {
+pub(crate) enum Status {
     #[default]
     Idle,
     /// It waits for a response.
@@ -26,11 +26,11 @@ pub(super) enum Status {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Consumer {
-    pub(super) index: u8,
-    pub(super) status: Status,
-    pub(super) member: Option<MemberId>,
-    pub(super) generation: Option<u8>,
-    pub(super) owned: Partitions,
+    pub(crate) index: u8,
+    pub(crate) status: Status,
+    pub(crate) member: Option<MemberId>,
+    pub(crate) generation: Option<u8>,
+    pub(crate) owned: Partitions,
     used: Used,
 }
 
@@ -48,7 +48,7 @@ struct Used {
 }
 
 impl Consumer {
-    pub(super) fn new(setting: &Setting, index: u8, group: &Coordinator) -> Self {
+    pub(crate) fn new(setting: &Setting, index: u8, group: &Coordinator) -> Self {
         let outside = Self { index, ..Self::default() };
         if index == setting.bounds.members {
             return Self { status: Status::Standalone, owned: Partitions::first(setting.bounds.partitions), ..outside };
@@ -61,7 +61,7 @@ impl Consumer {
         Self { member: Some(member), generation: Some(group.generation), owned, used, ..outside }
     }
 
-    pub(super) fn choices(&self, setting: &Setting, each: &mut dyn FnMut(Choice)) {
+    pub(crate) fn choices(&self, setting: &Setting, each: &mut dyn FnMut(Choice)) {
         let (bounds, used) = (&setting.bounds, &self.used);
         let (is_idle, owns) = (self.status == Status::Idle, !self.owned.is_empty());
         let mut offer = |enabled: bool, choice| enabled.then(|| each(choice));

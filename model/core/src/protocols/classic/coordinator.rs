@@ -12,7 +12,7 @@ use crate::protocols::fencing::partitions::Partitions;
 
 /// Kafka's `ClassicGroupState`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) enum Phase {
+pub(crate) enum Phase {
     #[default]
     Empty,
     PreparingRebalance,
@@ -21,44 +21,44 @@ pub(super) enum Phase {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Member {
-    pub(super) id: MemberId,
+pub(crate) struct Member {
+    pub(crate) id: MemberId,
     /// The owned partitions in its latest `JoinGroup` request.
-    pub(super) reported: Partitions,
+    pub(crate) reported: Partitions,
     /// True if the coordinator holds a request of the member: its join in `PreparingRebalance`, and otherwise its sync.
-    pub(super) waits: bool,
+    pub(crate) waits: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Coordinator {
-    pub(super) phase: Phase,
-    pub(super) generation: u8,
+    pub(crate) phase: Phase,
+    pub(crate) generation: u8,
     /// Sorted by id.
-    pub(super) members: SmallVec<[Member; 4]>,
+    pub(crate) members: SmallVec<[Member; 4]>,
     /// The latest assignment, without the members that were removed since. It defines the owners for the properties.
-    pub(super) assignment: Assignment,
-    pub(super) offsets: Offsets,
+    pub(crate) assignment: Assignment,
+    pub(crate) offsets: Offsets,
     session_timeouts: u8,
     rebalance_timeouts: u8,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Input {
+pub(crate) enum Input {
     Request(Request),
     Event(Event),
 }
 
 /// What the coordinator did with an input.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Effects {
-    pub(super) responses: SmallVec<[(MemberId, Response); 4]>,
+pub(crate) struct Effects {
+    pub(crate) responses: SmallVec<[(MemberId, Response); 4]>,
     /// The error, if the input is a request that the coordinator rejected at once.
-    pub(super) error: Option<Error>,
+    pub(crate) error: Option<Error>,
     /// The partitions of an offset fetch that fail with `UNSTABLE_OFFSET_COMMIT`.
-    pub(super) unstable: Partitions,
+    pub(crate) unstable: Partitions,
     /// The offsets that a fetch returns for its other partitions.
-    pub(super) offsets: [Option<u8>; MAX_PARTITIONS],
-    pub(super) labels: SmallVec<[Label; 8]>,
+    pub(crate) offsets: [Option<u8>; MAX_PARTITIONS],
+    pub(crate) labels: SmallVec<[Label; 8]>,
 }
 
 impl Effects {
@@ -70,7 +70,7 @@ impl Effects {
 }
 
 /// The requests that form the group before the first step. The partitions go to the members in turn.
-pub(super) fn formation(setting: &Setting) -> Vec<Input> {
+pub(crate) fn formation(setting: &Setting) -> Vec<Input> {
     let count = setting.bounds.members - setting.bounds.outside;
     let members: Vec<_> = (0..count).map(|consumer| MemberId::new(consumer, 0)).collect();
     let Some(&first) = members.first() else { return Vec::new() };
@@ -98,7 +98,7 @@ impl Coordinator {
         coordinator
     }
 
-    pub(super) fn has(&self, id: MemberId) -> bool {
+    pub(crate) fn has(&self, id: MemberId) -> bool {
         self.members.iter().any(|member| member.id == id)
     }
 
@@ -110,7 +110,7 @@ impl Coordinator {
         self.members.iter().map(|member| member.id).find(|other| other.consumer() == id.consumer())
     }
 
-    pub(super) fn events(&self, setting: &Setting, each: &mut dyn FnMut(Event)) {
+    pub(crate) fn events(&self, setting: &Setting, each: &mut dyn FnMut(Event)) {
         if self.session_timeouts < setting.bounds.sessions {
             // A held request counts as a heartbeat (`ClassicGroupMember#hasSatisfiedHeartbeat`).
             self.members
@@ -131,7 +131,7 @@ impl Coordinator {
     }
 
     /// The coordinator's entry point: runs the handler, and then the observer.
-    pub(super) fn handle(&mut self, setting: &Setting, input: Input) -> Effects {
+    pub(crate) fn handle(&mut self, setting: &Setting, input: Input) -> Effects {
         let owners = self.assignment;
         #[cfg(test)]
         let original = self.clone();

@@ -8,7 +8,7 @@ use crate::protocols::fencing::partitions::Partitions;
 
 pub(super) const MAX_PARTITIONS: usize = 3;
 /// The member ids that one consumer can use. Three consumers must fit into [`Members`].
-pub(super) const IDS_PER_CONSUMER: u8 = 5;
+pub(crate) const IDS_PER_CONSUMER: u8 = 5;
 
 /// A member id. A consumer gets a new one after a restart, a leave or its removal. They are shown as `a`, `a2`, `a3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -16,13 +16,13 @@ pub(crate) struct MemberId(u8);
 
 impl MemberId {
     /// The id that a consumer gets after it has used `earlier` ids.
-    pub(super) fn new(consumer: u8, earlier: u8) -> Self {
+    pub(crate) fn new(consumer: u8, earlier: u8) -> Self {
         assert!(earlier < IDS_PER_CONSUMER, "the bound on joins limits the member ids");
         Self(consumer * IDS_PER_CONSUMER + earlier)
     }
 
     /// The consumer's index. It also stands for the instance id of a static member.
-    pub(super) fn consumer(self) -> u8 {
+    pub(crate) fn consumer(self) -> u8 {
         self.0 / IDS_PER_CONSUMER
     }
 }
@@ -42,7 +42,7 @@ impl fmt::Display for MemberId {
 pub(crate) struct Members(u16);
 
 impl Members {
-    pub(super) fn iter(self) -> impl Iterator<Item = MemberId> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = MemberId> {
         (0..16).filter(move |id| self.0 >> id & 1 == 1).map(MemberId)
     }
 }
@@ -55,20 +55,20 @@ impl FromIterator<MemberId> for Members {
 
 /// The owner of each partition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Assignment(pub(super) [Option<MemberId>; MAX_PARTITIONS]);
+pub(crate) struct Assignment(pub(crate) [Option<MemberId>; MAX_PARTITIONS]);
 
 impl Assignment {
-    pub(super) fn owner(self, partition: u8) -> Option<MemberId> {
+    pub(crate) fn owner(self, partition: u8) -> Option<MemberId> {
         self.0[usize::from(partition)]
     }
 
     /// The partitions whose owner passes `test`.
-    pub(super) fn owned_by(self, test: impl Fn(MemberId) -> bool) -> Partitions {
+    pub(crate) fn owned_by(self, test: impl Fn(MemberId) -> bool) -> Partitions {
         let owned = (0..).zip(self.0).filter(|(_, owner)| owner.is_some_and(&test));
         owned.fold(Partitions::NONE, |all, (partition, _)| all | Partitions::one(partition))
     }
 
-    pub(super) fn of(self, member: MemberId) -> Partitions {
+    pub(crate) fn of(self, member: MemberId) -> Partitions {
         self.owned_by(|owner| owner == member)
     }
 }
@@ -76,22 +76,22 @@ impl Assignment {
 /// What the leader learns from its `JoinGroup` response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) struct Roster {
-    pub(super) members: Members,
+    pub(crate) members: Members,
     /// For each partition, the members that report it as owned.
-    pub(super) reporters: [Members; MAX_PARTITIONS],
+    pub(crate) reporters: [Members; MAX_PARTITIONS],
 }
 
 /// An `OffsetCommit` or `TxnOffsetCommit` request. Each transaction has its own producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) struct Commit {
     /// The offset for all of the partitions. No two commits have the same one.
-    pub(super) offset: u8,
-    pub(super) partitions: Partitions,
-    pub(super) transactional: bool,
+    pub(crate) offset: u8,
+    pub(crate) partitions: Partitions,
+    pub(crate) transactional: bool,
     /// The member id and generation in the request.
-    pub(super) identity: Option<(MemberId, u8)>,
+    pub(crate) identity: Option<(MemberId, u8)>,
     /// Ghost for `no-zombie-commit` and `new-owner-sees-commits`: the sender, even if the request does not name it.
-    pub(super) sender: Option<MemberId>,
+    pub(crate) sender: Option<MemberId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -15,21 +15,15 @@
 
 #![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
 
-mod checker;
-mod configurations;
-mod consumer;
-mod coordinator;
-#[cfg(test)]
-mod corruptions;
-mod display;
-mod events;
-mod export;
-mod labels;
-mod message;
-mod monitor;
-mod offsets;
-mod properties;
-mod setting;
+pub(crate) mod consumer;
+pub(crate) mod coordinator;
+pub(crate) mod labels;
+pub(crate) mod message;
+pub(crate) mod monitor;
+pub(crate) mod offsets;
+pub(crate) mod properties;
+pub(crate) mod setting;
+pub(crate) mod words;
 
 use std::borrow::Cow;
 
@@ -41,7 +35,7 @@ use self::coordinator::{Coordinator, Input};
 use self::message::{Msg, Timer};
 use self::setting::Setting;
 use crate::engine::events::Events;
-use crate::engine::world::to;
+use crate::engine::world::{Action, ActionOf, Envelope, to};
 
 /// The coordinator's index among the actors. Consumer `n` has the index `n + 1`.
 const COORDINATOR: u8 = 0;
@@ -49,13 +43,13 @@ const COORDINATOR: u8 = 0;
 /// The model of a classic group for one configuration.
 #[derive(Clone, Debug)]
 pub(crate) struct Classic {
-    setting: Setting,
-    nodes: Vec<Node>,
-    events: Events<Self>,
+    pub(crate) setting: Setting,
+    pub(crate) nodes: Vec<Node>,
+    pub(crate) events: Events<Self>,
 }
 
 impl Classic {
-    fn new(setting: Setting) -> Self {
+    pub(crate) fn new(setting: Setting) -> Self {
         let consumers = setting.bounds.members + u8::from(setting.bounds.standalone_commits > 0);
         Self { setting, nodes: (0..=consumers).map(|index| Node { index, setting }).collect(), events: Events::new() }
     }
@@ -63,8 +57,8 @@ impl Classic {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Node {
-    index: u8,
-    setting: Setting,
+    pub(crate) index: u8,
+    pub(crate) setting: Setting,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -122,5 +116,14 @@ impl Actor for Node {
             }
             _ => unreachable!("{timer:?} is never set at actor {}", self.index),
         }
+    }
+}
+
+/// The coordinator's input in this step, if it takes the step.
+pub(crate) fn input_of(action: &ActionOf<Classic>) -> Option<Input> {
+    match *action {
+        Action::Deliver(Envelope { msg: Msg::Request(request), .. }) => Some(Input::Request(request)),
+        Action::Timeout(_, Timer::Coordinator(event)) => Some(Input::Event(event)),
+        _ => None,
     }
 }

@@ -9,17 +9,17 @@ use super::setting::{Mutant, Setting};
 use crate::protocols::fencing::partitions::Partitions;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Offsets {
-    pub(super) committed: [Option<u8>; MAX_PARTITIONS],
+pub(crate) struct Offsets {
+    pub(crate) committed: [Option<u8>; MAX_PARTITIONS],
     /// The commits of the open transactions, in the order of the log.
-    pub(super) pending: Vec<Pending>,
+    pub(crate) pending: Vec<Pending>,
     /// Ghost for `new-owner-sees-commits`: the partitions whose current owner has fetched the offset.
-    pub(super) fetched: Partitions,
+    pub(crate) fetched: Partitions,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Pending {
-    pub(super) commit: Commit,
+pub(crate) struct Pending {
+    pub(crate) commit: Commit,
     /// The partitions for which a later record of the log has been committed.
     pub(super) superseded: Partitions,
 }
@@ -58,7 +58,7 @@ impl Offsets {
 }
 
 impl Coordinator {
-    pub(super) fn commit(&mut self, setting: &Setting, commit: Commit, effects: &mut Effects) -> Result<(), Error> {
+    pub(crate) fn commit(&mut self, setting: &Setting, commit: Commit, effects: &mut Effects) -> Result<(), Error> {
         effects.labels.push(match (self.is_from_owner(&commit), self.foreign(&commit).is_empty()) {
             (true, _) => Label::FromOwner,
             (false, true) => Label::ForUnownedPartition,
@@ -106,7 +106,7 @@ impl Coordinator {
     }
 
     /// A classic group does not check the sender of an offset fetch.
-    pub(super) fn fetch(&self, setting: &Setting, partitions: Partitions, require_stable: bool, effects: &mut Effects) {
+    pub(crate) fn fetch(&self, setting: &Setting, partitions: Partitions, require_stable: bool, effects: &mut Effects) {
         if require_stable && !setting.bugs.has(Mutant::UnstableOffsetAnswered) {
             let pending = self.offsets.pending.iter().map(|pending| pending.commit.partitions);
             effects.unstable = partitions & pending.fold(Partitions::NONE, |all, one| all | one);

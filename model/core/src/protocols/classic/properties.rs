@@ -26,7 +26,7 @@ pub(super) const ANSWERED: u32 = 1 << 11;
 pub(super) const FOLLOWED: u32 = 1 << 12;
 pub(super) const REBALANCED: u32 = 1 << 13;
 
-pub(super) const NAMES: &[(&str, &str)] = &[
+pub(crate) const NAMES: &[(&str, &str)] = &[
     ("S1", "one-owner-per-partition"),
     ("S2", "release-before-handover"),
     ("S3", "no-zombie-commit"),
@@ -43,7 +43,7 @@ pub(super) const NAMES: &[(&str, &str)] = &[
     ("S21", "rebalance-takes-effect"),
 ];
 
-pub(super) static CLAIMS: &[Claim<Classic>] = &[
+pub(crate) static CLAIMS: &[Claim<Classic>] = &[
     Claim {
         id: "S1",
         statement: "no two members of the current generation hold the same partition",
@@ -152,16 +152,16 @@ pub(super) static CLAIMS: &[Claim<Classic>] = &[
     },
 ];
 
-pub(super) fn group(state: &System) -> &Coordinator {
+pub(crate) fn group(state: &System) -> &Coordinator {
     let State::Coordinator(coordinator) = &state.actors[0] else { unreachable!("the coordinator is the first actor") };
     coordinator
 }
 
-pub(super) fn consumers(state: &System) -> impl Iterator<Item = &Consumer> {
+pub(crate) fn consumers(state: &System) -> impl Iterator<Item = &Consumer> {
     state.actors.iter().filter_map(|actor| if let State::Consumer(consumer) = actor { Some(consumer) } else { None })
 }
 
-pub(super) fn commit_in(msg: Msg) -> Option<Commit> {
+pub(crate) fn commit_in(msg: Msg) -> Option<Commit> {
     if let Msg::Request(Request::Commit(commit)) = msg { Some(commit) } else { None }
 }
 
@@ -180,7 +180,7 @@ fn current(state: &System) -> impl Iterator<Item = (MemberId, Partitions)> {
 }
 
 /// Two members of the current generation, and the partitions that both hold.
-pub(super) fn double_owners(state: &System) -> Option<(MemberId, MemberId, Partitions)> {
+pub(crate) fn double_owners(state: &System) -> Option<(MemberId, MemberId, Partitions)> {
     current(state).find_map(|(one, owned)| {
         let (other, theirs) = current(state).find(|(other, theirs)| one < *other && owned.meets(*theirs))?;
         Some((one, other, owned & theirs))
@@ -189,7 +189,7 @@ pub(super) fn double_owners(state: &System) -> Option<(MemberId, MemberId, Parti
 
 impl Coordinator {
     /// The commit's partitions that belong to a member other than its sender.
-    pub(super) fn foreign(&self, commit: &Commit) -> Partitions {
+    pub(crate) fn foreign(&self, commit: &Commit) -> Partitions {
         commit.partitions & self.assignment.owned_by(|owner| Some(owner) != commit.sender)
     }
 
@@ -220,7 +220,7 @@ fn is_tested(state: &System, property: u32) -> bool {
 }
 
 /// The commit that an input delivers, or whose transaction it ends.
-pub(super) fn commit_of(group: &Coordinator, input: Input) -> Option<Commit> {
+pub(crate) fn commit_of(group: &Coordinator, input: Input) -> Option<Commit> {
     match input {
         Input::Request(Request::Commit(commit)) => Some(commit),
         Input::Event(Event::Marker { offset, .. }) => {
@@ -231,7 +231,7 @@ pub(super) fn commit_of(group: &Coordinator, input: Input) -> Option<Commit> {
 }
 
 /// The properties about ownership that the coordinator violates in a step, one bit each.
-pub(super) fn step_violations(before: &Coordinator, input: Input, effects: &Effects, after: &Coordinator) -> u32 {
+pub(crate) fn step_violations(before: &Coordinator, input: Input, effects: &Effects, after: &Coordinator) -> u32 {
     let is_accepted = effects.error.is_none();
     if let Input::Request(Request::Sync { assignment: Some(assignment), .. }) = input {
         let is_taken = |id, reported: Partitions| reported.meets(assignment.owned_by(|owner| owner != id));

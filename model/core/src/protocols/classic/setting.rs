@@ -9,21 +9,21 @@ use crate::protocols::fencing::partitions::Topics;
 use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Setting {
-    pub(super) rules: Rules,
-    pub(super) bugs: Bugs<Mutant>,
-    pub(super) bounds: Bounds,
+pub(crate) struct Setting {
+    pub(crate) rules: Rules,
+    pub(crate) bugs: Bugs<Mutant>,
+    pub(crate) bounds: Bounds,
 }
 
 /// The client's rules. The coordinator is the same in all variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct Rules {
     /// A transactional commit carries the member id and generation (KIP-447).
-    pub(super) transaction_metadata: bool,
+    pub(crate) transaction_metadata: bool,
     /// An offset fetch fails while a transaction has a pending offset for the partition (KIP-447).
-    pub(super) stable_fetch: bool,
+    pub(crate) stable_fetch: bool,
     /// A member that learns that it has missed a generation treats its partitions as lost.
-    pub(super) gap_loses_partitions: bool,
+    pub(crate) gap_loses_partitions: bool,
 }
 
 /// A planted bug. Each comment is also its summary.
@@ -59,27 +59,27 @@ pub(crate) enum Mutant {
 /// The size of the group and the budget for each kind of event. `keys` in `configurations.rs` describes the fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Bounds {
-    pub(super) members: u8,
-    pub(super) partitions: u8,
-    pub(super) outside: u8,
-    pub(super) statics: u8,
-    pub(super) cooperative: bool,
-    pub(super) joins: u8,
-    pub(super) heartbeats: u8,
-    pub(super) commits: u8,
-    pub(super) transactions: u8,
-    pub(super) standalone_commits: u8,
-    pub(super) leader_epochs: bool,
-    pub(super) fetches: u8,
-    pub(super) leaves: u8,
-    pub(super) restarts: u8,
-    pub(super) sessions: u8,
-    pub(super) rebalances: u8,
+    pub(crate) members: u8,
+    pub(crate) partitions: u8,
+    pub(crate) outside: u8,
+    pub(crate) statics: u8,
+    pub(crate) cooperative: bool,
+    pub(crate) joins: u8,
+    pub(crate) heartbeats: u8,
+    pub(crate) commits: u8,
+    pub(crate) transactions: u8,
+    pub(crate) standalone_commits: u8,
+    pub(crate) leader_epochs: bool,
+    pub(crate) fetches: u8,
+    pub(crate) leaves: u8,
+    pub(crate) restarts: u8,
+    pub(crate) sessions: u8,
+    pub(crate) rebalances: u8,
 }
 
 impl Bounds {
     /// Two members, and no work or fault.
-    pub(super) const IDLE: Self = Self {
+    pub(crate) const IDLE: Self = Self {
         members: 2,
         partitions: 1,
         outside: 0,
@@ -98,11 +98,11 @@ impl Bounds {
         rebalances: 0,
     };
 
-    pub(super) fn is_static(&self, member: MemberId) -> bool {
+    pub(crate) fn is_static(&self, member: MemberId) -> bool {
         self.statics >> member.consumer() & 1 == 1
     }
 
-    pub(super) fn topics(&self) -> Topics {
+    pub(crate) fn topics(&self) -> Topics {
         Topics { t: self.partitions, u: 0 }
     }
 }

@@ -66,12 +66,12 @@ pub struct Batch {
     /// For an ABORT marker, the last stable offset in its index entry if that is above the offset after the marker, or 0.
     /// A lower one never ends a search too early, so it needs no state. See `abort_index.rs`.
     #[serde(default)]
-    pub(super) stable_ahead: u8,
+    pub(crate) stable_ahead: u8,
 }
 
 impl Batch {
     /// The design by which this batch's tombstones or marker expire.
-    pub(super) fn horizon_rule(&self, rules: &CompactionRules) -> HorizonRule {
+    pub(crate) fn horizon_rule(&self, rules: &CompactionRules) -> HorizonRule {
         if self.is_control() { rules.markers } else { rules.tombstones }
     }
 
@@ -139,7 +139,7 @@ impl Batch {
         self.records & !source.records == 0
     }
 
-    pub(super) fn from_image([base, head, epoch, horizon, records, due, late, stable_ahead]: [u8; 8]) -> Self {
+    pub(crate) fn from_image([base, head, epoch, horizon, records, due, late, stable_ahead]: [u8; 8]) -> Self {
         Self { base, head, epoch, horizon, records, due, late, stable_ahead }
     }
 
@@ -231,7 +231,7 @@ impl Batch {
 
     /// The offset of a data batch's last record with this key, and whether it is a tombstone.
     #[inline]
-    pub(super) fn latest(&self, key: u8) -> Option<(u8, bool)> {
+    pub(crate) fn latest(&self, key: u8) -> Option<(u8, bool)> {
         let has_key = |nibble: u8| nibble & 0b1101 == RECORD | key << 2;
         let index = u8::from(has_key(self.records >> 4));
         let nibble = self.records >> (4 * index);

@@ -71,9 +71,9 @@ pub struct Broker {
     pub pairs: SmallVec<[(u8, u8); 2]>,
     /// The producer snapshots in offset order. Those at or below the log start offset are left out, because Kafka deletes
     /// them before it loads one.
-    pub(super) snapshots: SmallVec<[Snapshot; 0]>,
+    pub(crate) snapshots: SmallVec<[Snapshot; 0]>,
     /// True if the cleaner has failed on this log since it started.
-    pub(super) has_failed: bool,
+    pub(crate) has_failed: bool,
     /// The topic settings, client state and event counters.
     pub world: World,
     /// Ghost state: the history that compaction removes from the log.
@@ -139,7 +139,7 @@ impl Broker {
         }
     }
 
-    pub(super) fn roll(&mut self, setting: &Setting) {
+    pub(crate) fn roll(&mut self, setting: &Setting) {
         self.log.roll(self.clock);
         self.world.rolls += 1;
         if setting.bounds.snapshots {
@@ -160,7 +160,7 @@ impl Broker {
         self.world.policies += 1;
     }
 
-    pub(super) fn expire_producers(&mut self, setting: &Setting, trail: &mut Trail) {
+    pub(crate) fn expire_producers(&mut self, setting: &Setting, trail: &mut Trail) {
         self.log.expire_producers(setting.bounds.expiry, self.clock);
         trail.mark(Label::Expired);
     }
@@ -183,7 +183,7 @@ impl Broker {
     }
 
     /// Becomes the leader, whose clients have these producer epochs.
-    pub(super) fn lead(&mut self, epochs: [u8; MAX_PRODUCERS], trail: &mut Trail) {
+    pub(crate) fn lead(&mut self, epochs: [u8; MAX_PRODUCERS], trail: &mut Trail) {
         trail.mark(Label::Elected);
         self.role = Role::Leader;
         self.replicated = 0;
@@ -210,7 +210,7 @@ impl Broker {
         }
     }
 
-    pub(super) fn write(&mut self, setting: &Setting, producer: u8, records: &[Record], trail: &mut Trail) {
+    pub(crate) fn write(&mut self, setting: &Setting, producer: u8, records: &[Record], trail: &mut Trail) {
         let transactional = producer != 0 && !setting.bounds.idempotent;
         let kind = if transactional { Kind::Transactional } else { Kind::Plain };
         let epoch = if producer == 0 { 0 } else { self.world.epochs[usize::from(producer - 1)] };
@@ -232,7 +232,7 @@ impl Broker {
         self.append(setting, batch, trail);
     }
 
-    pub(super) fn end_transaction(&mut self, setting: &Setting, producer: u8, commit: bool, trail: &mut Trail) {
+    pub(crate) fn end_transaction(&mut self, setting: &Setting, producer: u8, commit: bool, trail: &mut Trail) {
         let first = self.log.producer(producer).open;
         let bump = u8::from(setting.bounds.protocol == 2);
         let epoch = if first != NONE
@@ -251,7 +251,7 @@ impl Broker {
         self.append(setting, Batch::marker(self.log.end, commit, producer, epoch), trail);
     }
 
-    pub(super) fn crash(&mut self, setting: &Setting, moment: Moment, replays: bool, trail: &mut Trail) {
+    pub(crate) fn crash(&mut self, setting: &Setting, moment: Moment, replays: bool, trail: &mut Trail) {
         match (&self.round, moment) {
             (None, _) => trail.mark(Label::CrashIdle),
             (Some(round), Moment::Between) if round.is_mapped() && !round.has_group() => {
@@ -294,7 +294,7 @@ impl Broker {
     }
 
     /// Truncates the log to offset `to` (`LogManager#truncateTo`).
-    pub(super) fn truncate(&mut self, setting: &Setting, to: u8, trail: &mut Trail) {
+    pub(crate) fn truncate(&mut self, setting: &Setting, to: u8, trail: &mut Trail) {
         let clamps = self.world.compacts && to < self.log.active() || setting.rules.clamp == ClampRule::Always;
         let shrinks = self.log.batches_of(self.log.segment_of(to)).any(|batch| batch.next() > to);
         let by_file = [setting.rules.tombstones, setting.rules.markers].contains(&HorizonRule::SegmentMtime);
@@ -349,7 +349,7 @@ impl Broker {
     }
 
     /// Appends a fetched batch unchanged, including its delete horizon (`docs/protocols/compaction.md` 6.1).
-    pub(super) fn follow(&mut self, setting: &Setting, batch: Option<Batch>, high: u8, trail: &mut Trail) {
+    pub(crate) fn follow(&mut self, setting: &Setting, batch: Option<Batch>, high: u8, trail: &mut Trail) {
         if let Some(batch) = batch.filter(|batch| batch.base >= self.log.end) {
             if batch.base > self.log.end {
                 trail.mark(Label::FetchedGap);

@@ -16,7 +16,7 @@ use super::round::{self, Round};
 impl Broker {
     /// True if the cleaner skips this log, both to compact it and to delete its old segments
     /// (`LogCleanerManager#isUncleanablePartition`). Without `compact`, the log manager deletes them instead.
-    pub(super) fn is_uncleanable(&self) -> bool {
+    pub(crate) fn is_uncleanable(&self) -> bool {
         self.has_failed && self.world.compacts
     }
 
@@ -31,7 +31,7 @@ impl Broker {
         self.has_failed = false;
     }
 
-    pub(super) fn lose_checkpoint(&mut self) {
+    pub(crate) fn lose_checkpoint(&mut self) {
         self.restart_cleaner();
         self.log.checkpoint = NONE;
         self.pairs.clear();
@@ -39,19 +39,19 @@ impl Broker {
     }
 
     /// Cleans the whole log of the other partition.
-    pub(super) fn clean_other(&mut self, setting: &Setting, trail: &mut Trail) {
+    pub(crate) fn clean_other(&mut self, setting: &Setting, trail: &mut Trail) {
         if round::choose(setting, &self.log, self.clock, &mut Trail::default()).is_some() {
             trail.mark(Label::DirtierFirst);
         }
         self.world.other = 0;
     }
 
-    pub(super) fn start_round(&mut self, setting: &Setting, effect: &mut Effect) {
+    pub(crate) fn start_round(&mut self, setting: &Setting, effect: &mut Effect) {
         self.round = round::start(setting, &mut self.log, self.clock, &mut effect.trail);
         effect.round = self.round;
     }
 
-    pub(super) fn abort_round(&mut self, trail: &mut Trail) {
+    pub(crate) fn abort_round(&mut self, trail: &mut Trail) {
         if let Some(round) = self.round.take() {
             trail.mark(match (round.next == round.first, round.has_group()) {
                 (true, _) => Label::AbortedBefore,
@@ -61,7 +61,7 @@ impl Broker {
         }
     }
 
-    pub(super) fn build_map(&mut self, setting: &Setting, entries: u8, effect: &mut Effect) {
+    pub(crate) fn build_map(&mut self, setting: &Setting, entries: u8, effect: &mut Effect) {
         let Some(round) = &mut self.round else { return };
         if !round::build_map(setting, &self.log, round, entries, &mut effect.trail) {
             return self.fail_round();
@@ -130,7 +130,7 @@ impl Broker {
         self.round = Some(round);
     }
 
-    pub(super) fn finish_round(&mut self, setting: &Setting, trail: &mut Trail) {
+    pub(crate) fn finish_round(&mut self, setting: &Setting, trail: &mut Trail) {
         let Some(round) = self.round.take() else { return };
         assert!(round.cleaned_to >= round.from, "the offset map starts at the first dirty offset");
         let partial = round.cleaned_to < round.bound;

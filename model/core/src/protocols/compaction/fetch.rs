@@ -13,12 +13,12 @@ use super::message::Msg;
 impl Broker {
     /// Serves a consumer's fetch with the batch that contains `from`, or with the next batch after a gap. The response lists
     /// the aborted transactions that Kafka's search of the index finds.
-    pub(super) fn read(&self, setting: &Setting, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
+    pub fn read(&self, setting: &Setting, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
         self.read_listing(isolation, from, |batch| self.log.search_stops_before(setting, batch).is_none(), trail)
     }
 
     /// Like [`Self::read`], but the response lists every aborted transaction in the index.
-    pub(super) fn read_whole_index(&self, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
+    pub(crate) fn read_whole_index(&self, isolation: Isolation, from: u8, trail: &mut Trail) -> Msg {
         self.read_listing(isolation, from, |_| true, trail)
     }
 

@@ -12,7 +12,7 @@ impl Pass<'_> {
     }
 
     /// The batch's header as the cleaner reads it. `HorizonRenewed` misses its horizon, and so sets one in every round.
-    pub(super) fn header(&self, mut batch: Batch) -> Batch {
+    pub(crate) fn header(&self, mut batch: Batch) -> Batch {
         if self.setting.bugs.has(Mutant::HorizonRenewed) {
             batch.horizon = 0;
         }

@@ -81,7 +81,7 @@ struct Source<'a> {
 
 impl Pass<'_> {
     /// Rewrites the round's next group of segments. The log stays as it is until [`swap`].
-    pub(super) fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
+    pub(crate) fn clean(&self, tracker: &mut Tracker, trail: &mut Trail) -> Output {
         let Pass { setting, log, round, .. } = *self;
         let first = log.segment_of(round.next);
         let producers = log.producers;

@@ -49,7 +49,7 @@ impl Log {
     }
 
     /// The first batch of the producer's open transaction, if that transaction had a marker that was truncated.
-    pub(super) fn reopened(&self, producer: u8) -> Option<&Batch> {
+    pub(crate) fn reopened(&self, producer: u8) -> Option<&Batch> {
         self.batches.iter().find(|batch| batch.producer() == producer && batch.lost_marker().is_some())
     }
 
@@ -125,7 +125,7 @@ impl Log {
     }
 
     /// Removes every producer that has been idle for `expiry` ticks (`ProducerStateManager#removeExpiredProducers`).
-    pub(super) fn expire_producers(&mut self, expiry: Option<u8>, clock: u8) {
+    pub(crate) fn expire_producers(&mut self, expiry: Option<u8>, clock: u8) {
         for producer in self.producers.iter_mut().filter(|producer| producer.is_expired(expiry, clock)) {
             // Keep `undecided`: the expired producer's transaction still holds back the last stable offset until its
             // marker is replicated.
@@ -136,7 +136,7 @@ impl Log {
 
 impl Producer {
     /// A producer that is known only from an emptied marker has no timestamp, so it expires at once.
-    pub(super) fn is_expired(&self, expiry: Option<u8>, clock: u8) -> bool {
+    pub(crate) fn is_expired(&self, expiry: Option<u8>, clock: u8) -> bool {
         self.exists && self.open == NONE && expiry.is_some_and(|expiry| self.seen == 0 || clock >= self.seen + expiry)
     }
 }

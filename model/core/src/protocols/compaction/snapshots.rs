@@ -21,9 +21,9 @@ type Producers = [Producer; MAX_PRODUCERS];
 
 /// The producer state for the log below `offset`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Snapshot {
-    pub(super) offset: u8,
-    pub(super) producers: Producers,
+pub(crate) struct Snapshot {
+    pub(crate) offset: u8,
+    pub(crate) producers: Producers,
 }
 
 /// The snapshots that a reload works on, in offset order.

@@ -7,7 +7,7 @@ use super::message::Timer;
 
 /// The bounded events, in the order of [`Client::spent`].
 #[derive(Clone, Copy)]
-pub(super) enum Budget {
+pub(crate) enum Budget {
     Metadata,
     Stale,
     Elapses,
@@ -18,7 +18,7 @@ pub(super) enum Budget {
 }
 
 /// The names of the bits of [`Bounds::uncounted`].
-pub(super) const ROUTINE_BUDGETS: &[&str] = &["follows", "metadata", "elapses"];
+pub(crate) const ROUTINE_BUDGETS: &[&str] = &["follows", "metadata", "elapses"];
 
 impl Client {
     pub(super) fn spend(&mut self, budget: Budget) {

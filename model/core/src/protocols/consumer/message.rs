@@ -235,7 +235,7 @@ pub enum Timer {
 
 /// What makes an actor take a step.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Input {
+pub(crate) enum Input {
     Message(Msg),
     Timer(Timer),
 }

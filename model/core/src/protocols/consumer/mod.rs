@@ -33,7 +33,7 @@
 //! | the application seeks, commits or restarts | `KafkaConsumer` |
 //! | a broker responds | `Partition#fetchRecords`, `ReplicaManager#lastOffsetForLeaderEpoch` |
 //!
-//! Read [`message`], [`client`] and [`decisions`] first, then [`properties`]. [`configurations::scenarios`] lists the bounds, each
+//! Read [`message`], [`client`] and [`decisions`] first, then [`properties`]. `harness/consumer/configurations` lists the bounds, each
 //! with its reason.
 //!
 //! The actors are the consumer and the cluster. The cluster is one actor because a follower copies its leader's log in one step.
@@ -49,27 +49,22 @@
 
 pub mod actors;
 pub mod broker;
-mod budget;
-mod checker;
+pub(crate) mod budget;
 pub mod client;
 pub mod cluster;
-pub mod configurations;
-#[cfg(test)]
-mod corruptions;
 pub mod decisions;
-pub mod display;
-pub mod export;
+pub mod labels;
 pub mod log;
 pub mod message;
 pub mod monitor;
 pub mod next;
 pub mod properties;
-mod setting;
+pub(crate) mod setting;
+pub(crate) mod words;
 
 use std::sync::Arc;
 
 use self::actors::Actor;
-pub use self::checker::labels;
 use self::client::Effect;
 use self::cluster::Answered;
 use self::labels::Trail;
@@ -84,10 +79,10 @@ pub struct Consumer {
     /// The rules, bugs and bounds of this model.
     pub setting: Setting,
     /// The name of the variant from which the rules come.
-    variant: &'static str,
-    actors: Arc<[Actor; 2]>,
-    unconditional: bool,
-    events: Events<Self>,
+    pub(crate) variant: &'static str,
+    pub(crate) actors: Arc<[Actor; 2]>,
+    pub(crate) unconditional: bool,
+    pub(crate) events: Events<Self>,
 }
 
 /// The result of one step, by the actor that took it.

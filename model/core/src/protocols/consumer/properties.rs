@@ -33,7 +33,7 @@ const UNREAD: Condition<Consumer> = Condition::new(
     |_, state| !without(state, left::UNREAD),
 );
 
-pub(super) static CONDITIONS: &[Condition<Consumer>] = &[UNCLEAN, UNREAD];
+pub(crate) static CONDITIONS: &[Condition<Consumer>] = &[UNCLEAN, UNREAD];
 
 // The bit of a property in `WorldState::violated` is its index in `CLAIMS`.
 const FALSE_RANGE: u32 = 1 << 5;
@@ -44,13 +44,13 @@ pub(super) const POSITION: u32 = 1 << 15;
 pub(super) const PROGRESS: u32 = 1 << 16;
 
 /// The broker that sends `OFFSET_OUT_OF_RANGE` in this step.
-pub(super) fn out_of_range_from(action: &ActionOf<Consumer>) -> Option<u8> {
+pub(crate) fn out_of_range_from(action: &ActionOf<Consumer>) -> Option<u8> {
     let Action::Deliver(envelope) = action else { return None };
     let Msg::FetchReply(way, _, Fetched::Error(Refusal::OffsetOutOfRange)) = envelope.msg else { return None };
     Some(way.broker)
 }
 
-pub(super) fn step_violations(protocol: &Consumer, before: &State, action: &ActionOf<Consumer>, after: &State) -> u32 {
+pub(crate) fn step_violations(protocol: &Consumer, before: &State, action: &ActionOf<Consumer>, after: &State) -> u32 {
     judge(protocol, &before.actors, action, &after.network).bits() | false_range(protocol, before, action, after)
 }
 
@@ -196,7 +196,7 @@ fn is_stuck(state: &State) -> bool {
 }
 
 /// The descriptive name of each property.
-pub(super) const NAMES: &[(&str, &str)] = &[
+pub(crate) const NAMES: &[(&str, &str)] = &[
     ("P5-java", "validated-position-exists"),
     ("P5-told", "truncation-reported"),
     ("P5-CL", "consumed-record-kept"),

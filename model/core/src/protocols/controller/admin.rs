@@ -28,7 +28,7 @@ pub(super) fn reassigned(mut change: Change<'_>, target: Set) -> Change<'_> {
 }
 
 /// `ReplicationControlManager#cancelPartitionReassignment`.
-pub(super) fn cancelled(mut change: Change<'_>) -> Result<Change<'_>, Error> {
+pub(crate) fn cancelled(mut change: Change<'_>) -> Result<Change<'_>, Error> {
     assert!(change.old.is_reassigning(), "only a reassignment in progress is cancelled");
     // Without an original replica in the ISR, a cancellation would need an unclean election.
     if (change.old.isr - change.old.adding).is_empty() {

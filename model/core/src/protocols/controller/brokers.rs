@@ -15,21 +15,21 @@ use crate::protocols::shared::corruption;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Brokers {
-    pub(super) all: [Broker; MOST_BROKERS],
+    pub(crate) all: [Broker; MOST_BROKERS],
     /// The newest metadata that a broker can fetch.
-    pub(super) latest: Image,
-    pub(super) left: ClusterBudget,
-    pub(super) history: History,
+    pub(crate) latest: Image,
+    pub(crate) left: ClusterBudget,
+    pub(crate) history: History,
 }
 
 /// The outputs of one step of the brokers.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(super) struct Output {
+pub(crate) struct Output {
     /// The records whose producers receive an acknowledgement.
-    pub(super) acks: Set,
+    pub(crate) acks: Set,
     /// The offset in each broker's `DeleteRecords` response, if it sends one.
-    pub(super) low_watermarks: [Option<u8>; MOST_BROKERS],
-    pub(super) labels: Labels,
+    pub(crate) low_watermarks: [Option<u8>; MOST_BROKERS],
+    pub(crate) labels: Labels,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -42,51 +42,51 @@ pub(crate) enum Process {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Broker {
-    pub(super) process: Process,
+    pub(crate) process: Process,
     /// The configured log directories, including a failed one.
-    pub(super) disks: Set,
-    pub(super) log: Option<Log>,
+    pub(crate) disks: Set,
+    pub(crate) log: Option<Log>,
     /// True if the disk with the log has failed.
-    pub(super) failed: bool,
+    pub(crate) failed: bool,
     /// True while the broker has an `AssignReplicasToDirs` request to send.
     pub(super) reports_disk: bool,
-    pub(super) leader_epoch: u8,
-    pub(super) min_isr: u8,
-    pub(super) leader: Option<Leader>,
+    pub(crate) leader_epoch: u8,
+    pub(crate) min_isr: u8,
+    pub(crate) leader: Option<Leader>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Log {
     /// The records are numbered in the order in which they were written. The set includes those below `start`.
-    pub(super) records: Set,
-    pub(super) start: u8,
-    pub(super) high_watermark: u8,
-    pub(super) disk: u8,
+    pub(crate) records: Set,
+    pub(crate) start: u8,
+    pub(crate) high_watermark: u8,
+    pub(crate) disk: u8,
     /// The leader epoch of the last record. Only unclean recovery reads it, so it stays 0 without that.
-    pub(super) last_epoch: u8,
+    pub(crate) last_epoch: u8,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Leader {
-    pub(super) partition_epoch: u8,
-    pub(super) replicas: Set,
-    pub(super) isr: Set,
+    pub(crate) partition_epoch: u8,
+    pub(crate) replicas: Set,
+    pub(crate) isr: Set,
     /// The broker epoch of each unfenced replica, according to the leader's metadata.
-    pub(super) alive: [Option<u8>; MOST_BROKERS],
-    pub(super) proposal: Option<Proposal>,
+    pub(crate) alive: [Option<u8>; MOST_BROKERS],
+    pub(crate) proposal: Option<Proposal>,
     /// True if the proposal has failed, and the leader waits for metadata.
     pub(super) is_rejected: bool,
     /// The followers that have fetched the whole log, while that has records above the high watermark.
     pub(super) matched: Set,
     /// The records whose producers wait for a response.
-    pub(super) waiting: Set,
+    pub(crate) waiting: Set,
     /// The offset of a waiting `DeleteRecords` request, and the followers that have fetched since it arrived.
-    pub(super) deletion: Option<(u8, Set)>,
+    pub(crate) deletion: Option<(u8, Set)>,
 }
 
 impl Leader {
     /// The ISR that the leader has proposed, or an empty set.
-    pub(super) fn proposed(&self) -> Set {
+    pub(crate) fn proposed(&self) -> Set {
         self.proposal.map_or(Set::EMPTY, |proposal| proposal.isr)
     }
 
@@ -105,7 +105,7 @@ impl Leader {
 
 impl Broker {
     /// True if the broker runs, and has no failed disk.
-    pub(super) fn is_healthy(&self) -> bool {
+    pub(crate) fn is_healthy(&self) -> bool {
         self.process == Process::Running && !self.failed
     }
 
@@ -116,15 +116,15 @@ impl Broker {
         }
     }
 
-    pub(super) fn records(&self) -> Set {
+    pub(crate) fn records(&self) -> Set {
         self.log.map_or(Set::EMPTY, |log| log.records)
     }
 
-    pub(super) fn is_below_minimum(&self) -> bool {
+    pub(crate) fn is_below_minimum(&self) -> bool {
         self.leader.is_some_and(|leader| leader.isr.len() < self.min_isr.min(leader.replicas.len()))
     }
 
-    pub(super) fn has_waiting_writes(&self) -> bool {
+    pub(crate) fn has_waiting_writes(&self) -> bool {
         self.leader.is_some_and(|leader| !leader.waiting.is_empty())
     }
 
@@ -192,7 +192,7 @@ impl Broker {
 }
 
 impl Brokers {
-    pub(super) fn new(setting: &Setting, image: Image) -> Self {
+    pub(crate) fn new(setting: &Setting, image: Image) -> Self {
         let (bounds, records) = (&setting.bounds, Set::first(setting.bounds.records));
         let history = History::new(bounds);
         let mut brokers = Self { all: Default::default(), latest: image, left: bounds.cluster, history };
@@ -205,21 +205,21 @@ impl Brokers {
         brokers
     }
 
-    pub(super) fn broker(&self, id: u8) -> &Broker {
+    pub(crate) fn broker(&self, id: u8) -> &Broker {
         &self.all[usize::from(id)]
     }
 
-    pub(super) fn at(&mut self, id: u8) -> &mut Broker {
+    pub(crate) fn at(&mut self, id: u8) -> &mut Broker {
         &mut self.all[usize::from(id)]
     }
 
     /// Applies an update of the controller, and returns the step's labels.
-    pub(super) fn receive(&mut self, setting: &Setting, update: &Update) -> Labels {
+    pub(crate) fn receive(&mut self, setting: &Setting, update: &Update) -> Labels {
         self.step(setting, update.cause, |brokers, out| brokers.handle_update(setting, update, out))
     }
 
     /// Takes a step of a broker, and returns its labels.
-    pub(super) fn act(&mut self, setting: &Setting, step: Step) -> Labels {
+    pub(crate) fn act(&mut self, setting: &Setting, step: Step) -> Labels {
         self.step(setting, step, |brokers, out| brokers.handle_step(setting, step, out))
     }
 

@@ -8,26 +8,26 @@ use super::setting::{Mutant, Setting};
 
 /// Kafka builds every change of one request from the state before that request, which is `image`.
 #[derive(Clone, Copy)]
-pub(super) struct Change<'a> {
-    pub(super) setting: &'a Setting,
+pub(crate) struct Change<'a> {
+    pub(crate) setting: &'a Setting,
     image: &'a Image,
-    pub(super) old: &'a Partition,
+    pub(crate) old: &'a Partition,
     /// The partition with the fields that the request sets.
-    pub(super) new: Partition,
-    pub(super) preferred: bool,
+    pub(crate) new: Partition,
+    pub(crate) preferred: bool,
     /// Each caller must tell Kafka's builder that the feature is on.
     pub(super) has_elr: bool,
     /// The brokers that are unfenced once the request is handled.
     pub(super) active: Set,
     /// The brokers that may have lost records.
-    pub(super) unclean: Set,
+    pub(crate) unclean: Set,
     /// The result of an unclean recovery.
     pub(super) longest_log: Option<u8>,
 }
 
 /// The winner of an election, and where it was found.
 #[derive(Clone, Copy)]
-pub(super) enum Election {
+pub(crate) enum Election {
     FromIsr(u8),
     FromElr(u8),
     /// The leader may lack committed records.
@@ -45,7 +45,7 @@ impl Election {
 }
 
 impl<'a> Change<'a> {
-    pub(super) fn of(setting: &'a Setting, image: &'a Image, old: &'a Partition) -> Self {
+    pub(crate) fn of(setting: &'a Setting, image: &'a Image, old: &'a Partition) -> Self {
         let active = Set::first(setting.bounds.brokers).filter(|broker| !image.broker(broker).fenced);
         Self {
             setting,
@@ -61,19 +61,19 @@ impl<'a> Change<'a> {
     }
 
     /// Lets a broker that this request unfences take part in the election.
-    pub(super) fn with(mut self, broker: u8) -> Self {
+    pub(crate) fn with(mut self, broker: u8) -> Self {
         self.active = self.active | Set::one(broker);
         self
     }
 
     /// Takes a broker out of the ISR and out of the election.
-    pub(super) fn without(mut self, broker: u8) -> Self {
+    pub(crate) fn without(mut self, broker: u8) -> Self {
         (self.new.isr, self.active) = (self.new.isr - Set::one(broker), self.active - Set::one(broker));
         self
     }
 
     /// Returns the partition after the change. Its epochs rise only if something has changed.
-    pub(super) fn build(mut self, labels: &mut Labels) -> Result<Partition, Error> {
+    pub(crate) fn build(mut self, labels: &mut Labels) -> Result<Partition, Error> {
         assert!(self.new.leader == self.old.leader, "only an election changes the leader");
         // The reassignment comes first, because completing it can remove the leader and shrink the ISR.
         self.complete_reassignment(labels);
@@ -155,7 +155,7 @@ impl<'a> Change<'a> {
     }
 
     /// The minimum is never above the number of replicas (`ReplicationControlManager#getTopicEffectiveMinIsr`).
-    pub(super) fn is_below_minimum(&self) -> bool {
+    pub(crate) fn is_below_minimum(&self) -> bool {
         self.new.isr.len() < self.image.min_isr.min(self.old.replicas.set().len())
     }
 

@@ -10,7 +10,7 @@ use super::quorum::Quorum;
 use super::setting::{Bounds, Setting};
 
 /// The shutdowns that lead to the first state. The leader stops last.
-pub(super) fn prelude(setting: &Setting) -> impl Iterator<Item = Step> + use<> {
+pub(crate) fn prelude(setting: &Setting) -> impl Iterator<Item = Step> + use<> {
     let down = setting.bounds.down;
     (0..setting.bounds.brokers)
         .rev()
@@ -35,10 +35,10 @@ fn has_open_write(broker: &Broker) -> bool {
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Cluster<'a> {
-    pub(super) setting: &'a Setting,
-    pub(super) quorum: &'a Quorum,
-    pub(super) brokers: &'a Brokers,
+pub(crate) struct Cluster<'a> {
+    pub(crate) setting: &'a Setting,
+    pub(crate) quorum: &'a Quorum,
+    pub(crate) brokers: &'a Brokers,
 }
 
 impl Cluster<'_> {
@@ -51,7 +51,7 @@ impl Cluster<'_> {
     }
 
     /// The controller's leader, once it has applied its election.
-    pub(super) fn leader(&self) -> Option<(u8, &Broker)> {
+    pub(crate) fn leader(&self) -> Option<(u8, &Broker)> {
         let partition = self.partition()?;
         let broker = self.brokers.broker(partition.leader?);
         partition
@@ -60,19 +60,19 @@ impl Cluster<'_> {
     }
 
     /// The acknowledged records that no broker has, as long as the topic exists.
-    pub(super) fn destroyed(&self) -> Set {
+    pub(crate) fn destroyed(&self) -> Set {
         let stored = self.brokers.all.iter().fold(Set::EMPTY, |records, broker| records | broker.records());
         self.partition().map_or(Set::EMPTY, |_| self.brokers.history.acknowledged - stored)
     }
 
     /// The acknowledged records that a broker lacks.
-    pub(super) fn missing(&self, id: u8) -> Set {
+    pub(crate) fn missing(&self, id: u8) -> Set {
         self.brokers.history.acknowledged - self.brokers.broker(id).records()
     }
 
     /// A replica that lacks an acknowledged record, and that the controller would elect. A crashed broker must register
     /// again first, and one with a failed disk cannot serve, so those do not count.
-    pub(super) fn unsafe_candidate(&self) -> Option<u8> {
+    pub(crate) fn unsafe_candidate(&self) -> Option<u8> {
         let partition = self.partition()?;
         let named = partition.isr | partition.elr | partition.last_leader.broker().map_or(Set::EMPTY, Set::one);
         (named & partition.replicas.set()).iter().find(|id| {
@@ -83,23 +83,23 @@ impl Cluster<'_> {
     }
 
     /// The leader, if it serves a record that `DeleteRecords` has reported as deleted.
-    pub(super) fn undeleting_leader(&self) -> Option<u8> {
+    pub(crate) fn undeleting_leader(&self) -> Option<u8> {
         let (id, broker) = self.leader()?;
         let log = broker.log?;
         (log.start < self.brokers.history.deleted_below.min(log.records.len())).then_some(id)
     }
 
     /// The first response that did not match its request or its effect.
-    pub(super) fn breach(&self) -> Option<Breach> {
+    pub(crate) fn breach(&self) -> Option<Breach> {
         self.quorum.told.breach.or(self.brokers.history.breach)
     }
 
-    pub(super) fn has_wrong_replicas(&self) -> bool {
+    pub(crate) fn has_wrong_replicas(&self) -> bool {
         self.partition().is_some_and(|one| !one.is_reassigning() && one.replicas.set() != self.quorum.told.target)
     }
 
     /// True if nothing more happens unless there is another fault, restart or request.
-    pub(super) fn is_at_rest(&self) -> bool {
+    pub(crate) fn is_at_rest(&self) -> bool {
         let mut is_busy = self.brokers.latest != self.quorum.image;
         if !is_busy {
             controller_steps(self.setting, self.quorum, self.brokers, &mut |step| is_busy |= step.is_due());
@@ -117,13 +117,13 @@ impl Cluster<'_> {
     }
 
     /// The healthy replicas that are not in a serving leader's ISR.
-    pub(super) fn outside_isr(&self) -> Set {
+    pub(crate) fn outside_isr(&self) -> Set {
         let outside = |one: &Partition| (one.replicas.set() & self.healthy()) - one.isr;
         self.leader().and(self.partition()).map_or(Set::EMPTY, outside)
     }
 
     /// An accepted request that has not taken effect, although the brokers that it needs are healthy.
-    pub(super) fn unfinished_request(&self) -> Option<&'static str> {
+    pub(crate) fn unfinished_request(&self) -> Option<&'static str> {
         let (healthy, told) = (self.healthy(), self.quorum.told);
         let replicas = self.partition().map_or(Set::EMPTY, |partition| partition.replicas.set());
         let needed = if told.target.len() < told.original.len() { told.target } else { told.target - told.original };

@@ -12,11 +12,11 @@ use super::resend;
 use super::setting::{Setting, spend};
 
 /// The largest `min.insync.replicas`.
-pub(super) const MOST_MINIMUM: u8 = 3;
+pub(crate) const MOST_MINIMUM: u8 = 3;
 
 /// True if the next faults could overflow an epoch or a disk's number. Only a long walk under a budget of `any` gets that
 /// far, and then takes only the steps that are due. The lean search keeps the numbers low.
-pub(super) fn has_high_numbers(image: &Image) -> bool {
+pub(crate) fn has_high_numbers(image: &Image) -> bool {
     const HIGH_EPOCH: u8 = 100;
     const LAST_DISK: u8 = 7;
     image.partition.is_some_and(|partition| partition.partition_epoch >= HIGH_EPOCH)
@@ -25,7 +25,7 @@ pub(super) fn has_high_numbers(image: &Image) -> bool {
 
 /// The controller takes a broker's request from that broker's state, at any later time. It waits until its last update
 /// has arrived, which loses no behaviour, because a `late` broker applies that update whenever it likes.
-pub(super) fn controller_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut dyn FnMut(Step)) {
+pub(crate) fn controller_steps(setting: &Setting, quorum: &Quorum, brokers: &Brokers, each: &mut dyn FnMut(Step)) {
     if brokers.latest != quorum.image || quorum.told.exception {
         return;
     }
@@ -157,7 +157,7 @@ fn admin_steps(setting: &Setting, quorum: &Quorum, each: &mut dyn FnMut(Step)) {
 impl Quorum {
     /// Takes a step's cost from its budget, and tracks the copies in flight.
     #[deny(clippy::wildcard_enum_match_arm)]
-    pub(super) fn spend(&mut self, step: Step) {
+    pub(crate) fn spend(&mut self, step: Step) {
         let left = &mut self.left;
         spend(match step {
             Step::Stop { repairs: false, .. } => &mut left.stops,
@@ -190,7 +190,7 @@ impl Quorum {
     }
 }
 
-pub(super) fn broker_steps(setting: &Setting, brokers: &Brokers, each: &mut dyn FnMut(Step)) {
+pub(crate) fn broker_steps(setting: &Setting, brokers: &Brokers, each: &mut dyn FnMut(Step)) {
     let (bounds, left) = (&setting.bounds, brokers.left);
     let all = || (0..bounds.brokers).zip(&brokers.all);
     let running = || all().filter(|(_, broker)| broker.process == Process::Running);

@@ -22,7 +22,7 @@ pub(crate) struct Faults {
 }
 
 impl Faults {
-    pub(super) fn new(bounds: &Bounds) -> Self {
+    pub(crate) fn new(bounds: &Bounds) -> Self {
         if !bounds.lossy && bounds.cluster.disk_failures == 0 {
             return Self::default();
         }
@@ -36,7 +36,7 @@ impl Faults {
     }
 
     /// For the lean search. The losses and the minimum only decide whether the promise is exceeded, which is final.
-    pub(super) fn forget_losses_beyond_promise(&mut self) {
+    pub(crate) fn forget_losses_beyond_promise(&mut self) {
         if self.exceeds_promise {
             (self.lost, self.minimum) = (Set::EMPTY, 1);
         }
@@ -66,7 +66,7 @@ impl Faults {
 
     /// Compares the losses with the minimum, if a broker that has lost records is still `down`. The controller cannot know
     /// of a loss before that broker returns. Once it has, lowering the minimum excuses nothing.
-    pub(super) fn compare(&mut self, down: Set) {
+    pub(crate) fn compare(&mut self, down: Set) {
         if !(self.lost & down).is_empty() {
             self.exceeds_promise |= self.lost.len() >= self.minimum;
         }

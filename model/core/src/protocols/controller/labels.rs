@@ -61,7 +61,7 @@ pub(crate) enum Label {
 }
 
 /// The labels of one step.
-pub(super) type Labels = LabelSet<Label>;
+pub(crate) type Labels = LabelSet<Label>;
 
 impl Labels {
     /// Labels a step of the controller. `after` is the metadata before an exception discards the step's records.

@@ -37,7 +37,7 @@ impl Brokers {
     }
 
     /// The broker that leads in this follower's leader epoch, if it answers the follower's fetches.
-    pub(super) fn leader_of(&self, id: u8) -> Option<u8> {
+    pub(crate) fn leader_of(&self, id: u8) -> Option<u8> {
         let follower = self.broker(id);
         if !follower.is_healthy() || follower.log.is_none() || follower.leader.is_some() {
             return None;
@@ -49,7 +49,7 @@ impl Brokers {
     }
 
     /// The follower replaces its log by the leader's, and its next request tells the leader so.
-    pub(super) fn fetch(&mut self, setting: &Setting, follower: u8, out: &mut Output) {
+    pub(crate) fn fetch(&mut self, setting: &Setting, follower: u8, out: &mut Output) {
         let id = self.leader_of(follower).expect("a follower fetches only from a leader that answers");
         let (&mut theirs, leader) = self.leading(id);
         let end = theirs.records.len();

@@ -8,21 +8,21 @@ use super::resend::Request;
 /// The result of one step of the controller. A broker that is not `late` applies the image when this arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) struct Update {
-    pub(super) image: Image,
+    pub(crate) image: Image,
     /// The step, which tells a broker that this is the response to its request.
-    pub(super) cause: Step,
-    pub(super) error: Option<Error>,
+    pub(crate) cause: Step,
+    pub(crate) error: Option<Error>,
 }
 
 /// An `AlterPartition` request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) struct Proposal {
-    pub(super) leader: u8,
-    pub(super) leader_epoch: u8,
-    pub(super) partition_epoch: u8,
-    pub(super) isr: Set,
+    pub(crate) leader: u8,
+    pub(crate) leader_epoch: u8,
+    pub(crate) partition_epoch: u8,
+    pub(crate) isr: Set,
     /// The new member, with the broker epoch of its fetch request.
-    pub(super) joiner: Option<(u8, u8)>,
+    pub(crate) joiner: Option<(u8, u8)>,
 }
 
 /// The steps are in one enum, because random walks give each of its cases a weight of its own.
@@ -111,7 +111,7 @@ macro_rules! broker_step {
             | Step::FailDisk(_)
     };
 }
-pub(super) use broker_step;
+pub(crate) use broker_step;
 
 /// The pattern of every other step.
 macro_rules! controller_step {
@@ -140,7 +140,7 @@ pub(super) use controller_step;
 
 impl Step {
     /// True if the step happens sooner or later. Faults, restarts and the requests of clients and operators may not.
-    pub(super) fn is_due(self) -> bool {
+    pub(crate) fn is_due(self) -> bool {
         matches!(
             self,
             Self::AlterPartition(_)

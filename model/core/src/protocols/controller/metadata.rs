@@ -5,40 +5,40 @@ use std::ops::{BitAnd, BitOr, Sub};
 
 use serde::{Deserialize, Serialize};
 
-pub(super) const MOST_BROKERS: usize = 5;
+pub(crate) const MOST_BROKERS: usize = 5;
 
 /// A set of brokers, of one broker's disks, or of records. Each is a number below 8.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(crate) struct Set(pub(super) u8);
+pub(crate) struct Set(pub(crate) u8);
 
 impl Set {
-    pub(super) const EMPTY: Self = Self(0);
+    pub(crate) const EMPTY: Self = Self(0);
 
-    pub(super) fn one(member: u8) -> Self {
+    pub(crate) fn one(member: u8) -> Self {
         Self(1 << member)
     }
 
-    pub(super) fn first(count: u8) -> Self {
+    pub(crate) fn first(count: u8) -> Self {
         Self((1 << count) - 1)
     }
 
-    pub(super) fn has(self, member: u8) -> bool {
+    pub(crate) fn has(self, member: u8) -> bool {
         self.0 >> member & 1 == 1
     }
 
-    pub(super) fn covers(self, other: Self) -> bool {
+    pub(crate) fn covers(self, other: Self) -> bool {
         (other - self).is_empty()
     }
 
-    pub(super) fn is_empty(self) -> bool {
+    pub(crate) fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    pub(super) fn len(self) -> u8 {
+    pub(crate) fn len(self) -> u8 {
         self.0.count_ones().to_le_bytes()[0]
     }
 
-    pub(super) fn iter(self) -> impl Iterator<Item = u8> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = u8> {
         let mut rest = self.0;
         std::iter::from_fn(move || {
             let lowest = rest.trailing_zeros().to_le_bytes()[0];
@@ -47,7 +47,7 @@ impl Set {
         })
     }
 
-    pub(super) fn filter(self, keep: impl Fn(u8) -> bool) -> Self {
+    pub(crate) fn filter(self, keep: impl Fn(u8) -> bool) -> Self {
         Self(self.iter().filter(|member| keep(*member)).map(|member| 1 << member).sum())
     }
 
@@ -85,21 +85,21 @@ impl Sub for Set {
 pub(crate) struct Replicas([Option<u8>; MOST_BROKERS]);
 
 impl Replicas {
-    pub(super) fn of(brokers: impl Iterator<Item = u8>) -> Self {
+    pub(crate) fn of(brokers: impl Iterator<Item = u8>) -> Self {
         let mut list = Self::default();
         brokers.enumerate().for_each(|(place, broker)| list.0[place] = Some(broker));
         list
     }
 
-    pub(super) fn iter(self) -> impl Iterator<Item = u8> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = u8> {
         self.0.into_iter().flatten()
     }
 
-    pub(super) fn set(self) -> Set {
+    pub(crate) fn set(self) -> Set {
         Set(self.0.iter().fold(0, |set, place| set | place.map_or(0, |broker| 1 << broker)))
     }
 
-    pub(super) fn without(self, brokers: Set) -> Self {
+    pub(crate) fn without(self, brokers: Set) -> Self {
         Self::of(self.iter().filter(|broker| !brokers.has(*broker)))
     }
 }
@@ -115,7 +115,7 @@ pub(crate) enum LastLeader {
 }
 
 impl LastLeader {
-    pub(super) fn broker(self) -> Option<u8> {
+    pub(crate) fn broker(self) -> Option<u8> {
         if let Self::Broker(broker) = self { Some(broker) } else { None }
     }
 }
@@ -124,20 +124,20 @@ impl LastLeader {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[allow(clippy::struct_field_names, reason = "these are Kafka's names")]
 pub(crate) struct Partition {
-    pub(super) replicas: Replicas,
-    pub(super) adding: Set,
-    pub(super) removing: Set,
+    pub(crate) replicas: Replicas,
+    pub(crate) adding: Set,
+    pub(crate) removing: Set,
     /// Each replica's log directory, if the controller knows it.
-    pub(super) disks: [Option<u8>; MOST_BROKERS],
-    pub(super) isr: Set,
-    pub(super) elr: Set,
-    pub(super) last_leader: LastLeader,
+    pub(crate) disks: [Option<u8>; MOST_BROKERS],
+    pub(crate) isr: Set,
+    pub(crate) elr: Set,
+    pub(crate) last_leader: LastLeader,
     /// The replicas that have left the ELR after an unclean shutdown. It is empty without unclean recovery.
-    pub(super) last_known_elr: Set,
-    pub(super) leader: Option<u8>,
-    pub(super) recovering: bool,
-    pub(super) leader_epoch: u8,
-    pub(super) partition_epoch: u8,
+    pub(crate) last_known_elr: Set,
+    pub(crate) leader: Option<u8>,
+    pub(crate) recovering: bool,
+    pub(crate) leader_epoch: u8,
+    pub(crate) partition_epoch: u8,
 }
 
 /// A state has up to three of these, and whole words are much faster to hash than their fields.
@@ -169,11 +169,11 @@ impl Hash for Partition {
 }
 
 impl Partition {
-    pub(super) fn is_reassigning(&self) -> bool {
+    pub(crate) fn is_reassigning(&self) -> bool {
         !(self.adding | self.removing).is_empty()
     }
 
-    pub(super) fn disk(&self, broker: u8) -> Option<u8> {
+    pub(crate) fn disk(&self, broker: u8) -> Option<u8> {
         self.disks[usize::from(broker)]
     }
 
@@ -186,15 +186,15 @@ impl Partition {
 /// Kafka's `BrokerRegistration`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) struct Registration {
-    pub(super) epoch: u8,
-    pub(super) fenced: bool,
+    pub(crate) epoch: u8,
+    pub(crate) fenced: bool,
     /// The log directories that are online.
-    pub(super) disks: Set,
+    pub(crate) disks: Set,
 }
 
 impl Registration {
     /// A replica whose directory is unknown counts as online.
-    pub(super) fn is_online(self, disk: Option<u8>) -> bool {
+    pub(crate) fn is_online(self, disk: Option<u8>) -> bool {
         disk.is_none_or(|disk| self.disks.has(disk))
     }
 
@@ -207,23 +207,23 @@ impl Registration {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) struct Image {
     /// `None` once the topic is deleted.
-    pub(super) partition: Option<Partition>,
-    pub(super) brokers: [Registration; MOST_BROKERS],
+    pub(crate) partition: Option<Partition>,
+    pub(crate) brokers: [Registration; MOST_BROKERS],
     /// The topic's `min.insync.replicas`.
-    pub(super) min_isr: u8,
+    pub(crate) min_isr: u8,
     /// The feature `eligible.leader.replicas.version`.
-    pub(super) elr: bool,
+    pub(crate) elr: bool,
     /// Flips with each step of the controller that changes nothing else, so that every update differs from the one before.
-    pub(super) turn: bool,
+    pub(crate) turn: bool,
 }
 
 impl Image {
-    pub(super) fn broker(&self, broker: u8) -> Registration {
+    pub(crate) fn broker(&self, broker: u8) -> Registration {
         self.brokers[usize::from(broker)]
     }
 
     /// True if the broker's replica is assigned to a directory that has failed, or that the broker no longer has.
-    pub(super) fn is_on_offline_disk(&self, broker: u8) -> bool {
+    pub(crate) fn is_on_offline_disk(&self, broker: u8) -> bool {
         self.partition.as_ref().is_some_and(|partition| !self.broker(broker).is_online(partition.disk(broker)))
     }
 }

@@ -17,31 +17,22 @@
 #![allow(clippy::trivially_copy_pass_by_ref, reason = "a signature should not change with the size of a state")]
 
 mod admin;
-mod brokers;
-mod change;
-mod checker;
-mod cluster;
-mod configurations;
-#[cfg(test)]
-mod corruptions;
-mod display;
-mod enabled;
-mod events;
-mod export;
-mod faults;
+pub(crate) mod brokers;
+pub(crate) mod change;
+pub(crate) mod cluster;
+pub(crate) mod enabled;
+pub(crate) mod faults;
 mod fixes;
-mod labels;
+pub(crate) mod labels;
 mod leading;
-mod lean;
-mod message;
-mod metadata;
-mod monitor;
-mod outcome;
-mod properties;
-mod quorum;
-mod requests;
-mod resend;
-mod setting;
+pub(crate) mod message;
+pub(crate) mod metadata;
+pub(crate) mod monitor;
+pub(crate) mod properties;
+pub(crate) mod quorum;
+pub(crate) mod requests;
+pub(crate) mod resend;
+pub(crate) mod setting;
 
 use std::borrow::Cow;
 
@@ -57,20 +48,20 @@ use crate::engine::events::Events;
 use crate::engine::world::{index_of, to};
 
 /// The actors' indices.
-const QUORUM: u8 = 0;
-const BROKERS: u8 = 1;
+pub(crate) const QUORUM: u8 = 0;
+pub(crate) const BROKERS: u8 = 1;
 
 /// The model of the controller for one configuration.
 #[derive(Clone, Debug)]
 pub(crate) struct Controller {
-    setting: Setting,
-    nodes: [Node; 2],
-    events: Events<Self>,
-    is_unconditional: bool,
+    pub(crate) setting: Setting,
+    pub(crate) nodes: [Node; 2],
+    pub(crate) events: Events<Self>,
+    pub(crate) is_unconditional: bool,
 }
 
 impl Controller {
-    fn new(setting: Setting) -> Self {
+    pub(crate) fn new(setting: Setting) -> Self {
         Self { setting, nodes: [Node(setting); 2], events: Events::new(), is_unconditional: false }
     }
 }

@@ -17,22 +17,22 @@ use super::setting::Bounds;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Told {
     /// The replicas that the operator expects once no reassignment is in progress, for `reassignment-ends-as-requested`.
-    pub(super) target: Set,
+    pub(crate) target: Set,
     /// The replicas that a cancellation restores.
-    pub(super) original: Set,
+    pub(crate) original: Set,
     /// For `no-controller-exception`.
-    pub(super) exception: bool,
-    pub(super) breach: Option<Breach>,
+    pub(crate) exception: bool,
+    pub(crate) breach: Option<Breach>,
 }
 
 /// What the brokers' responses have said, and which faults have occurred.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct History {
-    pub(super) acknowledged: Set,
+    pub(crate) acknowledged: Set,
     /// The highest offset in a `DeleteRecords` response.
-    pub(super) deleted_below: u8,
-    pub(super) faults: Faults,
-    pub(super) breach: Option<Breach>,
+    pub(crate) deleted_below: u8,
+    pub(crate) faults: Faults,
+    pub(crate) breach: Option<Breach>,
 }
 
 /// A violation of `responses-match-effects`. Most cases name what differs from the request, and a number is a broker.
@@ -53,13 +53,13 @@ pub(crate) enum Breach {
 }
 
 impl Told {
-    pub(super) fn new(replicas: Set) -> Self {
+    pub(crate) fn new(replicas: Set) -> Self {
         Self { target: replicas, original: replicas, exception: false, breach: None }
     }
 }
 
 impl History {
-    pub(super) fn new(bounds: &Bounds) -> Self {
+    pub(crate) fn new(bounds: &Bounds) -> Self {
         Self { acknowledged: Set::first(bounds.records), faults: Faults::new(bounds), ..Self::default() }
     }
 }

@@ -10,7 +10,7 @@ use crate::engine::world::{World, WorldState};
 
 type System = WorldState<Controller>;
 
-pub(super) const NAMES: &[(&str, &str)] = &[
+pub(crate) const NAMES: &[(&str, &str)] = &[
     ("C1", "leader-has-acked"),
     ("C2", "electable-has-acked"),
     ("C3", "deleted-stays-deleted"),
@@ -35,11 +35,11 @@ static CONDITIONS_WITH_SURVIVAL: &[Condition<Controller>] = &[beyond_promise(&["
 
 /// `acked-records-survive` is checked only if the bounds ask for it. It stays last, so that a property has the same index in
 /// all bounds.
-pub(super) fn claims(bounds: &Bounds) -> &'static [Claim<Controller>] {
+pub(crate) fn claims(bounds: &Bounds) -> &'static [Claim<Controller>] {
     if bounds.acked_records_survive { CLAIMS } else { &CLAIMS[..CLAIMS.len() - 1] }
 }
 
-pub(super) fn conditions(bounds: &Bounds) -> &'static [Condition<Controller>] {
+pub(crate) fn conditions(bounds: &Bounds) -> &'static [Condition<Controller>] {
     if bounds.acked_records_survive { CONDITIONS_WITH_SURVIVAL } else { CONDITIONS }
 }
 
@@ -165,7 +165,7 @@ static CLAIMS: &[Claim<Controller>] = &[
     },
 ];
 
-pub(super) fn cluster<'a>(model: &'a Controller, state: &'a System) -> Cluster<'a> {
+pub(crate) fn cluster<'a>(model: &'a Controller, state: &'a System) -> Cluster<'a> {
     Cluster { setting: &model.setting, quorum: &state.actors.0, brokers: &state.actors.1 }
 }
 

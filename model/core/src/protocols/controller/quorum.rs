@@ -16,18 +16,18 @@ use crate::protocols::shared::corruption;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Quorum {
-    pub(super) image: Image,
+    pub(crate) image: Image,
     /// For each broker, the entries of `BrokersToElrs` that no ELR accounts for.
-    pub(super) stale_entries: [u8; MOST_BROKERS],
+    pub(crate) stale_entries: [u8; MOST_BROKERS],
     /// The directories for which `directoriesToPartitions` still lists the deleted partition.
-    pub(super) stale_disks: [Option<u8>; MOST_BROKERS],
-    pub(super) copies: Copies,
-    pub(super) left: ControllerBudget,
-    pub(super) told: Told,
+    pub(crate) stale_disks: [Option<u8>; MOST_BROKERS],
+    pub(crate) copies: Copies,
+    pub(crate) left: ControllerBudget,
+    pub(crate) told: Told,
 }
 
 impl Quorum {
-    pub(super) fn new(setting: &Setting) -> Self {
+    pub(crate) fn new(setting: &Setting) -> Self {
         let bounds = &setting.bounds;
         let replicas = Set::first(bounds.replicas);
         let mut partition = Partition {
@@ -55,7 +55,7 @@ impl Quorum {
     }
 
     /// The controller's entry point: it runs the step's handler, and then the monitor.
-    pub(super) fn handle(&mut self, setting: &Setting, step: Step, labels: &mut Labels) -> Update {
+    pub(crate) fn handle(&mut self, setting: &Setting, step: Step, labels: &mut Labels) -> Update {
         // The controller cannot tell that a request was resent, and the sender receives the response as usual.
         let step = if let Step::Resent(request) = step { request.first_step() } else { step };
         let before = *self;
@@ -125,7 +125,7 @@ impl Quorum {
     }
 
     /// Writes the record for a change, if that has an effect. It follows the records that the request has written so far.
-    pub(super) fn apply(&mut self, change: Change<'_>, labels: &mut Labels) -> Result<(), Error> {
+    pub(crate) fn apply(&mut self, change: Change<'_>, labels: &mut Labels) -> Result<(), Error> {
         let current = self.image.partition.as_mut().expect("a request that changes a partition does not delete it");
         let new = change.build(labels)?;
         *current = merged(change.old, current, &new);

@@ -45,7 +45,7 @@ impl Quorum {
     }
 
     /// `ReplicationControlManager#processBrokerHeartbeat`. `failed` is a disk that the broker reports for the first time.
-    pub(super) fn heartbeat(
+    pub(crate) fn heartbeat(
         &mut self,
         setting: &Setting,
         change: Option<Change<'_>>,
@@ -78,14 +78,14 @@ impl Quorum {
     }
 
     /// `ReplicationControlManager#handleBrokerFenced`. A controlled shutdown has the same effect.
-    pub(super) fn fence(&mut self, change: Option<Change<'_>>, broker: u8, labels: &mut Labels) -> Result<(), Error> {
+    pub(crate) fn fence(&mut self, change: Option<Change<'_>>, broker: u8, labels: &mut Labels) -> Result<(), Error> {
         self.image.brokers[usize::from(broker)].fenced = true;
         self.remove_from_isr(change, broker, labels)
     }
 
     /// `ClusterControlManager#registerBroker`. The previous process's session has lapsed, but the controller may not have
     /// fenced it yet.
-    pub(super) fn register(
+    pub(crate) fn register(
         &mut self,
         setting: &Setting,
         change: Option<Change<'_>>,

@@ -11,7 +11,7 @@ use super::metadata::{Image, Set};
 use super::quorum::Quorum;
 
 /// The most copies that can be in flight.
-pub(super) const MOST_COPIES: u8 = 2;
+pub(crate) const MOST_COPIES: u8 = 2;
 
 /// A request that Kafka resends, and whose second copy can have an effect. `epoch` is the sender's broker epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -72,7 +72,7 @@ impl Request {
     }
 
     /// The step that handles the first copy to arrive.
-    pub(super) fn first_step(self) -> Step {
+    pub(crate) fn first_step(self) -> Step {
         match self {
             Self::AlterPartition(proposal) => Step::AlterPartition(proposal),
             Self::Heartbeat { broker, failed, .. } => Step::Heartbeat { broker, failed },
@@ -88,7 +88,7 @@ impl Request {
     }
 
     /// The step that an abandoned copy amounts to now. `None` if it changes no partition.
-    pub(super) fn late_step(self, image: &Image) -> Option<Step> {
+    pub(crate) fn late_step(self, image: &Image) -> Option<Step> {
         let is_current = |broker, epoch| image.broker(broker).epoch == epoch;
         let has_topic = image.partition.is_some();
         let has_effect = match self {
@@ -118,12 +118,12 @@ impl Request {
 pub(crate) struct Copies([Option<Request>; MOST_COPIES as usize]);
 
 impl Copies {
-    pub(super) fn iter(self) -> impl Iterator<Item = Request> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = Request> {
         self.0.into_iter().flatten()
     }
 
     /// The caller must keep their order.
-    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Request> {
+    pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Request> {
         self.0.iter_mut().flatten()
     }
 
@@ -131,13 +131,13 @@ impl Copies {
         self.0[0].is_none()
     }
 
-    pub(super) fn add(&mut self, request: Request) {
+    pub(crate) fn add(&mut self, request: Request) {
         assert!(self.0[0].replace(request).is_none(), "a request is resent only if its copy has room");
         self.0.sort_unstable();
     }
 
     /// Returns false if no such copy is in flight.
-    pub(super) fn remove(&mut self, request: Request) -> bool {
+    pub(crate) fn remove(&mut self, request: Request) -> bool {
         let found = self.0.iter_mut().find(|copy| **copy == Some(request)).and_then(Option::take);
         self.0.sort_unstable();
         found.is_some()
@@ -157,7 +157,7 @@ impl Quorum {
 }
 
 /// The steps with copies, in ascending order. `first` has the controller's other steps, while the budget allows a new copy.
-pub(super) fn steps(quorum: &Quorum, brokers: &Brokers, first: &[Step]) -> Vec<Step> {
+pub(crate) fn steps(quorum: &Quorum, brokers: &Brokers, first: &[Step]) -> Vec<Step> {
     let mut steps = Vec::new();
     assert!(first.is_empty() || quorum.left.resends > 0, "a new copy needs a budget");
     for request in first.iter().filter_map(|step| Request::of(*step, &quorum.image)) {

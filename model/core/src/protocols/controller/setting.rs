@@ -8,10 +8,10 @@ use crate::engine::keys::ANY;
 use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Setting {
-    pub(super) rules: ControllerRules,
-    pub(super) bugs: Bugs<Mutant>,
-    pub(super) bounds: Bounds,
+pub(crate) struct Setting {
+    pub(crate) rules: ControllerRules,
+    pub(crate) bugs: Bugs<Mutant>,
+    pub(crate) bounds: Bounds,
 }
 
 /// A planted bug. Each comment is also its summary.
@@ -50,60 +50,60 @@ pub(crate) enum Mutant {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "each is a key of its own")]
 pub(crate) struct Bounds {
-    pub(super) brokers: u8,
-    pub(super) replicas: u8,
-    pub(super) min_isr: u8,
-    pub(super) elr: bool,
-    pub(super) records: u8,
-    pub(super) down: Set,
-    pub(super) late: Set,
-    pub(super) resizes: bool,
-    pub(super) topic_deletion: bool,
-    pub(super) lossy: bool,
-    pub(super) replaces_disks: bool,
-    pub(super) acked_records_survive: bool,
-    pub(super) controller: ControllerBudget,
-    pub(super) cluster: ClusterBudget,
+    pub(crate) brokers: u8,
+    pub(crate) replicas: u8,
+    pub(crate) min_isr: u8,
+    pub(crate) elr: bool,
+    pub(crate) records: u8,
+    pub(crate) down: Set,
+    pub(crate) late: Set,
+    pub(crate) resizes: bool,
+    pub(crate) topic_deletion: bool,
+    pub(crate) lossy: bool,
+    pub(crate) replaces_disks: bool,
+    pub(crate) acked_records_survive: bool,
+    pub(crate) controller: ControllerBudget,
+    pub(crate) cluster: ClusterBudget,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct ControllerBudget {
-    pub(super) stops: u8,
-    pub(super) fences: u8,
-    pub(super) elections: u8,
-    pub(super) reassignments: u8,
-    pub(super) cancellations: u8,
-    pub(super) settings: u8,
-    pub(super) switches: u8,
-    pub(super) resends: u8,
+    pub(crate) stops: u8,
+    pub(crate) fences: u8,
+    pub(crate) elections: u8,
+    pub(crate) reassignments: u8,
+    pub(crate) cancellations: u8,
+    pub(crate) settings: u8,
+    pub(crate) switches: u8,
+    pub(crate) resends: u8,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct ClusterBudget {
-    pub(super) writes: u8,
-    pub(super) shrinks: u8,
-    pub(super) deletions: u8,
-    pub(super) crashes: u8,
-    pub(super) disk_failures: u8,
+    pub(crate) writes: u8,
+    pub(crate) shrinks: u8,
+    pub(crate) deletions: u8,
+    pub(crate) crashes: u8,
+    pub(crate) disk_failures: u8,
 }
 
 /// True for a budget that never runs out. It falls once, because the properties ask if a request was made.
-pub(super) fn is_any(budget: u8) -> bool {
+pub(crate) fn is_any(budget: u8) -> bool {
     budget >= ANY - 1
 }
 
 /// Takes one event from a budget.
-pub(super) fn spend(budget: &mut u8) {
+pub(crate) fn spend(budget: &mut u8) {
     *budget -= u8::from(*budget != ANY - 1);
 }
 
 impl Bounds {
-    pub(super) fn is_unlimited(&self) -> bool {
-        super::lean::budgets(self.controller, self.cluster).contains(&ANY)
+    pub(crate) fn is_unlimited(&self) -> bool {
+        budgets(self.controller, self.cluster).contains(&ANY)
     }
 
     /// Three replicas with one record on four brokers, and no work or fault.
-    pub(super) fn idle() -> Self {
+    pub(crate) fn idle() -> Self {
         Self {
             brokers: 4,
             replicas: 3,
@@ -123,7 +123,29 @@ impl Bounds {
     }
 
     /// A second disk matters only if one can fail.
-    pub(super) fn disks(&self) -> Set {
+    pub(crate) fn disks(&self) -> Set {
         Set::first(1 + u8::from(self.cluster.disk_failures > 0))
     }
+}
+
+/// Every budget but `writes`, which also numbers the records.
+#[inline]
+pub(crate) fn budgets(controller: ControllerBudget, cluster: ClusterBudget) -> [u8; 12] {
+    let ControllerBudget { stops, fences, elections, reassignments, cancellations, settings, switches, resends } =
+        controller;
+    let ClusterBudget { writes: _, shrinks, deletions, crashes, disk_failures } = cluster;
+    [
+        stops,
+        fences,
+        elections,
+        reassignments,
+        cancellations,
+        settings,
+        switches,
+        resends,
+        shrinks,
+        deletions,
+        crashes,
+        disk_failures,
+    ]
 }

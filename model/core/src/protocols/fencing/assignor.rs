@@ -17,7 +17,7 @@ pub struct Assignor {
 
 impl Assignor {
     /// Every assignment that gives each partition to exactly one consumer, in ascending order.
-    pub(super) fn targets(setting: &Setting) -> Vec<u16> {
+    pub(crate) fn targets(setting: &Setting) -> Vec<u16> {
         let members = u16::from(setting.bounds.members);
         let partitions = u16::from(setting.bounds.topics.count());
         let mut targets: Vec<u16> = vec![0];

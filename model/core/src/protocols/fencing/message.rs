@@ -90,7 +90,7 @@ pub enum Msg {
 
 impl Msg {
     /// The error, if this is a response that has one.
-    pub(super) fn error(self) -> Option<KafkaError> {
+    pub(crate) fn error(self) -> Option<KafkaError> {
         match self {
             Self::HeartbeatRefusal { error, .. } => Some(error),
             Self::CommitAnswer { error, .. } | Self::FetchAnswer { error, .. } | Self::TxnAnswer { error, .. } => error,

@@ -40,7 +40,7 @@
 //!
 //! [`next`] lists every step with its guard and its handler. Then read [`coordinator`], [`reconciliation`], [`commit`],
 //! [`consumer`] and [`properties`].
-//! [`configurations::scenarios`] lists the bounds, each with its reason.
+//! `harness/fencing/configurations` lists the bounds, each with its reason.
 //!
 //! Sending a request, handling it and receiving the response are separate steps, so the shortest late commit takes 13
 //! steps. A message is never lost, but it may stay in flight forever, and a client that times out sends it again.
@@ -62,31 +62,26 @@
 
 pub mod actors;
 pub mod assignor;
-mod checker;
 pub mod commit;
-pub mod configurations;
 pub mod consumer;
 pub mod coordinator;
-#[cfg(test)]
-mod corruptions;
-pub mod display;
-pub mod export;
 pub mod fail_over;
 pub mod initial_state;
+pub mod labels;
 pub mod message;
-mod monitor;
+pub(crate) mod monitor;
 pub mod next;
 pub mod partitions;
 mod planted;
 pub mod producer;
 pub mod properties;
 pub mod reconciliation;
-mod setting;
+pub(crate) mod setting;
+pub(crate) mod words;
 
 use std::sync::Arc;
 
 use self::actors::{Actor, Broker, COORDINATOR, Input, Role};
-pub use self::checker::labels;
 use self::coordinator::Coordinator;
 use self::labels::Trail;
 use self::message::Msg;
@@ -99,9 +94,9 @@ use crate::engine::world::{Action, ActionOf, WorldState};
 pub struct Fencing {
     /// The rules, bugs and bounds of this model.
     pub setting: Setting,
-    actors: Arc<[Actor]>,
-    unconditional: bool,
-    events: Events<Self>,
+    pub(crate) actors: Arc<[Actor]>,
+    pub(crate) unconditional: bool,
+    pub(crate) events: Events<Self>,
 }
 
 impl Fencing {
@@ -126,7 +121,7 @@ impl Fencing {
     }
 
     /// Returns the state after `coordinator` has handled `msg`, or `None` if it responds with an error.
-    fn accepting(&self, coordinator: &Coordinator, msg: Msg) -> Option<Coordinator> {
+    pub(crate) fn accepting(&self, coordinator: &Coordinator, msg: Msg) -> Option<Coordinator> {
         let mut broker = Broker { now: *coordinator, held: None };
         let effect = broker.step(&self.setting, Input::Message(1, msg));
         let is_rejected = effect.sends.first().map_or(effect.refused, |(_, response)| response.error().is_some());

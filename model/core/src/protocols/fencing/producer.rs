@@ -33,7 +33,7 @@ pub struct Producer {
 
 impl Producer {
     /// Starts to end the transaction, and returns the marker request for the coordinator.
-    pub(super) fn end(&mut self, commit: bool) -> Msg {
+    pub(crate) fn end(&mut self, commit: bool) -> Msg {
         self.stage = Stage::Ending;
         Msg::EndTransaction { commit }
     }

@@ -13,7 +13,7 @@ use crate::engine::copying::clone_by_field;
 use crate::protocols::shared::corruption;
 use crate::protocols::shared::one_actor::push_if;
 
-pub(super) type Broker = u8;
+pub(crate) type Broker = u8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(crate) enum Step {
@@ -47,7 +47,7 @@ pub(crate) enum Step {
 
 impl Step {
     /// The broker that acts, or `None` for the leader.
-    pub(super) fn broker(self) -> Option<Broker> {
+    pub(crate) fn broker(self) -> Option<Broker> {
         match self {
             Self::Write(_) | Self::WritePair | Self::WriteInTransaction | Self::Abort | Self::Delete(_) => None,
             Self::Fetch(broker)
@@ -64,16 +64,16 @@ impl Step {
 }
 
 #[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Replica {
-    pub(super) log: Log,
-    pub(super) in_isr: bool,
+pub(crate) struct Replica {
+    pub(crate) log: Log,
+    pub(crate) in_isr: bool,
     /// The log end offset that the leader has recorded for this follower in its epoch. It is 0 outside the ISR, where it
     /// decides nothing.
-    pub(super) position: Offset,
+    pub(crate) position: Offset,
     /// The fetcher has dropped the partition until the next leader epoch.
-    pub(super) failed: bool,
+    pub(crate) failed: bool,
     /// The leader has accepted a fetch in this epoch. Only `discards_unchecked_log` records it.
-    pub(super) checked: bool,
+    pub(crate) checked: bool,
     /// The checkpointed log start offset and high watermark.
     checkpoint: (Offset, Offset),
 }
@@ -86,7 +86,7 @@ impl Replica {
     }
 
     /// The log start offset, or the checkpointed one if a truncation has left that higher.
-    pub(super) fn highest_start(&self) -> Offset {
+    pub(crate) fn highest_start(&self) -> Offset {
         self.log.start.max(self.checkpoint.0)
     }
 
@@ -100,24 +100,24 @@ impl Replica {
 
 #[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Cluster {
-    pub(super) replicas: Vec<Replica>,
-    pub(super) leader: Broker,
-    pub(super) epoch: Epoch,
+    pub(crate) replicas: Vec<Replica>,
+    pub(crate) leader: Broker,
+    pub(crate) epoch: Epoch,
     /// The leader's log end offset when it was elected.
-    pub(super) epoch_start: Offset,
+    pub(crate) epoch_start: Offset,
     /// True once a leader has appended the transaction's record.
     transaction_began: bool,
     /// The offset of the `DeleteRecords` request that waits for the followers, or 0.
     delayed_deletion: Offset,
     left: Budget,
-    pub(super) history: History,
+    pub(crate) history: History,
 }
 
 clone_by_field!(Cluster: replicas, leader, epoch, epoch_start, transaction_began, delayed_deletion, left, history);
 
 impl Cluster {
     /// Broker A leads in epoch 0, and all logs are empty.
-    pub(super) fn empty(setting: &Setting) -> Self {
+    pub(crate) fn empty(setting: &Setting) -> Self {
         let Bounds { brokers, outside, .. } = setting.bounds;
         let mut replicas: Vec<_> = (0..brokers).map(|broker| Replica::new(broker < brokers - outside)).collect();
         replicas[0].log.assign_epoch(0, 0);
@@ -136,7 +136,7 @@ impl Cluster {
     }
 
     /// The steps that lead from [`Self::empty`] to the initial state. Three fetches spread a record and its high watermark.
-    pub(super) fn prelude(bounds: &Bounds) -> Vec<Step> {
+    pub(crate) fn prelude(bounds: &Bounds) -> Vec<Step> {
         if !bounds.committed {
             return Vec::new();
         }
@@ -144,29 +144,29 @@ impl Cluster {
         std::iter::once(Step::Write(0)).chain(fetches).collect()
     }
 
-    pub(super) fn new(setting: &Setting) -> Self {
+    pub(crate) fn new(setting: &Setting) -> Self {
         Self::prelude(&setting.bounds)
             .into_iter()
             .fold(Self::empty(setting), |cluster, step| cluster.after(setting, step))
     }
 
-    pub(super) fn replica(&self, broker: Broker) -> &Replica {
+    pub(crate) fn replica(&self, broker: Broker) -> &Replica {
         &self.replicas[usize::from(broker)]
     }
 
-    pub(super) fn replica_mut(&mut self, broker: Broker) -> &mut Replica {
+    pub(crate) fn replica_mut(&mut self, broker: Broker) -> &mut Replica {
         &mut self.replicas[usize::from(broker)]
     }
 
-    pub(super) fn numbered(&self) -> impl Iterator<Item = (Broker, &Replica)> {
+    pub(crate) fn numbered(&self) -> impl Iterator<Item = (Broker, &Replica)> {
         (0..).zip(&self.replicas)
     }
 
-    pub(super) fn followers(&self) -> impl Iterator<Item = (Broker, &Replica)> {
+    pub(crate) fn followers(&self) -> impl Iterator<Item = (Broker, &Replica)> {
         self.numbered().filter(|(broker, _)| *broker != self.leader)
     }
 
-    pub(super) fn leader_log(&self) -> &Log {
+    pub(crate) fn leader_log(&self) -> &Log {
         &self.replica(self.leader).log
     }
 
@@ -174,7 +174,7 @@ impl Cluster {
         self.replicas.iter().filter(|replica| replica.in_isr).count()
     }
 
-    pub(super) fn after(&self, setting: &Setting, step: Step) -> Self {
+    pub(crate) fn after(&self, setting: &Setting, step: Step) -> Self {
         let mut next = self.clone();
         next.take(setting, step);
         next
@@ -187,7 +187,7 @@ impl Cluster {
     }
 
     /// The steps that can happen and that change the state, in ascending order.
-    pub(super) fn steps(&self, setting: &Setting) -> SmallVec<[Step; 24]> {
+    pub(crate) fn steps(&self, setting: &Setting) -> SmallVec<[Step; 24]> {
         let (bounds, left, leading) = (&setting.bounds, &self.left, self.leader_log());
         let mut steps = SmallVec::<[Step; 24]>::new();
         let mut offer = |is_enabled, step| push_if(&mut steps, is_enabled, step);
@@ -236,7 +236,7 @@ impl Cluster {
     }
 
     /// The entry point of every step. It runs the handlers, and then shows their result to the monitor.
-    pub(super) fn take(&mut self, setting: &Setting, step: Step) -> Labels {
+    pub(crate) fn take(&mut self, setting: &Setting, step: Step) -> Labels {
         #[cfg(test)]
         let old = self.clone();
         let (before, mut labels) = (Before::of(self, step), Labels::default());

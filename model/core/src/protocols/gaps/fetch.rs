@@ -12,7 +12,7 @@ use super::setting::{Mutant, Setting};
 use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy)]
-pub(super) enum Response {
+pub(crate) enum Response {
     /// `OFFSET_OUT_OF_RANGE`, with the results of the two `ListOffsets` requests that follow it.
     OutOfRange {
         start: Offset,
@@ -66,7 +66,7 @@ fn lacks_epoch(found: Epoch, last: Epoch, bugs: Bugs<Mutant>) -> bool {
 
 impl Cluster {
     /// The leader's part. The controller accepts an ISR expansion at once.
-    pub(super) fn serve(&mut self, setting: &Setting, follower: Broker, labels: &mut Labels) -> Response {
+    pub(crate) fn serve(&mut self, setting: &Setting, follower: Broker, labels: &mut Labels) -> Response {
         assert!(follower != self.leader, "a leader does not fetch");
         let (log, replica) = (self.leader_log(), self.replica(follower));
         if let Some(refusal) = check(log, &replica.log, setting.bugs, labels) {

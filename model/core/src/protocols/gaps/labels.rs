@@ -46,7 +46,7 @@ pub(crate) enum Label {
 }
 
 /// The labels of one step.
-pub(super) type Labels = LabelSet<Label>;
+pub(crate) type Labels = LabelSet<Label>;
 
 impl Labels {
     pub(super) fn note_refusal(&mut self, refusal: Response) {

@@ -13,29 +13,29 @@ use super::setting::{Mutant, Rules, Setting};
 use crate::engine::copying::clone_by_field;
 use crate::protocols::shared::bugs::Bugs;
 
-pub(super) type Offset = u8;
+pub(crate) type Offset = u8;
 pub(super) type Epoch = u8;
-pub(super) type Key = u8;
+pub(crate) type Key = u8;
 
 /// The key of the transaction's record. No other record has it.
 pub(super) const TRANSACTIONAL: Key = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) enum Kind {
+pub(crate) enum Kind {
     Plain,
     Transactional,
     Abort,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Batch {
-    pub(super) base: Offset,
+pub(crate) struct Batch {
+    pub(crate) base: Offset,
     /// The offset after the batch. The cleaner changes neither bound.
-    pub(super) next: Offset,
-    pub(super) epoch: Epoch,
-    pub(super) kind: Kind,
+    pub(crate) next: Offset,
+    pub(crate) epoch: Epoch,
+    pub(crate) kind: Kind,
     /// The keys of the records at `base` and after it, unless the cleaner has removed them.
-    pub(super) keys: [Option<Key>; 2],
+    pub(crate) keys: [Option<Key>; 2],
 }
 
 /// Batches are most of a state, and one word is faster to hash than their fields.
@@ -49,14 +49,14 @@ impl Hash for Batch {
 
 /// A leader writes each offset once in its epoch, so these two identify the record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Record {
-    pub(super) offset: Offset,
-    pub(super) epoch: Epoch,
-    pub(super) key: Key,
+pub(crate) struct Record {
+    pub(crate) offset: Offset,
+    pub(crate) epoch: Epoch,
+    pub(crate) key: Key,
 }
 
 impl Batch {
-    pub(super) fn records(self) -> impl Iterator<Item = Record> {
+    pub(crate) fn records(self) -> impl Iterator<Item = Record> {
         (self.base..)
             .zip(self.keys)
             .filter_map(move |(offset, key)| Some(Record { offset, epoch: self.epoch, key: key? }))
@@ -73,24 +73,24 @@ impl Batch {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Segment {
-    pub(super) base: Offset,
+pub(crate) struct Segment {
+    pub(crate) base: Offset,
     /// The producer snapshot at `base`: the first offset of the open transaction.
     open: Option<Offset>,
 }
 
 #[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Log {
+pub(crate) struct Log {
     /// The stored batches. Those below `start` stay until retention deletes their segments.
-    pub(super) batches: SmallVec<[Batch; 6]>,
-    pub(super) segments: SmallVec<[Segment; 8]>,
+    pub(crate) batches: SmallVec<[Batch; 6]>,
+    pub(crate) segments: SmallVec<[Segment; 8]>,
     /// The leader epoch cache: each epoch with its start offset.
-    pub(super) epochs: SmallVec<[(Epoch, Offset); 8]>,
-    pub(super) start: Offset,
-    pub(super) high_watermark: Offset,
-    pub(super) end: Offset,
+    pub(crate) epochs: SmallVec<[(Epoch, Offset); 8]>,
+    pub(crate) start: Offset,
+    pub(crate) high_watermark: Offset,
+    pub(crate) end: Offset,
     /// The first offset of the open transaction.
-    pub(super) open: Option<Offset>,
+    pub(crate) open: Option<Offset>,
     pub(super) recovery: RecoveryPoint,
 }
 
@@ -113,14 +113,14 @@ clone_by_field!(Log: start, high_watermark, end, open, recovery; lists: batches,
 
 impl Log {
     /// An empty log, as after `truncateFullyAndStartAt`.
-    pub(super) fn at(offset: Offset) -> Self {
+    pub(crate) fn at(offset: Offset) -> Self {
         let (batches, segments, epochs) = (smallvec![], smallvec![Segment { base: offset, open: None }], smallvec![]);
         let recovery = RecoveryPoint::written_at(offset);
         Self { batches, segments, epochs, start: offset, high_watermark: offset, end: offset, open: None, recovery }
     }
 
     /// The records from the log start offset on.
-    pub(super) fn records(&self) -> impl Iterator<Item = Record> {
+    pub(crate) fn records(&self) -> impl Iterator<Item = Record> {
         self.batches.iter().flat_map(|batch| batch.records()).filter(|record| record.offset >= self.start)
     }
 
@@ -131,11 +131,11 @@ impl Log {
 
     /// The offset that Kafka stores with the file position of `offset` (`LogSegment#read`). It is lower inside a batch, and
     /// higher in a gap.
-    pub(super) fn locate(&self, offset: Offset) -> Offset {
+    pub(crate) fn locate(&self, offset: Offset) -> Offset {
         self.batch_from(offset).map_or(self.end, |batch| batch.base)
     }
 
-    pub(super) fn latest_epoch(&self) -> Option<Epoch> {
+    pub(crate) fn latest_epoch(&self) -> Option<Epoch> {
         self.epochs.last().map(|(epoch, _)| *epoch)
     }
 
@@ -156,7 +156,7 @@ impl Log {
     }
 
     /// The largest cached epoch up to `epoch`, and the offset at which it ends (`LeaderEpochFileCache#endOffsetFor`).
-    pub(super) fn end_of_epoch(&self, epoch: Epoch) -> Option<(Epoch, Offset)> {
+    pub(crate) fn end_of_epoch(&self, epoch: Epoch) -> Option<(Epoch, Offset)> {
         if self.latest_epoch() == Some(epoch) {
             return Some((epoch, self.end));
         }
@@ -166,7 +166,7 @@ impl Log {
         Some((found, self.epochs[higher].1))
     }
 
-    pub(super) fn append(&mut self, batch: Batch, rules: Rules) {
+    pub(crate) fn append(&mut self, batch: Batch, rules: Rules) {
         assert!(batch.base >= self.end, "batches do not overlap");
         // After a gap, the batch's base is above the offset at which its epoch really began.
         let epoch_start = fixes::first_epoch_start(rules, self).unwrap_or(batch.base);
@@ -203,7 +203,7 @@ impl Log {
     }
 
     /// The offset below which no transaction is undecided, as far as the replicated records show.
-    pub(super) fn last_stable_offset(&self) -> Offset {
+    pub(crate) fn last_stable_offset(&self) -> Offset {
         let first = self.open_at(self.high_watermark).map(|first| self.locate(first.max(self.start)));
         first.map_or(self.high_watermark, |first| first.min(self.high_watermark))
     }
@@ -295,7 +295,7 @@ impl Log {
     }
 
     /// One cleaning round that merges the segments below `bound`. Markers never expire, and there are no tombstones.
-    pub(super) fn clean(&mut self, bound: Offset, rules: Rules, labels: &mut Labels) {
+    pub(crate) fn clean(&mut self, bound: Offset, rules: Rules, labels: &mut Labels) {
         assert!(self.has_segment_at(bound), "the cleaner rewrites whole segments");
         let old = self.clone();
         self.batches.retain(|batch| {
@@ -349,7 +349,7 @@ impl Log {
 
     /// The log start offset and the high watermark in the checkpoint files. Kafka omits a log start offset that the first
     /// segment implies.
-    pub(super) fn checkpoint(&self) -> (Offset, Offset) {
+    pub(crate) fn checkpoint(&self) -> (Offset, Offset) {
         (if self.start > self.segments[0].base { self.start } else { 0 }, self.high_watermark)
     }
 

@@ -12,22 +12,15 @@
 //! Read [`log`], [`fetch`] and [`cluster`] first, then [`monitor`] and [`violations`]. To see only Kafka's rules, skip the
 //! calls to [`fixes`] and [`labels`], and the guards that name a mutant.
 
-mod checker;
-mod cluster;
-mod configurations;
-#[cfg(test)]
-mod corruptions;
-mod display;
-mod events;
-mod export;
-mod fetch;
+pub(crate) mod cluster;
+pub(crate) mod fetch;
 mod fixes;
-mod labels;
-mod log;
-mod monitor;
-mod properties;
-mod setting;
-mod violations;
+pub(crate) mod labels;
+pub(crate) mod log;
+pub(crate) mod monitor;
+pub(crate) mod properties;
+pub(crate) mod setting;
+pub(crate) mod violations;
 
 use self::setting::Setting;
 use super::shared::one_actor::OneActor;

@@ -10,29 +10,29 @@ use crate::engine::copying::clone_by_field;
 
 /// What clients have observed.
 #[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct History {
+pub(crate) struct History {
     /// The batches that a leader's high watermark has passed, as they were then.
-    pub(super) committed: SmallVec<[Batch; 6]>,
+    pub(crate) committed: SmallVec<[Batch; 6]>,
     /// The offset of the latest `DeleteRecords` request that the current leader has yet to answer.
     deleting: Offset,
     /// The largest offset for which `DeleteRecords` has succeeded.
-    pub(super) deleted: Offset,
-    pub(super) had_unclean_election: bool,
+    pub(crate) deleted: Offset,
+    pub(crate) had_unclean_election: bool,
     /// The first violation of `log-follows-requests`.
-    pub(super) breach: Option<Breach>,
+    pub(crate) breach: Option<Breach>,
 }
 
 clone_by_field!(History: deleting, deleted, had_unclean_election, breach; lists: committed);
 
 impl History {
-    pub(super) fn end(&self) -> Offset {
+    pub(crate) fn end(&self) -> Offset {
         self.committed.last().map_or(0, |batch| batch.next)
     }
 }
 
 /// A request whose effect or response was wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) enum Breach {
+pub(crate) enum Breach {
     /// The leader did not append exactly the producer's batch at this offset.
     NotAppended(Offset),
     /// The record at this offset was committed by fewer than `min.insync.replicas` replicas.
@@ -56,7 +56,7 @@ pub(super) struct Before {
 }
 
 impl Before {
-    pub(super) fn of(cluster: &Cluster, step: Step) -> Self {
+    pub(crate) fn of(cluster: &Cluster, step: Step) -> Self {
         let is_unclean = matches!(step, Step::Elect(broker) if !cluster.replica(broker).in_isr);
         Self { leader: cluster.leader, end: cluster.leader_log().end, is_unclean }
     }

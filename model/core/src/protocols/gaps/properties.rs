@@ -10,7 +10,7 @@ use super::violations::{
 use crate::engine::condition::Condition;
 use crate::engine::protocol::Claim;
 
-pub(super) const NAMES: &[(&str, &str)] = &[
+pub(crate) const NAMES: &[(&str, &str)] = &[
     ("G1", "committed-value-kept"),
     ("G2", "replicas-serve-same-values"),
     ("G3", "only-committed-records-served"),
@@ -30,9 +30,9 @@ const UNCLEAN: Condition<Gaps> = Condition::new("after an unclean election", &["
     state.actors.history.had_unclean_election
 });
 
-pub(super) static CONDITIONS: &[Condition<Gaps>] = &[UNCLEAN];
+pub(crate) static CONDITIONS: &[Condition<Gaps>] = &[UNCLEAN];
 
-pub(super) static CLAIMS: &[Claim<Gaps>] = &[
+pub(crate) static CLAIMS: &[Claim<Gaps>] = &[
     Claim {
         id: "G1",
         statement: "each ISR member has each key's latest committed value, unless DeleteRecords or retention has removed it",
@@ -106,7 +106,7 @@ pub(super) static CLAIMS: &[Claim<Gaps>] = &[
     },
 ];
 
-pub(super) fn step_violations(before: &Cluster, step: Step, after: &Cluster) -> u32 {
+pub(crate) fn step_violations(before: &Cluster, step: Step, after: &Cluster) -> u32 {
     unrequested_deletion(before, step, after).map_or(0, |_| G1)
 }
 

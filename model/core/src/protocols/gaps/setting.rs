@@ -1,6 +1,6 @@
 //! The parameters of a run: rules, bugs and bounds.
 
-pub(super) use fencepost_fixtures::variants::gaps::GapRules as Rules;
+pub(crate) use fencepost_fixtures::variants::gaps::GapRules as Rules;
 use serde::{Deserialize, Serialize};
 use strum::{Display, EnumMessage, VariantArray};
 
@@ -8,9 +8,9 @@ use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {
-    pub(super) rules: Rules,
-    pub(super) bugs: Bugs<Mutant>,
-    pub(super) bounds: Bounds,
+    pub(crate) rules: Rules,
+    pub(crate) bugs: Bugs<Mutant>,
+    pub(crate) bounds: Bounds,
 }
 
 /// A planted bug. Each comment is also its summary. The reference has a mutant of each name.
@@ -39,36 +39,36 @@ pub(crate) enum Mutant {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a key of its own")]
 pub(crate) struct Bounds {
-    pub(super) brokers: u8,
-    pub(super) outside: u8,
-    pub(super) min_isr: u8,
-    pub(super) keys: u8,
-    pub(super) committed: bool,
-    pub(super) unclean: bool,
-    pub(super) in_turn: bool,
-    pub(super) epoch_records: [u8; 4],
-    pub(super) transaction: bool,
-    pub(super) budget: Budget,
+    pub(crate) brokers: u8,
+    pub(crate) outside: u8,
+    pub(crate) min_isr: u8,
+    pub(crate) keys: u8,
+    pub(crate) committed: bool,
+    pub(crate) unclean: bool,
+    pub(crate) in_turn: bool,
+    pub(crate) epoch_records: [u8; 4],
+    pub(crate) transaction: bool,
+    pub(crate) budget: Budget,
 }
 
 /// How often each kind of event can still happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Budget {
-    pub(super) writes: u8,
-    pub(super) pairs: u8,
-    pub(super) elections: u8,
-    pub(super) shrinks: u8,
-    pub(super) cleanings: u8,
-    pub(super) deletions: u8,
-    pub(super) retentions: u8,
-    pub(super) new_replicas: u8,
-    pub(super) restarts: u8,
-    pub(super) crashes: u8,
-    pub(super) lost_responses: u8,
+pub(crate) struct Budget {
+    pub(crate) writes: u8,
+    pub(crate) pairs: u8,
+    pub(crate) elections: u8,
+    pub(crate) shrinks: u8,
+    pub(crate) cleanings: u8,
+    pub(crate) deletions: u8,
+    pub(crate) retentions: u8,
+    pub(crate) new_replicas: u8,
+    pub(crate) restarts: u8,
+    pub(crate) crashes: u8,
+    pub(crate) lost_responses: u8,
 }
 
 impl Budget {
-    pub(super) const NONE: Self = Self {
+    pub(crate) const NONE: Self = Self {
         writes: 0,
         pairs: 0,
         elections: 0,
@@ -85,10 +85,10 @@ impl Budget {
 
 impl Bounds {
     /// More than all budgets together allow.
-    pub(super) const MOST_RECORDS: u8 = 20;
+    pub(crate) const MOST_RECORDS: u8 = 20;
 
     /// Two brokers, and no work or fault.
-    pub(super) const IDLE: Self = Self {
+    pub(crate) const IDLE: Self = Self {
         brokers: 2,
         outside: 0,
         min_isr: 1,

@@ -6,7 +6,7 @@ use super::setting::Setting;
 
 impl Log {
     /// The records that a consumer can read. The model has no handler for its fetch.
-    pub(super) fn served(&self) -> impl Iterator<Item = Record> {
+    pub(crate) fn served(&self) -> impl Iterator<Item = Record> {
         let stored = self.batches.iter().flat_map(|batch| batch.records());
         stored.filter(|record| (self.start..self.high_watermark).contains(&record.offset))
     }
@@ -27,7 +27,7 @@ fn latest_values(log: &Log, start: Offset) -> impl Iterator<Item = Record> {
 }
 
 /// A follower that has caught up, and a latest value that only it or only the leader serves.
-pub(super) fn different_value(cluster: &Cluster) -> Option<(Broker, Record)> {
+pub(crate) fn different_value(cluster: &Cluster) -> Option<(Broker, Record)> {
     let leader = cluster.leader_log();
     caught_up(cluster).find_map(|(broker, Replica { log, .. })| {
         let start = log.start.max(leader.start);
@@ -42,13 +42,13 @@ fn committed(cluster: &Cluster) -> impl Iterator<Item = Record> {
 }
 
 /// A replica that serves a record that was never committed. Any replica can serve consumers (KIP-392).
-pub(super) fn uncommitted_record(cluster: &Cluster) -> Option<(Broker, Record)> {
+pub(crate) fn uncommitted_record(cluster: &Cluster) -> Option<(Broker, Record)> {
     let is_unknown = |record: &Record| committed(cluster).all(|other| other != *record);
     cluster.numbered().find_map(|(broker, replica)| Some((broker, replica.log.served().find(is_unknown)?)))
 }
 
 /// An ISR member, and a key's latest committed record that it lacks or has superseded with an uncommitted one.
-pub(super) fn lost_value(cluster: &Cluster) -> Option<(Broker, Record)> {
+pub(crate) fn lost_value(cluster: &Cluster) -> Option<(Broker, Record)> {
     let is_latest = |one: &Record| committed(cluster).all(|other| other.key != one.key || other.offset <= one.offset);
     let end = cluster.history.end();
     committed(cluster).filter(|record| record.key != TRANSACTIONAL).filter(is_latest).find_map(|value| {
@@ -60,7 +60,7 @@ pub(super) fn lost_value(cluster: &Cluster) -> Option<(Broker, Record)> {
 
 /// A replica whose log start offset rises in this step beyond every offset that `DeleteRecords` or retention has chosen.
 /// Without this bound, [`lost_value`] would excuse any loss that also moves the log start.
-pub(super) fn unrequested_deletion(before: &Cluster, step: Step, after: &Cluster) -> Option<Broker> {
+pub(crate) fn unrequested_deletion(before: &Cluster, step: Step, after: &Cluster) -> Option<Broker> {
     let chosen = if let Step::Delete(offset) | Step::Expire(_, offset) = step { offset } else { 0 };
     // The earlier steps have met this bound, so no stored log start offset exceeds what they chose.
     let limit = before.replicas.iter().map(Replica::highest_start).fold(chosen, Offset::max);
@@ -68,7 +68,7 @@ pub(super) fn unrequested_deletion(before: &Cluster, step: Step, after: &Cluster
 }
 
 /// An ISR member, and the first offset of a transaction that is open at its high watermark, but not in the committed log.
-pub(super) fn hanging_transaction(cluster: &Cluster) -> Option<(Broker, Offset)> {
+pub(crate) fn hanging_transaction(cluster: &Cluster) -> Option<(Broker, Offset)> {
     cluster.numbered().filter(|(_, replica)| replica.in_isr).find_map(|(broker, Replica { log, .. })| {
         let first = log.open_at(log.high_watermark)?;
         let below = cluster.history.committed.iter().filter(|batch| batch.next <= log.high_watermark);
@@ -77,7 +77,7 @@ pub(super) fn hanging_transaction(cluster: &Cluster) -> Option<(Broker, Offset)>
 }
 
 /// A replica whose last stable offset passes an undecided record, or the high watermark. Also returns that offset.
-pub(super) fn exposed_record(cluster: &Cluster) -> Option<(Broker, Offset)> {
+pub(crate) fn exposed_record(cluster: &Cluster) -> Option<(Broker, Offset)> {
     cluster.numbered().find_map(|(broker, Replica { log, .. })| {
         let last = log.batches.iter().rfind(|batch| batch.kind != Kind::Plain && batch.base < log.high_watermark)?;
         let is_undecided = last.keys[0].is_some() && last.base >= log.start;
@@ -87,20 +87,20 @@ pub(super) fn exposed_record(cluster: &Cluster) -> Option<(Broker, Offset)> {
 }
 
 /// A replica that stays behind, outside the ISR or with unreadable records, because no fetch changes anything.
-pub(super) fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Option<Broker> {
+pub(crate) fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Option<Broker> {
     let is_behind = |one: &Replica| one.failed || !one.in_isr || one.log.end != cluster.leader_log().end;
     let hides_records = || cluster.numbered().find(|(_, one)| one.log.high_watermark < one.log.end);
     let (stuck, _) = cluster.followers().find(|(_, replica)| is_behind(replica)).or_else(hides_records)?;
     cluster.followers().all(|(broker, _)| !cluster.can_fetch(setting, broker)).then_some(stuck)
 }
 
-pub(super) fn watermark_outside_log(cluster: &Cluster) -> Option<Broker> {
+pub(crate) fn watermark_outside_log(cluster: &Cluster) -> Option<Broker> {
     let is_outside = |log: &Log| log.high_watermark < log.start || log.high_watermark > log.end;
     cluster.numbered().find(|(_, replica)| is_outside(&replica.log)).map(|(broker, _)| broker)
 }
 
 /// A record that the leader has, although its deletion was acknowledged.
-pub(super) fn undeleted_record(cluster: &Cluster) -> Option<Record> {
+pub(crate) fn undeleted_record(cluster: &Cluster) -> Option<Record> {
     cluster.leader_log().served().find(|record| record.offset < cluster.history.deleted)
 }
 

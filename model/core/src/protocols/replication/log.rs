@@ -132,7 +132,7 @@ impl Log {
     }
 
     /// True if the log is empty, or only has a hole.
-    pub(super) fn has_no_records(&self) -> bool {
+    pub(crate) fn has_no_records(&self) -> bool {
         self.iter().next().is_none()
     }
 

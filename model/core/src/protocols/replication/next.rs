@@ -22,7 +22,7 @@ steps! {
         // Removing the leader starts an election.
         let is_removable = |broker: u8| has_epochs || now.leader != broker;
     }
-    pub(super) fn controller_starts(controller: &mut Controller, setting: &Setting) -> Ruling {}
+    pub(crate) fn controller_starts(controller: &mut Controller, setting: &Setting) -> Ruling {}
 
     steps {
         // An operator asks for an election. Its winner gets a new leader epoch.

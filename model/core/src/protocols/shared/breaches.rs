@@ -2,20 +2,20 @@
 
 /// Each entry has a property's bit in `WorldState::violated`, and a sentence for the counterexample.
 #[derive(Debug, Default)]
-pub(in crate::protocols) struct Breaches(Vec<(u32, String)>);
+pub(crate) struct Breaches(Vec<(u32, String)>);
 
 impl Breaches {
     #[cold]
-    pub(in crate::protocols) fn add(&mut self, bit: u32, text: std::fmt::Arguments<'_>) {
+    pub(crate) fn add(&mut self, bit: u32, text: std::fmt::Arguments<'_>) {
         self.0.push((bit, text.to_string()));
     }
 
-    pub(in crate::protocols) fn bits(&self) -> u32 {
+    pub(crate) fn bits(&self) -> u32 {
         self.0.iter().fold(0, |bits, (bit, _)| bits | bit)
     }
 
     /// Describes the first breach of the property with this index.
-    pub(in crate::protocols) fn text(self, property: usize) -> Option<String> {
+    pub(crate) fn text(self, property: usize) -> Option<String> {
         self.0.into_iter().find(|(bit, _)| *bit == 1 << property).map(|(_, text)| text)
     }
 }
@@ -30,4 +30,4 @@ macro_rules! require {
     }};
 }
 
-pub(in crate::protocols) use require;
+pub(crate) use require;

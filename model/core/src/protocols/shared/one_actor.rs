@@ -61,21 +61,21 @@ pub(crate) trait ClusterModel: Clone + Debug + Send + Sync + 'static {
 /// A [`ClusterModel`] for one configuration.
 #[derive(Clone, Debug)]
 pub(crate) struct OneActor<M: ClusterModel> {
-    pub(in crate::protocols) variant: &'static str,
+    pub(crate) variant: &'static str,
     node: Node<M>,
     is_unconditional: bool,
     events: Events<Self>,
 }
 
 impl<M: ClusterModel> OneActor<M> {
-    pub(in crate::protocols) fn new(variant: &'static str, setting: M) -> Self
+    pub(crate) fn new(variant: &'static str, setting: M) -> Self
     where
         Self: Eventful,
     {
         Self { variant, node: Node(setting), is_unconditional: false, events: Events::new() }
     }
 
-    pub(in crate::protocols) fn setting(&self) -> &M {
+    pub(crate) fn setting(&self) -> &M {
         &self.node.0
     }
 }
@@ -87,7 +87,7 @@ pub(in crate::protocols) fn push_if<A: Array>(steps: &mut SmallVec<A>, is_enable
     }
 }
 
-pub(in crate::protocols) fn step_of<S: Copy>(action: &Action<(), S>) -> S {
+pub(crate) fn step_of<S: Copy>(action: &Action<(), S>) -> S {
     let Action::Timeout(_, step) = action else { unreachable!("the only actor sends no messages") };
     *step
 }

@@ -15,16 +15,16 @@ use super::setting::{Bounds, Budget, Context, Setting};
 use super::steps::Step;
 use crate::engine::copying::clone_by_field;
 
-pub(super) type Broker = u8;
+pub(crate) type Broker = u8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Replica {
-    pub(super) log: Log,
-    pub(super) fetcher: Fetcher,
-    pub(super) checkpoint: Checkpoint,
-    pub(super) in_isr: bool,
+pub(crate) struct Replica {
+    pub(crate) log: Log,
+    pub(crate) fetcher: Fetcher,
+    pub(crate) checkpoint: Checkpoint,
+    pub(crate) in_isr: bool,
     /// The log end offset that the leader has recorded for this follower. It is 0 outside the ISR, where it decides nothing.
-    pub(super) position: Offset,
+    pub(crate) position: Offset,
     /// True until a new fetcher gets a response that is no divergence. Only the rule `discards_unchecked_log` sets it.
     pub(super) is_unchecked: bool,
 }
@@ -44,25 +44,25 @@ impl Default for Replica {
 
 #[derive(Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(crate) struct Cluster {
-    pub(super) replicas: List<Replica, { Bounds::MOST_BROKERS as usize }>,
-    pub(super) leader: Broker,
-    pub(super) epoch: Epoch,
+    pub(crate) replicas: List<Replica, { Bounds::MOST_BROKERS as usize }>,
+    pub(crate) leader: Broker,
+    pub(crate) epoch: Epoch,
     /// The leader's log end offset when its epoch began.
     pub(super) epoch_start: Offset,
     /// `remote.log.copy.disable`.
-    pub(super) is_copy_disabled: bool,
-    pub(super) copy_task: CopyTask,
-    pub(super) expiration_task: ExpirationTask,
-    pub(super) remote: Remote,
-    pub(super) left: Budget,
-    pub(super) history: History,
+    pub(crate) is_copy_disabled: bool,
+    pub(crate) copy_task: CopyTask,
+    pub(crate) expiration_task: ExpirationTask,
+    pub(crate) remote: Remote,
+    pub(crate) left: Budget,
+    pub(crate) history: History,
 }
 
 clone_by_field!(Cluster: replicas, leader, epoch, epoch_start, is_copy_disabled, copy_task, expiration_task, remote, left, history);
 
 impl Cluster {
     /// Broker A leads in epoch 0, and all logs are empty.
-    pub(super) fn empty(setting: &Setting) -> Self {
+    pub(crate) fn empty(setting: &Setting) -> Self {
         let Bounds { brokers, outside, tiering, uploaded, budget: mut left, .. } = setting.bounds;
         (left.writes, left.rolls) = (left.writes + uploaded, left.rolls + uploaded * (brokers - outside));
         let mut cluster = Self {
@@ -82,7 +82,7 @@ impl Cluster {
     }
 
     /// The steps that lead from [`Self::empty`] to the initial state. Three fetches spread a record and its high watermark.
-    pub(super) fn prelude(bounds: &Bounds) -> Vec<Step> {
+    pub(crate) fn prelude(bounds: &Bounds) -> Vec<Step> {
         let (isr, mut steps) = (0..bounds.brokers - bounds.outside, Vec::new());
         for offset in 0..bounds.uploaded {
             steps.push(Step::Write);
@@ -98,20 +98,20 @@ impl Cluster {
         steps
     }
 
-    pub(super) fn new(setting: &Setting) -> Self {
+    pub(crate) fn new(setting: &Setting) -> Self {
         let prelude = Self::prelude(&setting.bounds);
         prelude.into_iter().fold(Self::empty(setting), |cluster, step| cluster.after(setting, step))
     }
 
-    pub(super) fn replica(&self, broker: Broker) -> &Replica {
+    pub(crate) fn replica(&self, broker: Broker) -> &Replica {
         &self.replicas[usize::from(broker)]
     }
 
-    pub(super) fn replica_mut(&mut self, broker: Broker) -> &mut Replica {
+    pub(crate) fn replica_mut(&mut self, broker: Broker) -> &mut Replica {
         &mut self.replicas[usize::from(broker)]
     }
 
-    pub(super) fn numbered(&self) -> impl Iterator<Item = (Broker, &Replica)> {
+    pub(crate) fn numbered(&self) -> impl Iterator<Item = (Broker, &Replica)> {
         (0..).zip(&*self.replicas)
     }
 
@@ -119,11 +119,11 @@ impl Cluster {
         self.numbered().filter(|(broker, _)| *broker != self.leader)
     }
 
-    pub(super) fn leader_log(&self) -> &Log {
+    pub(crate) fn leader_log(&self) -> &Log {
         &self.replica(self.leader).log
     }
 
-    pub(super) fn is_tiered(&self) -> bool {
+    pub(crate) fn is_tiered(&self) -> bool {
         self.leader_log().is_tiered
     }
 
@@ -136,7 +136,7 @@ impl Cluster {
         !context.rules().waits_for_log_start || self.isr_has_log_start()
     }
 
-    pub(super) fn after(&self, setting: &Setting, step: Step) -> Self {
+    pub(crate) fn after(&self, setting: &Setting, step: Step) -> Self {
         let mut next = self.clone();
         next.take(setting, step);
         next
@@ -211,7 +211,7 @@ impl Cluster {
     }
 
     /// The offset up to which the replica's next pass of local retention finds records too old: its first segment's end, or 0.
-    pub(super) fn locally_expired(&self, broker: Broker, setting: &Setting) -> Offset {
+    pub(crate) fn locally_expired(&self, broker: Broker, setting: &Setting) -> Offset {
         let log = &self.replica(broker).log;
         let next = log.segments[1].base;
         // Kafka's local retention by size sees only the local segments.

@@ -4,34 +4,34 @@ use serde::{Deserialize, Serialize};
 
 use super::list::List;
 
-pub(super) type Offset = u8;
+pub(crate) type Offset = u8;
 pub(super) type Epoch = u8;
 
 /// The longest log.
-pub(super) const MOST_RECORDS: usize = 10;
+pub(crate) const MOST_RECORDS: usize = 10;
 /// The number of leader epochs that a run can have.
 pub(super) const MOST_EPOCHS: usize = 16;
 
 /// Each epoch with its start offset. Both rise strictly, so only the last epoch can be empty, and Kafka's
 /// `buildFilteredLeaderEpochMap` would change nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Epochs(List<(Epoch, Offset), { MOST_RECORDS + 1 }>);
+pub(crate) struct Epochs(List<(Epoch, Offset), { MOST_RECORDS + 1 }>);
 
 impl Epochs {
-    pub(super) fn entries(&self) -> impl DoubleEndedIterator<Item = (Epoch, Offset)> {
+    pub(crate) fn entries(&self) -> impl DoubleEndedIterator<Item = (Epoch, Offset)> {
         self.0.iter().copied()
     }
 
     /// The epochs, one bit for each.
-    pub(super) fn set(&self) -> u16 {
+    pub(crate) fn set(&self) -> u16 {
         self.entries().fold(0, |set, (epoch, _)| set | 1 << epoch)
     }
 
-    pub(super) fn earliest(&self) -> Option<Epoch> {
+    pub(crate) fn earliest(&self) -> Option<Epoch> {
         self.0.first().map(|(epoch, _)| *epoch)
     }
 
-    pub(super) fn latest(&self) -> Option<Epoch> {
+    pub(crate) fn latest(&self) -> Option<Epoch> {
         self.0.last().map(|(epoch, _)| *epoch)
     }
 
@@ -40,12 +40,12 @@ impl Epochs {
     }
 
     /// The first entry of a later epoch.
-    pub(super) fn after(&self, epoch: Epoch) -> Option<(Epoch, Offset)> {
+    pub(crate) fn after(&self, epoch: Epoch) -> Option<(Epoch, Offset)> {
         self.entries().find(|(other, _)| *other > epoch)
     }
 
     /// `epochForOffset`. An offset below the first entry has no epoch.
-    pub(super) fn at(&self, offset: Offset) -> Option<Epoch> {
+    pub(crate) fn at(&self, offset: Offset) -> Option<Epoch> {
         self.entries().rfind(|(_, start)| *start <= offset).map(|(epoch, _)| epoch)
     }
 

@@ -15,11 +15,11 @@ use super::remote::{Segment, SegmentId, SegmentIds, State, Update, View};
 use super::setting::{Context, Mutant, Setting};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct ExpirationTask {
+pub(crate) struct ExpirationTask {
     /// The segments that the current run has yet to delete.
-    pub(super) chosen: SegmentIds,
+    pub(crate) chosen: SegmentIds,
     /// True if the deletion of the first of them has started.
-    pub(super) is_deleting: bool,
+    pub(crate) is_deleting: bool,
     /// The epochs of all remote segments at the start of the run, one bit for each. The run's last part empties the set.
     remote_epochs: u16,
     /// `isAllSegmentsValid`. Once it is set, the task takes the size of every finished segment without checking its epochs.
@@ -28,7 +28,7 @@ pub(super) struct ExpirationTask {
 
 impl ExpirationTask {
     /// The record that the run writes next.
-    pub(super) fn next_update(&self) -> Option<Update> {
+    pub(crate) fn next_update(&self) -> Option<Update> {
         let state = if self.is_deleting { State::DeleteFinished } else { State::DeleteStarted };
         self.chosen.first().map(|id| Update { id: *id, state })
     }
@@ -179,7 +179,7 @@ fn look_up_uploads(log: &mut Log, view: &View<'_>, context: &mut Context<'_>) {
 
 impl Cluster {
     /// The size that the next run would compare with `limit`.
-    pub(super) fn counted_size(&self, limit: u8, context: &mut Context<'_>) -> u8 {
+    pub(crate) fn counted_size(&self, limit: u8, context: &mut Context<'_>) -> u8 {
         let (view, mut log) = (self.remote.view(self.leader, context.setting), *self.leader_log());
         let mut trusts_segments = self.expiration_task.trusts_segments;
         look_up_uploads(&mut log, &view, context);
@@ -187,7 +187,7 @@ impl Cluster {
     }
 
     /// A run up to its first deletion.
-    pub(super) fn expire(&mut self, context: &mut Context<'_>) {
+    pub(crate) fn expire(&mut self, context: &mut Context<'_>) {
         let (view, mut log) = (self.remote.view(self.leader, context.setting), *self.leader_log());
         if view.all().next().is_none() {
             return;

@@ -20,14 +20,14 @@ use super::setting::{Context, Mutant};
 
 /// `PartitionFetchState`. It differs from the log's end after a failed bootstrap.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Fetcher {
-    pub(super) offset: Offset,
-    pub(super) last_epoch: Option<Epoch>,
-    pub(super) stage: Stage,
+pub(crate) struct Fetcher {
+    pub(crate) offset: Offset,
+    pub(crate) last_epoch: Option<Epoch>,
+    pub(crate) stage: Stage,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) enum Stage {
+pub(crate) enum Stage {
     #[default]
     Fetching,
     NeedsEpochs(SegmentId),
@@ -42,7 +42,7 @@ impl Fetcher {
     }
 
     /// The segment from which the follower bootstraps.
-    pub(super) fn download(self) -> Option<SegmentId> {
+    pub(crate) fn download(self) -> Option<SegmentId> {
         match self.stage {
             Stage::NeedsEpochs(id) | Stage::NeedsSnapshot(id) => Some(id),
             Stage::Fetching | Stage::Failed => None,
@@ -51,7 +51,7 @@ impl Fetcher {
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum Response {
+pub(crate) enum Response {
     OutOfRange,
     /// `OFFSET_MOVED_TO_TIERED_STORAGE`.
     Moved,
@@ -63,7 +63,7 @@ pub(super) enum Response {
 }
 
 /// `Partition#readRecords` and `ReplicaManager#handleOffsetOutOfRangeError`.
-pub(super) fn respond(leader: &Log, Fetcher { offset, last_epoch, .. }: Fetcher) -> Response {
+pub(crate) fn respond(leader: &Log, Fetcher { offset, last_epoch, .. }: Fetcher) -> Response {
     let is_remote = leader.is_tiered && (leader.start..leader.local_start).contains(&offset);
     let range_error = if is_remote { Response::Moved } else { Response::OutOfRange };
     if let Some(last) = last_epoch {
@@ -115,7 +115,7 @@ impl Listed {
 }
 
 impl Cluster {
-    pub(super) fn fetch(&mut self, follower: Broker, context: &mut Context<'_>) {
+    pub(crate) fn fetch(&mut self, follower: Broker, context: &mut Context<'_>) {
         let (leader, replica) = (*self.leader_log(), self.replica(follower));
         assert_eq!(replica.fetcher.stage, Stage::Fetching, "the fetcher thread does one thing at a time");
         // `shouldFetchFromLastTieredOffset`.
@@ -205,7 +205,7 @@ impl Cluster {
     }
 
     /// Step 2 or 3.
-    pub(super) fn download(&mut self, follower: Broker, context: &mut Context<'_>) {
+    pub(crate) fn download(&mut self, follower: Broker, context: &mut Context<'_>) {
         let replica = &mut self.replicas[usize::from(follower)];
         let id = replica.fetcher.download().expect("a bootstrap has begun");
         // The leader may have deleted the segment since the lookup.

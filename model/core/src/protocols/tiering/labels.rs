@@ -85,4 +85,4 @@ pub(crate) enum Label {
 }
 
 /// The labels of one step.
-pub(super) type Labels = LabelSet<Label>;
+pub(crate) type Labels = LabelSet<Label>;

@@ -8,30 +8,30 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 /// At most `N` items. The ranges of the bounds keep every list within its capacity.
 #[derive(Clone, Copy)]
-pub(super) struct List<T, const N: usize> {
+pub(crate) struct List<T, const N: usize> {
     items: [T; N],
     length: u8,
 }
 
 impl<T: Copy + Default, const N: usize> List<T, N> {
-    pub(super) fn of(item: T) -> Self {
+    pub(crate) fn of(item: T) -> Self {
         std::iter::once(item).collect()
     }
 
-    pub(super) fn push(&mut self, item: T) {
+    pub(crate) fn push(&mut self, item: T) {
         self.items[usize::from(self.length)] = item;
         self.length += 1;
     }
 
-    pub(super) fn retain(&mut self, keeps: impl Fn(T) -> bool) {
+    pub(crate) fn retain(&mut self, keeps: impl Fn(T) -> bool) {
         *self = self.iter().copied().filter(|item| keeps(*item)).collect();
     }
 
-    pub(super) fn truncate(&mut self, length: u8) {
+    pub(crate) fn truncate(&mut self, length: u8) {
         self.length = self.length.min(length);
     }
 
-    pub(super) fn length(&self) -> u8 {
+    pub(crate) fn length(&self) -> u8 {
         self.length
     }
 }

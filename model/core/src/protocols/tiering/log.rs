@@ -16,7 +16,7 @@ use super::list::List;
 use super::setting::{Context, Mutant};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) enum Kind {
+pub(crate) enum Kind {
     #[default]
     Plain,
     /// A record of the only transactional producer.
@@ -26,9 +26,9 @@ pub(super) enum Kind {
 
 /// A leader writes each offset once in its epoch, so two records at one offset differ in their epochs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Record {
-    pub(super) epoch: Epoch,
-    pub(super) kind: Kind,
+pub(crate) struct Record {
+    pub(crate) epoch: Epoch,
+    pub(crate) kind: Kind,
 }
 
 impl Record {
@@ -43,7 +43,7 @@ impl Record {
 }
 
 /// The records from offset 0 on.
-pub(super) type Records = List<Record, MOST_RECORDS>;
+pub(crate) type Records = List<Record, MOST_RECORDS>;
 
 /// The first offset of the transaction that `records` leave open, if a producer state had `open` at the offset `from`.
 pub(super) fn replay(records: &[Record], from: Offset, open: Option<Offset>) -> Option<Offset> {
@@ -52,43 +52,43 @@ pub(super) fn replay(records: &[Record], from: Offset, open: Option<Offset>) -> 
 
 /// An entry of a transaction index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Aborted {
-    pub(super) first: Offset,
-    pub(super) marker: Offset,
+pub(crate) struct Aborted {
+    pub(crate) first: Offset,
+    pub(crate) marker: Offset,
 }
 
 pub(super) type Aborts = List<Aborted, 3>;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct LocalSegment {
-    pub(super) base: Offset,
+pub(crate) struct LocalSegment {
+    pub(crate) base: Offset,
     /// The producer snapshot at `base`: the first offset of the open transaction.
-    pub(super) snapshot: Option<Offset>,
+    pub(crate) snapshot: Option<Offset>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Log {
+pub(crate) struct Log {
     /// The replica has only the records from its first segment on. The earlier ones are those that its log continues, which
     /// the properties need.
-    pub(super) records: Records,
-    pub(super) segments: List<LocalSegment, { MOST_RECORDS + 1 }>,
-    pub(super) epochs: Epochs,
+    pub(crate) records: Records,
+    pub(crate) segments: List<LocalSegment, { MOST_RECORDS + 1 }>,
+    pub(crate) epochs: Epochs,
     /// `remote.storage.enable`.
-    pub(super) is_tiered: bool,
-    pub(super) start: Offset,
+    pub(crate) is_tiered: bool,
+    pub(crate) start: Offset,
     /// Kafka keeps this apart from the first segment's base, and does not update it at every change of the segments.
-    pub(super) local_start: Offset,
+    pub(crate) local_start: Offset,
     /// The replica believes that every offset below this one is uploaded (`highestOffsetInRemoteStorage` + 1). A restart resets it.
-    pub(super) uploaded: Offset,
-    pub(super) high_watermark: Offset,
+    pub(crate) uploaded: Offset,
+    pub(crate) high_watermark: Offset,
     /// The producer state: the first offset of the open transaction.
-    pub(super) open: Option<Offset>,
+    pub(crate) open: Option<Offset>,
     /// The transaction indexes of the local segments.
-    pub(super) aborts: Aborts,
+    pub(crate) aborts: Aborts,
 }
 
 impl Log {
-    pub(super) fn new(is_tiered: bool) -> Self {
+    pub(crate) fn new(is_tiered: bool) -> Self {
         Self {
             records: Records::default(),
             segments: List::of(LocalSegment::default()),
@@ -103,26 +103,26 @@ impl Log {
         }
     }
 
-    pub(super) fn end(&self) -> Offset {
+    pub(crate) fn end(&self) -> Offset {
         self.records.length()
     }
 
     /// The first offset on the local disk.
-    pub(super) fn base(&self) -> Offset {
+    pub(crate) fn base(&self) -> Offset {
         self.segments[0].base
     }
 
-    pub(super) fn active(&self) -> LocalSegment {
+    pub(crate) fn active(&self) -> LocalSegment {
         self.segments[self.segments.len() - 1]
     }
 
     /// Each local segment's base and the offset after it. The last one is the active segment.
-    pub(super) fn ranges(&self) -> impl Iterator<Item = (Offset, Offset)> {
+    pub(crate) fn ranges(&self) -> impl Iterator<Item = (Offset, Offset)> {
         let nexts = self.segments.iter().skip(1).map(|segment| segment.base).chain([self.end()]);
         self.segments.iter().map(|segment| segment.base).zip(nexts)
     }
 
-    pub(super) fn append(&mut self, record: Record) {
+    pub(crate) fn append(&mut self, record: Record) {
         let offset = self.end();
         self.epochs.assign(record.epoch, offset);
         // A marker enters the index only if the producer state knows the transaction that it ends.
@@ -143,7 +143,7 @@ impl Log {
     }
 
     /// The offset below which no transaction is undecided, as far as the replicated records show.
-    pub(super) fn last_stable_offset(&self) -> Offset {
+    pub(crate) fn last_stable_offset(&self) -> Offset {
         let unreplicated = self.aborts.iter().find(|aborted| aborted.marker >= self.high_watermark);
         let first = unreplicated.map(|aborted| aborted.first).or(self.open);
         first.map_or(self.high_watermark, |first| first.max(self.start).min(self.high_watermark))
@@ -210,7 +210,7 @@ impl Log {
     }
 
     /// `truncateTo`.
-    pub(super) fn truncate(&mut self, offset: Offset, context: &mut Context<'_>) {
+    pub(crate) fn truncate(&mut self, offset: Offset, context: &mut Context<'_>) {
         if offset >= self.end() {
             return self.epochs.truncate_from_end(self.end());
         }
@@ -301,7 +301,7 @@ impl Log {
     }
 
     /// True if the result of a crash depends on how many segments the broker has flushed. The model supposes all closed ones.
-    pub(super) fn depends_on_recovery_point(&self, start: Offset) -> bool {
+    pub(crate) fn depends_on_recovery_point(&self, start: Offset) -> bool {
         let active = self.segments.len() - 1;
         (0..active).any(|first| self.recovered(first, start) != self.recovered(active, start))
     }
@@ -336,7 +336,7 @@ impl Log {
 
 /// The contents of a broker's checkpoint files.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Checkpoint {
-    pub(super) start: Offset,
-    pub(super) high_watermark: Offset,
+pub(crate) struct Checkpoint {
+    pub(crate) start: Offset,
+    pub(crate) high_watermark: Offset,
 }

@@ -17,33 +17,23 @@
 //!
 //! Read [`steps`] and [`cluster`] first, then the files above, then [`violations`].
 
-mod checker;
-mod cluster;
-mod configurations;
-mod copy;
-#[cfg(test)]
-mod corruptions;
-mod display;
-mod epochs;
-mod events;
-mod expiration;
-mod export;
-mod fetch;
-mod keys;
-mod labels;
-mod list;
-mod log;
+pub(crate) mod cluster;
+pub(crate) mod copy;
+pub(crate) mod epochs;
+pub(crate) mod expiration;
+pub(crate) mod fetch;
+pub(crate) mod labels;
+pub(crate) mod list;
+pub(crate) mod log;
 mod monitor;
-mod promises;
-mod properties;
-mod read;
-mod remote;
-mod setting;
-mod steps;
-#[cfg(test)]
-mod tests;
-mod unclean;
-mod violations;
+pub(crate) mod promises;
+pub(crate) mod properties;
+pub(crate) mod read;
+pub(crate) mod remote;
+pub(crate) mod setting;
+pub(crate) mod steps;
+pub(crate) mod unclean;
+pub(crate) mod violations;
 
 use self::setting::Setting;
 use super::shared::one_actor::OneActor;

@@ -13,18 +13,18 @@ use super::setting::{Context, Setting};
 use super::steps::Step;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct History {
+pub(crate) struct History {
     /// The records that a leader's high watermark has passed, except those that an unclean election has dropped.
-    pub(super) committed: Records,
+    pub(crate) committed: Records,
     /// The records below this offset may be gone. All properties about records need it.
-    pub(super) removable: Offset,
+    pub(crate) removable: Offset,
     /// The records that were written before the offset `.1` of the epoch `.0` are older than `retention.ms`.
     horizon: (Epoch, Offset),
 }
 
 impl Cluster {
     /// Takes a step that [`Self::steps`] or [`Self::routine`] offers.
-    pub(super) fn take(&mut self, setting: &Setting, step: Step) -> Labels {
+    pub(crate) fn take(&mut self, setting: &Setting, step: Step) -> Labels {
         #[cfg(test)]
         let before = self.clone();
         let (mut context, mut history) = (Context::new(setting), self.history);
@@ -40,7 +40,7 @@ impl Cluster {
 
 impl History {
     /// True if the last of `records`, and so each of them, is older than `retention.ms`.
-    pub(super) fn is_expired(&self, records: &[Record]) -> bool {
+    pub(crate) fn is_expired(&self, records: &[Record]) -> bool {
         records.last().is_none_or(|last| (last.epoch, records.len()) <= (self.horizon.0, self.horizon.1.into()))
     }
 

@@ -5,7 +5,7 @@ use super::log::{Kind, Record};
 use super::steps::Step;
 
 /// Describes the first promise that the step breaks.
-pub(super) fn broken(before: &Cluster, step: Step, after: &Cluster) -> Option<&'static str> {
+pub(crate) fn broken(before: &Cluster, step: Step, after: &Cluster) -> Option<&'static str> {
     let (mut leader, mut is_tiered, mut is_copy_disabled) =
         (before.leader, before.is_tiered(), before.is_copy_disabled);
     let (mut written, mut start) = (None, 0);

@@ -11,7 +11,7 @@ use super::violations::{
 };
 use crate::engine::protocol::Claim;
 
-pub(super) const NAMES: &[(&str, &str)] = &[
+pub(crate) const NAMES: &[(&str, &str)] = &[
     ("T1", "committed-record-readable"),
     ("T2", "log-start-justified"),
     ("T3", "response-has-committed-records"),
@@ -26,9 +26,9 @@ pub(super) const NAMES: &[(&str, &str)] = &[
 ];
 
 /// The bit of `leader-follows-requests` among the violations of a step.
-pub(super) const T11: u32 = 1 << 10;
+pub(crate) const T11: u32 = 1 << 10;
 
-pub(super) static CLAIMS: &[Claim<Tiering>] = &[
+pub(crate) static CLAIMS: &[Claim<Tiering>] = &[
     Claim {
         id: "T1",
         statement: "each ISR member could serve every committed record from its log start offset on",

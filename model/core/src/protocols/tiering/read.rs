@@ -7,24 +7,24 @@ use super::remote::{SegmentId, View};
 use super::setting::{Mutant, Setting};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Isolation {
+pub(crate) enum Isolation {
     ReadUncommitted,
     ReadCommitted,
 }
 
 /// A response that is as long as Kafka allows. It never passes the end of its segment.
 #[derive(Clone, PartialEq, Eq)]
-pub(super) struct Fetched {
+pub(crate) struct Fetched {
     /// The response has those from the fetch offset up to `next`.
-    pub(super) records: Records,
-    pub(super) next: Offset,
+    pub(crate) records: Records,
+    pub(crate) next: Offset,
     /// The remote segment that was read.
-    pub(super) source: Option<SegmentId>,
-    pub(super) aborts: Vec<Aborted>,
+    pub(crate) source: Option<SegmentId>,
+    pub(crate) aborts: Vec<Aborted>,
 }
 
 /// Handles a consumer's fetch. Returns `None` for `OFFSET_OUT_OF_RANGE`.
-pub(super) fn fetch(
+pub(crate) fn fetch(
     log: &Log,
     view: &View<'_>,
     offset: Offset,
@@ -49,7 +49,7 @@ pub(super) fn fetch(
 }
 
 /// A [`fetch`] with `read_uncommitted`.
-pub(super) fn read(log: &Log, view: &View<'_>, offset: Offset, setting: &Setting) -> Option<Fetched> {
+pub(crate) fn read(log: &Log, view: &View<'_>, offset: Offset, setting: &Setting) -> Option<Fetched> {
     fetch(log, view, offset, Isolation::ReadUncommitted, setting)
 }
 

@@ -17,36 +17,36 @@ use super::setting::{Bounds, Context, Mutant, Setting};
 use crate::engine::copying::clone_by_field;
 
 /// The segments are numbered in the order in which their copies started.
-pub(super) type SegmentId = u8;
+pub(crate) type SegmentId = u8;
 pub(super) type SegmentIds = SmallVec<[SegmentId; 16]>;
 
 /// A segment's metadata and files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Segment {
-    pub(super) base: Offset,
+pub(crate) struct Segment {
+    pub(crate) base: Offset,
     /// The uploader's records up to the segment's end. The segment has those from `base` on.
-    pub(super) records: Records,
+    pub(crate) records: Records,
     /// The epochs in the metadata. They come from the uploader's cache, so they can begin above `base`.
-    pub(super) epochs: Epochs,
+    pub(crate) epochs: Epochs,
     /// The uploader's whole epoch cache below the segment's end.
-    pub(super) checkpoint: Epochs,
+    pub(crate) checkpoint: Epochs,
     /// The producer snapshot at the segment's end.
-    pub(super) snapshot: Option<Offset>,
-    pub(super) aborts: Aborts,
+    pub(crate) snapshot: Option<Offset>,
+    pub(crate) aborts: Aborts,
 }
 
 impl Segment {
     /// The offset after the segment.
-    pub(super) fn next(&self) -> Offset {
+    pub(crate) fn next(&self) -> Offset {
         self.records.length()
     }
 
     /// True if the segment's file has this offset, whatever a lookup says.
-    pub(super) fn has(&self, offset: Offset) -> bool {
+    pub(crate) fn has(&self, offset: Offset) -> bool {
         (self.base..self.next()).contains(&offset)
     }
 
-    pub(super) fn size(&self) -> u8 {
+    pub(crate) fn size(&self) -> u8 {
         self.next() - self.base
     }
 
@@ -58,7 +58,7 @@ impl Segment {
 
 /// `RemoteLogSegmentState`. A segment passes them in this order, and may skip `CopyFinished`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(super) enum State {
+pub(crate) enum State {
     #[default]
     CopyStarted,
     CopyFinished,
@@ -68,9 +68,9 @@ pub(super) enum State {
 
 /// A record of the metadata log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub(super) struct Update {
-    pub(super) id: SegmentId,
-    pub(super) state: State,
+pub(crate) struct Update {
+    pub(crate) id: SegmentId,
+    pub(crate) state: State,
 }
 
 /// What an index knows of one segment. The sets have one bit per epoch.
@@ -149,9 +149,9 @@ impl Index {
 }
 
 #[derive(Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Remote {
+pub(crate) struct Remote {
     /// Every segment whose copy has started, by its id.
-    pub(super) segments: Vec<Segment>,
+    pub(crate) segments: Vec<Segment>,
     /// The index of the records that all brokers have read.
     index: Index,
     /// The rest of the metadata log.
@@ -159,27 +159,27 @@ pub(super) struct Remote {
     /// For each broker, the number of records that it has yet to read.
     lags: [u8; Bounds::MOST_BROKERS as usize],
     /// The records that a task has sent, but no longer waits for. Each can still reach the log.
-    pub(super) in_flight: SmallVec<[Update; 8]>,
+    pub(crate) in_flight: SmallVec<[Update; 8]>,
 }
 
 clone_by_field!(Remote: segments, index, lags; lists: recent, in_flight);
 
 impl Remote {
-    pub(super) fn segment(&self, id: SegmentId) -> &Segment {
+    pub(crate) fn segment(&self, id: SegmentId) -> &Segment {
         &self.segments[usize::from(id)]
     }
 
-    pub(super) fn lag(&self, broker: Broker) -> u8 {
+    pub(crate) fn lag(&self, broker: Broker) -> u8 {
         self.lags[usize::from(broker)]
     }
 
     /// The record that a lagging broker reads next.
-    pub(super) fn unread(&self, broker: Broker) -> Update {
+    pub(crate) fn unread(&self, broker: Broker) -> Update {
         self.recent[self.recent.len() - usize::from(self.lag(broker))]
     }
 
     /// Appends a record. A task that writes one waits until its own broker has read it.
-    pub(super) fn write(&mut self, update: Update, writer: Option<Broker>, context: &mut Context<'_>) {
+    pub(crate) fn write(&mut self, update: Update, writer: Option<Broker>, context: &mut Context<'_>) {
         let Bounds { brokers, late_metadata, .. } = context.setting.bounds;
         if late_metadata && update.state == State::CopyFinished {
             // The shared index takes the record only after the slowest broker, but its labels belong to this step.
@@ -193,7 +193,7 @@ impl Remote {
     }
 
     /// The broker reads all records but the last `lag`.
-    pub(super) fn read(&mut self, broker: Broker, lag: u8, context: &mut Context<'_>) {
+    pub(crate) fn read(&mut self, broker: Broker, lag: u8, context: &mut Context<'_>) {
         assert!(lag <= self.lag(broker), "a broker reads forwards");
         self.lags[usize::from(broker)] = lag;
         self.forget_read_records(context);
@@ -210,12 +210,12 @@ impl Remote {
     }
 
     /// The broker's index.
-    pub(super) fn view<'a>(&'a self, broker: Broker, setting: &'a Setting) -> View<'a> {
+    pub(crate) fn view<'a>(&'a self, broker: Broker, setting: &'a Setting) -> View<'a> {
         self.view_before(self.lag(broker), setting)
     }
 
     /// The index of a broker that has read the whole log.
-    pub(super) fn latest<'a>(&'a self, setting: &'a Setting) -> View<'a> {
+    pub(crate) fn latest<'a>(&'a self, setting: &'a Setting) -> View<'a> {
         self.view_before(0, setting)
     }
 
@@ -237,23 +237,23 @@ impl Remote {
 }
 
 /// The queries of `RemoteLogMetadataManager` on one broker.
-pub(super) struct View<'a> {
+pub(crate) struct View<'a> {
     segments: &'a [Segment],
     index: Cow<'a, Index>,
     setting: &'a Setting,
 }
 
 impl<'a> View<'a> {
-    pub(super) fn segment(&self, id: SegmentId) -> &'a Segment {
+    pub(crate) fn segment(&self, id: SegmentId) -> &'a Segment {
         &self.segments[usize::from(id)]
     }
 
-    pub(super) fn state(&self, id: SegmentId) -> State {
+    pub(crate) fn state(&self, id: SegmentId) -> State {
         self.index.entries[usize::from(id)].state
     }
 
     /// True if a lookup can find the segment under at least one of its epochs.
-    pub(super) fn is_referenced(&self, id: SegmentId) -> bool {
+    pub(crate) fn is_referenced(&self, id: SegmentId) -> bool {
         self.index.entries[usize::from(id)].referenced != 0
     }
 
@@ -262,16 +262,16 @@ impl<'a> View<'a> {
     }
 
     /// `listRemoteLogSegments` for the partition.
-    pub(super) fn all(&self) -> impl Iterator<Item = SegmentId> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = SegmentId> {
         self.ids(|entry| entry.state != State::DeleteFinished)
     }
 
-    pub(super) fn finished(&self) -> impl Iterator<Item = SegmentId> {
+    pub(crate) fn finished(&self) -> impl Iterator<Item = SegmentId> {
         self.ids(|entry| entry.state == State::CopyFinished)
     }
 
     /// `listRemoteLogSegments` for one epoch: the segments in every state, by their base offsets.
-    pub(super) fn list(&self, epoch: Epoch) -> SegmentIds {
+    pub(crate) fn list(&self, epoch: Epoch) -> SegmentIds {
         let mut ids: SegmentIds = self.ids(|entry| entry.referenced >> epoch & 1 == 1).collect();
         ids.sort_by_key(|id| self.segment(*id).epochs.start_of(epoch));
         let referenced = ids.len();
@@ -295,7 +295,7 @@ impl<'a> View<'a> {
     }
 
     /// The offset after the epoch's highest upload (`highestOffsetForEpoch` + 1).
-    pub(super) fn highest(&self, epoch: Epoch) -> Option<Offset> {
+    pub(crate) fn highest(&self, epoch: Epoch) -> Option<Offset> {
         if self.setting.rules.tiering.forgets_deleted_uploads {
             return self.highest_stored(epoch);
         }

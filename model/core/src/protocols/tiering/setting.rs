@@ -12,32 +12,32 @@ use crate::protocols::shared::bugs::Bugs;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {
-    pub(super) rules: Rules,
+    pub(crate) rules: Rules,
     /// An old release has several.
-    pub(super) bugs: Bugs<Mutant>,
-    pub(super) bounds: Bounds,
+    pub(crate) bugs: Bugs<Mutant>,
+    pub(crate) bounds: Bounds,
 }
 
 /// The setting of a step, and the labels of the branches that it has taken.
-pub(super) struct Context<'a> {
-    pub(super) setting: &'a Setting,
-    pub(super) labels: Labels,
+pub(crate) struct Context<'a> {
+    pub(crate) setting: &'a Setting,
+    pub(crate) labels: Labels,
 }
 
 impl<'a> Context<'a> {
-    pub(super) fn new(setting: &'a Setting) -> Self {
+    pub(crate) fn new(setting: &'a Setting) -> Self {
         Self { setting, labels: Labels::default() }
     }
 
-    pub(super) fn rules(&self) -> &TieringRules {
+    pub(crate) fn rules(&self) -> &TieringRules {
         &self.setting.rules.tiering
     }
 
-    pub(super) fn has(&self, mutant: Mutant) -> bool {
+    pub(crate) fn has(&self, mutant: Mutant) -> bool {
         self.setting.bugs.has(mutant)
     }
 
-    pub(super) fn mark(&mut self, label: Label) {
+    pub(crate) fn mark(&mut self, label: Label) {
         self.mark_if(true, label);
     }
 
@@ -50,9 +50,9 @@ impl<'a> Context<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct Rules {
     #[serde(flatten)]
-    pub(super) tiering: TieringRules,
+    pub(crate) tiering: TieringRules,
     /// The log start offset is written to its checkpoint file when it changes, and when tiering is switched on.
-    pub(super) checkpoints_log_start: bool,
+    pub(crate) checkpoints_log_start: bool,
     /// A follower joins the ISR only once its log start offset has reached the leader's.
     pub(super) isr_needs_log_start: bool,
     /// A follower discards its log if, at its first fetch of an epoch, the leader has deleted all of it.
@@ -60,10 +60,10 @@ pub(crate) struct Rules {
 }
 
 impl Rules {
-    pub(super) const KAFKA: Self = Self::of(TieringRules::KAFKA, GapRules::KAFKA);
-    pub(super) const FIXED: Self = Self::of(TieringRules::FIXED, GapRules::FIXED);
+    pub(crate) const KAFKA: Self = Self::of(TieringRules::KAFKA, GapRules::KAFKA);
+    pub(crate) const FIXED: Self = Self::of(TieringRules::FIXED, GapRules::FIXED);
 
-    pub(super) const fn of(tiering: TieringRules, gaps: GapRules) -> Self {
+    pub(crate) const fn of(tiering: TieringRules, gaps: GapRules) -> Self {
         let GapRules { checkpoints_log_start, isr_needs_log_start, discards_unchecked_log, .. } = gaps;
         Self { tiering, checkpoints_log_start, isr_needs_log_start, discards_unchecked_log }
     }
@@ -113,22 +113,22 @@ pub(crate) enum Mutant {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a key of its own")]
 pub(crate) struct Bounds {
-    pub(super) brokers: u8,
-    pub(super) outside: u8,
-    pub(super) tiering: bool,
-    pub(super) uploaded: u8,
-    pub(super) unclean: bool,
-    pub(super) late_metadata: bool,
-    pub(super) last_tiered: bool,
-    pub(super) retention_size: Option<u8>,
-    pub(super) budget: Budget,
+    pub(crate) brokers: u8,
+    pub(crate) outside: u8,
+    pub(crate) tiering: bool,
+    pub(crate) uploaded: u8,
+    pub(crate) unclean: bool,
+    pub(crate) late_metadata: bool,
+    pub(crate) last_tiered: bool,
+    pub(crate) retention_size: Option<u8>,
+    pub(crate) budget: Budget,
 }
 
 impl Bounds {
-    pub(super) const MOST_BROKERS: u8 = 3;
+    pub(crate) const MOST_BROKERS: u8 = 3;
 
     /// Two brokers, and no work or fault.
-    pub(super) const IDLE: Self = Self {
+    pub(crate) const IDLE: Self = Self {
         brokers: 2,
         outside: 0,
         tiering: true,
@@ -143,26 +143,26 @@ impl Bounds {
 
 /// How often each kind of event can still happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub(super) struct Budget {
-    pub(super) writes: u8,
-    pub(super) transactional: u8,
-    pub(super) rolls: u8,
-    pub(super) expirations: u8,
-    pub(super) deletions: u8,
-    pub(super) elections: u8,
-    pub(super) epoch_bumps: u8,
-    pub(super) shrinks: u8,
-    pub(super) new_replicas: u8,
-    pub(super) restarts: u8,
-    pub(super) crashes: u8,
-    pub(super) store_failures: u8,
-    pub(super) late_records: u8,
-    pub(super) switches: u8,
-    pub(super) copy_switches: u8,
+pub(crate) struct Budget {
+    pub(crate) writes: u8,
+    pub(crate) transactional: u8,
+    pub(crate) rolls: u8,
+    pub(crate) expirations: u8,
+    pub(crate) deletions: u8,
+    pub(crate) elections: u8,
+    pub(crate) epoch_bumps: u8,
+    pub(crate) shrinks: u8,
+    pub(crate) new_replicas: u8,
+    pub(crate) restarts: u8,
+    pub(crate) crashes: u8,
+    pub(crate) store_failures: u8,
+    pub(crate) late_records: u8,
+    pub(crate) switches: u8,
+    pub(crate) copy_switches: u8,
 }
 
 impl Budget {
-    pub(super) const NONE: Self = Self {
+    pub(crate) const NONE: Self = Self {
         writes: 0,
         transactional: 0,
         rolls: 0,

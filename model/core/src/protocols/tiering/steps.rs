@@ -70,12 +70,12 @@ pub(crate) enum Step {
     SwitchCopy,
 }
 
-pub(super) type Steps = SmallVec<[Step; 32]>;
+pub(crate) type Steps = SmallVec<[Step; 32]>;
 
 impl Step {
     /// The broker that acts, or `None` for the leader.
     #[deny(clippy::wildcard_enum_match_arm)]
-    pub(super) fn broker(self) -> Option<Broker> {
+    pub(crate) fn broker(self) -> Option<Broker> {
         match self {
             Self::Fetch(broker)
             | Self::Download(broker)
@@ -114,7 +114,7 @@ impl Step {
 
 impl Cluster {
     /// The steps that can happen and that change the state, in ascending order.
-    pub(super) fn steps(&self, setting: &Setting) -> Steps {
+    pub(crate) fn steps(&self, setting: &Setting) -> Steps {
         let mut steps = self.routine();
         // Local retention can be infinite, so it is not routine.
         steps
@@ -128,7 +128,7 @@ impl Cluster {
     }
 
     /// The steps that the brokers take again and again without a cause from outside. Some of them may change nothing.
-    pub(super) fn routine(&self) -> Steps {
+    pub(crate) fn routine(&self) -> Steps {
         let mut steps = Steps::new();
         let mut offer = |is_enabled, step| push_if(&mut steps, is_enabled, step);
         let (task, has_segments) = (self.copy_task, self.is_tiered() && !self.remote.segments.is_empty());

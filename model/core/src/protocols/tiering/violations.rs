@@ -14,10 +14,10 @@ use super::setting::Setting;
 use super::steps::Step;
 
 /// A replica, and the offset at which it goes wrong.
-pub(super) type Culprit = Option<(Broker, Offset)>;
+pub(crate) type Culprit = Option<(Broker, Offset)>;
 
 /// The replica's log once it leads, its high watermark has caught up, and its copy task has moved its log start offset.
-pub(super) fn as_leader(cluster: &Cluster, broker: Broker, view: &View<'_>, setting: &Setting) -> Log {
+pub(crate) fn as_leader(cluster: &Cluster, broker: Broker, view: &View<'_>, setting: &Setting) -> Log {
     let mut log = cluster.replica(broker).log;
     if broker != cluster.leader {
         log.epochs.assign(cluster.epoch + 1, log.end());
@@ -51,7 +51,7 @@ fn in_responses(
 }
 
 /// A committed record that must still exist, and that a fetch does not return although the log claims it.
-pub(super) fn unreadable_record(cluster: &Cluster, setting: &Setting) -> Culprit {
+pub(crate) fn unreadable_record(cluster: &Cluster, setting: &Setting) -> Culprit {
     let history = &cluster.history;
     in_isr(cluster, setting, |log, view| {
         let mut offsets = log.start.max(history.removable)..history.committed.length();
@@ -63,7 +63,7 @@ pub(super) fn unreadable_record(cluster: &Cluster, setting: &Setting) -> Culprit
 
 /// An offset from the log start on that gives `OFFSET_OUT_OF_RANGE`, although its record may be gone. A consumer that resets to the
 /// log start offset never passes it.
-pub(super) fn unreadable_start(cluster: &Cluster, setting: &Setting) -> Culprit {
+pub(crate) fn unreadable_start(cluster: &Cluster, setting: &Setting) -> Culprit {
     in_isr(cluster, setting, |log, view| {
         (log.start..cluster.history.removable.min(log.base()))
             .find(|offset| read(log, view, *offset, setting).is_none())
@@ -71,7 +71,7 @@ pub(super) fn unreadable_start(cluster: &Cluster, setting: &Setting) -> Culprit 
 }
 
 /// A record in a response that is not the committed one.
-pub(super) fn wrong_record(cluster: &Cluster, setting: &Setting) -> Culprit {
+pub(crate) fn wrong_record(cluster: &Cluster, setting: &Setting) -> Culprit {
     let committed = &cluster.history.committed;
     in_responses(cluster, setting, Isolation::ReadUncommitted, |_, offset, fetched| {
         (offset..fetched.next).find(|at| committed.get(usize::from(*at)) != Some(&fetched.records[usize::from(*at)]))
@@ -79,7 +79,7 @@ pub(super) fn wrong_record(cluster: &Cluster, setting: &Setting) -> Culprit {
 }
 
 /// An aborted record in a response that does not list its transaction.
-pub(super) fn exposed_abort(cluster: &Cluster, setting: &Setting) -> Culprit {
+pub(crate) fn exposed_abort(cluster: &Cluster, setting: &Setting) -> Culprit {
     let committed = &cluster.history.committed;
     let last_marker = (0..).zip(&**committed).filter(|(_, record)| record.kind == Kind::Abort).last()?.0;
     in_responses(cluster, setting, Isolation::ReadCommitted, |_, offset, fetched| {
@@ -96,7 +96,7 @@ pub(super) fn exposed_abort(cluster: &Cluster, setting: &Setting) -> Culprit {
 }
 
 /// A record that a `read_committed` fetch returns although it is not stable, or withholds although it is.
-pub(super) fn wrong_isolation(cluster: &Cluster, setting: &Setting) -> Culprit {
+pub(crate) fn wrong_isolation(cluster: &Cluster, setting: &Setting) -> Culprit {
     let (committed, removable) = (&cluster.history.committed, cluster.history.removable);
     let stable_from = |start| replay(committed, start, None).unwrap_or(committed.length());
     in_responses(cluster, setting, Isolation::ReadCommitted, |log, offset, fetched| {
@@ -110,7 +110,7 @@ pub(super) fn wrong_isolation(cluster: &Cluster, setting: &Setting) -> Culprit {
 }
 
 /// At rest, a record that the leader has not acknowledged, although every ISR member has fetched past it.
-pub(super) fn unacknowledged_record(cluster: &Cluster, setting: &Setting) -> Culprit {
+pub(crate) fn unacknowledged_record(cluster: &Cluster, setting: &Setting) -> Culprit {
     let log = cluster.leader_log();
     let is_replicated = || cluster.followers().all(|(_, one)| !one.in_isr || one.position == log.end());
     (log.high_watermark < log.end() && is_replicated() && is_at_rest(cluster, setting))
@@ -118,12 +118,12 @@ pub(super) fn unacknowledged_record(cluster: &Cluster, setting: &Setting) -> Cul
 }
 
 /// A log start offset above the records that may be gone.
-pub(super) fn unjustified_start(cluster: &Cluster, setting: &Setting) -> Culprit {
+pub(crate) fn unjustified_start(cluster: &Cluster, setting: &Setting) -> Culprit {
     in_isr(cluster, setting, |log, _| (log.start > cluster.history.removable).then_some(log.start))
 }
 
 /// A committed record that must still exist, and for which a replica's cache has no epoch or another one.
-pub(super) fn wrong_epoch(cluster: &Cluster) -> Culprit {
+pub(crate) fn wrong_epoch(cluster: &Cluster) -> Culprit {
     let history = &cluster.history;
     cluster.numbered().filter(|(_, replica)| replica.in_isr).find_map(|(broker, replica)| {
         let mut offsets = replica.log.start.max(history.removable)..history.committed.length();
@@ -134,7 +134,7 @@ pub(super) fn wrong_epoch(cluster: &Cluster) -> Culprit {
 }
 
 /// A transaction that a replica's records leave open and its producer state does not cover, or the other way round.
-pub(super) fn wrong_producer_state(cluster: &Cluster) -> Culprit {
+pub(crate) fn wrong_producer_state(cluster: &Cluster) -> Culprit {
     // A follower whose fetch offset is not its log end has yet to finish a bootstrap.
     let is_whole =
         |broker, replica: &Replica| broker == cluster.leader || replica.fetcher == Fetcher::at_end_of(&replica.log);
@@ -153,7 +153,7 @@ fn is_at_rest(cluster: &Cluster, setting: &Setting) -> bool {
 }
 
 /// The routine steps that change something, taken in turns, until the brokers rest or repeat a state.
-pub(super) fn settle(cluster: &Cluster, setting: &Setting, mut each: impl FnMut(Step)) -> Cluster {
+pub(crate) fn settle(cluster: &Cluster, setting: &Setting, mut each: impl FnMut(Step)) -> Cluster {
     let (mut cluster, mut seen) = (cluster.clone(), Vec::new());
     while !seen.contains(&cluster) {
         seen.push(cluster.clone());
@@ -169,7 +169,7 @@ pub(super) fn settle(cluster: &Cluster, setting: &Setting, mut each: impl FnMut(
 }
 
 /// A follower that never catches up. Either the brokers rest, or they repeat a bootstrap forever.
-pub(super) fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Culprit {
+pub(crate) fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Culprit {
     let lagging = |cluster: &Cluster| {
         let mut followers = cluster.followers();
         let (broker, replica) = followers.find(|(_, one)| !one.in_isr || one.position < cluster.leader_log().end())?;
@@ -183,7 +183,7 @@ pub(super) fn stuck_follower(cluster: &Cluster, setting: &Setting) -> Culprit {
 }
 
 /// At rest, a decided record in one of the leader's closed segments that the remote tier does not serve.
-pub(super) fn missing_upload(cluster: &Cluster, setting: &Setting) -> Culprit {
+pub(crate) fn missing_upload(cluster: &Cluster, setting: &Setting) -> Culprit {
     let (log, view) = (cluster.leader_log(), cluster.remote.latest(setting));
     let stable = replay(&log.records, log.start, None).unwrap_or(log.end()).min(log.last_stable_offset());
     let closed = log.segments.iter().map(|segment| segment.base).rfind(|base| *base <= stable)?;
@@ -195,7 +195,7 @@ pub(super) fn missing_upload(cluster: &Cluster, setting: &Setting) -> Culprit {
 }
 
 /// At rest, and with every remote segment expired, a log start offset below the end of one that has only committed records.
-pub(super) fn overdue_segment(cluster: &Cluster, setting: &Setting) -> Culprit {
+pub(crate) fn overdue_segment(cluster: &Cluster, setting: &Setting) -> Culprit {
     let (log, view, history) = (cluster.leader_log(), cluster.remote.latest(setting), &cluster.history);
     let segment = view.segment(view.lookup(log.epochs.at(log.start)?, log.start)?);
     // Kafka stops at the first segment that has not expired, and two segments can begin at one offset.

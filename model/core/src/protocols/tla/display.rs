@@ -30,7 +30,7 @@ impl fmt::Display for Record {
 }
 
 /// Writes a comma-separated list between the given brackets.
-pub(super) fn list<T: fmt::Display>(
+pub(crate) fn list<T: fmt::Display>(
     formatter: &mut fmt::Formatter<'_>,
     (open, close): (char, char),
     items: impl Iterator<Item = T>,
@@ -60,7 +60,7 @@ fn replica(id: Id, replica: Replica, formatter: &mut fmt::Formatter<'_>) -> fmt:
 
 /// Writes one line for each replica that has left its initial state, one for the quorum, and one per `LeaderAndIsr`
 /// request.
-pub(super) fn state(state: &State, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+pub(crate) fn state(state: &State, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
     for id in Ids::first(super::state::ROOM).iter() {
         if state.replica(id) != Replica::default() {
             replica(id, state.replica(id), formatter)?;
@@ -75,7 +75,7 @@ pub(super) fn state(state: &State, formatter: &mut fmt::Formatter<'_>) -> fmt::R
 }
 
 /// Describes a step, starting with the name of its TLA+ action.
-pub(super) fn step(step: Step) -> String {
+pub(crate) fn step(step: Step) -> String {
     match step {
         Step::ControllerElectLeader(id) => format!("ControllerElectLeader: {id}"),
         Step::ControllerShrinkIsr(id) => format!("ControllerShrinkIsr: without {id}"),
@@ -100,11 +100,11 @@ pub(super) fn step(step: Step) -> String {
     }
 }
 
-pub(super) fn lanes(replicas: Ids) -> Vec<String> {
+pub(crate) fn lanes(replicas: Ids) -> Vec<String> {
     std::iter::once(CONTROLLER.to_owned()).chain(replicas.iter().map(|id| id.to_string())).collect()
 }
 
-pub(super) fn scene(replicas: Ids, log_size: u8, state: &State, step: Option<Step>) -> Scene {
+pub(crate) fn scene(replicas: Ids, log_size: u8, state: &State, step: Option<Step>) -> Scene {
     let mut scene = Scene::of_offsets(log_size);
     let named = |id: Option<Id>| id.map_or_else(|| "none".to_owned(), |id| id.to_string());
     let (elected, latest) = (named(state.quorum_leader()), epoch(state.quorum_epoch()));
@@ -144,7 +144,7 @@ pub(super) fn scene(replicas: Ids, log_size: u8, state: &State, step: Option<Ste
     scene
 }
 
-pub(super) fn harm(replicas: Ids, state: &State, property: &str) -> Option<Harm> {
+pub(crate) fn harm(replicas: Ids, state: &State, property: &str) -> Option<Harm> {
     if !matches!(property, "WeakIsr" | "StrongIsr") {
         let text = format!("The controller has {}, and the ISR {}.", leader(state.quorum_leader()), state.quorum_isr());
         return (property != "TypeOk").then(|| Harm::new(text).mark_fact(CONTROLLER, "ISR"));

@@ -17,7 +17,7 @@ use crate::engine::world::{World, WorldState};
 
 type At<'a> = (&'a World<Tla<Replication>>, &'a WorldState<Tla<Replication>>);
 
-pub(super) const CLAIMS: &[Claim<Tla<Replication>>] = &[
+pub(crate) const CLAIMS: &[Claim<Tla<Replication>>] = &[
     Claim {
         id: "TypeOk",
         statement: "every variable has a value of its type",

@@ -41,10 +41,8 @@
 
 pub mod async_isr;
 pub mod base;
-pub mod configurations;
 pub mod display;
 pub mod invariants;
-mod keys;
 pub mod module;
 pub mod state;
 pub mod variants;

@@ -17,7 +17,7 @@ pub struct Id(pub u8);
 
 /// A set of replicas, with one bit each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Ids(pub(super) u8);
+pub struct Ids(pub(crate) u8);
 
 impl Ids {
     /// The empty set.
@@ -50,7 +50,7 @@ impl Ids {
     }
     /// Returns the members that pass `test`, without a branch.
     #[inline]
-    pub(super) fn filter(self, test: impl Fn(Id) -> bool) -> Self {
+    pub(crate) fn filter(self, test: impl Fn(Id) -> bool) -> Self {
         Self(self.0 & (0..ROOM).fold(0, |set, id| set | u8::from(test(Id(id))) << id))
     }
     /// Iterates over the replicas in ascending order.

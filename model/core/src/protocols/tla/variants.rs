@@ -90,7 +90,7 @@ pub enum Step {
 }
 
 /// The coverage labels, one per disjunct. [`label`] returns indices into this list.
-pub(super) const LABELS: &[&str] = &[
+pub(crate) const LABELS: &[&str] = &[
     "ControllerElectLeader",
     "ControllerShrinkIsr: the leader, alone in the ISR",
     "ControllerShrinkIsr: the leader",
@@ -109,7 +109,7 @@ pub(super) const LABELS: &[&str] = &[
 ];
 
 /// Returns the index in [`LABELS`] of a step's disjunct.
-pub(super) fn label(state: &State, step: Step) -> u16 {
+pub(crate) fn label(state: &State, step: Step) -> u16 {
     match step {
         Step::ControllerElectLeader(_) => 0,
         Step::ControllerShrinkIsr(replica) => match base::shrinks(state, replica) {
@@ -145,7 +145,7 @@ pub struct Replication {
 #[expect(clippy::inline_always, reason = "for a constant kind of step, only that step's guard remains")]
 impl Replication {
     /// `Next`: calls `each` for every enabled disjunct and every value of its quantified variables, with the next state.
-    pub(super) fn disjuncts(self, state: &State, each: &mut impl FnMut(Step, State)) {
+    pub(crate) fn disjuncts(self, state: &State, each: &mut impl FnMut(Step, State)) {
         // The conditions here only save time: they skip steps whose own guards are false.
         let all = self.constants.all();
         let has_epochs_left = state.next_epoch <= self.constants.max_leader_epoch;
@@ -200,7 +200,7 @@ impl Replication {
 
     /// Returns the state after a step, or `None` if the step's guard is false.
     #[inline(always)]
-    pub(super) fn taken(self, state: &State, step: Step) -> Option<State> {
+    pub(crate) fn taken(self, state: &State, step: Step) -> Option<State> {
         use Variant::{HighWatermark, Kip101, Kip279, Kip320, Kip320FirstTry};
         let constants = self.constants;
         match (step, self.variant) {

@@ -5,9 +5,9 @@
 
 use super::Step;
 use crate::protocols::classic::coordinator::{Coordinator, Input, Member, Phase};
-use crate::protocols::classic::display::message;
 use crate::protocols::classic::message::{Error, Event, MemberId, Msg, Request, Response, Roster};
 use crate::protocols::classic::properties::{ANSWERED, REBALANCED};
+use crate::protocols::classic::words::message;
 use crate::protocols::shared::breaches::{Breaches, require};
 
 /// The kind of a request that a member waits for.

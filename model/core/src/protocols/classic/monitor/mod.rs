@@ -5,14 +5,13 @@
 mod membership;
 mod offsets;
 
-use super::checker::input_of;
 use super::consumer::{Consumer, Status};
 use super::coordinator::{Coordinator, Effects, Input};
-use super::display::words;
 use super::message::{Assignment, Choice, Error, Msg, Request, Response, Timer};
 use super::properties::{FOLLOWED, UNCHANGED, step_violations};
 use super::setting::Setting;
-use super::{Classic, State};
+use super::words::words;
+use super::{Classic, State, input_of};
 use crate::engine::world::{Action, ActionOf, Envelope, WorldState};
 use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::shared::breaches::{Breaches, require};
@@ -38,7 +37,7 @@ pub(super) fn observe(owners: Assignment, input: Input, effects: &Effects, after
 
 /// Repeats a step on a copy of its actor. Returns the bits of the violated properties about ownership, and the other
 /// broken promises.
-pub(super) fn judge(setting: &Setting, state: &WorldState<Classic>, action: &ActionOf<Classic>) -> (u32, Breaches) {
+pub(crate) fn judge(setting: &Setting, state: &WorldState<Classic>, action: &ActionOf<Classic>) -> (u32, Breaches) {
     let mut found = Breaches::default();
     let before = match &state.actors[usize::from(action.actor())] {
         State::Coordinator(coordinator) => coordinator,

@@ -4,9 +4,9 @@ use smallvec::{SmallVec, smallvec};
 
 use super::Step;
 use crate::protocols::classic::coordinator::{Coordinator, Input};
-use crate::protocols::classic::display::words;
 use crate::protocols::classic::message::{Event, Request};
 use crate::protocols::classic::properties::{FETCHED, STORED, commit_of};
+use crate::protocols::classic::words::words;
 use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::shared::breaches::{Breaches, require};
 

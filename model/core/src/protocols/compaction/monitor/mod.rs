@@ -8,7 +8,7 @@ mod copies;
 mod requests;
 mod rounds;
 
-pub(super) use self::copies::Scanned;
+pub(crate) use self::copies::Scanned;
 pub use self::rounds::{finished, swapped};
 use super::Setting;
 use super::batch::Batch;
@@ -80,12 +80,12 @@ impl Broker {
 }
 
 /// The time at which a batch was written. If the log records no such times, it is that of the segment's last write.
-pub(super) fn write_time(log: &Log, batch: &Batch) -> u8 {
+pub(crate) fn write_time(log: &Log, batch: &Batch) -> u8 {
     let of_segment = || log.segments.iter().rfind(|segment| segment.base <= batch.base).map_or(0, |one| one.mtime);
     log.times.get(usize::from(batch.base)).copied().unwrap_or_else(of_segment)
 }
 
 /// The offset from which the log has not been cleaned.
-pub(super) fn first_dirty(log: &Log) -> u8 {
+pub(crate) fn first_dirty(log: &Log) -> u8 {
     if (log.start..=log.end).contains(&log.checkpoint) { log.checkpoint } else { log.start }
 }

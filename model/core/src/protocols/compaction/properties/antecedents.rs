@@ -214,7 +214,7 @@ pub(super) fn copies_aborted(world: &Model, state: &State) -> bool {
 }
 
 /// True if the cleaner has written a checkpoint. This exercises `cleaner-advances`.
-pub(super) fn cleaned(_: &Model, state: &State) -> bool {
+pub(crate) fn cleaned(_: &Model, state: &State) -> bool {
     state.actors.brokers().any(|broker| broker.log.checkpoint != NONE)
 }
 

@@ -55,7 +55,7 @@ pub(super) const NOT_COMPACTED: Condition<Compaction> =
     });
 
 /// True if the log start has passed the last batch of the producer with this id.
-pub(super) fn is_deleted(Broker { log, truth, .. }: &Broker, id: u8) -> bool {
+pub(crate) fn is_deleted(Broker { log, truth, .. }: &Broker, id: u8) -> bool {
     let producer = log.producer(id);
     log.start > 0
         && producer.exists

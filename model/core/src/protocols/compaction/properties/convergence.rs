@@ -34,7 +34,7 @@ pub fn is_quiescent(world: &World<Compaction>, state: &State) -> bool {
     state.network.iter().all(|envelope| matches!(envelope.msg, Msg::Replicate { .. })) && quiet(world, state)
 }
 
-pub(super) fn watched(world: &World<Compaction>, state: &State) -> bool {
+pub(crate) fn watched(world: &World<Compaction>, state: &State) -> bool {
     world.protocol.setting.bounds.watch && quiet(world, state)
 }
 

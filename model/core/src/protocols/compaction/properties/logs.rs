@@ -13,7 +13,7 @@ use crate::protocols::compaction::recopy::Pass;
 use crate::protocols::compaction::round::{MAP_SLOTS, Round};
 use crate::protocols::compaction::transactions::Tracker;
 
-pub(super) fn resurrected(world: &World<Compaction>, broker: &Broker) -> bool {
+pub(crate) fn resurrected(world: &World<Compaction>, broker: &Broker) -> bool {
     (0..world.protocol.setting.bounds.keys).any(|key| broker.truth.is_resurrected(&broker.log, key))
 }
 
@@ -127,7 +127,7 @@ pub(super) fn clean_is_unique(broker: &Broker) -> bool {
 }
 
 /// True if a replay restores each producer's sequence or epoch. `skips_deleted` leaves out those whose last batch was deleted.
-pub(super) fn replays(world: &World<Compaction>, broker: &Broker, sequence: bool, skips_deleted: bool) -> bool {
+pub(crate) fn replays(world: &World<Compaction>, broker: &Broker, sequence: bool, skips_deleted: bool) -> bool {
     let live = &broker.log.producers;
     if live.iter().all(|producer| !producer.exists) {
         return true;

@@ -11,16 +11,16 @@ mod progress;
 mod steps;
 
 use self::conditions::{LOWERED, NOT_COMPACTED, PRODUCER_DELETED, RELOADED, REOPENED, TRUNCATED};
-pub(super) use self::convergence::has_waited;
+pub(crate) use self::convergence::has_waited;
 pub use self::convergence::is_quiescent;
 use self::convergence::{outlived, watched};
-pub(super) use self::fetches::{WrongFetch, wrong_fetch};
-pub(super) use self::logs::unlisted_abort;
+pub(crate) use self::fetches::{WrongFetch, wrong_fetch};
+pub(crate) use self::logs::unlisted_abort;
 use self::logs::{
     clean_is_stable, clean_is_unique, end_is_known, idle_round_is_idle, index_complete, isolates, markers_outlive_data,
     replays, resurrected,
 };
-pub(super) use self::progress::FAIRNESS;
+pub(crate) use self::progress::FAIRNESS;
 pub use self::steps::step_violations;
 use super::batch::Kind;
 use super::monitor::bit;
@@ -30,7 +30,7 @@ use crate::engine::protocol::Claim;
 use crate::engine::world::{World, WorldState};
 
 /// The properties that are checked on steps, one bit each.
-pub(super) const STEP_PROPERTIES: u32 = bit::S3 | bit::S3_FULL | bit::S19;
+pub(crate) const STEP_PROPERTIES: u32 = bit::S3 | bit::S3_FULL | bit::S19;
 
 type State = WorldState<Compaction>;
 
@@ -40,7 +40,7 @@ fn right(state: &State, bit: u32) -> bool {
 }
 
 /// The events after which some properties are not claimed.
-pub(super) static CONDITIONS: &[Condition<Compaction>] =
+pub(crate) static CONDITIONS: &[Condition<Compaction>] =
     &[TRUNCATED, REOPENED, PRODUCER_DELETED, LOWERED, NOT_COMPACTED, RELOADED];
 
 /// True if a producer snapshot may be the only source of a producer's state.
@@ -55,7 +55,7 @@ fn producers_are_restored(world: &World<Compaction>, state: &State, sequence: bo
 }
 
 /// The descriptive name of each property.
-pub(super) const NAMES: &[(&str, &str)] = &[
+pub(crate) const NAMES: &[(&str, &str)] = &[
     ("S1", "latest-value-kept"),
     ("S2", "deleted-key-stays-deleted"),
     ("S3", "consumer-sees-deletion"),

@@ -13,7 +13,7 @@ use crate::protocols::consumer::message::{Heard, Logs, Msg, NOBODY, Position, Pu
 
 impl Client {
     /// Assigns the partition, and starts from the committed position if there is one.
-    pub(super) fn assign(&mut self, setting: &Setting, effect: &mut Effect) {
+    pub(crate) fn assign(&mut self, setting: &Setting, effect: &mut Effect) {
         let (offset, epoch, _) = self.committed;
         if offset == UNDEFINED {
             effect.trail.mark(Label::NothingCommitted);
@@ -34,12 +34,12 @@ impl Client {
     }
 
     /// The position that the application has stored outside Kafka. Each commit replaces it.
-    pub(in crate::protocols::consumer) fn stored_position(&self, setting: &Setting) -> (Offset, Epoch) {
+    pub(crate) fn stored_position(&self, setting: &Setting) -> (Offset, Epoch) {
         let initial = if self.spent[Budget::Commits as usize] == 0 { setting.bounds.start.stored } else { None };
         initial.unwrap_or((self.committed.0, self.committed.1))
     }
 
-    pub(in crate::protocols::consumer) fn seek(&mut self, setting: &Setting, target: Target, effect: &mut Effect) {
+    pub(crate) fn seek(&mut self, setting: &Setting, target: Target, effect: &mut Effect) {
         self.spend(Budget::Seeks);
         let divergence = match self.thrown.take() {
             Some(Thrown::Truncation(_, _, at)) => at,
@@ -82,7 +82,7 @@ impl Client {
         self.closest = target == Target::Nearest && self.state == State::AwaitValidation;
     }
 
-    pub(in crate::protocols::consumer) fn find(&mut self, setting: &Setting, effect: &mut Effect) {
+    pub(crate) fn find(&mut self, setting: &Setting, effect: &mut Effect) {
         effect.trail.mark(Label::LooksUp);
         self.look_up(setting, self.position.offset, self.position.epoch, effect);
         self.thrown = None;
@@ -124,7 +124,7 @@ impl Client {
         effect.found = Some(found);
     }
 
-    pub(in crate::protocols::consumer) fn commit(&mut self, setting: &Setting, effect: &mut Effect) {
+    pub(crate) fn commit(&mut self, setting: &Setting, effect: &mut Effect) {
         self.spend(Budget::Commits);
         let epoch = match setting.bounds.committed {
             Commits::Pair => self.position.epoch,
@@ -138,7 +138,7 @@ impl Client {
     }
 
     /// Restarts the application with new connections, so responses to earlier requests are dropped.
-    pub(in crate::protocols::consumer) fn restart(&mut self, setting: &Setting, effect: &mut Effect) {
+    pub(crate) fn restart(&mut self, setting: &Setting, effect: &mut Effect) {
         effect.trail.mark(Label::Restarts);
         self.spend(Budget::Restarts);
         for connection in &mut self.connections {

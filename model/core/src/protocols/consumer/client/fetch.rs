@@ -11,7 +11,7 @@ use crate::protocols::consumer::message::{Fetch, Fetched, Msg, NOBODY, Refusal};
 use crate::protocols::consumer::mutant::Mutant;
 
 impl Client {
-    pub(super) fn fetch(&mut self, setting: &Setting, effect: &mut Effect) {
+    pub(crate) fn fetch(&mut self, setting: &Setting, effect: &mut Effect) {
         let to = if self.preferred == NOBODY { self.position.leader } else { self.preferred };
         if to == NOBODY || self.fetching >> to & 1 == 1 || self.position.offset == UNDEFINED {
             return;
@@ -30,7 +30,7 @@ impl Client {
     }
 
     /// Handles a fetch response from broker `from` (`docs/protocols/consumers.md` 4).
-    pub(in crate::protocols::consumer) fn fetched(
+    pub(crate) fn fetched(
         &mut self,
         setting: &Setting,
         from: u8,

@@ -13,7 +13,7 @@ use crate::protocols::consumer::mutant::Mutant;
 
 impl Client {
     /// True if [`Self::hear`] ignores this metadata.
-    pub(in crate::protocols::consumer) fn rejects(&self, setting: &Setting, heard: Heard) -> bool {
+    pub(crate) fn rejects(&self, setting: &Setting, heard: Heard) -> bool {
         let mut effect = Effect::default();
         self.clone().hear(setting, heard, &mut effect);
         effect.trail.has(Label::MetadataPassedOver)

@@ -21,7 +21,7 @@ pub(super) fn skips_validation(setting: &Setting) -> bool {
 impl Client {
     /// Sets the position with the current leader. It then awaits validation if that is possible, and otherwise is ready
     /// for fetching.
-    pub(super) fn validate(&mut self, setting: &Setting, mut position: Position, trail: &mut Trail) {
+    pub(crate) fn validate(&mut self, setting: &Setting, mut position: Position, trail: &mut Trail) {
         if self.state == State::Initializing
             || self.state == State::AwaitReset
             || self.position.offset != position.offset
@@ -43,7 +43,7 @@ impl Client {
         (self.waits, self.asking) = (false, NOBODY);
     }
 
-    pub(super) fn reset(&mut self, strategy: Spec, trail: &mut Trail) {
+    pub(crate) fn reset(&mut self, strategy: Spec, trail: &mut Trail) {
         trail.mark(Label::AwaitsReset);
         self.state = State::AwaitReset;
         self.strategy = strategy;
@@ -56,7 +56,7 @@ impl Client {
     /// Without a reset policy, a client must not move its position while it searches its past epochs for the divergence
     /// (`docs/protocols/consumers.md` 7c). It keeps the offset that the search has reached in [`Client::strategy`],
     /// which is otherwise unused meanwhile.
-    pub(in crate::protocols::consumer) fn validated_position(&self, setting: &Setting) -> Position {
+    pub(crate) fn validated_position(&self, setting: &Setting) -> Position {
         match self.strategy {
             Spec::At(offset) if setting.bounds.reset.is_none() => {
                 Position { offset, epoch: epoch_at(&self.history, offset - 1).unwrap_or(UNDEFINED), ..self.position }
@@ -77,7 +77,7 @@ impl Client {
     }
 
     /// Handles the `OffsetsForLeaderEpoch` response for the position `sent` (`docs/protocols/consumers.md` 3).
-    pub(in crate::protocols::consumer) fn validated(
+    pub(crate) fn validated(
         &mut self,
         setting: &Setting,
         sent: &Position,
@@ -164,7 +164,7 @@ impl Client {
     }
 
     /// Handles a `ListOffsets` response, which completes the reset if the same one is still pending.
-    pub(in crate::protocols::consumer) fn listed(
+    pub(crate) fn listed(
         &mut self,
         setting: &Setting,
         spec: Spec,

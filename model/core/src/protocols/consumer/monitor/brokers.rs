@@ -1,17 +1,16 @@
 //! Checks `response-matches-log` (P5-broker). It reads a broker's records, and not its epoch cache.
 
-use crate::protocols::consumer::Setting;
 use crate::protocols::consumer::broker::Broker;
 use crate::protocols::consumer::cluster::Cluster;
-use crate::protocols::consumer::display::text;
 use crate::protocols::consumer::log::{Epoch, EpochEnd, Kind, Offset, Record, UNDEFINED};
 use crate::protocols::consumer::message::{Fetch, Fetched, Msg, NOBODY, Refusal, Spec};
 use crate::protocols::consumer::properties::BROKER;
+use crate::protocols::consumer::{Setting, words};
 use crate::protocols::shared::breaches::{Breaches, require};
 
 /// Checks the response to `request`. A consumer rarely lists the latest offset right after an election, so that request is
 /// tried on each broker that validates a position.
-pub(super) fn check(setting: &Setting, cluster: &Cluster, request: Msg, sent: &[Msg], found: &mut Breaches) {
+pub(crate) fn check(setting: &Setting, cluster: &Cluster, request: Msg, sent: &[Msg], found: &mut Breaches) {
     check_response(setting, cluster, request, sent, found);
     if let Msg::EpochEnd(way, _, position) = request {
         let probe = Msg::ListOffsets(way, Spec::Latest, position.leader_epoch);
@@ -23,7 +22,7 @@ fn check_response(setting: &Setting, cluster: &Cluster, request: Msg, sent: &[Ms
     let &[response] = sent else {
         return found.add(BROKER, format_args!("The request gets {} responses.", sent.len()));
     };
-    let id = text::place(&request);
+    let id = words::place(&request);
     let broker = cluster.broker(id);
     let is_true = match response {
         Msg::FetchReply(way, fetch, fetched) => {
@@ -55,9 +54,9 @@ fn check_response(setting: &Setting, cluster: &Cluster, request: Msg, sent: &[Ms
         BROKER,
         is_true,
         "{} is in epoch {leader_epoch}, with log end {} and high watermark {high}. It can send a response that does not match its log or role: {}.",
-        text::broker(id),
+        words::broker(id),
         log.end(),
-        text::message(&response)
+        words::message(&response)
     );
 }
 

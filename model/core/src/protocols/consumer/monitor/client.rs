@@ -13,7 +13,7 @@ use crate::protocols::consumer::properties::{EXCEPTION, POLL, POSITION, PROGRESS
 use crate::protocols::shared::breaches::{Breaches, require};
 
 impl Step<'_> {
-    pub(super) fn check(&self, found: &mut Breaches) {
+    pub(crate) fn check(&self, found: &mut Breaches) {
         self.check_poll(found);
         self.check_position(found);
         self.check_epochs(found);

@@ -258,7 +258,7 @@ impl Client {
     }
 
     /// True if the consumer received `OFFSET_OUT_OF_RANGE` before it had read anything.
-    pub(in crate::protocols::consumer) fn had_early_out_of_range(&self) -> bool {
+    pub(crate) fn had_early_out_of_range(&self) -> bool {
         self.faults & fault::RANGE != 0
     }
 

@@ -101,7 +101,7 @@ fn is_hidden(setting: &Setting, log: Log, offset: Offset, record: Record) -> boo
 }
 
 /// Repeats a step on a copy of its actor, and returns the promises that it breaks. `network` is the one after the step.
-pub(super) fn judge(
+pub(crate) fn judge(
     protocol: &Consumer,
     actors: &Actors,
     action: &ActionOf<Consumer>,

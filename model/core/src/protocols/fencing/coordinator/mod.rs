@@ -99,7 +99,7 @@ impl Member {
     }
 
     /// Sets the assignment epoch of each of `partitions`.
-    pub(super) fn grant(&mut self, partitions: Partitions, epoch: i8) {
+    pub(crate) fn grant(&mut self, partitions: Partitions, epoch: i8) {
         for partition in partitions.iter() {
             self.since[usize::from(partition)] = epoch;
         }

@@ -12,9 +12,9 @@ mod responses;
 pub(super) use self::history::{observe_broker, observe_consumer, omit_untracked};
 use super::actors::{Actors, Broker, COORDINATOR, Effect, Input, Role};
 use super::coordinator::{Coordinator, Member};
-use super::display::text;
 use super::message::{Heartbeat, Msg};
 use super::properties::bit::{S17, S19};
+use super::words;
 use super::{Fencing, Setting, next};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::shared::breaches::{Breaches, require};
@@ -36,11 +36,11 @@ impl Step<'_> {
     }
 
     fn name(&self, slot: u8) -> String {
-        text::member(self.setting.bounds.members, slot)
+        words::member(self.setting.bounds.members, slot)
     }
 
     fn words(&self, msg: Msg) -> String {
-        text::message(self.setting, &msg)
+        words::message(self.setting, &msg)
     }
 }
 
@@ -72,7 +72,7 @@ fn is_in_step(member: &Member, Heartbeat { epoch, owned, .. }: Heartbeat) -> boo
 }
 
 /// Repeats a step on a copy of its actor, and returns the promises that it breaks. `network` is the one after the step.
-pub(super) fn judge(
+pub(crate) fn judge(
     protocol: &Fencing,
     actors: &Actors,
     action: &ActionOf<Fencing>,

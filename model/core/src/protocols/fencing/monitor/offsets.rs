@@ -15,14 +15,14 @@ use crate::protocols::shared::breaches::{Breaches, require};
 
 /// What clients can learn about a partition's offset. Each number is a commit's id, or 0 for none.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Offset {
+pub(crate) struct Offset {
     now: u8,
     /// The offset once the open transaction commits.
     after_transaction: u8,
 }
 
 impl Offset {
-    pub(super) fn of(group: &Coordinator, partition: u8) -> Self {
+    pub(crate) fn of(group: &Coordinator, partition: u8) -> Self {
         let (now, staged) = (group.committed[usize::from(partition)], group.staged[usize::from(partition)]);
         Self { now, after_transaction: if staged == 0 || group.newer.contains(partition) { now } else { staged } }
     }

@@ -15,7 +15,7 @@ use crate::protocols::fencing::partitions::Partitions;
 use crate::protocols::fencing::{Fencing, next};
 
 /// True for a timer that must fire before the group is quiescent. A session timeout depends on its member.
-pub(in crate::protocols::fencing) fn is_owed(timer: Timer, settles: bool) -> bool {
+pub(crate) fn is_owed(timer: Timer, settles: bool) -> bool {
     match timer {
         Timer::Heartbeat | Timer::Commit(_) | Timer::Fetch(_) | Timer::Transaction(_) | Timer::Session(_) => false,
         Timer::Leave(_)

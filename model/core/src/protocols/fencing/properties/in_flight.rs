@@ -43,7 +43,7 @@ pub(super) enum Offence {
 impl Offence {
     /// The first commit in flight that the coordinator would mishandle in this way.
     #[inline]
-    pub(super) fn find(self, world: &World<Fencing>, state: &State) -> Option<(Commit, bool)> {
+    pub(crate) fn find(self, world: &World<Fencing>, state: &State) -> Option<(Commit, bool)> {
         commits(state).find(|found| {
             let (commit, coordinator) = (&found.0, now(state));
             let accepted = || accepted(world, state, *found);
@@ -84,31 +84,31 @@ pub fn culprit(world: &World<Fencing>, state: &State, property: &str) -> Option<
 }
 
 /// True if the coordinator would accept this commit if it arrived now.
-pub(super) fn accepted(world: &World<Fencing>, state: &State, commit: (Commit, bool)) -> bool {
+pub(crate) fn accepted(world: &World<Fencing>, state: &State, commit: (Commit, bool)) -> bool {
     accepts(&world.protocol, now(state), commit)
 }
 
-pub(super) fn accepts(protocol: &Fencing, coordinator: &Coordinator, (commit, transactional): (Commit, bool)) -> bool {
+pub(crate) fn accepts(protocol: &Fencing, coordinator: &Coordinator, (commit, transactional): (Commit, bool)) -> bool {
     protocol.accepting(coordinator, if transactional { Msg::TxnCommit(commit) } else { Msg::Commit(commit) }).is_some()
 }
 
 /// A plain commit for one partition that no client has sent.
-pub(super) fn probe(slot: u8, epoch: i8, partition: u8) -> (Commit, bool) {
+pub(crate) fn probe(slot: u8, epoch: i8, partition: u8) -> (Commit, bool) {
     (Commit { slot, epoch, partitions: Partitions::one(partition), id: 1, grip: 0 }, false)
 }
 
 /// True if the clients retry a rejected commit with their latest epoch.
-pub(super) fn retries(world: &World<Fencing>) -> bool {
+pub(crate) fn retries(world: &World<Fencing>) -> bool {
     world.protocol.setting.rules.client == ClientRule::Listener
 }
 
 /// True if the member does not own one of the commit's partitions.
-pub(super) fn released(coordinator: &Coordinator, commit: &Commit) -> bool {
+pub(crate) fn released(coordinator: &Coordinator, commit: &Commit) -> bool {
     !commit.partitions.within(coordinator.member(commit.slot).owned())
 }
 
 /// True if another member owns one of the commit's partitions.
-pub(super) fn zombie(coordinator: &Coordinator, commit: &Commit) -> bool {
+pub(crate) fn zombie(coordinator: &Coordinator, commit: &Commit) -> bool {
     coordinator.slots().any(|slot| slot != commit.slot && coordinator.member(slot).owned().meets(commit.partitions))
 }
 
@@ -151,11 +151,7 @@ pub(super) fn before_grant(coordinator: &Coordinator, commit: &Commit) -> bool {
 ///
 /// The leave resets the member's assignment epochs to 0, so no later state shows that the commit predates an assignment.
 /// The commit is therefore judged by the epochs before the leave.
-pub(in crate::protocols::fencing) fn revival(
-    world: &World<Fencing>,
-    state: &State,
-    commit: (Commit, bool),
-) -> Option<[Envelope<Msg>; 2]> {
+pub(crate) fn revival(world: &World<Fencing>, state: &State, commit: (Commit, bool)) -> Option<[Envelope<Msg>; 2]> {
     let (protocol, slot) = (&world.protocol, commit.0.slot);
     let leave = state.network.iter().find(|envelope| envelope.msg == Msg::Leave { slot, epoch: AWAY })?;
     let is_join = |msg| matches!(msg, Msg::Heartbeat(join) if join.slot == slot && join.epoch == 0);

@@ -5,18 +5,18 @@ mod in_flight;
 mod progress;
 mod steps;
 
-pub(super) use self::convergence::is_owed;
+pub(crate) use self::convergence::is_owed;
 use self::convergence::{
     clients_are_members, converged, has_handed_over, has_rebalanced, has_rejoined, has_revoked, hopeless, is_judged,
     is_waiting, keeps_crashed, owners_get_through, revocations_end,
 };
 pub use self::convergence::{departed, is_quiescent, outsider};
-pub(super) use self::in_flight::revival;
+pub(crate) use self::in_flight::revival;
 use self::in_flight::{
     Offence, accepted, before_grant, fetched_too_early, gone, held_throughout, legal, released, retries, zombie,
 };
 pub use self::in_flight::{commits, culprit};
-pub(super) use self::progress::FAIRNESS;
+pub(crate) use self::progress::FAIRNESS;
 pub use self::steps::step_violations;
 use super::Fencing;
 use super::consumer::{Consumer, Life};
@@ -61,11 +61,11 @@ pub mod bit {
     pub(crate) const S18: u32 = 1 << 25;
     /// The bit for `client-follows-responses`.
     pub(crate) const S19: u32 = 1 << 26;
-    pub(super) const ALL: u32 = S2 | S6 | S8 | S9 | S10 | S12 | S13 | L6 | S14 | S15 | S16 | S17 | S18 | S19;
+    pub(crate) const ALL: u32 = S2 | S6 | S8 | S9 | S10 | S12 | S13 | L6 | S14 | S15 | S16 | S17 | S18 | S19;
 }
 
 /// The properties that are checked on steps, one bit each.
-pub(super) const STEP_PROPERTIES: u32 = bit::ALL;
+pub(crate) const STEP_PROPERTIES: u32 = bit::ALL;
 
 const QUIET: &str = "no message is in flight, no fault or target change remains, and heartbeats change nothing";
 
@@ -77,10 +77,10 @@ const NO_TIMEOUT: Condition<Fencing> = Condition::new(
     |world, state| hopeless(world, state) && Fencing::is_quiescent(world, state),
 );
 
-pub(super) static CONDITIONS: &[Condition<Fencing>] = &[NO_TIMEOUT];
+pub(crate) static CONDITIONS: &[Condition<Fencing>] = &[NO_TIMEOUT];
 
 /// The descriptive name of each property.
-pub(super) const NAMES: &[(&str, &str)] = &[
+pub(crate) const NAMES: &[(&str, &str)] = &[
     ("S1", "one-owner-per-partition"),
     ("S2", "release-before-handover"),
     ("S3", "no-zombie-commit"),

@@ -19,15 +19,15 @@ mod steps;
 
 pub use self::convergence::is_quiescent;
 use self::convergence::{all_is_committed, everybody_is_in_sync, has_records, is_led, live_followers, may_commit};
-pub(super) use self::convergence::{at_rest, is_owed, is_periodic, steps_to_rest};
+pub(crate) use self::convergence::{at_rest, is_owed, is_periodic, steps_to_rest};
 use self::logs::{
     committed_agree, committed_end, in_sync_agree, in_sync_is_complete, is_covered, latest_is_monotone,
     leader_is_complete, one_writer_per_epoch, pairs,
 };
-pub(super) use self::logs::{has_returned, lies_in, logs_match};
-pub(super) use self::progress::FAIRNESS;
-pub(super) use self::responses::{Breach, Observed};
-pub(super) use self::steps::may_truncate;
+pub(crate) use self::logs::{has_returned, lies_in, logs_match};
+pub(crate) use self::progress::FAIRNESS;
+pub(crate) use self::responses::{Breach, Observed};
+pub(crate) use self::steps::may_truncate;
 pub use self::steps::step_violations;
 use super::Replication;
 use super::message::Msg;
@@ -50,7 +50,7 @@ mod bit_of {
 }
 
 /// The properties that are checked on steps, one bit each.
-pub(super) const STEP_PROPERTIES: u32 =
+pub(crate) const STEP_PROPERTIES: u32 =
     bit_of::P3_EXACT | bit_of::P4A | bit_of::P6C | bit_of::P8A | bit_of::P8B | bit_of::P8C;
 
 const CL: &str = "clean elections, and no record lost by a crash";
@@ -75,7 +75,7 @@ const LOST_IN_SYNC: Condition<Replication> =
     });
 
 /// The events after which some properties are not claimed.
-pub(super) static CONDITIONS: &[Condition<Replication>] = &[UNCLEAN, LOST, LOST_IN_SYNC];
+pub(crate) static CONDITIONS: &[Condition<Replication>] = &[UNCLEAN, LOST, LOST_IN_SYNC];
 
 fn clean(world: &World<Replication>, state: &State) -> bool {
     !UNCLEAN.excuses(world, state) && !LOST.excuses(world, state)
@@ -99,7 +99,7 @@ fn right(state: &State, fault: u8) -> bool {
 }
 
 /// The descriptive name of each property.
-pub(super) const NAMES: &[(&str, &str)] = &[
+pub(crate) const NAMES: &[(&str, &str)] = &[
     ("P1a", "one-commit-per-offset"),
     ("P1b", "leader-has-committed"),
     ("P1c", "isr-has-committed"),

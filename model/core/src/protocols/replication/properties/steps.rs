@@ -54,6 +54,6 @@ fn cuts_too_deep(after: &State, new: &Broker, old: &Broker, leader: u8, msg: &Ms
 }
 
 /// True for a response that can make a follower truncate by leader epoch.
-pub(in crate::protocols::replication) fn may_truncate(msg: &Msg) -> bool {
+pub(crate) fn may_truncate(msg: &Msg) -> bool {
     matches!(msg, Msg::FetchReply { answer: Fetched::Diverging { .. }, .. } | Msg::EpochEndReply { answer: Ok(_), .. })
 }

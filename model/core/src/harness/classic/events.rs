@@ -1,0 +1,50 @@
+//! The faults of a classic group.
+
+use crate::engine::events::{Eventful, Fault, Marks};
+use crate::engine::world::{Action, ActionOf, Envelope};
+use crate::harness::shared::tunable::faults_of;
+use crate::protocols::classic::labels::Label;
+use crate::protocols::classic::message::{self, Choice, Msg, Request, Timer};
+use crate::protocols::classic::{Classic, State};
+
+#[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
+pub(crate) enum Event {
+    OffsetStored,
+    Join,
+    Leave,
+    Restart,
+    SessionTimeout,
+    RebalanceTimeout,
+    StandaloneCommit,
+}
+
+impl Eventful for Classic {
+    type Event = Event;
+    type Label = Label;
+
+    const WORK: &'static [(Event, &'static str)] = &[(Event::OffsetStored, "No offset was committed")];
+
+    fn faults(&self) -> Vec<Fault> {
+        faults_of(self)
+    }
+
+    #[deny(clippy::wildcard_enum_match_arm)]
+    fn in_step(&self, before: &State, action: &ActionOf<Self>, after: &State, marks: &mut Marks<Event>) {
+        if let (State::Coordinator(old), State::Coordinator(new)) = (before, after) {
+            marks.add_if(new.offsets.committed != old.offsets.committed, Event::OffsetStored);
+        }
+        if let Action::Deliver(Envelope { msg: Msg::Request(Request::Commit(commit)), .. }) = action {
+            marks.add_if(commit.sender.is_none(), Event::StandaloneCommit);
+        }
+        let Action::Timeout(_, timer) = action else { return };
+        marks.add(match timer {
+            Timer::Consumer(Choice::Join) => Event::Join,
+            Timer::Consumer(Choice::Leave) => Event::Leave,
+            Timer::Consumer(Choice::Restart) => Event::Restart,
+            Timer::Coordinator(message::Event::SessionTimeout(_)) => Event::SessionTimeout,
+            Timer::Coordinator(message::Event::RebalanceTimeout) => Event::RebalanceTimeout,
+            Timer::Consumer(Choice::Assign(_) | Choice::Heartbeat | Choice::Commit { .. } | Choice::Fetch)
+            | Timer::Coordinator(message::Event::Marker { .. }) => return,
+        });
+    }
+}

@@ -1,0 +1,167 @@
+//! Connects the compaction actors to the checker.
+
+use std::fmt;
+
+use super::{display, verbs};
+use crate::engine::comparison::{Outcome, Role, violates};
+use crate::engine::condition::Condition;
+use crate::engine::events::Events;
+use crate::engine::fair::Fairness;
+use crate::engine::plot::Verbs;
+use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::engine::scene::{Harm, Scene};
+use crate::engine::world::{Action, ActionOf, World, WorldState};
+use crate::protocols::compaction::actors::{Actor, ActorState, Actors, Part};
+use crate::protocols::compaction::broker::Broker;
+use crate::protocols::compaction::labels::NAMES;
+use crate::protocols::compaction::message::{Msg, Timer};
+use crate::protocols::compaction::reader::Reader;
+use crate::protocols::compaction::{Compaction, next, properties};
+
+impl Protocol for Compaction {
+    type Msg = Msg;
+    type Timer = Timer;
+    type ActorState = ActorState;
+    type Actor = Actor;
+    type Actors = Actors;
+
+    const NAME: &'static str = "compaction";
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
+    const FAIRNESS: Option<Fairness<Self>> = Some(properties::FAIRNESS);
+
+    fn actors(&self) -> &[Actor] {
+        &self.actors
+    }
+
+    fn pack(&self, states: Vec<ActorState>) -> Actors {
+        let broker = Broker::new(&self.setting, 0);
+        let mut packed = Actors { broker, other: None, reader: Reader::default() };
+        for (id, state) in (0..).zip(states) {
+            self.set_actor_state(&mut packed, id, state);
+        }
+        packed
+    }
+
+    fn actor_state(&self, actors: &Actors, id: u8) -> ActorState {
+        match (self.part(id), &actors.other) {
+            (Part::Broker(1), Some(other)) => ActorState::Broker(Broker::clone(other)),
+            (Part::Broker(_), _) => ActorState::Broker(actors.broker.clone()),
+            (Part::Reader, _) => ActorState::Reader(actors.reader),
+        }
+    }
+
+    fn set_actor_state(&self, actors: &mut Actors, id: u8, state: ActorState) {
+        match (state, self.part(id)) {
+            (ActorState::Broker(broker), Part::Broker(0)) => actors.broker = broker,
+            (ActorState::Broker(broker), _) => actors.other = Some(Box::new(broker)),
+            (ActorState::Reader(reader), _) => actors.reader = reader,
+        }
+    }
+
+    fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
+        match (self.part(id), &actors.other) {
+            (Part::Broker(0), _) => next::at_replica(&self.setting, 0, &actors.broker, each),
+            (Part::Broker(id), Some(other)) => next::at_replica(&self.setting, id, other, each),
+            _ => {}
+        }
+    }
+
+    #[inline]
+    fn handle_in_place(&self, before: &Actors, action: &ActionOf<Self>, after: &mut WorldState<Self>) -> bool {
+        // Without a second replica, a timer sends no message.
+        let (Action::Timeout(0, timer), None) = (action, &before.other) else { return false };
+        after.actors.broker.time_out_from(&before.broker, &self.setting, *timer);
+        self.events.mark(|marks| self.mark_timer(&before.broker, *timer, marks));
+        true
+    }
+
+    #[inline]
+    fn repeats_earlier_action(&self, actors: &Actors, action: &ActionOf<Self>) -> bool {
+        matches!(action, Action::Timeout(0, timer) if self.repeats_earlier_timer(&actors.broker, *timer))
+    }
+
+    fn properties(&self) -> &'static [Claim<Self>] {
+        properties::CLAIMS
+    }
+
+    fn conditions(&self) -> &'static [Condition<Self>] {
+        if self.unconditional { &[] } else { properties::CONDITIONS }
+    }
+
+    fn without_conditions(&self) -> Self {
+        Self { unconditional: true, ..self.clone() }
+    }
+
+    fn events(&self) -> Option<&Events<Self>> {
+        Some(&self.events)
+    }
+
+    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> u32 {
+        properties::step_violations(self, before, action)
+    }
+
+    fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
+        properties::is_quiescent(world, state)
+    }
+
+    /// True if another partition's log gets unlimited writes, because the shared cleaner thread then never becomes
+    /// idle.
+    fn may_never_rest(world: &World<Self>, _: &WorldState<Self>) -> bool {
+        let bounds = &world.protocol.setting.bounds;
+        bounds.other > 0 && bounds.other_writes.is_none()
+    }
+
+    fn role(timer: &Timer) -> Role {
+        match timer {
+            Timer::BuildMap { .. } | Timer::CleanGroup | Timer::FinishRound => Role::Due,
+            // The rules decide whether the cleaner has work.
+            Timer::Clean { .. } | Timer::StartRound | Timer::CleanOther => Role::Optional,
+            _ => Role::Event,
+        }
+    }
+
+    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Outcome {
+        Outcome::losing(violates(world, state, "S1"))
+    }
+
+    fn label_names(&self) -> &'static [&'static str] {
+        NAMES
+    }
+
+    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
+        self.trail(before, action).numbers()
+    }
+
+    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        display::text::state(state, formatter)
+    }
+
+    fn describe_action(&self, action: &ActionOf<Self>) -> String {
+        display::text::action(self, action)
+    }
+
+    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
+        display::text::step(self, before, action, after)
+    }
+
+    fn scene(&self, walk: &Walk<Self>) -> Scene {
+        display::scene::scene(self, walk)
+    }
+
+    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
+        display::harm::harm(self, walk, property)
+    }
+
+    fn actor_name(&self, id: u8) -> String {
+        display::text::actor(self, id)
+    }
+
+    fn lanes(&self) -> Vec<String> {
+        display::scene::lanes(self)
+    }
+
+    fn describe_message(&self, msg: &Msg) -> String {
+        display::text::message(msg)
+    }
+}

@@ -1,0 +1,116 @@
+//! What a search may forget of the compaction model. `engine/survey/forgetting` has the contract.
+//!
+//! Two actors never have two responses of one kind in flight in one direction, so the messages keep their order.
+
+use fencepost_fixtures::variants::HorizonRule;
+use smallvec::SmallVec;
+
+use crate::engine::survey::{Forgetting, Needs, Piece};
+use crate::engine::world::{Action, ActionOf, Envelope};
+use crate::protocols::compaction::actors::ActorState;
+use crate::protocols::compaction::batch::{Batch, Kind, Record};
+use crate::protocols::compaction::bounds::{Bounds, Grain};
+use crate::protocols::compaction::broker::Broker;
+use crate::protocols::compaction::message::Msg;
+use crate::protocols::compaction::reader::Reader;
+use crate::protocols::compaction::{Compaction, Setting};
+
+/// The readers are in the order of the indices below.
+pub(in crate::harness::compaction) const DECLARATION: Forgetting<Compaction> =
+    Forgetting { forget: Some(forget), readers: &["S7 L6", "L2 L4", "S19"], backlog_readers: None };
+const DUE: usize = 0;
+const LATE: usize = 1;
+/// The values that the consumer has read of keys that get no tombstone.
+const LASTING_VALUES: usize = 2;
+
+fn forget(model: &Compaction, needs: Needs, piece: Piece<'_, Compaction>) {
+    let setting = &model.setting;
+    match piece {
+        Piece::Actor(id, ActorState::Broker(broker)) => in_replica(setting, needs, id, broker),
+        Piece::Whole(state) => in_replica(setting, needs, 0, &mut state.actors.broker),
+        Piece::Actor(_, ActorState::Reader(reader)) => in_consumer(needs, reader),
+        Piece::Sent { cause, msg } => in_response(&setting.bounds, needs, cause, msg),
+        Piece::InFlight { .. } | Piece::Backlog(..) => {}
+    }
+}
+
+fn in_replica(Setting { rules, bounds, .. }: &Setting, needs: Needs, id: u8, broker: &mut Broker) {
+    let log = &mut broker.log;
+    broker.wrong = needs.wanted(broker.wrong);
+    // The active segment then only grows or rolls, and the cleaner never reads it.
+    let is_uncut = bounds.truncations + bounds.losses == 0 && !bounds.deletes_records;
+    if is_uncut {
+        // Each roll needs a new offset.
+        let usable = bounds.offsets.saturating_sub(log.active());
+        broker.world.rolls = broker.world.rolls.max(bounds.rolls.saturating_sub(usable));
+    }
+    if has_interrupted_swaps(bounds) {
+        return;
+    }
+    let by_file = [rules.tombstones, rules.markers].contains(&HorizonRule::SegmentMtime);
+    if !by_file && bounds.min_lag == 0 && !bounds.asks_for_times() {
+        log.segments.iter_mut().for_each(|segment| segment.mtime = 1);
+    } else if is_uncut && !log.can_roll() {
+        // The first append overwrites the time of an empty segment.
+        log.segments.last_mut().expect("a log has an active segment").mtime = 1;
+    }
+    log.batches.iter_mut().for_each(|batch| in_deadlines(bounds, needs, id, batch));
+}
+
+/// After a crash during a swap, the monitor compares whole logs to see if the swap has happened.
+fn has_interrupted_swaps(bounds: &Bounds) -> bool {
+    bounds.crashes && bounds.grain == Grain::Steps
+}
+
+/// Forgets the deadlines of a batch of the replica `id`, which are judged only where a cleaner runs.
+fn in_deadlines(bounds: &Bounds, needs: Needs, id: u8, batch: &mut Batch) {
+    let is_judged = id == 0 || bounds.follower_cleans || bounds.elects;
+    if !is_judged || !needs.reads(DUE) {
+        batch.due = 0;
+    }
+    if !is_judged || !needs.reads(LATE) {
+        batch.late = 0;
+    }
+}
+
+fn in_consumer(needs: Needs, reader: &mut Reader) {
+    // A value's offset is below the consumer's position, so it matters only that there is one.
+    reader.view.iter_mut().for_each(|view| view.offset = view.offset.min(1));
+    // A story asks if the consumer has read the whole log.
+    if needs.tells_story {
+        return;
+    }
+    if reader.at >= reader.target {
+        reader.target = 0;
+    }
+    // Its fetch has the position too. The properties read this copy only to find the tombstone of a value.
+    if reader.view.iter().all(|view| view.offset == 0) {
+        reader.at = 0;
+    }
+}
+
+fn in_response(bounds: &Bounds, needs: Needs, cause: &ActionOf<Compaction>, msg: &mut Msg) {
+    let Action::Deliver(Envelope { src, msg: request, .. }) = *cause else { return };
+    match (request, msg) {
+        (Msg::Fetch { from }, Msg::Fetched { batch, end, time, .. }) => {
+            // Only the first response sets the offset at which the consumer stops.
+            if from > 0 {
+                *end = 0;
+            }
+            // The first record of a pair can be a tombstone even if no key is deletable.
+            let deletable = bounds.deletable.max(bounds.pairs.into());
+            let records = batch.iter().flat_map(Batch::keyed).map(|(_, record)| record);
+            let records: SmallVec<[Record; 2]> =
+                records.filter(|record| record.key < deletable || needs.reads(LASTING_VALUES)).collect();
+            *batch = (!records.is_empty()).then(|| Batch::data(0, Kind::Plain, 0, 0, &records));
+            // The time shows how long the consumer took from a value to its tombstone.
+            if records.iter().all(|record| record.tombstone || record.key >= deletable) {
+                *time = 0;
+            }
+        }
+        (_, Msg::Replicated { batch: Some(batch), .. }) if !has_interrupted_swaps(bounds) => {
+            in_deadlines(bounds, needs, src, batch);
+        }
+        _ => {}
+    }
+}

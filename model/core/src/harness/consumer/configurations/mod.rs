@@ -1,0 +1,79 @@
+//! The named configurations of the consumer protocol, in the order of the report.
+
+mod keys;
+pub(super) mod mutants;
+pub mod scenarios;
+
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::{ConsumerRules, Rules, find};
+
+use crate::engine::protocol::{Catalogue, Configuration, Goal};
+use crate::harness::shared::scenario::{Scenario, Scenarios};
+use crate::protocols::consumer::bounds::{Bounds, Start};
+use crate::protocols::consumer::mutant::Mutant;
+use crate::protocols::consumer::{Consumer, Setting};
+use crate::protocols::shared::bugs::Bugs;
+
+/// The name of the fixed variant.
+pub const ORACLE: &str = "strict";
+/// The name of the variant that models the Java client, from 2.3 to 4.4.
+pub const KIP_320: &str = "kip-320";
+
+/// The rules of the named variant.
+#[must_use]
+pub fn rules(variant: &str) -> Option<ConsumerRules> {
+    let Rules::Consumer(rules) = find(Protocol::Consumer, variant)?.rules else { return None };
+    Some(rules)
+}
+
+type List = Scenarios<Mutant, Bounds>;
+
+fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Consumer> {
+    let setting = Setting { rules: rules(variant)?, bugs: Bugs::of(&[mutant]), bounds: scenario.bounds };
+    Some(Consumer::new(variant, setting))
+}
+
+const GENERAL: Bounds = Bounds {
+    start: Start { ends: [0; 3], high: 0, read: 0, ..Bounds::BASE.start },
+    unclean: 0,
+    appends: [0; 3],
+    metadata: 0,
+    elapses: 0,
+    ..Bounds::BASE
+};
+
+/// The leader changes and a connection is lost, while the third replica is still behind.
+const STARTER: Bounds = Bounds {
+    brokers: 3,
+    start: Start { alone: false, ..Bounds::BASE.start },
+    clean: 1,
+    unclean: 0,
+    follows: [1; 3],
+    appends: [0, 1, 0],
+    metadata: 2,
+    fails: 1,
+    ..Bounds::BASE
+};
+/// Stale metadata can send the consumer back to the old leader, which only a leader epoch prevents (KIP-320).
+const STARTER_2: Bounds = Bounds { stale: 1, late_hearing: true, ..STARTER };
+
+impl Catalogue for Consumer {
+    fn configurations() -> Vec<Configuration<Self>> {
+        let groups = [
+            scenarios::clients,
+            scenarios::positions,
+            scenarios::divergence,
+            scenarios::others,
+            scenarios::late_error,
+            mutants::scenarios,
+        ];
+        List::of(ORACLE, &groups)
+            .with_general(GENERAL)
+            .with_starters(KIP_320, [STARTER, STARTER_2])
+            .configurations(model)
+    }
+
+    fn goals() -> Vec<Goal> {
+        super::export::goals::goals()
+    }
+}

@@ -1,0 +1,68 @@
+//! The bounds that expose each mutant.
+
+use super::{KIP_320, ORACLE};
+use crate::engine::protocol::Tier::Smoke;
+use crate::harness::shared::scenario::Scenarios;
+use crate::protocols::consumer::bounds::{Bounds, LOST, REACTS, RECREATED, Start, read};
+use crate::protocols::consumer::message::Target;
+use crate::protocols::consumer::mutant::Mutant;
+
+/// The bounds that expose each mutant. They also run without it, to show that the mutant causes the violation.
+pub(in crate::harness) fn scenarios(list: &mut Scenarios<Mutant, Bounds>) {
+    let bounds = Bounds { start: read(2, 1, 0), unclean: 2, metadata: 2, appends: [0, 1, 0], ..Bounds::BASE };
+    list.add(Smoke, "log-start", bounds)
+        .about("the consumer resets to the earliest offset, and keeps the epoch from ListOffsets (Redpanda #30101)")
+        .mutant("list-offsets-epoch", Mutant::ListsCurrentEpoch)
+        .violates(&["P5-calm"])
+        .citing(&["KIP-320"])
+        .under(&["list-offsets-epoch"]);
+    let bounds = Bounds { start: Start { epoch: 2, ..read(2, 2, 2) }, unclean: 0, metadata: 1, stale: 0, ..RECREATED };
+    list.add(Smoke, "epoch-of-the-deleted-topic", bounds)
+        .about("a recreated topic's leader lacks the position's higher epoch (KAFKA-9840, Redpanda #11864)")
+        .mutant(KIP_320, Mutant::UndefinedIgnored)
+        .violates(&["P5-java", "P5-told"])
+        .citing(&["KAFKA-9840"])
+        .mutant(KIP_320, Mutant::FutureEpochEndsAtLogEnd)
+        .violates(&["P5-told", "P5-ALO"])
+        .citing(&["KIP-320"])
+        .under(&[KIP_320]);
+    let bounds = Bounds {
+        start: read(2, 1, 2),
+        seeks: 1,
+        targets: &[Target::Offset(1), Target::Beginning],
+        appends: [0, 2, 0],
+        ..Bounds::BASE
+    };
+    list.add(Smoke, "answer-after-a-seek", bounds)
+        .about("the application seeks while a validation request is in flight (KAFKA-8429)")
+        .mutant(ORACLE, Mutant::ReplyAfterSeek)
+        .violates(&["P5-calm"])
+        .citing(&["KAFKA-8429"])
+        .under(&[ORACLE]);
+    list.add(Smoke, "old-brokers", Bounds { old_brokers: true, ..LOST })
+        .about("the brokers are too old to validate a position (KAFKA-8422, KAFKA-9724)")
+        .mutant(ORACLE, Mutant::VersionIgnored)
+        .mutant(ORACLE, Mutant::OldBrokersAwait)
+        .under(&[ORACLE]);
+    let bounds = Bounds { reset: None, seeks: 1, targets: REACTS, metadata: 1, stale: 0, ..LOST };
+    list.add(Smoke, "where-the-logs-part", bounds)
+        .about("checks the position and divergent offset in LogTruncationException (KAFKA-10113)")
+        .mutant(ORACLE, Mutant::DivergentAsPosition)
+        .violates(&["P5-exception"])
+        .citing(&["KAFKA-10113"])
+        .under(&[ORACLE]);
+    list.add(Smoke, "new-leader-during-a-reset", Bounds { start: read(2, 1, 0), metadata: 2, ..LOST })
+        .about("the leader changes while an offset reset is pending (KAFKA-10123)")
+        .mutant(ORACLE, Mutant::ResetHasPosition)
+        .under(&[ORACLE]);
+    let bounds =
+        Bounds { late_hearing: true, start: read(2, 2, 1), appends: [1, 1, 0], metadata: 2, stale: 1, ..Bounds::BASE };
+    list.add(Smoke, "epochs-at-odds", bounds)
+        .about("the new leader learns of its election late, and the former leader still acts as leader")
+        .mutant(ORACLE, Mutant::EpochErrorThrown)
+        .mutant(ORACLE, Mutant::CurrentEpochAnswered)
+        .violates(&["P5-calm"])
+        .citing(&["KIP-320"])
+        .mutant(ORACLE, Mutant::FollowerAnswers)
+        .under(&[ORACLE]);
+}

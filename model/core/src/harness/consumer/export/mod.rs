@@ -1,0 +1,213 @@
+//! Exports paths of the model as traces, with twins that show the fixed behaviour.
+//!
+//! To find the variants that pass a trace, the exporter repeats its choices under each variant. A variant passes if it
+//! produces the same steps.
+
+pub mod goals;
+pub mod steps;
+
+use fencepost_fixtures::consumer::{CONSUMER, Consumer as Vocabulary, State};
+use fencepost_fixtures::trace::{Behaviour, Step, Trace};
+use fencepost_fixtures::variants::{self, ConsumerRules, Detection, EpochMemory, Lookup, Variant};
+use fencepost_fixtures::{Document, KafkaError};
+
+use self::steps::{Choice, Rendering};
+use super::configurations::{ORACLE, rules};
+use crate::engine::protocol::{Goal, Walk};
+use crate::engine::repeat::{Repetition, same_kind};
+use crate::engine::world::{Action, ActionOf, World};
+use crate::harness::shared::exporter::{Exporter, Rendered, differ_in_a_message, until_rest};
+use crate::protocols::consumer::message::{Target, Timer};
+use crate::protocols::consumer::words::place;
+use crate::protocols::consumer::{Consumer, Setting};
+use crate::protocols::shared::bugs::Bugs;
+
+fn begin(world: &World<Consumer>) -> Result<(Rendering<'_>, Behaviour<Vocabulary>), String> {
+    let mut rendering = Rendering::new(world)?;
+    let configure = rendering.configure()?;
+    let setup = rendering.setup()?;
+    let start = rendering.observe()?;
+    Ok((rendering, Behaviour { configure, setup, start, steps: Vec::new() }))
+}
+
+fn render(world: &World<Consumer>, walk: &Walk<Consumer>) -> Result<(Behaviour<Vocabulary>, Vec<Choice>), String> {
+    let (mut rendering, behaviour) = begin(world)?;
+    for action in walk.iter().filter_map(|(_, action)| action.as_ref()) {
+        rendering.take(action)?;
+    }
+    Ok((Behaviour { steps: rendering.steps, ..behaviour }, rendering.choices))
+}
+
+/// The same bounds under another variant, without a mutant.
+fn under(setting: &Setting, variant: &'static str) -> Setting {
+    Setting { rules: rules(variant).expect("every variant has rules"), bugs: Bugs::default(), ..*setting }
+}
+
+/// Returns the state without the consumer's epoch history, so that variants without one can be compared.
+fn plain(state: Option<&State>) -> Option<State> {
+    let mut state = state?.clone();
+    if let Some(consumer) = &mut state.consumer {
+        consumer.history = None;
+    }
+    Some(state)
+}
+
+fn same(one: &Step<Vocabulary>, other: &Step<Vocabulary>, remembers: bool) -> bool {
+    let memory = !remembers || one.state == other.state;
+    let state = plain(one.state.as_ref()) == plain(other.state.as_ref());
+    memory
+        && state
+        && (&one.at, &one.operation, &one.answer, &one.sends)
+            == (&other.at, &other.operation, &other.answer, &other.sends)
+}
+
+/// True if `variant`, without a mutant, turns the same choices into the same steps.
+fn meets(
+    trace: &Behaviour<Vocabulary>,
+    choices: &[Choice],
+    own: &Consumer,
+    variant: &'static str,
+) -> Result<bool, String> {
+    let theirs = with_application(under(&own.setting, variant), own.setting.rules);
+    let world = World::new(Consumer::new(variant, theirs));
+    let (mut rendering, behaviour) = begin(&world)?;
+    let remembers = |state: &State| state.consumer.as_ref().is_some_and(|consumer| consumer.history.is_some());
+    let told = remembers(&trace.start);
+    if plain(Some(&behaviour.start)) != plain(Some(&trace.start)) || told && !remembers(&behaviour.start) {
+        return Ok(false);
+    }
+    for choice in choices {
+        let Some(action) = rendering.action(choice) else { return Ok(false) };
+        let compared = rendering.steps.len();
+        rendering.take(&action)?;
+        let Some(said) = trace.steps.get(compared..rendering.steps.len()) else { return Ok(false) };
+        if !said.iter().zip(&rendering.steps[compared..]).all(|(one, other)| same(one, other, told)) {
+            return Ok(false);
+        }
+    }
+    Ok(rendering.steps.len() == trace.steps.len())
+}
+
+/// Combines another variant's client with this trace's application, which may not use that client's optional API calls.
+fn with_application(mut client: Setting, application: ConsumerRules) -> Setting {
+    if client.rules.lookup == Lookup::SeekToNearest && application.lookup != Lookup::SeekToNearest {
+        client.rules.lookup = Lookup::SeekWithEpoch;
+    }
+    if client.rules.memory == EpochMemory::Kept && application.memory != EpochMemory::Kept {
+        client.rules.memory = EpochMemory::UntilRestart;
+    }
+    client
+}
+
+/// Returns the variant that supplies the correct responses for a counterexample. It is not always the fixed variant,
+/// which remembers only one epoch and offset.
+fn fixed_variant(Consumer { setting, variant, .. }: &Consumer) -> &'static str {
+    let broken = ConsumerRules { classic_seek: false, ..setting.rules };
+    let repaired = match broken.detection {
+        _ if !setting.bugs.is_empty() => return variant,
+        // The fetch after a seek needs a leader epoch. After `findOffsets`, only a client that remembers past epochs
+        // can supply one.
+        Detection::LeaderNotAfterSeek => {
+            let memory = if broken.lookup == Lookup::FindThenSeek { EpochMemory::UntilRestart } else { broken.memory };
+            ConsumerRules { detection: Detection::Leader, memory, ..broken }
+        }
+        _ if broken.memory == EpochMemory::UntilRestart => {
+            ConsumerRules { detection: Detection::Validation, memory: EpochMemory::Kept, ..broken }
+        }
+        _ => return ORACLE,
+    };
+    let mut names = variants::of(fencepost_fixtures::Protocol::Consumer).map(|variant| variant.name);
+    names.find(|name| rules(name) == Some(repaired)).unwrap_or(ORACLE)
+}
+
+/// Adds the election of a follower that has caught up, of which the consumer learns last. The former leader must
+/// then fence its fetch.
+fn with_late_consumer(model: &Consumer, walk: &Walk<Consumer>) -> Option<Rendered<Consumer>> {
+    let mut setting = model.setting;
+    let bounds = &mut setting.bounds;
+    for budget in [&mut bounds.clean, &mut bounds.unclean, &mut bounds.metadata, &mut bounds.elapses] {
+        *budget += 1;
+    }
+    bounds.follows = bounds.follows.map(|follows| follows + 2);
+    let world = World::new(Consumer::new(model.variant, setting));
+    let mut run = Repetition::of(&world, walk);
+    let mut fire = |wanted: &dyn Fn(&Timer) -> bool| {
+        run.take_first(&|action| matches!(action, Action::Timeout(_, timer) if wanted(timer)))
+    };
+    fire(&|timer| matches!(timer, Timer::Follow(_)));
+    fire(&|timer| matches!(timer, Timer::Elect(_)));
+    fire(&|timer| matches!(timer, Timer::Lead(_)));
+    fire(&|timer| matches!(timer, Timer::Follow(_)));
+    run.settle(&|action| matches!(action, Action::Timeout(_, Timer::Elapse)));
+    let epoch = run.state().actors.cluster.elected().epoch;
+    run.take_first(&|action| matches!(action, Action::Timeout(_, Timer::Metadata(heard)) if heard.epoch == epoch));
+    run.settle(&|_| false);
+    Consumer::render(None, &world, &run.walk).ok()
+}
+
+impl Exporter for Consumer {
+    type Vocabulary = Vocabulary;
+    const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Consumer;
+    const KIP: &'static str = "KIP-320";
+    const ERRORS: &'static [KafkaError] = &[
+        KafkaError::FencedLeaderEpoch,
+        KafkaError::UnknownLeaderEpoch,
+        KafkaError::NotLeaderOrFollower,
+        KafkaError::OffsetOutOfRange,
+        KafkaError::UnknownTopicId,
+        KafkaError::LogTruncation,
+        KafkaError::OffsetNotAvailable,
+    ];
+
+    fn has_rules_of(&self, variant: &Variant) -> bool {
+        rules(variant.name) == Some(self.setting.rules)
+    }
+
+    fn mutant_name(&self) -> Option<&'static str> {
+        self.setting.bugs.first().map(Into::into)
+    }
+
+    fn with_fix(&self) -> (&'static str, Self) {
+        let variant = fixed_variant(self);
+        (variant, Self::new(variant, under(&self.setting, variant)))
+    }
+
+    fn render(_: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
+        let (behaviour, choices) = render(world, walk)?;
+        Rendered::checked(behaviour, |trace, variant| meets(trace, &choices, &world.protocol, variant))
+    }
+
+    fn render_twin(
+        _: &Goal,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+        fixed: &World<Self>,
+    ) -> Result<Option<Rendered<Self>>, String> {
+        let twin = Self::render(None, fixed, &Repetition::of(fixed, walk).walk)?;
+        let (broken, _) = render(world, walk)?;
+        Ok((broken.steps != twin.behaviour.steps).then_some(twin))
+    }
+
+    fn run_on(_: &Document, world: &World<Self>, walk: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Self>> {
+        let rested = differ_in_a_message(world, walk, fixed).then(|| until_rest(fixed, walk).walk)?;
+        if world.protocol.setting.rules.detection == fixed.protocol.setting.rules.detection {
+            return Self::render(None, fixed, &rested).ok();
+        }
+        with_late_consumer(&fixed.protocol, &rested)
+    }
+
+    /// A client's driver runs no broker, so it compares only the consumer's steps.
+    fn last_compared(behaviour: &Behaviour<Vocabulary>) -> usize {
+        let is_consumers = |step: &Step<Vocabulary>| step.at.as_ref().is_some_and(|at| at.as_str() == CONSUMER);
+        behaviour.steps.iter().rposition(is_consumers).map_or(0, |index| index + 1)
+    }
+
+    fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        match (one, other) {
+            (Action::Timeout(_, Timer::Seek(Target::Nearest)), Action::Timeout(_, Timer::Seek(Target::Stored))) => true,
+            // All brokers are one actor, so compare the broker that each message names instead of its destination.
+            (Action::Deliver(one), Action::Deliver(other)) if place(&one.msg) != place(&other.msg) => false,
+            _ => same_kind(one, other),
+        }
+    }
+}

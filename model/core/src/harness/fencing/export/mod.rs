@@ -1,0 +1,238 @@
+//! Exports paths of the model as traces. Each input to the coordinator becomes a step, and client-side actions are
+//! omitted.
+//!
+//! The expected responses come from the [`interpreter`], which runs trace operations on the model's coordinator. After
+//! each step, its state is compared with the coordinator's state on the path. A trace therefore cannot expect something
+//! that the model did not do.
+
+pub mod goals;
+pub mod interpreter;
+mod naming;
+mod replay;
+mod steps;
+
+use fencepost_fixtures::fencing::{Commit, Expire, Fencing as Vocabulary, Operation, Timer as TimerName};
+use fencepost_fixtures::names::Epoch;
+use fencepost_fixtures::trace::{Behaviour, Body, Trace};
+use fencepost_fixtures::variants::{FencingRules, Rules, Variant};
+use fencepost_fixtures::{Document, KafkaError};
+use stateright::Model;
+
+pub use self::replay::meets;
+use self::steps::Rendering;
+use crate::engine::path::States;
+use crate::engine::protocol::{Aim, Goal, Walk};
+use crate::engine::repeat::{Repetition, same_kind};
+use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
+use crate::harness::shared::exporter::{Exporter, Rendered};
+use crate::protocols::fencing::message::{Msg, Timer};
+use crate::protocols::fencing::mutant::Mutant;
+use crate::protocols::fencing::{Fencing, Setting, properties};
+use crate::protocols::shared::bugs::Bugs;
+
+/// The name of the fixed variant. It supplies the correct responses for each counterexample.
+pub const ORACLE: &str = "assignment-epoch-owned";
+
+type Behaved = Behaviour<Vocabulary>;
+
+/// Returns the path to export. If the violation is a client that cannot rejoin (`group-converges`,
+/// `fenced-client-rejoins`), the path gains one more heartbeat from that client, so that the trace shows the rejection.
+/// If it is a commit that a static member's return revives, the path gains that leave and join.
+fn prolonged(goal: &Goal, world: &World<Fencing>, walk: &Walk<Fencing>) -> States<Fencing> {
+    let mut path = walk.to_vec();
+    let last = walk.last().map(|(state, _)| state);
+    let revived = if goal.aim == Aim::Violation("S7") { last } else { None };
+    let revived = revived.and_then(|state| properties::revival(world, state, properties::culprit(world, state, "S7")?));
+    for action in revived.into_iter().flatten().map(Action::Deliver) {
+        let (state, _) = path.pop().expect("a path has a state");
+        let after = world.next_state(&state, action).expect("the message is in flight");
+        path.extend([(state, Some(action)), (after, None)]);
+    }
+    let outsider =
+        if matches!(goal.aim, Aim::Violation("L1" | "L5")) { last.and_then(properties::outsider) } else { None };
+    let Some(consumer) = outsider else { return path };
+    let asks = Action::Timeout(consumer + 1, Timer::Heartbeat);
+    let delivered = |state: &WorldState<Fencing>| {
+        state.network.iter().find(|envelope| envelope.src == consumer + 1).map(|envelope| Action::Deliver(*envelope))
+    };
+    for next in [&|_: &WorldState<Fencing>| Some(asks), &delivered as &dyn Fn(&WorldState<Fencing>) -> _] {
+        let Some((state, None)) = path.pop() else { return walk.to_vec() };
+        let Some((action, after)) = next(&state).and_then(|action| Some((action, world.next_state(&state, action)?)))
+        else {
+            return walk.to_vec();
+        };
+        path.extend([(state, Some(action)), (after, None)]);
+    }
+    path
+}
+
+/// Ends a trace for `crashed-client-removed` (L6) with the session timeout of the crashed member. The model cannot take
+/// this step, because the timer is missing there. Ends one for `outsider-commit-fenced` (S18) with the outsider's commit.
+fn close(goal: &Goal, rendering: &mut Rendering<'_>, walk: &Walk<Fencing>) -> Result<(), String> {
+    if goal.aim == Aim::Violation("S18")
+        && let Some(Operation::Commit(commit)) = rendering.behaviour.steps.last().map(|step| step.operation.clone())
+    {
+        return rendering.step(Operation::Commit(Commit {
+            member: "".parse()?,
+            epoch: Epoch(-1),
+            instance: None,
+            ..commit
+        }));
+    }
+    let last = if goal.aim == Aim::Violation("L6") { walk.last() } else { None };
+    let Some(slot) = last.and_then(|(state, _)| properties::departed(state)) else { return Ok(()) };
+    let member = Some(rendering.naming.member(slot)?);
+    rendering.step(Operation::Expire(Expire { timer: TimerName::Session, member }))
+}
+
+/// Returns the commit in flight whose delivery shows the violation, if the property is about such commits.
+fn harm(goal: &Goal, world: &World<Fencing>, walk: &Walk<Fencing>) -> Option<Envelope<Msg>> {
+    let Aim::Violation(property) = goal.aim else { return None };
+    let (state, _) = walk.last()?;
+    let (commit, transactional) = properties::culprit(world, state, property)?;
+    let msg = if transactional { Msg::TxnCommit(commit) } else { Msg::Commit(commit) };
+    state.network.iter().find(|envelope| envelope.msg == msg).copied()
+}
+
+fn fixed_rules() -> FencingRules {
+    super::configurations::rules(ORACLE).expect("the fixed variant exists")
+}
+
+impl Exporter for Fencing {
+    type Vocabulary = Vocabulary;
+    const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Fencing;
+    const KIP: &'static str = "KIP-848";
+    const ERRORS: &'static [KafkaError] = &[
+        KafkaError::GroupIdNotFound,
+        KafkaError::GroupMaxSizeReached,
+        KafkaError::UnknownMemberId,
+        KafkaError::FencedMemberEpoch,
+        KafkaError::FencedInstanceId,
+        KafkaError::UnreleasedInstanceId,
+        KafkaError::StaleMemberEpoch,
+        KafkaError::IllegalGeneration,
+        KafkaError::NotCoordinator,
+        KafkaError::InvalidRequest,
+        KafkaError::UnsupportedVersion,
+        KafkaError::UnsupportedAssignor,
+        KafkaError::UnstableOffsetCommit,
+        KafkaError::OffsetMetadataTooLarge,
+        KafkaError::RebalanceInProgress,
+    ];
+
+    fn has_rules_of(&self, variant: &Variant) -> bool {
+        variant.rules == Rules::Fencing(self.setting.rules)
+    }
+
+    fn mutant_name(&self) -> Option<&'static str> {
+        self.setting.bugs.first().map(Into::into)
+    }
+
+    fn with_fix(&self) -> (&'static str, Self) {
+        let broken = self.setting;
+        // The fixed variant changes only the coordinator, so a bug that is planted in the client stays.
+        let setting = if broken.bugs.iter().any(Mutant::is_clients) {
+            Setting { rules: FencingRules { client: broken.rules.client, ..fixed_rules() }, ..broken }
+        } else {
+            Setting { rules: fixed_rules(), bugs: Bugs::default(), ..broken }
+        };
+        (ORACLE, Self::new(setting))
+    }
+
+    fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
+        let setting = &world.protocol.setting;
+        let is_coverage = goal.is_some_and(|goal| matches!(goal.aim, Aim::Label(_)));
+        let mut rendering = Rendering::new(&world.protocol, is_coverage && setting.rules == fixed_rules())?;
+        let Some(goal) = goal else {
+            rendering.follow(walk)?;
+            return Ok(Rendered::new(rendering.behaviour));
+        };
+        rendering.asks &= goal.aim != Aim::Violation("S8");
+        let path = prolonged(goal, world, walk);
+        rendering.follow(&path)?;
+        if let Some(envelope) = harm(goal, world, walk)
+            && let Some(operation) = rendering.naming.message(&envelope.msg)?
+        {
+            rendering.step(operation)?;
+            rendering.compare_decision(&path[path.len() - 1].0, envelope.msg)?;
+        }
+        close(goal, &mut rendering, walk)?;
+        if !setting.bugs.is_empty() {
+            // A planted bug may skip a state change, which the trace detects only by checking the whole state.
+            let whole = rendering.seen();
+            if let Some(last) = rendering.behaviour.steps.last_mut() {
+                last.state = Some(whole);
+            }
+        }
+        Ok(Rendered::new(rendering.behaviour))
+    }
+
+    fn render_twin(
+        goal: &Goal,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+        fixed: &World<Self>,
+    ) -> Result<Option<Rendered<Self>>, String> {
+        let mut repetition = Repetition::new(fixed);
+        // Repeat each action with the first corresponding one in the fixed model, even if an identical one comes later.
+        // The stored traces depend on this choice.
+        let mut repeat = |action| repetition.take_first(&|other| Self::corresponds(&action, other));
+        for action in prolonged(goal, world, walk).into_iter().filter_map(|(_, action)| action) {
+            repeat(action);
+        }
+        if let Some(envelope) = harm(goal, world, walk) {
+            repeat(Action::Deliver(envelope));
+        }
+        let mut rendering = Rendering::new(&fixed.protocol, false)?;
+        rendering.follow(&repetition.walk)?;
+        close(goal, &mut rendering, walk)?;
+        if rendering.behaviour.steps.is_empty() {
+            return Err("no request reaches the coordinator, so there is nothing to replay".to_owned());
+        }
+        let Setting { rules, bugs, .. } = world.protocol.setting;
+        if bugs.iter().any(|mutant| !mutant.is_clients()) && meets(&rendering.behaviour, rules, bugs)? {
+            // The bug changes a part of the state that the fix leaves alone, so the twin must list that part too.
+            let whole = rendering.seen();
+            rendering.behaviour.steps.last_mut().expect("there is a step").state = Some(whole);
+        }
+        let (broken, Setting { rules, bugs, .. }) = (Self::render(Some(goal), world, walk)?, fixed.protocol.setting);
+        let of_coordinator: Vec<_> = bugs.iter().filter(|mutant| !mutant.is_clients()).collect();
+        let same = meets(&broken.behaviour, rules, Bugs::of(&of_coordinator))?;
+        Ok((!same).then(|| Rendered::new(rendering.behaviour)))
+    }
+
+    /// True if two actions stand for the same choice. Commits must also have the same id, and new targets the same
+    /// assignment.
+    fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        let identity = |action: &ActionOf<Self>| match action {
+            Action::Deliver(envelope) | Action::Drop(envelope) => match envelope.msg {
+                Msg::Commit(commit) | Msg::TxnCommit(commit) | Msg::Hand(commit) => u16::from(commit.id),
+                Msg::Target(target) => target,
+                _ => 0,
+            },
+            Action::Timeout(..) => 0,
+        };
+        same_kind(one, other) && identity(one) == identity(other)
+    }
+
+    fn passes(variant: &Variant, document: &Document) -> bool {
+        let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return false };
+        matches!(variant.rules, Rules::Fencing(rules) if meets(behaviour, rules, Bugs::default()) == Ok(true))
+    }
+
+    fn meets_trace(&self, document: &Document) -> Option<bool> {
+        let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return None };
+        Some(meets(behaviour, self.setting.rules, self.setting.bugs) == Ok(true))
+    }
+
+    fn answered(&self, trace: Behaved) -> Option<Result<Behaved, String>> {
+        Some(Rendering::new(self, false).and_then(|mut rendering| {
+            trace.steps.into_iter().try_for_each(|step| rendering.step(step.operation))?;
+            Ok(rendering.behaviour)
+        }))
+    }
+
+    fn excuse(label: &str) -> Option<&'static str> {
+        goals::unreached(label)
+    }
+}

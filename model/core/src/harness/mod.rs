@@ -1,0 +1,33 @@
+//! Everything that checks, shows and exports the specifications in [`protocols`](crate::protocols), which never import it.
+//!
+//! | in a model's folder | contents |
+//! |---|---|
+//! | `protocol` | the `Protocol` implementation, which connects the actors to the searches |
+//! | `configurations` | the bounds that `check` runs, and the keys that users can set |
+//! | `display` | states and steps as text and pictures |
+//! | `export` | which paths become traces, and how |
+//! | `events`, `verbs` | the names of faults in causes, and of steps in stories |
+//! | `speed` | hashes, and the hints for the caches |
+//! | `corruptions` | wrong outputs, each with the property that it must violate |
+
+pub(crate) mod classic;
+pub mod compaction;
+pub mod consumer;
+pub(crate) mod controller;
+pub mod fencing;
+pub(crate) mod gaps;
+pub mod replication;
+pub(crate) mod shared;
+pub(crate) mod tiering;
+pub mod tla;
+
+/// The name of each protocol's least bounds, to which a hunt adds work and faults.
+pub const GENERAL: &str = "general";
+
+/// The name of the bounds from which a user's first question starts. Unlike all others, they have no conditions by default.
+pub const STARTER: &str = "starter";
+/// The names of all such bounds: the first and the latest of every model, and replication's for three brokers. Stored questions
+/// name their bounds, so changed bounds get a new name.
+pub const STARTERS: [&str; 3] = [STARTER, LATEST_STARTER, THREE_BROKER_STARTER];
+pub const LATEST_STARTER: &str = "starter-2";
+pub const THREE_BROKER_STARTER: &str = "starter-3-brokers";

@@ -1,0 +1,134 @@
+//! The named configurations of the replication protocol, in the order of the report.
+
+pub mod combined;
+mod formats;
+mod keys;
+mod moves;
+pub(super) mod mutants;
+pub mod scenarios;
+mod simulated;
+
+use fencepost_fixtures::Protocol;
+use fencepost_fixtures::variants::{ReplicationRules, Rules, find};
+
+use crate::engine::protocol::{Catalogue, Configuration, Goal, Tier};
+use crate::harness::THREE_BROKER_STARTER;
+use crate::harness::shared::scenario::{Scenario, Scenarios};
+use crate::protocols::replication::bounds::{Bounds, led_by};
+use crate::protocols::replication::log::MAX_BROKERS;
+use crate::protocols::replication::mutant::Mutant;
+use crate::protocols::replication::{Replication, Setting};
+use crate::protocols::shared::bugs::Bugs;
+
+/// The name of the fixed variant.
+pub const ORACLE: &str = "proposal-kept";
+/// The name of the variant that fixes only the loss of acknowledged records after a leader's re-election
+/// (docs/findings/lost-ack.md).
+pub const RENEWED: &str = "remote-state-renewed";
+/// The name of the variant that behaves like Kafka 4.4.
+pub const KAFKA: &str = "kafka-4.4";
+
+/// The rules of the named variant.
+#[must_use]
+pub fn rules(variant: &str) -> Option<ReplicationRules> {
+    let Rules::Replication(rules) = find(Protocol::Replication, variant)?.rules else { return None };
+    Some(rules)
+}
+
+type List = Scenarios<Mutant, Bounds>;
+
+fn model(variant: &'static str, mutant: Mutant, scenario: &Scenario<Mutant, Bounds>) -> Option<Replication> {
+    let mut setting = Setting {
+        rules: [rules(variant)?; MAX_BROKERS],
+        others: [None; MAX_BROKERS],
+        bugs: Bugs::of(&[mutant]),
+        bounds: scenario.bounds,
+    };
+    if let Some((broker, other)) = scenario.mixed {
+        assert!(broker < usize::from(scenario.bounds.brokers), "a scenario names the missing broker {broker}");
+        setting.rules[broker] = rules(other).unwrap_or_else(|| panic!("a scenario names the unknown variant {other}"));
+        setting.others[broker] = Some(other);
+    }
+    Some(Replication::new(setting))
+}
+
+const GENERAL: Bounds = Bounds { writes: [0; MAX_BROKERS], fenced: 0, ..Bounds::BASE };
+/// Both ISR members can be fenced while the third replica is still behind.
+const STARTER: Bounds = Bounds { elr: true, start: led_by(0, 0, 0b11), fences: 2, fenced: 0b11, ..Bounds::THREE };
+/// Both brokers write while the leader changes three times, so their logs diverge (KIP-101, KIP-279 and KIP-320). The first
+/// leader can be fenced before the other broker has joined the ISR.
+const STARTER_2: Bounds = Bounds {
+    start: led_by(0, 0, 0b1),
+    writes: [2, 1, 0, 0],
+    chosen: 3,
+    epochs: 3,
+    fences: 1,
+    fenced: 0b1,
+    ..Bounds::BASE
+};
+/// B and C write while the leader changes twice, and fencing can take the ISR below its minimum. Only A can lead again after
+/// another broker, and it writes nothing, so the finding `lost-ack` cannot occur.
+const STARTER_3_BROKERS: Bounds = Bounds {
+    brokers: 3,
+    min_isr: 2,
+    elr: true,
+    start: led_by(0, 0, 0b111),
+    writes: [0, 1, 1, 0],
+    chosen: 2,
+    epochs: 2,
+    fences: 3,
+    fenced: 0b111,
+    ..Bounds::BASE
+};
+
+impl Catalogue for Replication {
+    fn configurations() -> Vec<Configuration<Self>> {
+        let groups = [
+            scenarios::truncation,
+            scenarios::fencing,
+            scenarios::in_sync_set,
+            moves::moves,
+            formats::formats,
+            combined::larger,
+            combined::mixed,
+            simulated::simulated,
+            mutants::scenarios,
+        ];
+        let mut list = List::of(ORACLE, &groups).with_general(GENERAL).with_starters(KAFKA, [STARTER, STARTER_2]);
+        list.add(Tier::Full, THREE_BROKER_STARTER, STARTER_3_BROKERS)
+            .about("a starter with three brokers and min.insync.replicas=2")
+            .under(&[KAFKA]);
+        let mut configurations = list.configurations(model);
+        configurations.extend(
+            Scenarios::of(ORACLE, &[mutants::untraced_scenarios, scenarios::split_fetches, scenarios::resends])
+                .configurations(model),
+        );
+        configurations
+    }
+
+    fn goals() -> Vec<Goal> {
+        super::export::goals::goals()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::protocol::Tier::Smoke;
+
+    #[test]
+    #[should_panic(expected = "crashes includes broker C")]
+    fn a_bound_for_a_missing_broker_panics() {
+        let mut list = List::of(ORACLE, &[]);
+        list.add(Smoke, "base", Bounds { crashes: [0, 0, 1, 0], ..Bounds::BASE }).about("a test").under(&[ORACLE]);
+        list.configurations(model);
+    }
+
+    #[test]
+    #[should_panic(expected = "missing broker 2")]
+    fn a_variant_for_a_missing_broker_panics() {
+        let mut list = List::of(ORACLE, &[]);
+        list.add(Smoke, "base", Bounds::BASE).about("a test").under(&[ORACLE]).with_broker(2, "kip-101");
+        list.configurations(model);
+    }
+}

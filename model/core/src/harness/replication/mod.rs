@@ -1,0 +1,17 @@
+//! Checks, shows and exports the model [`replication`](crate::protocols::replication).
+
+#![allow(
+    clippy::trivially_copy_pass_by_ref,
+    reason = "states and messages grow and shrink with the model; a signature should not change with their size"
+)]
+#![allow(clippy::doc_markdown, reason = "comments double as user-facing text, which has no backticks")]
+
+pub mod configurations;
+#[cfg(test)]
+mod corruptions;
+pub mod display;
+pub(crate) mod events;
+pub mod export;
+mod protocol;
+pub(crate) mod speed;
+pub(crate) mod verbs;

@@ -1,0 +1,171 @@
+//! Connects the replication actors to the checker.
+
+use std::fmt;
+
+use super::{display, verbs};
+use crate::engine::comparison::{Outcome, Role, Service, violates};
+use crate::engine::condition::Condition;
+use crate::engine::events::Events;
+use crate::engine::fair::Fairness;
+use crate::engine::plot::Verbs;
+use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::engine::scene::{Harm, Scene, last_step};
+use crate::engine::world::{ActionOf, World, WorldState};
+use crate::protocols::replication::actors::{Actor, ActorState, Actors, Part};
+use crate::protocols::replication::broker::Broker;
+use crate::protocols::replication::controller::Controller;
+use crate::protocols::replication::labels::NAMES;
+use crate::protocols::replication::message::{Msg, Timer};
+use crate::protocols::replication::{Replication, next, properties};
+
+impl Protocol for Replication {
+    type Msg = Msg;
+    type Timer = Timer;
+    type ActorState = ActorState;
+    type Actor = Actor;
+    type Actors = Actors;
+
+    const NAME: &'static str = "replication";
+    const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
+    const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
+    const FAIRNESS: Option<Fairness<Self>> = Some(properties::FAIRNESS);
+
+    fn actors(&self) -> &[Actor] {
+        &self.actors
+    }
+
+    fn shared_state(&self) -> Option<&'static str> {
+        let reason = "the brokers read the controller's log; use `with_metadata_messages`";
+        (self.setting.bounds.metadata == crate::protocols::replication::bounds::Metadata::Log).then_some(reason)
+    }
+
+    fn pack(&self, states: Vec<ActorState>) -> Actors {
+        let setting = &self.setting;
+        let mut packed = Actors {
+            all: [0, 1, 2, 3].map(|id| Broker::new(setting, id)),
+            count: setting.bounds.brokers,
+            controller: Controller::new(setting),
+        };
+        for (id, state) in (0..).zip(states) {
+            match (state, self.part(id)) {
+                (ActorState::Broker(broker), Part::Broker(id)) => packed.all[usize::from(id)] = broker,
+                (ActorState::Controller(controller), _) => packed.controller = controller,
+                (ActorState::Broker(_), Part::Controller) => {}
+            }
+        }
+        packed.prune();
+        packed
+    }
+
+    fn actor_state(&self, actors: &Actors, id: u8) -> ActorState {
+        match self.part(id) {
+            Part::Broker(id) => ActorState::Broker(actors.all[usize::from(id)].clone()),
+            Part::Controller => ActorState::Controller(actors.controller.clone()),
+        }
+    }
+
+    fn set_actor_state(&self, actors: &mut Actors, id: u8, state: ActorState) {
+        match (state, self.part(id)) {
+            (ActorState::Broker(broker), Part::Broker(id)) => actors.all[usize::from(id)] = broker,
+            (ActorState::Controller(controller), _) => actors.controller = controller,
+            (ActorState::Broker(_), Part::Controller) => {}
+        }
+        actors.prune();
+    }
+
+    fn timers(&self, actors: &Actors, id: u8, each: &mut dyn FnMut(Timer)) {
+        match self.part(id) {
+            Part::Broker(me) => {
+                let (broker, log) = (&actors.all[usize::from(me)], &actors.controller.log);
+                next::at_broker(&self.setting, me, broker, log, each);
+            }
+            Part::Controller => next::at_controller(&self.setting, &actors.controller, each),
+        }
+    }
+
+    fn properties(&self) -> &'static [Claim<Self>] {
+        properties::CLAIMS
+    }
+
+    fn conditions(&self) -> &'static [Condition<Self>] {
+        if self.unconditional { &[] } else { properties::CONDITIONS }
+    }
+
+    fn without_conditions(&self) -> Self {
+        Self { unconditional: true, ..self.clone() }
+    }
+
+    fn events(&self) -> Option<&Events<Self>> {
+        Some(&self.events)
+    }
+
+    fn step_violations(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> u32 {
+        let responses = self.observed(before, action, after).map_or(0, |step| step.violations());
+        properties::step_violations(before, action, after) | responses
+    }
+
+    fn is_quiescent(world: &World<Self>, state: &WorldState<Self>) -> bool {
+        properties::is_quiescent(world, state)
+    }
+
+    fn role(timer: &Timer) -> Role {
+        match timer {
+            Timer::Apply(_) | Timer::Poll | Timer::Expire { .. } | Timer::Copy | Timer::RecordFetch(_) => Role::Due,
+            // A request that times out may exist on only one side.
+            Timer::Fail { .. } | Timer::Resend | Timer::Checkpoint => Role::Optional,
+            _ => Role::Event,
+        }
+    }
+
+    fn outcome(world: &World<Self>, state: &WorldState<Self>) -> Outcome {
+        let (brokers, now) = (state.actors.brokers(), &state.actors.controller.now);
+        let leader = brokers.get(usize::from(now.leader));
+        let has_committed_all = |one: &Broker| one.leads() && one.leader_epoch == now.epoch && one.high == one.log.end;
+        let acknowledged = brokers.iter().any(|broker| broker.acked != 0).into();
+        Outcome { acknowledged, ..Outcome::losing(violates(world, state, "P1d")) }
+            .with(Service::Leader, leader.is_some())
+            .with(Service::Writes, leader.is_some_and(has_committed_all))
+    }
+
+    fn label_names(&self) -> &'static [&'static str] {
+        NAMES
+    }
+
+    fn labels(&self, before: &WorldState<Self>, action: &ActionOf<Self>, _: &WorldState<Self>) -> Vec<u16> {
+        self.trail(before, action).numbers()
+    }
+
+    fn describe_state(state: &WorldState<Self>, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        display::text::state(state, formatter)
+    }
+
+    fn describe_action(&self, action: &ActionOf<Self>) -> String {
+        display::text::action(self, action)
+    }
+
+    fn describe_step(&self, before: &WorldState<Self>, action: &ActionOf<Self>, after: &WorldState<Self>) -> String {
+        display::text::step(self, before, action, after)
+    }
+
+    fn scene(&self, walk: &Walk<Self>) -> Scene {
+        display::scene::scene(self, walk)
+    }
+
+    fn harm(&self, walk: &Walk<Self>, property: &str) -> Option<Harm> {
+        let (before, action, after) = last_step(walk)?;
+        display::harm::harm(self, walk, &self.observed(before, action, after)?, property)
+    }
+
+    fn actor_name(&self, id: u8) -> String {
+        display::text::actor(self, id)
+    }
+
+    fn describe_sent(&self, src: u8, msg: &Msg) -> String {
+        display::messages::as_sent(self, src, msg).unwrap_or_else(|| display::messages::named(msg))
+            + &display::messages::circumstances(msg)
+    }
+
+    fn describe_message(&self, msg: &Msg) -> String {
+        display::messages::named(msg) + &display::messages::circumstances(msg)
+    }
+}

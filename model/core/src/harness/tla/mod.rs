@@ -1,0 +1,4 @@
+//! The configurations of the TLA+ ports.
+
+pub mod configurations;
+pub(crate) mod keys;
