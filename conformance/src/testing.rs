@@ -5,4 +5,3 @@ pub use crate::protocols::reference::Reference;
 pub use crate::replay::fingerprint::oracle;
 pub use crate::replay::planted::{PlantedBug, failing_traces, planted_bugs};
 pub use crate::report::terminal::failure;
-pub use crate::verify_log::{Directory, Report, Rule, pass};

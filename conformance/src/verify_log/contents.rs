@@ -13,11 +13,11 @@ use fencepost_reference::storage::transaction_index::ENTRY_BYTES;
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;
 
 use super::early_stop::EarlyStop;
+use super::indexes;
 use super::keys::{Keys, shown};
 use super::listing::{Listing, SegmentFile};
-use super::problems::{Problem, Problems};
+use super::problems::{Check, Problem, Problems};
 use super::transactions::{Broken, Transactions};
-use super::{Rule, indexes};
 
 const BELOW_THE_EPOCHS: &str = "records lie below the first leader epoch, as after DeleteRecords";
 
@@ -49,8 +49,8 @@ fn wrong_start(entry: &AbortedTxn, valid: &RangeInclusive<i64>) -> Option<Broken
     let ((producer, marker), first) = (marker_of(entry), entry.first_offset.0);
     let (rule, fault) = match first {
         _ if valid.contains(&first) => return None,
-        _ if first > *valid.end() => (Rule::S9, format!("the transaction includes offset {}", valid.end())),
-        _ => (Rule::S11, format!("the transaction cannot start below {}", valid.start())),
+        _ if first > *valid.end() => (Check::S9, format!("the transaction includes offset {}", valid.end())),
+        _ => (Check::S11, format!("the transaction cannot start below {}", valid.start())),
     };
     Some((
         rule,
@@ -97,7 +97,7 @@ impl<'a> Contents<'a> {
         if batch.is_control() {
             match records.first().map(|record| Marker::of(&record.to_record())) {
                 None => broken = self.transactions.emptied_marker(producer, offset),
-                Some(Err(error)) => broken = Some((Rule::Batch, offset, error.to_string())),
+                Some(Err(error)) => broken = Some((Check::Batch, offset, error.to_string())),
                 Some(Ok(Some(Marker { commit: true, .. }))) => {
                     for (key, offset) in self.transactions.commit(producer) {
                         self.take_key(&key, offset, at, problems);
@@ -116,7 +116,7 @@ impl<'a> Contents<'a> {
             // This batch may be below the log start offset, where the cleaner drops transaction index entries and
             // markers.
             if offset >= self.listing.start() {
-                for rule in [Rule::S8, Rule::S9, Rule::S13] {
+                for rule in [Check::S8, Check::S9, Check::S13] {
                     problems.skip(rule, BELOW_THE_EPOCHS);
                 }
             }
@@ -134,10 +134,10 @@ impl<'a> Contents<'a> {
         let Some(other) = self.keys.take(key, offset) else { return };
         let (older, newer) = (other.min(offset), other.max(offset));
         if older < self.latest_start {
-            return problems.skip(Rule::S13, BELOW_THE_EPOCHS);
+            return problems.skip(Check::S13, BELOW_THE_EPOCHS);
         }
         let text = format!("key {} appears at offsets {older} and {newer}, both below the checkpoint", shown(key));
-        problems.add(problem(at, (Rule::S13, newer, text)));
+        problems.add(problem(at, (Check::S13, newer, text)));
     }
 
     /// Compares the segment's markers with its transaction index, if that is usable.
@@ -158,7 +158,7 @@ impl<'a> Contents<'a> {
         // A running broker can replace the segment at any time, so this check follows the read.
         let after = if segment.is_gone() { None } else { after };
         let (Some(before), Some(after)) = (before, after) else {
-            for rule in [Rule::S9, Rule::S11] {
+            for rule in [Check::S9, Check::S11] {
                 problems.skip(rule, "a segment or its transaction index is damaged or was replaced");
             }
             return;
@@ -173,7 +173,7 @@ impl<'a> Contents<'a> {
             let more = and_more(others.len());
             let text =
                 format!("producer {producer} aborted at offset {offset}{more}, but the transaction index {lack}");
-            problems.add(problem((&segment.log, *position), (Rule::S9, *offset, text)));
+            problems.add(problem((&segment.log, *position), (Check::S9, *offset, text)));
         } else if let Some((rule, offset, text)) = unmarked.next() {
             let number = before.iter().position(|entry| entry.last_offset.0 == offset).unwrap_or(0);
             let text = text + &and_more(unmarked.len());
@@ -185,7 +185,7 @@ impl<'a> Contents<'a> {
             }));
         }
         if unmarked.len() > 0 && !aborts.is_empty() {
-            problems.skip(Rule::S11, "the same index violates S9");
+            problems.skip(Check::S11, "the same index violates S9");
         }
     }
 
@@ -203,7 +203,7 @@ impl<'a> Contents<'a> {
         let Some(segment) = segment_of(first_dirty) else { return };
         let path = self.listing.file(segment.base, FileKind::TransactionIndex);
         let Ok(entries) = indexes::aborted(&path) else {
-            return problems.skip(Rule::N2, "a transaction index is unreadable");
+            return problems.skip(Check::N2, "a transaction index is unreadable");
         };
         for (number, (producer, last)) in entries.iter().map(marker_of).enumerate() {
             if last < first_dirty && self.transactions.has_data_from(producer, first_dirty) {
@@ -211,7 +211,7 @@ impl<'a> Contents<'a> {
                     "producer {producer} aborted at {last}, below the first dirty offset {first_dirty}, and has \
                      transactional data above it: the cleaner may treat that data as aborted"
                 );
-                problems.add(problem((&path, (number * ENTRY_BYTES) as u64), (Rule::N2, last, text)));
+                problems.add(problem((&path, (number * ENTRY_BYTES) as u64), (Check::N2, last, text)));
             }
         }
     }

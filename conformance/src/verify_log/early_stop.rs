@@ -9,8 +9,7 @@ use std::path::{Path, PathBuf};
 use fencepost_reference::storage::transaction_index::ENTRY_BYTES;
 use fencepost_reference::storage::transaction_tracker::AbortedTxn;
 
-use super::Rule;
-use super::problems::Problem;
+use super::problems::{Check, Problem};
 
 /// The entry with the highest last stable offset so far.
 struct Highest {
@@ -43,7 +42,7 @@ impl EarlyStop {
                      and return offset {record} (follower-hides-abort)",
                     earlier.entry.last_offset, earlier.entry.last_stable_offset, entry.last_offset
                 );
-                problems.push(Problem::new(Rule::S9, &earlier.index, earlier.position, Some(record), text));
+                problems.push(Problem::new(Check::S9, &earlier.index, earlier.position, Some(record), text));
                 self.reported = Some(earlier.index.clone());
             }
             let hides_below = entry.last_stable_offset.0.min(end);

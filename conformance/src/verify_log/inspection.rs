@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 use std::fmt::{self, Write};
+use std::path::PathBuf;
 
 use fencepost_fixtures::program::printable;
 use serde_json::{Value, json};
 
+use super::VerifyError;
 use super::problems::{Advice, Check, Problems};
-use super::report::{Counts, Report};
-use super::{Rule, VerifyError};
 use crate::exit::Exit;
 use crate::report::printable_path;
 
@@ -17,9 +17,35 @@ const SHOWN: usize = 10;
 const INDENT: &str = "            ";
 pub(crate) const NEVER_CHECKED: &str = "Not checked: producer snapshots, and segments before the first local one.";
 
+/// The amount of data that was read.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
+pub(super) struct Counts {
+    /// The number of segments.
+    pub(super) segments: u64,
+    /// The number of batches in message format 2.
+    pub(super) batches: u64,
+    /// The number of batches in message formats 0 and 1.
+    pub(super) old_batches: u64,
+    /// The number of records.
+    pub(super) records: u64,
+    /// The number of distinct keys below the first dirty offset.
+    pub(super) keys: u64,
+}
+
+#[derive(Debug)]
 pub(crate) struct Inspection {
-    /// Everything but the findings, which are in `problems`.
-    pub(super) facts: Report,
+    pub(super) directory: PathBuf,
+    /// The cleaner's checkpoint. Without it, [`Check::S13`] and [`Check::N2`] are not checked.
+    pub(super) first_dirty: Option<i64>,
+    /// The checkpointed high watermark.
+    pub(super) high_watermark: Option<i64>,
+    /// The offset after the last batch.
+    pub(super) log_end: i64,
+    /// The first offset of the oldest open transaction.
+    pub(super) first_open: Option<i64>,
+    /// The files left by an unfinished segment swap.
+    pub(super) unfinished: Vec<PathBuf>,
+    pub(super) counts: Counts,
     pub(super) log_start: i64,
     pub(super) problems: Problems,
     /// The files that could not be read.
@@ -47,7 +73,7 @@ impl Inspection {
         let names: Vec<_> = unchecked.map(|check| check.name_and_statement().0).collect();
         let remark = if names.is_empty() { String::new() } else { format!(" (not checked: {})", names.join(", ")) };
         let is_clean = self.exit() == Exit::AsExpected && self.problems.kept.is_empty();
-        is_clean.then(|| format!("{}: no findings{remark}\n", printable_path(&self.facts.directory)))
+        is_clean.then(|| format!("{}: no findings{remark}\n", printable_path(&self.directory)))
     }
 
     pub(crate) fn json(&self) -> Value {
@@ -57,27 +83,33 @@ impl Inspection {
             json!({ "rule": check, "verdict": verdict, "found": count, "not_checked": unchecked })
         });
         // JSON cannot hold a path that is not UTF-8.
-        let (mut facts, mut findings) = (self.facts.clone(), self.problems.kept.clone());
-        let files = findings.iter_mut().map(|problem| &mut problem.file);
-        for path in files.chain(&mut facts.unfinished).chain([&mut facts.directory]) {
-            *path = path.to_string_lossy().into_owned().into();
+        let mut findings = self.problems.kept.clone();
+        for problem in &mut findings {
+            problem.file = problem.file.to_string_lossy().into_owned().into();
         }
-        let mut value = json!(facts);
-        value["findings"] = json!(findings);
-        value["checks"] = checks.collect();
-        value["log_start"] = self.log_start.into();
-        value["errors"] = self.errors.iter().map(ToString::to_string).collect();
-        value
+        json!({
+            "directory": self.directory.to_string_lossy(),
+            "first_dirty": self.first_dirty,
+            "high_watermark": self.high_watermark,
+            "log_end": self.log_end,
+            "first_open": self.first_open,
+            "unfinished": Value::from_iter(self.unfinished.iter().map(|path| path.to_string_lossy())),
+            "counts": self.counts,
+            "findings": findings,
+            "checks": Value::from_iter(checks),
+            "log_start": self.log_start,
+            "errors": Value::from_iter(self.errors.iter().map(ToString::to_string)),
+        })
     }
 }
 
 impl fmt::Display for Inspection {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_facts(out, &self.facts)?;
+        write_facts(out, self)?;
         if self.log_start > 0 {
             writeln!(out, "the local log starts at {}", self.log_start)?;
         }
-        write_checks(out, &self.facts, &self.problems, &Check::all().collect::<Vec<_>>())?;
+        write_checks(out, self)?;
         if self.cut_short {
             writeln!(out, "The check is incomplete. Run it again, or on a stopped broker.")?;
         }
@@ -89,26 +121,26 @@ pub(super) fn counted(count: u64, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }
 
-pub(super) fn write_facts(out: &mut dyn Write, facts: &Report) -> fmt::Result {
-    let Counts { segments, batches, old_batches, records, .. } = facts.counts;
+fn write_facts(out: &mut dyn Write, inspection: &Inspection) -> fmt::Result {
+    let Counts { segments, batches, old_batches, records, .. } = inspection.counts;
     let known = |offset: Option<i64>| offset.map_or_else(|| "unknown".to_owned(), |offset| offset.to_string());
-    writeln!(out, "{}", printable_path(&facts.directory))?;
+    writeln!(out, "{}", printable_path(&inspection.directory))?;
     writeln!(
         out,
         "{}, {}, {}; the log ends at {}",
         counted(segments, "segment", "segments"),
         counted(batches + old_batches, "batch", "batches"),
         counted(records, "record", "records"),
-        facts.log_end
+        inspection.log_end
     )?;
     writeln!(
         out,
         "cleaner checkpoint {}, high watermark {}, first open transaction {}",
-        known(facts.first_dirty),
-        known(facts.high_watermark),
-        facts.first_open.map_or_else(|| "none".to_owned(), |offset| format!("at {offset}"))
+        known(inspection.first_dirty),
+        known(inspection.high_watermark),
+        inspection.first_open.map_or_else(|| "none".to_owned(), |offset| format!("at {offset}"))
     )?;
-    for path in &facts.unfinished {
+    for path in &inspection.unfinished {
         writeln!(
             out,
             "{} was not checked: it belongs to a cleaning that the broker will finish or undo",
@@ -127,21 +159,22 @@ fn verdict(problems: &Problems, check: Check) -> &'static str {
     }
 }
 
-pub(super) fn write_checks(out: &mut dyn Write, facts: &Report, problems: &Problems, checks: &[Check]) -> fmt::Result {
+fn write_checks(out: &mut dyn Write, inspection: &Inspection) -> fmt::Result {
+    let problems = &inspection.problems;
     writeln!(out)?;
-    for &check in checks {
+    for check in Check::all() {
         let (name, statement) = check.name_and_statement();
         let count = problems.count(check);
         let detail = match problems.unchecked(check).first() {
             _ if count > 0 => format!(" ({count} found)"),
             Some(reason) => format!(": {reason}"),
-            None if check == Rule::S13.into() => format!(" for {}", counted(facts.counts.keys, "key", "keys")),
+            None if check == Check::S13 => format!(" for {}", counted(inspection.counts.keys, "key", "keys")),
             None => String::new(),
         };
         writeln!(out, "{name:<11} {statement:<57} {}{detail}", verdict(problems, check))?;
         let shown = problems.kept.iter().filter(|problem| problem.check == check).take(SHOWN);
         for problem in shown.clone() {
-            let is_in_a_file = problem.position > 0 || matches!(check, Check::Rule(_));
+            let is_in_a_file = problem.position > 0 || check.has_positions();
             let byte = if is_in_a_file { format!(", byte {}", problem.position) } else { String::new() };
             writeln!(out, "{INDENT}{}{byte}: {}", printable_path(&problem.file), printable(&problem.text))?;
         }

@@ -4,32 +4,41 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-
-use super::Rule;
+use strum::VariantArray;
 
 /// How many problems of each check are kept. The rest are only counted.
 const KEPT: u64 = 1000;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+/// A check of `verify-log`, in the order of the report. The ids are those of the compaction properties and findings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, VariantArray)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum Check {
     Missing,
     Epochs,
     Indexes,
     Checkpoints,
-    #[serde(untagged)]
-    Rule(Rule),
-}
-
-impl From<Rule> for Check {
-    fn from(rule: Rule) -> Self {
-        Self::Rule(rule)
-    }
+    /// Every record batch is well formed (docs/protocols/compaction.md 1).
+    Batch,
+    /// Every batch has a valid CRC (docs/protocols/compaction.md 1.5).
+    Checksum,
+    /// Offsets increase and stay within their segment (part of `records-unaltered`).
+    Offsets,
+    /// A transaction marker is removed or emptied only after its transaction's data (`marker-outlives-data`).
+    S8,
+    /// Aborted records have an entry in the transaction index (`aborted-records-indexed`).
+    S9,
+    /// Every transaction index entry has its ABORT marker (`index-entry-has-marker`).
+    S11,
+    /// Each key has at most one committed record below the first dirty offset (`clean-keys-unique`).
+    S13,
+    /// A warning: the transaction index has an abort that ended below the first dirty offset, and the same producer has
+    /// transactional data above it. The next cleaning round may treat that data as aborted. Nothing is damaged yet.
+    N2,
 }
 
 impl Check {
     pub(super) fn all() -> impl Iterator<Item = Self> {
-        [Self::Missing, Self::Epochs, Self::Indexes, Self::Checkpoints].into_iter().chain(Rule::ALL.map(Self::Rule))
+        Self::VARIANTS.iter().copied()
     }
 
     pub(super) fn name_and_statement(self) -> (&'static str, &'static str) {
@@ -38,12 +47,25 @@ impl Check {
             Self::Epochs => ("epochs", "leader-epoch-checkpoint agrees with the batches"),
             Self::Indexes => ("indexes", "the index files agree with the batches"),
             Self::Checkpoints => ("checkpoints", "the checkpoint files are valid"),
-            Self::Rule(rule) => (rule.name(), rule.statement()),
+            Self::Batch => ("batch", "every record batch is well formed"),
+            Self::Checksum => ("checksum", "every batch has a valid checksum"),
+            Self::Offsets => ("offsets", "offsets increase and stay within their segment"),
+            Self::S8 => ("S8", "a marker outlives the data of its transaction"),
+            Self::S9 => ("S9", "aborted records have an entry in the transaction index"),
+            Self::S11 => ("S11", "every transaction index entry has an ABORT marker"),
+            Self::S13 => ("S13", "keys are unique below the cleaner checkpoint"),
+            Self::N2 => ("N2", "no old index entry can be applied to a later transaction"),
         }
     }
 
+    /// True if the check's problems always have a byte position.
+    pub(super) fn has_positions(self) -> bool {
+        !matches!(self, Self::Missing | Self::Epochs | Self::Indexes | Self::Checkpoints)
+    }
+
+    /// True if a problem means that the log is damaged, and false if it is only a warning.
     pub(super) fn is_fault(self) -> bool {
-        self != Rule::N2.into()
+        self != Self::N2
     }
 
     fn advice(self) -> Advice {
@@ -57,17 +79,15 @@ impl Check {
                 "The broker cannot rely on the checkpoint. Consumers may see old values or deleted records.",
                 "Stop the broker and correct the partition's line. A cleaner checkpoint of 0 is always safe.",
             ),
-            Self::Rule(Rule::Batch | Rule::Checksum) => ("Consumers fail or stall at this batch.", RESTORE),
-            Self::Rule(Rule::Offsets) => ("Consumers may skip or repeat records.", RESTORE),
-            Self::Rule(Rule::S8) => ("read_committed consumers may stall or receive aborted records.", RESTORE),
-            Self::Rule(Rule::S9) => ("read_committed consumers receive aborted records.", REBUILD),
-            Self::Rule(Rule::S11) => ("read_committed consumers may drop committed records.", REBUILD),
-            Self::Rule(Rule::S13) => {
+            Self::Batch | Self::Checksum => ("Consumers fail or stall at this batch.", RESTORE),
+            Self::Offsets => ("Consumers may skip or repeat records.", RESTORE),
+            Self::S8 => ("read_committed consumers may stall or receive aborted records.", RESTORE),
+            Self::S9 => ("read_committed consumers receive aborted records.", REBUILD),
+            Self::S11 => ("read_committed consumers may drop committed records.", REBUILD),
+            Self::S13 => {
                 ("Consumers see old values, and a deleted key can come back when its tombstone expires.", CLEAN_AGAIN)
             }
-            Self::Rule(Rule::N2) => {
-                ("Nothing is wrong yet. The next cleaning may leave old values behind.", CLEAN_AGAIN)
-            }
+            Self::N2 => ("Nothing is wrong yet. The next cleaning may leave old values behind.", CLEAN_AGAIN),
         };
         Advice { impact, action }
     }
@@ -105,8 +125,7 @@ pub(super) struct Problem {
 }
 
 impl Problem {
-    pub(super) fn new(check: impl Into<Check>, file: &Path, position: u64, offset: Option<i64>, text: String) -> Self {
-        let check = check.into();
+    pub(super) fn new(check: Check, file: &Path, position: u64, offset: Option<i64>, text: String) -> Self {
         Self { check, file: file.to_owned(), position, offset, text, advice: check.advice() }
     }
 }
@@ -128,8 +147,8 @@ impl Problems {
         }
     }
 
-    pub(super) fn skip(&mut self, check: impl Into<Check>, reason: &'static str) {
-        self.unchecked.entry(check.into()).or_default().insert(reason);
+    pub(super) fn skip(&mut self, check: Check, reason: &'static str) {
+        self.unchecked.entry(check).or_default().insert(reason);
     }
 
     pub(super) fn count(&self, check: Check) -> u64 {

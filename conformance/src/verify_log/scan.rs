@@ -11,17 +11,16 @@ use fencepost_reference::storage::batch_reader::LogBatch;
 use fencepost_reference::storage::error::{BatchError, Fault};
 use fencepost_reference::storage::segment_files::FileKind;
 
+use super::VerifyError;
 use super::checkpoints::CLEANER;
 use super::contents::Contents;
 use super::epochs::Epochs;
 use super::gaps::Gaps;
 use super::indexes::{self, Index};
-use super::inspection::Inspection;
+use super::inspection::{Counts, Inspection};
 use super::listing::{Listing, SegmentFile};
 use super::problems::{Check, Problem, Problems, TORN_WRITE};
-use super::report::{Counts, Report};
 use super::segment_reader::{DECOMPRESSED_LIMIT, Item, SegmentReader, leader_epoch};
-use super::{Rule, VerifyError};
 
 const DAMAGED: &str = "part of the log is damaged";
 const PROGRESS_BYTES: u64 = 4 << 20;
@@ -124,7 +123,7 @@ impl Scan<'_> {
                 || self.orphans.range(end..segment.base).next().is_some()
                 || !self.unfinished.is_empty();
             if may_lack_markers && self.contents.transactions.forget_open() {
-                self.problems.skip(Rule::S8, "a transaction is open at a gap between segments");
+                self.problems.skip(Check::S8, "a transaction is open at a gap between segments");
             }
         }
         (self.next, self.log_end, self.segment_is_intact) = (Some(segment.base), segment.base, true);
@@ -170,7 +169,7 @@ impl Scan<'_> {
                 reported = position;
                 progress(position);
             }
-            let malformed = |text| Problem::new(Rule::Batch, &segment.log, position, None, text);
+            let malformed = |text| Problem::new(Check::Batch, &segment.log, position, None, text);
             match item {
                 Item::Batch(batch) => {
                     self.batch(&batch, segment, position, next_base);
@@ -201,9 +200,9 @@ impl Scan<'_> {
         self.counts.old_batches += u64::from(batch.is_legacy());
         self.log_end = batch.next_offset().0;
         let (mut first, last) = (batch.base_offset().0, batch.last_offset().0);
-        let problem = |rule: Rule, text| Problem::new(rule, file, position, Some(batch.base_offset().0), text);
+        let problem = |rule: Check, text| Problem::new(rule, file, position, Some(batch.base_offset().0), text);
         if let Err(error) = batch.check_crc() {
-            return self.damage(problem(Rule::Checksum, error.fault.to_string()));
+            return self.damage(problem(Check::Checksum, error.fault.to_string()));
         }
         let unpacked = batch.unpacked(DECOMPRESSED_LIMIT);
         let records = match &unpacked {
@@ -217,7 +216,7 @@ impl Scan<'_> {
                 self.next = Some(self.log_end);
                 return;
             }
-            Err(error) => return self.damage(problem(Rule::Batch, error.to_string())),
+            Err(error) => return self.damage(problem(Check::Batch, error.to_string())),
         };
         self.counts.records += records.len() as u64;
         // In formats 0 and 1, the header has only the last offset.
@@ -228,19 +227,19 @@ impl Scan<'_> {
         }
         if let Some(record) = records.iter().find(|record| record.offset.0 > last) {
             let text = format!("record offset {} is above the batch's last offset, {last}", record.offset);
-            return self.damage(problem(Rule::Batch, text));
+            return self.damage(problem(Check::Batch, text));
         }
         if let Some(base) = next_base.filter(|base| last >= *base) {
             let text = format!("offsets {first} to {last} overlap the next segment, which starts at {base}");
-            return self.damage(problem(Rule::Offsets, text));
+            return self.damage(problem(Check::Offsets, text));
         }
         if last.saturating_sub(segment.base) > i32::MAX.into() {
             let text = format!("offset {last} is too far above the segment's base offset for an index entry");
-            return self.damage(problem(Rule::Offsets, text));
+            return self.damage(problem(Check::Offsets, text));
         }
         if let Some(next) = self.next.filter(|next| first < *next) {
             let text = format!("offsets {first} to {last} start below the next expected offset, {next}");
-            return self.damage(problem(Rule::Offsets, text));
+            return self.damage(problem(Check::Offsets, text));
         }
 
         if records.len() as u64 <= last.abs_diff(first) {
@@ -291,13 +290,13 @@ impl Scan<'_> {
             }
         };
         if let Some(reason) = unusable {
-            problems.withdraw(reason, |problem| problem.check == Rule::S13.into());
-            problems.skip(Rule::S13, reason);
-            problems.skip(Rule::N2, reason);
+            problems.withdraw(reason, |problem| problem.check == Check::S13);
+            problems.skip(Check::S13, reason);
+            problems.skip(Check::N2, reason);
         }
         let lost = self.gaps.report(listing, self.next, problems);
         problems.withdraw("part of the log is missing", |problem| {
-            matches!(problem.check, Check::Indexes | Check::Epochs | Check::Checkpoints | Check::Rule(Rule::S11))
+            matches!(problem.check, Check::Indexes | Check::Epochs | Check::Checkpoints | Check::S11)
                 && problem.offset.is_some_and(|offset| lost.iter().any(|range| range.contains(&offset)))
         });
     }
@@ -313,17 +312,18 @@ impl Scan<'_> {
         if listing.is_metadata_log() {
             self.problems.advise_on_metadata_log();
         }
-        let facts = Report {
+        Inspection {
             directory: listing.path.clone(),
             first_dirty: listing.first_dirty,
             high_watermark: listing.high_watermark,
             log_end: self.log_end,
             first_open: self.contents.transactions.first_open(),
-            unfinished: std::mem::take(&mut self.unfinished),
+            unfinished: self.unfinished,
             counts: Counts { keys: self.contents.keys.count() as u64, ..self.counts },
-            findings: Vec::new(),
-        };
-        let Self { problems, errors, cut_short, .. } = self;
-        Inspection { facts, log_start: listing.start(), problems, errors, cut_short }
+            log_start: listing.start(),
+            problems: self.problems,
+            errors: self.errors,
+            cut_short: self.cut_short,
+        }
     }
 }

@@ -1,13 +1,13 @@
 //! Tracks the open transactions while a log is scanned, and checks that data batches, markers and the transaction index
-//! agree (docs/protocols/compaction.md 3). See [`Rule::S8`], [`Rule::S9`] and [`Rule::S11`].
+//! agree (docs/protocols/compaction.md 3). See [`Check::S8`], [`Check::S9`] and [`Check::S11`].
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use super::Rule;
+use super::problems::Check;
 
 /// A violation as (rule, offset, description). The caller adds the file.
-pub type Broken = (Rule, i64, String);
+pub(super) type Broken = (Check, i64, String);
 
 /// A transaction whose marker has not been read yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,7 +21,7 @@ struct Open {
 
 /// The transaction state of a log that is read from its start.
 #[derive(Debug, Default)]
-pub struct Transactions {
+pub(super) struct Transactions {
     open: BTreeMap<i64, Open>,
     /// The non-empty ABORT markers in the current segment, as (producer id, offset).
     aborts: BTreeSet<(i64, i64)>,
@@ -35,7 +35,7 @@ impl Transactions {
     /// Adds a transactional data batch, which may be empty. Its keys are held until the transaction commits.
     ///
     /// Returns a violation if the producer's open transaction has another epoch, because its marker is then missing.
-    pub fn data(
+    pub(super) fn data(
         &mut self,
         producer: i64,
         epoch: i16,
@@ -51,7 +51,7 @@ impl Transactions {
                 "producer {producer} begins a transaction with epoch {epoch}, but the one at {} (epoch {}) has no marker",
                 open.first, open.epoch
             );
-            broken = Some((Rule::S8, open.first, text));
+            broken = Some((Check::S8, open.first, text));
             self.open.remove(&producer);
         }
         let open = self.open.entry(producer).or_insert(Open { first, epoch, records: None, keys: Vec::new() });
@@ -64,7 +64,7 @@ impl Transactions {
     }
 
     /// Handles a COMMIT marker, and returns the keys and offsets of the committed records.
-    pub fn commit(&mut self, producer: i64) -> Vec<(Box<[u8]>, i64)> {
+    pub(super) fn commit(&mut self, producer: i64) -> Vec<(Box<[u8]>, i64)> {
         let Some(open) = self.open.remove(&producer) else { return Vec::new() };
         self.last_committed.extend(open.records.map(|(_, newest)| (producer, newest)));
         open.keys
@@ -85,7 +85,7 @@ impl Transactions {
 
     /// Handles an ABORT marker. `is_listed` is true if the segment's transaction index has an entry for it. Returns a
     /// violation if aborted records remain without an entry.
-    pub fn abort(&mut self, producer: i64, offset: i64, is_listed: bool) -> Option<Broken> {
+    pub(super) fn abort(&mut self, producer: i64, offset: i64, is_listed: bool) -> Option<Broken> {
         self.aborts.insert((producer, offset));
         let open = self.open.remove(&producer)?;
         (open.records.is_some() && !is_listed).then(|| {
@@ -94,23 +94,23 @@ impl Transactions {
                  transaction index has no entry for it",
                 open.first
             );
-            (Rule::S9, offset, text)
+            (Check::S9, offset, text)
         })
     }
 
     /// Handles a marker that the cleaner has emptied. Returns a violation if its transaction still has a batch.
-    pub fn emptied_marker(&mut self, producer: i64, offset: i64) -> Option<Broken> {
+    pub(super) fn emptied_marker(&mut self, producer: i64, offset: i64) -> Option<Broken> {
         let open = self.open.remove(&producer)?;
         let text = format!(
             "the marker of producer {producer} at {offset} was emptied, but its transaction still has a batch at {}",
             open.first
         );
-        Some((Rule::S8, offset, text))
+        Some((Check::S8, offset, text))
     }
 
     /// Ends a segment. Returns a violation for each index entry (producer id, last offset) that has no ABORT marker in
     /// it.
-    pub fn end_of_segment(&mut self, entries: impl Iterator<Item = (i64, i64)>) -> Vec<Broken> {
+    pub(super) fn end_of_segment(&mut self, entries: impl Iterator<Item = (i64, i64)>) -> Vec<Broken> {
         let aborts = std::mem::take(&mut self.aborts);
         entries
             .filter(|entry| !aborts.contains(entry))
@@ -118,7 +118,7 @@ impl Transactions {
                 let text = format!(
                     "the transaction index lists an abort by producer {producer} at {offset}, but the marker is missing"
                 );
-                (Rule::S11, offset, text)
+                (Check::S11, offset, text)
             })
             .collect()
     }
@@ -126,7 +126,7 @@ impl Transactions {
     /// Ends the log, and returns a violation for each open transaction that starts below `first_dirty`. The cleaner
     /// stops at the last stable offset, so such a transaction must have lost its marker.
     #[must_use]
-    pub fn end(&self, first_dirty: Option<i64>) -> Vec<Broken> {
+    pub(super) fn end(&self, first_dirty: Option<i64>) -> Vec<Broken> {
         let Some(first_dirty) = first_dirty else { return Vec::new() };
         let lost = self.open.iter().filter(|(_, open)| open.first < first_dirty);
         lost.map(|(producer, open)| {
@@ -135,7 +135,7 @@ impl Transactions {
                  {first_dirty}, and has no marker",
                 open.first
             );
-            (Rule::S8, open.first, text)
+            (Check::S8, open.first, text)
         })
         .collect()
     }
@@ -147,13 +147,13 @@ impl Transactions {
 
     /// The first offset of the oldest open transaction.
     #[must_use]
-    pub fn first_open(&self) -> Option<i64> {
+    pub(super) fn first_open(&self) -> Option<i64> {
         self.open.values().map(|open| open.first).min()
     }
 
     /// True if the producer has transactional data at or above `offset`.
     #[must_use]
-    pub fn has_data_from(&self, producer: i64, offset: i64) -> bool {
+    pub(super) fn has_data_from(&self, producer: i64, offset: i64) -> bool {
         self.last_data.get(&producer).is_some_and(|last| *last >= offset)
     }
 }
@@ -162,7 +162,7 @@ impl Transactions {
 mod tests {
     use super::*;
 
-    fn data(transactions: &mut Transactions, producer: i64, epoch: i16, offset: i64) -> Option<Rule> {
+    fn data(transactions: &mut Transactions, producer: i64, epoch: i16, offset: i64) -> Option<Check> {
         transactions.data(producer, epoch, (offset, offset), 1, std::iter::empty()).map(|(rule, ..)| rule)
     }
 
@@ -170,7 +170,7 @@ mod tests {
     fn emptying_a_marker_before_its_data_is_removed_is_a_violation() {
         let mut log = Transactions::default();
         assert_eq!(data(&mut log, 7, 0, 3), None);
-        assert_eq!(log.emptied_marker(7, 4).map(|(rule, ..)| rule), Some(Rule::S8));
+        assert_eq!(log.emptied_marker(7, 4).map(|(rule, ..)| rule), Some(Check::S8));
         assert_eq!(log.emptied_marker(7, 4), None, "a marker without data may be emptied");
     }
 
@@ -179,7 +179,7 @@ mod tests {
         let mut log = Transactions::default();
         assert_eq!(data(&mut log, 7, 0, 3), None);
         assert_eq!(data(&mut log, 7, 0, 4), None);
-        assert_eq!(data(&mut log, 7, 1, 5), Some(Rule::S8));
+        assert_eq!(data(&mut log, 7, 1, 5), Some(Check::S8));
     }
 
     #[test]
@@ -195,7 +195,7 @@ mod tests {
     fn aborted_records_need_an_index_entry_and_an_entry_needs_a_marker() {
         let mut log = Transactions::default();
         data(&mut log, 7, 0, 3);
-        assert_eq!(log.abort(7, 4, false).map(|(rule, ..)| rule), Some(Rule::S9));
+        assert_eq!(log.abort(7, 4, false).map(|(rule, ..)| rule), Some(Check::S9));
         assert_eq!(log.end_of_segment([(7, 4)].into_iter()), []);
         assert_eq!(log.end_of_segment([(7, 4)].into_iter()).len(), 1, "the marker was in the segment before");
     }

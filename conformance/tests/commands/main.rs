@@ -34,4 +34,3 @@ mod test_command;
 mod test_judges;
 mod verdicts;
 mod verify_log;
-mod verify_log_command;

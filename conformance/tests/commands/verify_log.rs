@@ -1,306 +1,312 @@
-//! Tests `verify-log` on directories in Kafka's format: healthy logs, and logs with one planted defect.
+//! The `verify-log` command on directories that Kafka wrote, and on pairs of replicas.
 
-use std::path::{Path, PathBuf};
-use std::sync::atomic::AtomicBool;
+use std::fs;
 
-use fencepost_conformance::testing::{Directory, Report, Rule, pass};
 use fencepost_reference::storage::batch::{BatchBuilder, BatchHeader};
-use fencepost_reference::storage::control::Marker;
-use fencepost_reference::storage::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId, Sequence};
+use fencepost_reference::storage::names::{LeaderEpoch, Millis, Offset, ProducerId};
+use fencepost_reference::storage::producer_entry::ProducerEntry;
+use fencepost_reference::storage::producer_snapshot;
 use fencepost_reference::storage::record::Record;
-use fencepost_reference::storage::transaction_tracker::AbortedTxn;
-use proptest::prelude::*;
+use serde_json::{Value, json};
 
-use crate::sandbox::Sandbox;
+use crate::sandbox::{Sandbox, assert_contains};
 
-const PRODUCER: i64 = 7;
-
-/// A non-transactional batch with one record.
-fn plain(offset: i64, key: &str) -> Vec<u8> {
-    BatchBuilder::new(BatchHeader::plain(Offset(offset))).record(record(offset, key)).build().expect("a batch")
+/// A copy of the healthy `log.dirs` folder, after `change` has run in `orders-0`. `poke FILE BYTE` overwrites a byte.
+fn changed(change: &str) -> Sandbox {
+    let sandbox = Sandbox::new();
+    let poke = "poke() { printf '\\177' | dd of=$1 bs=1 seek=$2 conv=notrunc; }";
+    sandbox.run(&format!("{poke}; cp -r \"$CRATE/tests/data/log-dir\" logs && cd logs/orders-0 && {change}"), 0);
+    sandbox
 }
 
-fn record(offset: i64, key: &str) -> Record {
-    Record::new(Offset(offset), Millis(5000), Some(key.as_bytes()), Some(b"v"))
+#[track_caller]
+fn verify(sandbox: &Sandbox, arguments: &str, exit: i32) -> Value {
+    sandbox.run(&format!("fencepost-conformance verify-log {arguments} --json report.json"), exit);
+    serde_json::from_str(&sandbox.read("report.json")).unwrap()
 }
 
-fn header(offset: i64, epoch: i16) -> BatchHeader {
-    BatchHeader {
-        transactional: true,
-        producer_id: ProducerId(PRODUCER),
-        producer_epoch: ProducerEpoch(epoch),
-        base_sequence: Sequence(0),
-        ..BatchHeader::plain(Offset(offset))
-    }
+fn rules(report: &Value) -> Vec<&str> {
+    report["findings"].as_array().unwrap().iter().map(|finding| finding["rule"].as_str().unwrap()).collect()
 }
 
-fn transactional(offset: i64, epoch: i16, key: &str) -> Vec<u8> {
-    BatchBuilder::new(header(offset, epoch)).record(record(offset, key)).build().expect("a batch")
-}
-
-fn marker(offset: i64, epoch: i16, commit: bool) -> Vec<u8> {
-    Marker { commit, coordinator_epoch: 0 }
-        .batch(Offset(offset), Millis(5000), LeaderEpoch(0), ProducerId(PRODUCER), ProducerEpoch(epoch))
-        .expect("a marker")
-}
-
-fn emptied_marker(offset: i64, epoch: i16) -> Vec<u8> {
-    let header = BatchHeader { control: true, base_sequence: Sequence::NONE, ..header(offset, epoch) };
-    BatchBuilder::new(header).last_offset(Offset(offset)).max_timestamp(Millis(5000)).build().expect("a batch")
-}
-
-fn entry(first: i64, last: i64) -> Vec<u8> {
-    AbortedTxn {
-        producer_id: ProducerId(PRODUCER),
-        first_offset: Offset(first),
-        last_offset: Offset(last),
-        last_stable_offset: Offset(last + 1),
-    }
-    .to_bytes()
-    .to_vec()
-}
-
-/// A partition directory inside a temporary log directory.
-struct Log {
-    root: tempfile::TempDir,
-}
-
-impl Log {
-    fn new(segments: &[(i64, &[Vec<u8>])], index: &[(i64, &[Vec<u8>])], checkpoint: Option<i64>) -> Self {
-        let log = Self { root: tempfile::tempdir().expect("a directory") };
-        std::fs::create_dir(log.partition()).expect("a directory");
-        for (files, extension) in [(segments, "log"), (index, "txnindex")] {
-            for (base, parts) in files {
-                std::fs::write(log.file(*base, extension), parts.concat()).expect("a file");
-            }
-        }
-        if let Some(offset) = checkpoint {
-            let text = format!("0\n2\nother 3 9\na-b 0 {offset}\n");
-            std::fs::write(log.root.path().join("cleaner-offset-checkpoint"), text).expect("a file");
-        }
-        log
-    }
-
-    fn partition(&self) -> PathBuf {
-        self.root.path().join("a-b-0")
-    }
-
-    fn file(&self, base: i64, extension: &str) -> PathBuf {
-        self.partition().join(format!("{base:020}.{extension}"))
-    }
-
-    fn damage(path: &Path, at: usize, byte: u8) {
-        let mut bytes = std::fs::read(path).expect("the file");
-        bytes[at] = byte;
-        std::fs::write(path, bytes).expect("the file");
-    }
-
-    fn verify(&self) -> Report {
-        let directory = Directory::open(&self.partition()).expect("a directory with segments");
-        pass::verify(&directory, &AtomicBool::new(false), &mut |_| {}).expect("files that can be read")
-    }
-
-    fn broken(&self) -> Vec<(Rule, Option<i64>)> {
-        self.verify().findings.into_iter().map(|finding| (finding.rule, finding.offset)).collect()
-    }
-}
-
-/// A healthy log with two segments, one aborted and one committed transaction, and a first dirty offset of 5.
-fn sound() -> Log {
-    Log::new(
-        &[
-            (0, &[plain(0, "k"), transactional(1, 0, "x"), marker(2, 1, false), plain(3, "l")]),
-            (4, &[transactional(4, 1, "m"), marker(5, 2, true), plain(6, "k")]),
-        ],
-        &[(0, &[entry(1, 2)])],
-        Some(5),
-    )
+fn check<'a>(report: &'a Value, rule: &str) -> &'a Value {
+    report["checks"].as_array().unwrap().iter().find(|check| check["rule"] == rule).unwrap()
 }
 
 #[test]
-fn a_healthy_log_has_no_findings() {
-    let report = sound().verify();
-    assert_eq!(report.findings, []);
-    assert_eq!((report.counts.segments, report.counts.batches, report.counts.records), (2, 7, 7));
-    assert_eq!(report.counts.keys, 3, "k, l and m are below the checkpoint and committed; x is not");
-    assert_eq!((report.log_end, report.first_dirty, report.first_open), (7, Some(5), None));
+#[ignore = "runs in the regression run"]
+fn one_cause_gives_one_finding() {
+    for (change, rule, text) in [
+        ("rm *24.*", "missing", "offsets 24 to 35"),
+        ("rm *24.log", "missing", "offsets 24 to 35"),
+        (": > 00000000000000000012.log", "missing", "offsets 12 to 23"),
+        ("rm *48.*", "missing", "acknowledged offsets 48 to 59"),
+        ("rm *.log", "missing", "acknowledged offsets 0 to 59"),
+        ("rm *", "missing", "acknowledged offsets 0 to 59"),
+        ("rm *.log ../replication*", "missing", "indexes are still there"),
+        ("rm *00.log", "missing", "its indexes are still there"),
+        ("printf '0\\n1\\norders 0 61' > ../replication-offset-checkpoint", "missing", "offsets 60 to 60"),
+        ("printf '0\\n2\\n7 30\\n3 900' > leader-epoch-checkpoint", "epochs", "follows epoch 7"),
+        ("printf '0\\n2\\n0 0\\n1 59' > leader-epoch-checkpoint", "epochs", "offset 59 in epoch 1"),
+        ("printf '0\\n2\\n0 0\\n1 61' > leader-epoch-checkpoint", "epochs", "the log ends at 60"),
+        ("poke *12.index 7", "indexes", "at byte 127"),
+        ("poke *12.timeindex 0", "indexes", "with timestamp"),
+        ("poke *12.txnindex 34", "indexes", "1 of 34 bytes"),
+        ("rm *12.txnindex", "s9", "file is missing"),
+        ("poke *12.txnindex 17", "s9", "starts at 127"),
+        ("dd if=/dev/zero of=00000000000000000012.txnindex bs=1 seek=17 count=1 conv=notrunc", "s11", "starts at 0"),
+        ("poke *48.log 320", "offsets", "too far above"),
+        ("printf '\\200' | dd of=00000000000000000012.log bs=1 seek=12 conv=notrunc", "epochs", "epoch -2147483648"),
+        ("poke *12.log 8", "batch", "incomplete batch"),
+        ("poke *12.log 11", "checksum", "checksum"),
+        ("dd if=/dev/zero of=00000000000000000048.log bs=20 count=1 conv=notrunc", "batch", "12 bytes"),
+        ("printf '0\\n1\\norders 0 61' > ../cleaner-offset-checkpoint", "checkpoints", "above the log end"),
+        ("printf '0\\n1\\norders 0 x' > ../cleaner-offset-checkpoint", "checkpoints", "not an offset"),
+    ] {
+        let report = verify(&changed(change), "logs/orders-0", 1);
+        assert_eq!(rules(&report), [rule], "{change}");
+        assert_contains(report["findings"][0]["text"].as_str().unwrap(), text);
+    }
 }
 
 #[test]
-fn an_index_entry_must_not_end_the_search_before_a_later_abort() {
-    let with_stable_offset = |stable: i64, split: usize| {
-        let batches = [transactional(0, 0, "k"), marker(1, 1, false), transactional(2, 1, "k"), marker(3, 2, false)];
-        let mut first = entry(0, 1);
-        first[26..].copy_from_slice(&stable.to_be_bytes());
-        let (early, late) = batches.split_at(split);
-        let base = i64::try_from(split).unwrap();
-        let log = if late.is_empty() {
-            Log::new(&[(0, early)], &[(0, &[first, entry(2, 3)])], None)
-        } else {
-            Log::new(&[(0, early), (base, late)], &[(0, &[first]), (base, &[entry(2, 3)])], None)
-        };
-        let findings = log.verify().findings.into_iter();
-        findings.map(|it| (it.rule, it.offset, it.file == log.file(0, "txnindex"))).collect::<Vec<_>>()
+fn what_a_healthy_broker_leaves_is_no_finding() {
+    for change in [
+        "true",
+        "rm *00.*",
+        "for file in *48.log *48.index *48.timeindex; do head -c 2400 /dev/zero >> $file; done",
+        "mv *24.log 00000000000000000024.log.swap",
+        "printf '0\\n2\\n0 0\\n1 60' > leader-epoch-checkpoint",
+        "printf '0\\n0\\n' > ../log-start-offset-checkpoint",
+        "rm *12.txnindex; printf '0\\n1\\n0 23' > leader-epoch-checkpoint",
+        "mkdir ../lost+found ../gone-0.1234-delete",
+    ] {
+        let report = verify(&changed(change), "logs", 0);
+        assert_eq!(report["partitions"].as_array().unwrap().iter().map(rules).collect::<Vec<_>>(), [[""; 0]; 2]);
+    }
+}
+
+#[test]
+fn a_damaged_or_unreadable_file_does_not_stop_the_run() {
+    let sandbox = changed("poke *12.txnindex 34; rm *24.log; mkfifo 00000000000000000024.log; poke *36.log 70");
+    let report = verify(&sandbox, "logs", 2);
+    assert_eq!(rules(&report["partitions"][0]), ["indexes", "checksum"]);
+    assert_eq!(check(&report["partitions"][0], "s9")["verdict"], "not checked");
+    assert_eq!(check(&report["partitions"][1], "s13")["verdict"], "holds");
+}
+
+#[test]
+fn a_check_does_not_hold_where_damage_cannot_be_ruled_out() {
+    for (change, rule) in [
+        ("poke *48.log 327", "missing"),
+        ("printf '0\\n2\\norders 0 6' > ../replication-offset-checkpoint", "checkpoints"),
+        ("printf '0\\n2\\norders 0 60\\nother 0' > ../replication-offset-checkpoint", "checkpoints"),
+    ] {
+        assert_eq!(check(&verify(&changed(change), "logs/orders-0", 0), rule)["verdict"], "not checked", "{change}");
+    }
+}
+
+/// A broker moves the first leader epoch at once after `DeleteRecords`, and checkpoints the log start offset later.
+#[test]
+fn duplicate_keys_are_a_violation_only_above_every_known_log_start() {
+    for (change, exit, verdict) in [
+        ("true", 0, "holds"),
+        ("rm ../log-start*", 0, "not checked"),
+        ("rm ../log-start* ../purged-case-0/leader-epoch*", 1, "violated"),
+    ] {
+        let sandbox = changed(change);
+        let inside = sandbox.run("cd logs/purged-case-0 && fencepost-conformance verify-log . --json -", exit);
+        for report in [serde_json::from_str(&inside).unwrap(), verify(&sandbox, "logs/purged-case-0", exit)] {
+            assert_eq!(check(&report, "s13")["verdict"], verdict, "{change}");
+        }
+    }
+}
+
+#[test]
+fn a_link_into_or_out_of_the_log_dir_finds_the_checkpoints() {
+    let sandbox = changed("cd ../..; ln -s logs/purged-case-0 link; mv logs/orders-0 .; ln -s ../orders-0 logs/");
+    assert_eq!(verify(&sandbox, "link", 0)["log_start"], 10);
+    assert_eq!(verify(&sandbox, "logs/orders-0", 0)["high_watermark"], 60);
+}
+
+#[test]
+fn old_message_formats_are_checked() {
+    let text = Sandbox::new().run("fencepost-conformance verify-log \"$CRATE/tests/data/old-format-0\" --json -", 1);
+    let report: Value = serde_json::from_str(&text).unwrap();
+    assert_eq!((rules(&report), &report["log_end"]), (vec!["checksum"], &json!(14318)));
+}
+
+/// Writes a segment. Each word is a leader epoch and a key, `-` for a compacted offset, or `_` for a deleted one.
+/// An upper-case key is a tombstone.
+fn write_log(sandbox: &Sandbox, directory: &str, words: &str) {
+    let batches = (0..).map(Offset).zip(words.split_whitespace()).filter_map(|(offset, word)| {
+        let (epoch, key) = word.split_at(1);
+        let header = BatchHeader { leader_epoch: LeaderEpoch(epoch.parse().ok()?), ..BatchHeader::plain(offset) };
+        let record = Record::new(
+            offset,
+            Millis(0),
+            Some(key.to_lowercase().as_bytes()),
+            (key != key.to_uppercase()).then_some(b"v"),
+        );
+        Some(BatchBuilder::new(header).record(record).build().unwrap())
+    });
+    fs::create_dir_all(sandbox.path(directory)).unwrap();
+    let file = sandbox.path(&format!("{directory}/{:020}.log", words.matches('_').count()));
+    fs::write(file, batches.flatten().collect::<Vec<u8>>()).unwrap();
+}
+
+#[test]
+fn findings_are_counted_beyond_the_cap() {
+    let sandbox = Sandbox::new();
+    write_log(&sandbox, "t-0", &"0k ".repeat(1500));
+    sandbox.write("cleaner-offset-checkpoint", "0\n1\nt 0 1500\n");
+    let report = verify(&sandbox, "t-0", 1);
+    assert_eq!((rules(&report).len(), &check(&report, "s13")["found"]), (1000, &json!(1499)));
+}
+
+#[test]
+fn replicas_diverge_where_compaction_retention_and_lag_explain_nothing() {
+    for (one, other, offset) in [
+        ("0a 0b 0a 0c", "- 0b 0a 0c", None),
+        ("0a 0b 0c", "_ _ 0c 0d", None),
+        // The lagging replica may not have received a's tombstone yet.
+        ("0a 0b", "- 0b - 0c", None),
+        // KIP-279: after two fast leader changes, one offset has records of different epochs.
+        ("1a 1b 3c", "1a 2b 3c", Some(1)),
+        ("0a 0b 0c", "0a 0x 0y", Some(1)),
+        ("0a - 0b 1c", "0a 1c - 1c", Some(1)),
+        // One replica missed a's tombstone.
+        ("0b 0a - 0c", "0b - - 0c", Some(1)),
+        // A tombstone can expire in one replica first, but only after its value is gone.
+        ("0b 0a 0A 0c", "0b - - 0c", None),
+        ("0a 0A 0c", "0a - 0c", Some(1)),
+        ("0a 0A 0A 0c", "0a 0A - 0c", None),
+        ("0a 0A 0a", "0a - 0a", None),
+    ] {
+        let sandbox = Sandbox::new();
+        write_log(&sandbox, "a/t-0", one);
+        write_log(&sandbox, "b/t-0", other);
+        let exit = i32::from(offset.is_some());
+        let single = verify(&sandbox, "a/t-0 --compare b/t-0", exit);
+        for report in [&single, &verify(&sandbox, "b --compare a", exit)["partitions"][0]] {
+            assert_eq!(report["comparison"]["divergence"]["offset"].as_i64(), offset, "{one} | {other}");
+        }
+    }
+}
+
+/// Compares two brokers' partition in a copy of a demo's directories. Returns the divergence.
+fn in_demo(demo: &str, [one, other]: [&str; 2], exit: i32) -> Value {
+    let sandbox = Sandbox::new();
+    sandbox.run(&format!("cp -r \"$CRATE/tests/data/hidden-divergence/{demo}/.\" ."), 0);
+    let [divergence, reversed] = [[one, other], [other, one]].map(|[one, other]| {
+        verify(&sandbox, &format!("broker-{one}-0 --compare broker-{other}-0"), exit)["comparison"]["divergence"].take()
+    });
+    assert_eq!(divergence, reversed);
+    divergence
+}
+
+#[test]
+fn a_tombstone_that_compaction_hid_from_the_leader_is_a_divergence() {
+    let divergence = in_demo("compaction", ["1/bug", "4/bug"], 1);
+    assert_eq!((&divergence["offset"], &divergence["resembles"]), (&json!(1), &json!("compaction-hides-divergence")));
+    assert_eq!(in_demo("compaction", ["1/control", "4/control"], 0), Value::Null);
+}
+
+#[test]
+fn a_transaction_that_only_one_replica_has_open_is_a_divergence() {
+    let divergence = in_demo("log-start", ["1/open", "2/open"], 1);
+    assert_eq!((&divergence["offset"], &divergence["resembles"]), (&json!(1), &json!("log-start-hides-divergence")));
+    assert_contains(divergence["text"].as_str().unwrap(), "only broker-1/open-0 has producer");
+    assert_eq!(in_demo("log-start", ["1/open-control", "2/open-control"], 0), Value::Null);
+}
+
+#[test]
+fn snapshots_show_an_open_transaction_whose_records_are_deleted() {
+    let minutes = |count: i64| Millis(count * 60_000);
+    let open = ProducerEntry {
+        transaction_start: Some(Offset(1)),
+        last_timestamp: minutes(-1),
+        ..ProducerEntry::empty(ProducerId(7))
     };
-    assert_eq!(with_stable_offset(2, 4), []);
-    assert_eq!(with_stable_offset(4, 4), [(Rule::S9, Some(2), true)]);
-    assert_eq!(with_stable_offset(3, 3), [(Rule::S9, Some(2), true)], "the later marker may be in another segment");
-    assert_eq!(with_stable_offset(4, 2), [], "a search starts at the segment of the fetched batch");
-}
-
-#[test]
-fn a_corrupt_record_fails_the_checksum() {
-    let log = sound();
-    Log::damage(&log.file(4, "log"), 65, 0xff);
-    assert!(log.broken().contains(&(Rule::Checksum, Some(4))));
-}
-
-#[test]
-fn an_invalid_length_or_magic_byte_is_a_malformed_batch() {
-    for (at, byte) in [(8, 0x7f), (8, 0xff), (16, 9)] {
-        let log = sound();
-        Log::damage(&log.file(0, "log"), at, byte);
-        let report = log.verify();
-        assert_eq!(report.findings.first().map(|finding| finding.rule), Some(Rule::Batch), "{at}: {report:?}");
-    }
-}
-
-#[test]
-fn a_truncated_last_batch_is_reported() {
-    let log = sound();
-    let path = log.file(4, "log");
-    let bytes = std::fs::read(&path).expect("the file");
-    std::fs::write(&path, &bytes[..bytes.len() - 1]).expect("the file");
-    assert_eq!(log.broken(), [(Rule::Batch, None)]);
-}
-
-#[test]
-fn offsets_that_repeat_or_leave_their_segment_are_reported() {
-    let back = Log::new(&[(0, &[plain(1, "a"), plain(1, "b")])], &[], None);
-    assert_eq!(back.broken(), [(Rule::Offsets, Some(1))]);
-    let beyond = Log::new(&[(0, &[plain(0, "a"), plain(5, "b")]), (4, &[plain(6, "c")])], &[], None);
-    assert_eq!(beyond.broken(), [(Rule::Offsets, Some(5))]);
-    let below = Log::new(&[(3, &[plain(2, "a")])], &[], None);
-    assert_eq!(below.broken(), [(Rule::Offsets, Some(2))]);
-}
-
-#[test]
-fn a_gap_between_batches_is_allowed() {
-    assert_eq!(Log::new(&[(0, &[plain(0, "a"), plain(5, "b")])], &[], Some(6)).broken(), []);
-}
-
-#[test]
-fn a_marker_removed_before_its_data_is_reported() {
-    let emptied = Log::new(&[(0, &[transactional(0, 0, "x"), emptied_marker(1, 1)])], &[], Some(2));
-    assert_eq!(emptied.broken(), [(Rule::S8, Some(1))]);
-    let gone = Log::new(&[(0, &[transactional(0, 0, "x"), plain(2, "k")])], &[], Some(3));
-    assert_eq!(gone.broken(), [(Rule::S8, Some(0))]);
-    let overtaken =
-        Log::new(&[(0, &[transactional(0, 0, "x"), transactional(2, 1, "y"), marker(3, 2, true)])], &[], None);
-    assert_eq!(overtaken.broken(), [(Rule::S8, Some(0))]);
-    let open = Log::new(&[(0, &[plain(0, "k"), transactional(1, 0, "x")])], &[], Some(1));
-    assert_eq!(open.broken(), [], "an open transaction above the checkpoint is only open");
-}
-
-#[test]
-fn aborted_records_need_an_index_entry_and_an_entry_needs_a_marker() {
-    let unlisted = Log::new(&[(0, &[transactional(0, 0, "x"), marker(1, 1, false)])], &[], None);
-    assert_eq!(unlisted.broken(), [(Rule::S9, Some(1))]);
-    let listed = |entry: Vec<u8>, batches: &[Vec<u8>]| Log::new(&[(0, batches)], &[(0, &[entry])], None).broken();
-    assert_eq!(listed(entry(0, 1), &[plain(0, "k"), emptied_marker(1, 1)]), [(Rule::S11, Some(1))]);
-    assert_eq!(listed(entry(0, 1), &[transactional(0, 0, "x"), marker(1, 1, true)]), [(Rule::S11, Some(1))]);
-    assert_eq!(listed(entry(0, 1), &[marker(1, 1, false)]), [], "the data may have gone before the entry");
-}
-
-#[test]
-fn a_duplicate_key_below_the_cleaner_checkpoint_is_reported() {
-    let batches = [plain(0, "k"), plain(1, "l"), plain(2, "k")];
-    assert_eq!(Log::new(&[(0, &batches)], &[], Some(3)).broken(), [(Rule::S13, Some(2))]);
-    assert_eq!(Log::new(&[(0, &batches)], &[], Some(2)).broken(), []);
-    assert_eq!(Log::new(&[(0, &batches)], &[], None).broken(), []);
-    let aborted = [plain(0, "k"), transactional(1, 0, "k"), marker(2, 1, false)];
-    assert_eq!(Log::new(&[(0, &aborted)], &[(0, &[entry(1, 2)])], Some(3)).broken(), []);
-    let committed = [plain(0, "k"), transactional(1, 0, "k"), marker(2, 1, true)];
-    assert_eq!(Log::new(&[(0, &committed)], &[], Some(3)).broken(), [(Rule::S13, Some(1))]);
-}
-
-#[test]
-fn an_old_index_entry_that_could_abort_a_later_transaction_is_a_warning() {
-    let batches =
-        [plain(0, "k"), transactional(1, 0, "x"), marker(2, 1, false), transactional(3, 1, "k"), marker(4, 2, true)];
-    let report = Log::new(&[(0, &batches)], &[(0, &[entry(1, 2)])], Some(3)).verify();
-    assert_eq!(report.findings.iter().map(|finding| finding.rule).collect::<Vec<_>>(), [Rule::N2]);
-    assert!(!report.has_faults());
-    assert_eq!(Log::new(&[(0, &batches)], &[(0, &[entry(1, 2)])], Some(5)).broken(), [(Rule::S13, Some(3))]);
-}
-
-#[test]
-fn an_empty_or_missing_directory_or_a_malformed_index_or_checkpoint_is_an_error() {
-    let empty = tempfile::tempdir().expect("a directory");
-    let error = Directory::open(empty.path()).expect_err("no segment").to_string();
-    assert!(error.contains("has no segment"), "{error}");
-    assert!(Directory::open(&empty.path().join("absent")).is_err());
-    let log = sound();
-    std::fs::write(log.file(0, "txnindex"), [0; 35]).expect("a file");
-    assert!(Directory::open(&log.partition()).is_err());
-    let log = sound();
-    std::fs::write(log.root.path().join("cleaner-offset-checkpoint"), "0\n1\na-b 0 x\n").expect("a file");
-    assert!(Directory::open(&log.partition()).is_err());
-}
-
-#[test]
-fn a_batch_that_is_larger_than_the_buffer_is_read() {
-    let value = vec![b'v'; 5 * 1024 * 1024];
-    let record = Record::new(Offset(0), Millis(5000), Some(b"k"), Some(&value));
-    let large = BatchBuilder::new(BatchHeader::plain(Offset(0))).record(record).build().expect("a batch");
-    let report = Log::new(&[(0, &[large, plain(1, "l")])], &[], Some(2)).verify();
-    assert_eq!((report.findings.len(), report.counts.keys), (0, 2));
-}
-
-/// The checksum covers neither the base offset nor the leader epoch. `pass::verify` reads no epochs, and the command
-/// compares them with `leader-epoch-checkpoint`.
-#[test]
-fn damage_to_any_byte_but_a_leader_epoch_is_a_finding() {
-    const LEADER_EPOCH: std::ops::Range<usize> = 12..16;
-    let log = sound();
-    let path = log.file(0, "log");
-    let bytes = std::fs::read(&path).expect("the file");
-    let mut start = 0;
-    while start < bytes.len() {
-        let length = 12 + usize::from(bytes[start + 11]);
-        for (at, mask) in (0..length).flat_map(|at| [1, 0x10, 0x80].map(|mask| (at, mask))) {
-            Log::damage(&path, start + at, bytes[start + at] ^ mask);
-            let report = log.verify();
-            assert_eq!(
-                report.has_faults(),
-                !LEADER_EPOCH.contains(&at),
-                "byte {at} of the batch at {start}: {report:?}"
-            );
-            Log::damage(&path, start + at, bytes[start + at]);
+    let ended = ProducerEntry { transaction_start: None, ..open.clone() };
+    let overdue = ProducerEntry { last_timestamp: minutes(-16), ..open.clone() };
+    for (one, other, offset) in [
+        (&open, Some(&open), None),
+        (&open, Some(&ended), Some(1)),
+        // A replica that was copied after the deletion does not know of a transaction in progress.
+        (&open, None, None),
+        (&overdue, None, Some(1)),
+    ] {
+        let sandbox = Sandbox::new();
+        for (directory, entry) in [("a/t-0", Some(one)), ("b/t-0", other)] {
+            write_log(&sandbox, directory, "_ _ 0a 0b");
+            fs::write(
+                sandbox.path(&format!("{directory}/{:020}.snapshot", 2)),
+                producer_snapshot::encode(entry.into_iter()),
+            )
+            .unwrap();
         }
-        start += length;
+        let report = verify(&sandbox, "a/t-0 --compare b/t-0", i32::from(offset.is_some()));
+        assert_eq!(report["comparison"]["divergence"]["offset"].as_i64(), offset, "{one:?} | {other:?}");
     }
 }
 
-proptest! {
-    #[test]
-    fn arbitrary_segment_bytes_give_a_report(bytes in proptest::collection::vec(any::<u8>(), 0..300)) {
-        // An active segment may be padded with zeros.
-        let is_padding = bytes.iter().all(|byte| *byte == 0);
-        prop_assert_eq!(Log::new(&[(0, &[bytes])], &[], None).verify().has_faults(), !is_padding);
+#[test]
+fn a_partition_that_the_checkpoints_list_must_exist() {
+    for change in ["cd ..; rm -r orders-0", "cd ..; rm -r *-0"] {
+        assert_eq!(verify(&changed(change), "logs", 4)["missing"][0], "logs/orders-0");
+    }
+    for deleted in
+        ["mv orders-0 orders-0.1234-delete", "rm -r orders-0; printf '0\\n0\\n' > recovery-point-offset-checkpoint"]
+    {
+        assert_eq!(verify(&changed(&format!("cd ..; {deleted}")), "logs", 0)["missing"], json!([]));
     }
 }
 
-/// Verifies the sandbox's copy of the directory that Kafka 4.4.0 wrote.
-fn rules_broken(root: &Sandbox) -> Vec<Rule> {
-    let directory = Directory::open(&root.path("kafka-logs/t-0")).expect("a directory with segments");
-    let report = pass::verify(&directory, &AtomicBool::new(false), &mut |_| {}).expect("files that can be read");
-    report.findings.into_iter().map(|finding| finding.rule).collect()
+#[test]
+fn a_comparison_of_nothing_does_not_pass() {
+    let empty = "rm 0* ../*-checkpoint; : > 00000000000000000000.log";
+    for (change, arguments, exit, text) in [
+        (empty, "other --compare logs", 4, "no offset in common"),
+        (&format!("{empty}; cp -r . ../../copy-0"), "copy-0 --compare logs/orders-0", 4, "No record was compared"),
+        ("sed -i s/8Xw/AAA/ partition.metadata", "other --compare logs", 4, "topic ids are"),
+        (": > partition.metadata", "other --compare logs", 4, "no topic_id"),
+        ("ln -s logs ../../link", "logs --compare link", 2, "the same directory"),
+        ("cd ..; rm -r orders-0 replication*", "logs --compare other", 0, "other/orders-0: not compared"),
+        ("cp -r . ../orders-1; sed -i s/8Xw/AAA/ partition.metadata", "logs", 1, "DIFFERENT TOPIC IDS"),
+    ] {
+        let line = format!("cp -r \"$CRATE/tests/data/log-dir\" other; fencepost-conformance verify-log {arguments}");
+        assert_contains(&changed(change).run(&line, exit), text);
+    }
+}
+
+#[test]
+fn a_directory_name_cannot_add_a_line_to_the_report() {
+    let sandbox = changed("cp -r . \"$(printf '../a\\nforged\\033-0')\"; mkdir \"$(printf '../b\\nforged')\"");
+    let report = sandbox.run("fencepost-conformance verify-log logs", 0);
+    assert!(!report.contains("\nforged") && !report.contains('\x1b'), "{report}");
+}
+
+#[test]
+fn a_partition_without_segments_hides_nothing_else() {
+    let sandbox = changed("cp -r .. ../../other; rm *.log; mkdir ../new-0");
+    for arguments in ["logs", "logs --compare other"] {
+        let report = sandbox.run(&format!("fencepost-conformance verify-log {arguments}"), 1);
+        assert_contains(&report, "Partitions with violations: 1 of 3");
+    }
+}
+
+#[test]
+fn a_controller_is_not_advised_to_move_its_metadata_log() {
+    let sandbox = changed("poke *12.log 70; cp -r . ../__cluster_metadata-0");
+    let action = |name: &str| verify(&sandbox, &format!("logs/{name}"), 1)["findings"][0]["action"].to_string();
+    assert_contains(&action("orders-0"), "move the directory");
+    assert_contains(&action("__cluster_metadata-0"), "keep the directory in place");
 }
 
 #[test]
 fn a_directory_that_kafka_wrote_has_only_the_warning_about_an_old_index_entry() {
-    assert_eq!(rules_broken(&Sandbox::new()), [Rule::N2]);
+    assert_eq!(rules(&verify(&Sandbox::new(), "kafka-logs/t-0", 0)), ["n2"]);
 }
 
 #[test]
@@ -309,19 +315,19 @@ fn each_defect_planted_in_a_directory_that_kafka_wrote_is_found() {
     let plant = |file: &str, change: &dyn Fn(&mut Vec<u8>)| {
         let root = Sandbox::new();
         let path = root.path("kafka-logs").join(file);
-        let mut bytes = std::fs::read(&path).expect("the file");
+        let mut bytes = fs::read(&path).expect("the file");
         change(&mut bytes);
-        std::fs::write(&path, bytes).expect("the file");
-        rules_broken(&root)
+        fs::write(&path, bytes).expect("the file");
+        rules(&verify(&root, "kafka-logs/t-0", 1)).join(" ")
     };
-    assert_eq!(plant(segment, &|bytes| bytes[64] ^= 1), [Rule::Checksum, Rule::N2]);
-    assert_eq!(plant(segment, &|bytes| bytes.truncate(bytes.len() - 1)), [Rule::Batch, Rule::N2]);
-    assert_eq!(plant(segment, &|bytes| bytes[7] = 9), [Rule::Offsets, Rule::N2]);
+    assert_eq!(plant(segment, &|bytes| bytes[64] ^= 1), "checksum n2");
+    assert_eq!(plant(segment, &|bytes| bytes.truncate(bytes.len() - 1)), "batch n2");
+    assert_eq!(plant(segment, &|bytes| bytes[7] = 9), "offsets n2");
     // Change the index entry's last offset to 3, where there is no ABORT marker.
-    assert_eq!(plant("t-0/00000000000000000000.txnindex", &|bytes| bytes[25] = 3), [Rule::S11, Rule::N2]);
+    assert_eq!(plant("t-0/00000000000000000000.txnindex", &|bytes| bytes[25] = 3), "s11 n2");
     // Move the cleaner checkpoint past the cleaned range, so that it covers the duplicates of `b` (offsets 4 and 5) and
-    // `a` (3 and 6). The warning about a stale abort entry (`Rule::N2`) disappears, because the segment that contains
+    // `a` (3 and 6). The warning about a stale abort entry (N2) disappears, because the segment that contains
     // offset 8 has no transaction index entry.
     let beyond = plant("cleaner-offset-checkpoint", &|bytes| *bytes = b"0\n1\nt 0 8\n".to_vec());
-    assert_eq!(beyond, [Rule::S13, Rule::S13]);
+    assert_eq!(beyond, "s13 s13");
 }
