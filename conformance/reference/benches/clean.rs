@@ -12,7 +12,7 @@ use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_mai
 use fencepost_reference::storage::batch_builder::BatchHeader;
 use fencepost_reference::storage::checkpoint::TopicPartition;
 use fencepost_reference::storage::fs::RealFs;
-use fencepost_reference::storage::log_rules::LogConfig;
+use fencepost_reference::storage::log_config::LogConfig;
 use fencepost_reference::storage::names::{Millis, Offset};
 use fencepost_reference::storage::offset_map::{ExactOffsetMap, OffsetMap};
 use fencepost_reference::storage::partition::{Partition, PartitionSetup};

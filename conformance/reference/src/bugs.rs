@@ -1,6 +1,4 @@
-//! A set of planted bugs. The released rules hold one mutant, but an old Kafka release has many bugs at once.
-//!
-//! The code of each bug in Kafka's history asks the set. A released function that takes one mutant has a twin that takes the set.
+//! A set of planted bugs. A test plants one mutant, and an old Kafka release has many bugs at once.
 
 use std::marker::PhantomData;
 
@@ -25,7 +23,7 @@ macro_rules! impl_mutant {
 pub(crate) use impl_mutant;
 
 /// A set of mutants.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Bugs<M>(u128, PhantomData<M>);
 
 impl<M: Mutant> Bugs<M> {

@@ -27,7 +27,6 @@
 //! assert_eq!(response, EpochEnd { epoch: LeaderEpoch(0), end_offset: Offset(5) });
 //! ```
 
-#[doc(hidden)]
 pub mod bugs;
 pub mod client;
 pub mod coordinator;

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use fencepost_fixtures::names::BrokerName;
+use fencepost_reference::bugs::Bugs;
 use fencepost_reference::client::leader::{Broker, BrokerRole};
 use fencepost_reference::client::message::{Answer, Fetch, Fetched, Question};
 use fencepost_reference::client::names::{LeaderEpoch, Offset};
@@ -62,7 +63,7 @@ impl Replica {
             return response;
         }
         let end = self.broker.view().epochs.end_offset_for(last_fetched_epoch, log_end(&self.broker));
-        match check_divergence(end, Offset(0), FetchPosition { offset, last_fetched_epoch }, None) {
+        match check_divergence(end, Offset(0), FetchPosition { offset, last_fetched_epoch }, Bugs::NONE) {
             Ok(None) => response,
             Ok(Some(end)) => Answer::EpochEnd(Ok(end)),
             Err(error) => refusal(request, error),

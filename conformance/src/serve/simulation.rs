@@ -3,12 +3,10 @@
 use std::collections::VecDeque;
 use std::sync::Mutex;
 
-use fencepost_reference::bugs::Bugs;
 use fencepost_reference::client::message::{Reply, Request};
 use fencepost_reference::client::names::{BrokerId, TopicId};
 use fencepost_reference::client::reader::{Client, ClientSetup, Input, Returned};
 use fencepost_reference::client::rules::Rules;
-use fencepost_reference::client::slip::Slip;
 
 use super::cluster::Cluster;
 use super::exchange::error_of;
@@ -22,14 +20,14 @@ use crate::targets::Fault;
 /// A client that needs more requests than this for one phase has stalled.
 const REQUESTS_LIMIT: usize = 100;
 
-pub(super) fn simulate(script: &Script, rules: Rules, bugs: Bugs<Slip>) -> Play {
+pub(super) fn simulate(script: &Script, rules: Rules) -> Play {
     let setup = ClientSetup {
         rules,
         policy: rules::policy(script.configure.reset),
         read_committed: script.configure.read_committed,
         old_brokers: false,
     };
-    let client = Client::with_bugs(setup, bugs);
+    let client = Client::new(setup);
     let mut cluster = Cluster::new(script);
     // The reference's client gets records, and knows no batches.
     cluster.appended.clear();

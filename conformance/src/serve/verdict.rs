@@ -2,7 +2,6 @@
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::consumer::ResetPolicy;
-use fencepost_reference::bugs::Bugs;
 use fencepost_reference::client::message::Question;
 use fencepost_reference::client::rules::{Confirmation, Detection, Rules};
 
@@ -13,7 +12,6 @@ use super::player::Play;
 use super::script::Script;
 use super::server::Traffic;
 use super::simulation::simulate;
-use crate::protocols::adapter::bugs;
 use crate::protocols::consumer::adapter::rules;
 use crate::protocols::playable::Difference;
 use crate::replay::annotation::Annotation;
@@ -79,7 +77,7 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
     if outcome.is_safe() {
         return passed("");
     }
-    let fixed = simulate(script, Rules::STRICT, Bugs::NONE);
+    let fixed = simulate(script, Rules::STRICT);
     // A stall or false error is excused only if the program's last request came at the same step and broker as the
     // reference client's. Otherwise a program that does nothing could pass.
     let last_contact = |play: &Play| play.exchanges.last().map(|exchange| (exchange.step, exchange.broker.clone()));
@@ -92,9 +90,9 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
         return passed("; the fixed variant cannot avoid this either");
     }
     let design = Choice::new(Some(variant), &[]).design(Protocol::Consumer).expect("the command has checked it").name;
-    let (released, bugs) = (rules::of(Some(&design), None).expect("a valid design"), bugs(Some(&design), None));
-    if shares(&simulate(script, released, bugs)) {
-        let without_s15 = simulate(script, Rules { confirmation: Confirmation::EndOffsetAndEpoch, ..released }, bugs);
+    let release = rules::of(Some(&design), None).expect("a valid design");
+    if shares(&simulate(script, release)) {
+        let without_s15 = simulate(script, Rules { confirmation: Confirmation::EndOffsetAndEpoch, ..release });
         let mut judgement = if without_s15.outcome == *outcome {
             passed(&format!("; known bug of {variant}"))
         } else {
@@ -144,9 +142,9 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
 /// `None` unless the play harms a consumer that does not validate its position, and none that follows KIP-320.
 pub(super) fn sign_of_kip_320(script: &Script, play: &Play, verdict: &Verdict) -> Option<Sign> {
     let kip_320 = rules::of(Some("kip-320"), None).expect("a consumer variant");
-    let without = simulate(script, Rules { detection: Detection::None, ..kip_320 }, Bugs::NONE).outcome;
+    let without = simulate(script, Rules { detection: Detection::None, ..kip_320 }).outcome;
     let misses_truncation = matches!(without, Outcome::Skipped(_) | Outcome::TruncationNotReported(_));
-    if !misses_truncation || !simulate(script, kip_320, Bugs::NONE).outcome.is_safe() {
+    if !misses_truncation || !simulate(script, kip_320).outcome.is_safe() {
         None
     } else if play.outcome.is_safe() {
         (*verdict == Verdict::Passed).then_some(Sign::AsFix)

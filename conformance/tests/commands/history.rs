@@ -46,8 +46,9 @@ fn the_cleaners_releases_differ_only_by_rows_of_the_history() {
         ("4.0", Rules::kafka_4_0()),
         ("4.4", Rules::kafka_4_4()),
     ];
-    // The constructor of 4.4 is the first that converts old formats. The variants switch that on from 4.0.
-    let releases = releases.map(|(name, rules)| (name, Rules { legacy: Rules::kafka_4_4().legacy, ..rules }));
+    // The constructor of 4.4 is the first that converts old formats and indexes each batch. The variants do so earlier.
+    let Rules { legacy, indexes_each_batch, .. } = Rules::kafka_4_4();
+    let releases = releases.map(|(name, rules)| (name, Rules { legacy, indexes_each_batch, ..rules }));
     assert!(compare(&releases) >= 3);
 }
 

@@ -58,8 +58,7 @@ fn the_fixed_variant_rejects_a_late_commit_after_two_revocations() {
 #[test]
 fn our_fix_rejects_a_late_commit_but_allows_any_partition_in_a_stable_group() {
     for transactional in [false, true] {
-        let mut group = Group::two(Rules::kafka_4_4());
-        group.coordinator.check_ownership_while_behind();
+        let mut group = Group::two(Rules { ownership_while_behind: true, ..Rules::kafka_4_4() });
         assert_eq!(group.commit("b", 2, &[("t-0", 5)]), Ok(()), "a owns t-0");
         let (mut group, late) = h1_in(group, transactional);
         assert_eq!((late, group.stored("t-1")), (Err(ErrorCode::StaleMemberEpoch), 100));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use fencepost_reference::replica::administration::{ControllerFixes, Request};
+use fencepost_reference::replica::administration::Request;
 use fencepost_reference::replica::controller::{Controller, ControllerSetup};
 use fencepost_reference::replica::election::ElectionKind;
 use fencepost_reference::replica::error::ErrorCode;
@@ -19,10 +19,9 @@ const D: BrokerId = BrokerId(3);
 
 /// A leads three replicas with a minimum ISR of 2, and D is a spare broker. Then the requests succeed.
 fn after(rules: Rules, requests: &[Request]) -> Controller {
-    let setup =
-        ControllerSetup { replicas: vec![A, B, C], min_isr: 2, elr: true, unclean_election: false, slip: rules.slip };
+    let setup = ControllerSetup { replicas: vec![A, B, C], min_isr: 2, elr: true, unclean_election: false, rules };
     let mut controller = Controller::new(setup);
-    controller.extend(&[D], 1, ControllerFixes::default());
+    controller.extend(&[D], 1);
     for request in [Request::Elect(ElectionKind::Preferred)].iter().chain(requests) {
         controller.request(request).expect("the request is accepted");
     }
@@ -83,9 +82,15 @@ fn a_leader_that_registers_after_its_session_has_expired_first_loses_its_leaders
 /// Kafka 4.4.0's classes give these results.
 #[test]
 fn a_leader_outside_the_replica_list_fails_a_reassignment_that_adds_it() {
-    let setup = ControllerSetup { replicas: vec![A, B, C], min_isr: 2, elr: true, unclean_election: true, slip: None };
+    let setup = ControllerSetup {
+        replicas: vec![A, B, C],
+        min_isr: 2,
+        elr: true,
+        unclean_election: true,
+        rules: ReplicationRules::Kafka44.rules(),
+    };
     let mut controller = Controller::new(setup);
-    controller.extend(&[D], 2, ControllerFixes::default());
+    controller.extend(&[D], 2);
     let outage = [Request::Elect(ElectionKind::Preferred), Request::Stop(A), Request::Stop(B)];
     let restart = [Request::Reassign(vec![D]), Request::ExpireSession(C), registration(C, false)];
     let returns = [Request::Heartbeat { broker: C, failed_directory: None }, Request::AssignDirectory(D, 2)];

@@ -23,7 +23,7 @@ pub(crate) const B: BrokerId = BrokerId(1);
 pub(crate) const C: BrokerId = BrokerId(2);
 
 /// Returns the fixed variant's rules.
-pub(crate) const fn oracle() -> Rules {
+pub(crate) fn oracle() -> Rules {
     ReplicationRules::ProposalKept.rules()
 }
 
@@ -79,6 +79,12 @@ impl Cluster {
         Self::with_setup(count, min_isr, rules, |_| {})
     }
 
+    /// Gives a broker that is down other rules.
+    pub(crate) fn upgrade(&mut self, id: BrokerId, rules: Rules) {
+        let broker = self.broker(id);
+        *broker = broker.upgraded(rules).expect("the broker is down");
+    }
+
     pub(crate) fn with_setup(count: i32, min_isr: usize, rules: Rules, change: impl Fn(&mut BrokerSetup)) -> Self {
         let replicas: Vec<_> = (0..count).map(BrokerId).collect();
         let start = |id: &BrokerId| {
@@ -89,13 +95,7 @@ impl Cluster {
             (*id, broker)
         };
         let brokers = replicas.iter().map(start).collect();
-        let setup = ControllerSetup {
-            replicas: replicas.clone(),
-            min_isr,
-            elr: false,
-            unclean_election: false,
-            slip: rules.slip,
-        };
+        let setup = ControllerSetup { replicas: replicas.clone(), min_isr, elr: false, unclean_election: false, rules };
         Self {
             brokers,
             controller: Controller::new(setup),

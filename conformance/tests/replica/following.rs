@@ -20,7 +20,7 @@ fn cut_by(rules: Rules, entries: &[(i32, i64)], answer: (i32, i64)) -> i64 {
     let epochs = EpochCache::from_entries(entries.iter().map(entry)).expect("entries");
     let own = OwnLog { epochs: &epochs, log_end: offset(10), entry_offset: offset(3) };
     let answer = EpochEnd { epoch: epoch(answer.0), end_offset: offset(answer.1) };
-    truncation_target(own, answer, rules.truncation, rules.slip).offset.0
+    truncation_target(own, answer, rules.truncation, rules.epoch_mark, rules.bugs).offset.0
 }
 
 /// Kafka PR 4882: a follower with an empty cache truncates to the leader's offset, not to its high watermark.
@@ -37,7 +37,7 @@ pub(crate) fn no_truncation_is_above_the_log_end(rules: Rules) -> bool {
 pub(crate) fn a_new_follower_gets_past_truncation_at_an_old_leader(rules: Rules) -> bool {
     let mut cluster = Cluster::new(2, 1, rules);
     cluster.stop(A);
-    cluster.broker(A).set_rules(ReplicationRules::Kip101.rules());
+    cluster.upgrade(A, ReplicationRules::Kip101.rules());
     cluster.start(A);
     cluster.lead(&[A, B], A, 0, &[A, B]);
     cluster.write(A, &["r0"]);

@@ -76,7 +76,7 @@ fn the_elr_holds_the_replicas_that_left_an_isr_below_the_minimum() {
     // The last minimum exceeds the number of replicas.
     for (min_isr, expected) in [(1, vec![]), (2, vec![B]), (3, vec![B, C]), (4, vec![B, C])] {
         let setup =
-            ControllerSetup { replicas: vec![A, B, C], min_isr, elr: true, unclean_election: false, slip: None };
+            ControllerSetup { replicas: vec![A, B, C], min_isr, elr: true, unclean_election: false, rules: oracle() };
         let mut controller = fencepost_reference::replica::controller::Controller::new(setup);
         controller.handle(ControllerInput::Elect(ElectionKind::Any));
         controller.handle(ControllerInput::Fence(C));
@@ -246,7 +246,7 @@ pub(crate) fn a_valid_leader_stays(rules: Rules) -> bool {
 /// KAFKA-19522: the last known leader is elected only after it is unfenced.
 pub(crate) fn a_fenced_last_leader_is_not_elected(rules: Rules) -> bool {
     let replicas = vec![A, B];
-    let setup = ControllerSetup { replicas, min_isr: 2, elr: true, unclean_election: false, slip: rules.slip };
+    let setup = ControllerSetup { replicas, min_isr: 2, elr: true, unclean_election: false, rules };
     let mut controller = fencepost_reference::replica::controller::Controller::new(setup);
     controller.handle(ControllerInput::Elect(ElectionKind::Any));
     for broker in [B, A] {

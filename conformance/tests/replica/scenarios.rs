@@ -191,7 +191,13 @@ fn s19_no_record_is_committed_below_the_minimum_isr() {
 /// The last ISR member loses data in a power failure and returns. Returns the controller after the election.
 fn last_replica_standing(elr: bool) -> Controller {
     let replicas = vec![A, B, C];
-    let setup = ControllerSetup { replicas, min_isr: 2, elr, unclean_election: false, slip: None };
+    let setup = ControllerSetup {
+        replicas,
+        min_isr: 2,
+        elr,
+        unclean_election: false,
+        rules: ReplicationRules::Kafka44.rules(),
+    };
     let mut controller = Controller::new(setup);
     controller.handle(ControllerInput::Elect(ElectionKind::Any));
     for input in [

@@ -12,10 +12,10 @@ use crate::{administration, following, future, isr, leading, serving, truncating
 type Claim = fn(Rules) -> bool;
 
 /// Returns the variant and the claim that detect a mutant.
-fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
-    let oracle = |claim: Claim| Some((ProposalKept, claim));
-    let exchange = |claim: Claim| Some((Kip320, claim));
-    let old_protocol = |claim: Claim| Some((Kip320BelowIbp20, claim));
+fn broken_by(slip: Slip) -> (ReplicationRules, Claim) {
+    let oracle = |claim: Claim| (ProposalKept, claim);
+    let exchange = |claim: Claim| (Kip320, claim);
+    let old_protocol = |claim: Claim| (Kip320BelowIbp20, claim);
     match slip {
         Slip::EpochNotMarked => exchange(truncating::s5_a_leader_with_an_empty_epoch_returns_older_epoch_ends),
         Slip::EmptyEpochKept => oracle(truncating::s6_a_follower_with_an_empty_epoch_stops_diverging),
@@ -35,7 +35,7 @@ fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
         Slip::EmptyReplyForgetsEpoch => oracle(following::an_empty_reply_leaves_the_last_epoch),
         Slip::LaterEpochAppended => oracle(following::batches_of_a_later_epoch_wait_for_metadata),
         Slip::FullTruncationKeepsHighWatermark => oracle(following::resetting_the_log_moves_the_high_watermark_into_it),
-        Slip::EndBeyondLeaderKept => Some((HighWatermark, following::a_follower_ahead_of_its_leader_truncates)),
+        Slip::EndBeyondLeaderKept => (HighWatermark, following::a_follower_ahead_of_its_leader_truncates),
         Slip::FencedRetries => oracle(following::a_fenced_follower_waits_for_metadata),
         Slip::RequestsNotFenced => exchange(truncating::s8_a_follower_of_an_earlier_epoch_is_not_served),
         Slip::ZombieLeaderServes => oracle(truncating::a_leader_of_an_earlier_epoch_does_not_serve),
@@ -84,8 +84,6 @@ fn broken_by(slip: Slip) -> Option<(ReplicationRules, Claim)> {
         Slip::RemovedReplicaKept => oracle(administration::a_broker_deletes_a_removed_replica),
         Slip::BatchAroundStartRejected => oracle(following::an_empty_follower_takes_the_batch_around_the_log_start),
         Slip::LogStartIgnored => oracle(following::a_follower_adopts_the_leaders_log_start),
-        // `Slip` is non-exhaustive. The test fails for a mutant without a claim.
-        _ => None,
     }
 }
 
@@ -94,7 +92,7 @@ fn each_mutant_breaks_a_claim_that_holds_without_it() {
     let mut silent = Vec::new();
     let mut panicked = Vec::new();
     for slip in Slip::ALL {
-        let (rules, claim) = broken_by(*slip).unwrap_or_else(|| panic!("nothing is claimed against {slip}"));
+        let (rules, claim) = broken_by(*slip);
         assert!(claim(rules.rules()), "without {slip} the claim holds");
         match std::panic::catch_unwind(|| claim(rules.rules().with(*slip))) {
             Ok(false) => {}

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use fencepost_reference::bugs::Bugs;
 use fencepost_reference::replica::alter_partition::validate_alter_partition;
 use fencepost_reference::replica::divergence::{FetchPosition, check_divergence};
 use fencepost_reference::replica::election::{Elected, ElectedFrom, ElectionKind, PartitionState, elect, target_elr};
@@ -19,6 +20,7 @@ use fencepost_reference::replica::names::{BrokerEpoch, BrokerId, LagPeriod, Lead
 use fencepost_reference::replica::out_of_range::{AfterEarliest, AfterLatest, after_earliest, after_latest};
 use fencepost_reference::replica::produce::{Acks, check_produce, check_replicated};
 use fencepost_reference::replica::remote_replica::{CountedFetch, RemoteReplica};
+use fencepost_reference::replica::rules::EpochMark;
 use fencepost_reference::replica::rules::{Truncation, offset_for_leader_epoch_version};
 use fencepost_reference::replica::truncation::{OwnLog, TruncationTarget, truncation_target};
 
@@ -56,7 +58,7 @@ fn the_epoch_of_a_request_is_compared_before_leadership_is() {
 fn a_fetch_diverges_where_its_epoch_ended_earlier_on_the_leader() {
     let check = |answer, log_start: i64, at: i64, last: i32| {
         let fetch = FetchPosition { offset: offset(at), last_fetched_epoch: epoch(last) };
-        check_divergence(answer, offset(log_start), fetch, None)
+        check_divergence(answer, offset(log_start), fetch, Bugs::NONE)
     };
     assert_eq!(check(EpochEnd::UNDEFINED, 0, 5, 3), Err(ErrorCode::OffsetOutOfRange));
     // The log start offset is checked before divergence (KAFKA-12996).
@@ -72,7 +74,7 @@ fn a_fetch_diverges_where_its_epoch_ended_earlier_on_the_leader() {
 fn target(reply: EpochEnd, truncation: Truncation) -> TruncationTarget {
     let epochs = cache(&[(1, 0), (3, 4), (5, 8)]);
     let own = OwnLog { epochs: &epochs, log_end: offset(10), entry_offset: offset(3) };
-    truncation_target(own, reply, truncation, None)
+    truncation_target(own, reply, truncation, EpochMark::AtElection, Bugs::NONE)
 }
 
 #[test]
@@ -101,7 +103,7 @@ fn truncation_uses_both_the_leaders_and_the_followers_epoch_end() {
 fn a_follower_without_epochs_truncates_to_the_leaders_offset() {
     let epochs = EpochCache::default();
     let own = OwnLog { epochs: &epochs, log_end: offset(10), entry_offset: offset(3) };
-    let cut = truncation_target(own, end(2, 6), Truncation::EpochExchange, None);
+    let cut = truncation_target(own, end(2, 6), Truncation::EpochExchange, EpochMark::AtElection, Bugs::NONE);
     assert_eq!(cut, TruncationTarget { offset: offset(6), finished: true });
 }
 
@@ -213,8 +215,9 @@ fn broker(fenced: bool, shutting_down: bool, of: i64) -> BrokerRecord {
 
 #[test]
 fn a_follower_is_eligible_if_active_and_not_restarted_since_its_fetch() {
-    let eligible =
-        |record: Option<BrokerRecord>, with: Option<i64>| is_eligible(record.as_ref(), with.map(BrokerEpoch), None);
+    let eligible = |record: Option<BrokerRecord>, with: Option<i64>| {
+        is_eligible(record.as_ref(), with.map(BrokerEpoch), Bugs::NONE)
+    };
     assert!(eligible(Some(broker(false, false, 4)), Some(4)));
     assert!(eligible(Some(broker(false, false, 4)), Some(-1)), "an old version has none");
     assert!(!eligible(Some(broker(true, false, 4)), Some(4)));
@@ -299,7 +302,7 @@ fn the_first_failing_alter_partition_check_gives_the_error() {
     };
     let both = [(A, 1), (B, 1)];
     let validate = |requester, request: &AlterPartitionRequest| {
-        validate_alter_partition(&state(&[A], Some(A)), &registered(&[C]), requester, request, None)
+        validate_alter_partition(&state(&[A], Some(A)), &registered(&[C]), requester, request, Bugs::NONE)
     };
     let stale = AlterPartitionRequest { broker_epoch: BrokerEpoch(0), ..request(9, 9, &both) };
     assert_eq!(validate(A, &stale), Err(ErrorCode::StaleBrokerEpoch), "0");
@@ -323,7 +326,7 @@ fn the_first_failing_alter_partition_check_gives_the_error() {
 #[test]
 fn a_leader_comes_from_the_isr_in_the_order_of_the_replicas() {
     let elected =
-        |state: &PartitionState, kind, fenced: &[BrokerId]| elect(state, kind, &registered(fenced), false, None);
+        |state: &PartitionState, kind, fenced: &[BrokerId]| elect(state, kind, &registered(fenced), false, Bugs::NONE);
     let from_isr = |leader| Elected { leader: Some(leader), from: ElectedFrom::Isr };
     let nobody = Elected { leader: None, from: ElectedFrom::Nowhere };
     let led_by_b = state(&[A, B, C], Some(B));
@@ -343,8 +346,9 @@ fn a_leader_comes_from_the_isr_in_the_order_of_the_replicas() {
 
 #[test]
 fn an_empty_isr_falls_back_to_the_elr_and_then_the_last_known_leader() {
-    let elected =
-        |state: &PartitionState, fenced: &[BrokerId]| elect(state, ElectionKind::Any, &registered(fenced), true, None);
+    let elected = |state: &PartitionState, fenced: &[BrokerId]| {
+        elect(state, ElectionKind::Any, &registered(fenced), true, Bugs::NONE)
+    };
     let mut empty = PartitionState { elr: vec![B, C], ..state(&[], None) };
     assert_eq!(elected(&empty, &[]), Elected { leader: Some(B), from: ElectedFrom::Elr });
     assert_eq!(elected(&empty, &[B]), Elected { leader: Some(C), from: ElectedFrom::Elr });

@@ -14,7 +14,7 @@ use crate::truncating::reconnect;
 /// Restarts a broker with another variant.
 fn upgrade(cluster: &mut Cluster, broker: BrokerId, rules: ReplicationRules) {
     cluster.stop(broker);
-    cluster.broker(broker).set_rules(rules.rules());
+    cluster.upgrade(broker, rules.rules());
     cluster.start(broker);
 }
 

@@ -135,7 +135,7 @@ impl World {
             (*id, Host { broker, disk, applied: 0, clean: true, broker_epoch: 1 })
         };
         let hosts = replicas.iter().map(host).collect();
-        let setup = ControllerSetup { replicas, min_isr, elr: false, unclean_election: false, slip: rules.slip };
+        let setup = ControllerSetup { replicas, min_isr, elr: false, unclean_election: false, rules };
         let mut world = Self {
             rules,
             assumption,

@@ -98,14 +98,17 @@ fn table_a_decides_what_happens_to_the_records_of_a_batch() {
 
 #[test]
 fn before_kip_534_a_marker_expires_by_the_modification_time_of_its_segment() {
-    for removal in [Removal::SegmentMtime, Removal::DeleteHorizonOfTombstones] {
+    for tombstones in [Removal::SegmentMtime, Removal::DeleteHorizon] {
         for (young_file, verdict) in [(true, BatchVerdict::KeepRecords), (false, BatchVerdict::DropRecords)] {
             let marker = control(1, Some(NOW - 1));
             let given = in_pass(
-                |pass| (pass.rules.removal, pass.young_file) = (removal, young_file),
+                |pass| {
+                    (pass.rules.tombstones, pass.rules.markers, pass.young_file) =
+                        (tombstones, Removal::SegmentMtime, young_file)
+                },
                 |pass| judge_batch(&view(&marker), true, pass),
             );
-            assert_eq!(given, verdict, "{removal:?}");
+            assert_eq!(given, verdict, "{tombstones:?}");
         }
     }
 }

@@ -8,7 +8,7 @@ use super::reset::{ResetStrategy, by_policy};
 use super::rules::Detection;
 use super::slip::Slip;
 use super::state::{FetchState, LeaderAndEpoch, Position};
-use super::validation::{OnLeader, on_leader_with};
+use super::validation::{OnLeader, on_leader};
 
 impl Client {
     /// Returns false for clients before KIP-320, whose requests and positions have no epochs.
@@ -30,7 +30,7 @@ impl Client {
         let epoch = given.or(self.epoch_of_sought(place.offset));
         let known = self.metadata.current_leader();
         self.raise_last_seen(epoch);
-        let leader = if self.has_classic_seek { known } else { self.metadata.current_leader() };
+        let leader = if self.setup.rules.classic_seek { known } else { self.metadata.current_leader() };
         // Mutant: `SeekNotValidated` fetches without validating.
         let validates = !self.slips(Slip::SeekNotValidated);
         self.go_to(place.offset, epoch, leader, validates);
@@ -163,7 +163,7 @@ impl Client {
         let keeps_preferred = !can_ask && checks_version || self.slips(Slip::PreferredReplicaKept);
         let Some(partition) = &mut self.partition else { return };
         let Some(position) = &mut partition.position else { return };
-        let next = match on_leader_with(rules, self.bugs, partition.state, Some(position), can_ask, leader) {
+        let next = match on_leader(rules, partition.state, Some(position), can_ask, leader) {
             OnLeader::Ignore => return,
             OnLeader::Fetch => FetchState::Fetching,
             OnLeader::Validate => FetchState::AwaitValidation,

@@ -104,7 +104,6 @@ impl Client {
     }
 
     /// Lets time pass, and ends the wait if it has lasted long enough (`SubscriptionState#awaitingRetryBackoff`).
-    #[doc(hidden)]
     pub fn advance(&mut self, time_ms: u32, retry_backoff_ms: u32, request_timeout_ms: u32) {
         let Some(partition) = &mut self.partition else { return };
         let limit_ms = if partition.backs_off { retry_backoff_ms } else { request_timeout_ms };

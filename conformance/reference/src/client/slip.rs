@@ -8,7 +8,6 @@ use strum::{Display, IntoStaticStr, VariantArray};
 /// A mutant (a planted bug) of the client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
-#[non_exhaustive]
 pub enum Slip {
     // Positions and metadata (docs/protocols/consumers.md 1 and 2).
     /// Metadata is accepted although its leader epoch is below the last seen one.

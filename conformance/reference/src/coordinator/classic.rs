@@ -52,7 +52,7 @@ pub(crate) fn join(
             draft.group().members.iter().filter(|(_, it)| it.metadata_or_default().classic_member_metadata.is_none());
         consumers.map(|(id, _)| id).eq([replaced])
     };
-    let downgrades = context.added.downgrades && known.iter().flatten().any(is_last_consumer);
+    let downgrades = context.config.downgrades && known.iter().flatten().any(is_last_consumer);
     match known {
         Some(None) if !is_first => return Err(ErrorCode::UnknownMemberId),
         Some(Some(known)) if is_first => {

@@ -17,7 +17,7 @@ use crate::coordinator::records::{
     MemberKey, Record, RegularExpressionKey,
 };
 use crate::coordinator::replay::{group_key, target_value};
-use crate::coordinator::rules::{AddedRules, Rules};
+use crate::coordinator::rules::Rules;
 use crate::coordinator::timers::TimerKind;
 use crate::coordinator::topics::Topics;
 
@@ -25,7 +25,6 @@ use crate::coordinator::topics::Topics;
 #[derive(Clone, Copy)]
 pub(crate) struct Context<'a> {
     pub(crate) rules: &'a Rules,
-    pub(crate) added: AddedRules,
     pub(crate) config: &'a Config,
     pub(crate) topics: &'a Topics,
     /// The target assignment that a test has set in place of the assignor's result, and its version.

@@ -21,7 +21,6 @@ use crate::coordinator::timers::{TimerKey, TimerKind, Timers};
 
 /// An error from loading a log.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum LoadError {
     /// A record's bytes are malformed.
     #[error("the log could not be read: {0}")]
@@ -58,8 +57,8 @@ impl Coordinator {
         let appended = self.append(entries, group);
         let waits = self.log.high_watermark() < self.log.end_offset();
         // Mutant: acknowledges a commit that a failover can still lose.
-        let early = self.added.bugs.with(self.rules.mutation).has(Mutation::AnsweredAboveTheHighWatermark)
-            && matches!(response, Response::Commit(_));
+        let early =
+            self.rules.slips(Mutation::AnsweredAboveTheHighWatermark) && matches!(response, Response::Commit(_));
         let reply = if waits && !early {
             let ticket = Ticket(self.next_ticket);
             self.next_ticket += 1;
@@ -95,7 +94,7 @@ impl Coordinator {
     /// Applies an entry that this coordinator created. Panics if replay fails and no mutant is active.
     pub(crate) fn replay(&mut self, log_offset: u64, entry: &Entry) {
         let applied = self.state.replay(&self.rules, log_offset, entry);
-        assert!(applied.is_ok() || self.rules.mutation.is_some(), "an entry of its own does not fit: {applied:?}");
+        assert!(applied.is_ok() || !self.rules.bugs.is_empty(), "an entry of its own does not fit: {applied:?}");
     }
 
     /// Advances the high watermark past the write of `through`, or to the log end for `None`. Returns the responses
@@ -133,7 +132,7 @@ impl Coordinator {
         } else if let Some(replicated) = &mut self.replicated {
             for (offset, entry) in self.log.range(&(from..self.log.high_watermark())) {
                 let applied = replicated.replay(&self.rules, *offset, entry);
-                assert!(applied.is_ok() || self.rules.mutation.is_some(), "what was replayed once does not fit");
+                assert!(applied.is_ok() || !self.rules.bugs.is_empty(), "what was replayed once does not fit");
             }
         }
     }
@@ -181,11 +180,10 @@ impl Coordinator {
             }
             log.truncate_to(self.log.high_watermark());
         }
-        let mut next = Self { rules, ..Self::new(self.rules.clone(), self.config.clone()) };
+        let mut next = Self::new(rules, self.config.clone());
         next.topics.clone_from(&self.topics);
         next.scripts.clone_from(&self.scripts);
         next.world_version = self.world_version;
-        next.added = self.added;
         next.now_ms = self.now_ms;
         next.assignor_ahead_ms = self.assignor_ahead_ms;
         next.next_ticket = self.next_ticket;

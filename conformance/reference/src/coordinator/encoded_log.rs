@@ -20,9 +20,8 @@ use crate::coordinator::rules::{ReplayChecks, Rules};
 use crate::coordinator::state::State;
 
 /// A record with the fields of its batch that affect loading.
-#[doc(hidden)]
 #[derive(Debug)]
-#[allow(clippy::exhaustive_structs, missing_docs, reason = "not part of the public API")]
+#[expect(missing_docs, reason = "the fields have Kafka's names")]
 pub struct StoredRecord {
     pub record: EncodedRecord,
     /// The producer, if the batch is transactional.
@@ -42,7 +41,6 @@ impl Coordinator {
     }
 
     /// Like [`Coordinator::load_encoded`], with transactions.
-    #[doc(hidden)]
     pub fn load_stored(rules: Rules, config: Config, records: &[StoredRecord]) -> Result<Self, LoadError> {
         let mut last_classic = BTreeMap::new();
         let (mut entries, mut other_groups) = (Vec::new(), BTreeSet::new());
@@ -99,7 +97,6 @@ impl Coordinator {
     }
 
     /// True if the loaded log makes this id a share group or a streams group. Such a group has no consumer group epoch.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_of_another_type(&self, group_id: &str) -> bool {
         self.other_groups.contains(group_id)

@@ -41,7 +41,7 @@ pub(crate) fn heartbeat(
     let changed = before.is_none_or(|before| assignment_differs(context.rules.record_format, &before, &current));
     // After a join or a full heartbeat, the client may have missed a response, so the assignment is sent again.
     // Mutant: `AssignmentNotSent` sends it only after a join.
-    let repeats = context.added.repeats_revocation && current.state == MemberState::Unrevoked;
+    let repeats = context.rules.repeats_revocation && current.state == MemberState::Unrevoked;
     let sends = joins || repeats || ((is_full || changed) && !context.rules.slips(Mutation::AssignmentNotSent));
     Ok(HeartbeatResponse {
         member_id: member_id.clone(),
@@ -128,7 +128,7 @@ pub(crate) fn before_downgrade(
 ) -> Result<CurrentAssignment, ErrorCode> {
     let generation = draft.group().group_epoch();
     let subscription = update_member(context, draft, member_id, metadata)?;
-    if draft.group().rebalances_after_downgrade(context.added, generation) {
+    if draft.group().rebalances_after_downgrade(context.rules, generation) {
         return Ok(current_of(draft, member_id));
     }
     advance(context, draft, member_id, subscription, Some(owned))

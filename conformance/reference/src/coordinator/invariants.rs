@@ -13,9 +13,8 @@ impl Coordinator {
     /// # Panics
     ///
     /// If an invariant is broken.
-    #[doc(hidden)]
     pub fn validate(&self) {
-        if self.rules.mutation.is_some() {
+        if !self.rules.bugs.is_empty() {
             return;
         }
         let (high_watermark, end) = (self.log.high_watermark(), self.log.end_offset());

@@ -61,7 +61,7 @@ fn leave_temporarily(context: &Context<'_>, draft: &mut Draft<'_>, member_id: &M
     // Kafka resets the assignment epochs, which lets a member that returns with the same id commit with any older epoch.
     // Mutant: keeps them, although the rules reset them.
     let keeps_epochs =
-        context.added.leave_keeps_epochs || context.rules.slips(Mutation::StaticLeaveKeepsAssignmentEpochs);
+        context.rules.leave_keeps_epochs || context.rules.slips(Mutation::StaticLeaveKeepsAssignmentEpochs);
     let assigned = current.assigned.iter().map(|(&p, &a)| (p, if keeps_epochs { a } else { Epoch(0) })).collect();
     // Mutant: keeps the partitions pending revocation, so no other member can get them.
     let keeps_pending = context.rules.slips(Mutation::LeaveKeepsPending);

@@ -50,7 +50,7 @@ pub(crate) fn admit(
 
 /// True if the active holder of an instance id repeats its own join, and the rules treat that like a dynamic member's rejoin.
 fn rejoins(context: &Context<'_>, draft: &Draft<'_>, holder: &MemberId, member_id: &MemberId) -> bool {
-    context.added.repeated_static_join.unwrap_or(context.rules.accepts_repeated_static_join())
+    context.rules.repeated_static_join
         && holder == member_id
         && draft.member(holder).is_some_and(|member| {
             member.protocol() == Protocol::Consumer && member.member_epoch() != Epoch::LEAVE_TEMPORARILY

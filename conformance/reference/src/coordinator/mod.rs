@@ -34,7 +34,6 @@
 
 pub mod assignor;
 mod classic;
-#[doc(hidden)]
 pub mod classic_group;
 pub mod commit_check;
 mod config;
@@ -75,7 +74,6 @@ mod verification;
 
 pub use config::{Config, Replication, ScriptedTarget};
 pub use durability::LoadError;
-#[doc(hidden)]
 pub use encoded_log::StoredRecord;
 pub use error::ErrorCode;
 pub use machine::{Activity, Coordinator, Output, Reply, Survives, Ticket, UnknownTopic};
@@ -83,8 +81,6 @@ pub use mutation::Mutation;
 pub use names::{Epoch, GroupId, InstanceId, MemberId, ProducerEpoch, ProducerId, TopicName, TopicPartition};
 pub use replay_error::ReplayError;
 pub use request::{Answer, Request, Response};
-#[doc(hidden)]
-pub use rules::AddedRules;
 pub use rules::{
     CommitCheck, EmptyGroup, EpochZero, FullGroup, InstanceMapping, OwnPending, PreferredAssignor, ReplayChecks, Rules,
     StripPreviousEpoch, TxnErrors, UnrevokedExit, UnsubscribedTopics,

@@ -10,7 +10,6 @@ use strum::{Display, IntoStaticStr, VariantArray};
 /// A mutant (a planted bug) of the coordinator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
-#[non_exhaustive]
 pub enum Mutation {
     // Request validation and membership (docs/protocols/fencing.md 2.1 and 2.2).
     /// Heartbeats with missing or inconsistent fields are accepted.

@@ -12,7 +12,7 @@ use crate::coordinator::records::{OffsetCommitKey, OffsetCommitValue, Record};
 use crate::coordinator::request::{
     CommitPartition, CommitResponse, NamedPartition, OffsetCommitRequest, TopicRef, TxnOffsetCommitRequest,
 };
-use crate::coordinator::rules::{AddedRules, CommitCheck, Rules, TxnErrors};
+use crate::coordinator::rules::{CommitCheck, Rules, TxnErrors};
 use crate::coordinator::state::State;
 use crate::coordinator::topics::Topics;
 
@@ -58,7 +58,6 @@ impl<'a> From<&'a TxnOffsetCommitRequest> for Commit<'a> {
 /// The coordinator state that a commit reads.
 pub(crate) struct CommitContext<'a> {
     pub(crate) rules: &'a Rules,
-    pub(crate) added: AddedRules,
     pub(crate) config: &'a Config,
     pub(crate) topics: &'a Topics,
     pub(crate) state: &'a State,
@@ -152,7 +151,7 @@ fn admit<'a>(context: &CommitContext<'a>, commit: &Commit<'_>) -> Result<CommitV
         api_version: commit.api_version,
     };
     if let Some(group) = context.classic_group {
-        return group.check_commit(context.added.bugs.with(rules.mutation), &call).map(|()| CommitValidator::AcceptAll);
+        return group.check_commit(rules.bugs, &call).map(|()| CommitValidator::AcceptAll);
     }
     let Some(group) = context.state.groups.get(group_id) else {
         let simple = context.state.offsets.has_any(group_id);
@@ -187,8 +186,7 @@ fn admit<'a>(context: &CommitContext<'a>, commit: &Commit<'_>) -> Result<CommitV
     // A newer target may have given a released partition to another member, although this member's epoch is unchanged.
     let is_behind = member.as_ref().is_some_and(|member| member.member_epoch < group.assignment_epoch());
     let is_revoking = current.is_some_and(|current| current.state == MemberState::Unrevoked);
-    let AddedRules { ownership_while_behind, ownership_while_revoking, .. } = context.added;
-    let needs_ownership = ownership_while_behind && is_behind || ownership_while_revoking && is_revoking;
+    let needs_ownership = rules.ownership_while_behind && is_behind || rules.ownership_while_revoking && is_revoking;
     let rules = &match rules.commit_check {
         CommitCheck::AssignmentEpoch if needs_ownership => {
             Rules { commit_check: CommitCheck::AssignmentEpochOwned, ..rules.clone() }

@@ -4,7 +4,6 @@ use crate::coordinator::names::{Epoch, MemberId, TopicPartition};
 
 /// A record is inconsistent with the state that the earlier records produced.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum ReplayError {
     /// A partition is assigned to a member while another member owns it at the same or a newer epoch.
     #[error("partition {} of topic {:?} is given away while {holder} has it at epoch {epoch}", partition.partition, partition.topic_id)]

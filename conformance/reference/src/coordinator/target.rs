@@ -21,7 +21,7 @@ pub(crate) fn is_delayed(context: &Context<'_>, group: &ConsumerGroup) -> bool {
     // Mutant: `AssignmentIntervalIgnored` never waits.
     context.config.assignment_interval_ms.is_some_and(|interval_ms| {
         last_ms != 0
-            && !context.added.ignores_interval
+            && context.rules.assignment_delay
             && context.assignor_now_ms < last_ms.saturating_add(interval_ms)
             && !context.rules.slips(Mutation::AssignmentIntervalIgnored)
     })
@@ -46,7 +46,7 @@ pub(crate) fn compute(context: &Context<'_>, draft: &mut Draft<'_>) -> Result<()
     for (member_id, target) in changed {
         draft.target_member(&member_id, &target)?;
     }
-    draft.target_metadata(epoch, if context.added.ignores_interval { 0 } else { context.assignor_now_ms })
+    draft.target_metadata(epoch, if context.rules.assignment_delay { context.assignor_now_ms } else { 0 })
 }
 
 fn scripted(

@@ -12,7 +12,6 @@ const ABORTABLE_SINCE: i16 = 4;
 impl Coordinator {
     /// Rejects a transactional commit unless its producer has an open transaction that includes the group. Otherwise a
     /// late commit would open a transaction that no marker ends, and stable offset fetches would fail for ever.
-    #[doc(hidden)]
     pub fn verify_transaction(&self, request: &Request, is_in_transaction: bool) -> Result<(), ErrorCode> {
         let Request::TxnOffsetCommit(commit) = request else { return Ok(()) };
         // Mutant: `TransactionNotVerified` accepts the late commit.

@@ -1,8 +1,5 @@
 //! The controller's handling of reassignments, settings, log directories and topic deletion
-//! (docs/protocols/controller.md 3; Kafka's `ReplicationControlManager` and `ConfigurationControlManager`). Only this
-//! workspace's crates may use it.
-
-#![expect(clippy::exhaustive_enums, clippy::exhaustive_structs, reason = "hidden")]
+//! (docs/protocols/controller.md 3; Kafka's `ReplicationControlManager` and `ConfigurationControlManager`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +13,7 @@ use super::partition_change::{Assignment, Change, ChangeRecord, without};
 use super::slip::Slip;
 
 /// The fixes of the controller's findings. docs/protocols/controller.md 5 describes them. The default is Kafka 4.4.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[expect(missing_docs, clippy::struct_excessive_bools, reason = "each is a rule of the same name")]
 pub struct ControllerFixes {
     pub removed_leaves_elr: bool,
@@ -40,7 +37,6 @@ pub struct ControllerFixes {
 /// The part of the controller's state that [`super::election::PartitionState`] and the registrations do not hold.
 #[derive(Debug, Clone, Default)]
 pub struct Books {
-    pub(super) fixes: ControllerFixes,
     /// The replicas that a reassignment is adding.
     pub adding: Vec<BrokerId>,
     /// The replicas that a reassignment is removing.
@@ -58,7 +54,7 @@ pub struct Books {
     pub(super) outdated_elr_entries: Vec<BrokerId>,
 }
 
-/// A request that [`super::controller::ControllerInput`] cannot hold. `Control` in the trace format describes them.
+/// A request to the controller. `Control` in the trace format describes them.
 #[derive(Debug, Clone)]
 #[expect(missing_docs, reason = "the trace format describes them")]
 pub enum Request {
@@ -93,8 +89,7 @@ pub enum Request {
 
 impl Controller {
     /// Registers further brokers that are no replicas, and gives every broker this many log directories.
-    #[doc(hidden)]
-    pub fn extend(&mut self, spare: &[BrokerId], directories: u8, fixes: ControllerFixes) {
+    pub fn extend(&mut self, spare: &[BrokerId], directories: u8) {
         for &broker in spare {
             self.brokers.apply(BrokerRecord {
                 broker,
@@ -105,10 +100,9 @@ impl Controller {
         }
         self.books.online = self.brokers.all().keys().map(|broker| (*broker, (0..directories).collect())).collect();
         self.books.directories = self.state.replicas.iter().map(|broker| (*broker, 0)).collect();
-        self.books.fixes = fixes;
     }
 
-    #[doc(hidden)]
+    /// Returns the state of reassignments, log directories and deletion.
     #[must_use]
     pub const fn books(&self) -> &Books {
         &self.books
@@ -116,7 +110,6 @@ impl Controller {
 
     /// Handles one request. A request that fails changes no metadata, except for `NEW_LEADER_ELECTED`, and
     /// `INELIGIBLE_REPLICA` with the fix `rejection_raises_epoch`.
-    #[doc(hidden)]
     pub fn request(&mut self, request: &Request) -> Result<(), ErrorCode> {
         let before = self.clone();
         let result = self.dispatch(request);
@@ -131,14 +124,12 @@ impl Controller {
     }
 
     /// Only a broker's registered process may speak for it (`ClusterControlManager#checkBrokerEpoch`).
-    #[doc(hidden)]
     pub fn check_broker_epoch(&self, broker: BrokerId, epoch: BrokerEpoch) -> Result<(), ErrorCode> {
         let is_current = self.brokers.get(broker).is_some_and(|known| known.broker_epoch == epoch);
         if is_current { Ok(()) } else { Err(ErrorCode::StaleBrokerEpoch) }
     }
 
     /// False if the partition already has the leader that an operator's election asks for.
-    #[doc(hidden)]
     #[must_use]
     pub fn needs_election(&self, kind: ElectionKind) -> bool {
         self.state
@@ -205,7 +196,7 @@ impl Controller {
     fn heartbeat(&mut self, broker: BrokerId, failed: Option<u8>, is_ready: bool) -> Result<(), ErrorCode> {
         let online = self.books.online.get(&broker).cloned().unwrap_or_default();
         let failed = failed.filter(|directory| online.contains(directory));
-        let is_delayed = failed.is_some() && self.books.fixes.disk_failure_delays_unfencing;
+        let is_delayed = failed.is_some() && self.setup.rules.controller.disk_failure_delays_unfencing;
         let unfences = self.brokers.get(broker).is_some_and(|known| known.fenced) && is_ready && !is_delayed;
         let mut changes = Vec::new();
         if unfences && self.state.leader.is_none() {
@@ -235,7 +226,8 @@ impl Controller {
         if !self.state.replicas.contains(&broker) {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
-        let distrusts = self.books.fixes.recreated_replica_leaves_elr || self.books.fixes.lost_disk_leaves_elr;
+        let distrusts = self.setup.rules.controller.recreated_replica_leaves_elr
+            || self.setup.rules.controller.lost_disk_leaves_elr;
         let lost_disk = (distrusts && !self.is_online(broker)).then_some(broker);
         let (directory, election) = ((broker, directory), Some(ElectionKind::Any));
         let mut changes = vec![Change { directory: Some(directory), lost_disk, election, ..Change::default() }];
@@ -255,7 +247,7 @@ impl Controller {
         let ordered = |brokers: Vec<BrokerId>| Vec::from_iter(BTreeSet::from_iter(brokers));
         let (new, dropped) = (ordered(without(target, &current.replicas)), ordered(without(&current.replicas, target)));
         let replicas = [target, &dropped].concat();
-        let (adding, removing) = if self.books.fixes.reassigns_from_original {
+        let (adding, removing) = if self.setup.rules.controller.reassigns_from_original {
             (ordered([current.adding, new].concat()), dropped)
         } else {
             // A list is overwritten only by one that is not empty.
@@ -280,16 +272,16 @@ impl Controller {
             isr.push(*first.ok_or(ErrorCode::InvalidReplicaAssignment)?);
         }
         // Mutant: `CancelKeepsAdded` only ends the reassignment.
-        let keeps = self.bugs.has(Slip::CancelKeepsAdded);
+        let keeps = self.setup.rules.bugs.has(Slip::CancelKeepsAdded);
         let (replicas, isr) = if keeps { (replicas, None) } else { (original, Some(isr)) };
         Ok(Change { isr, assignment: Some(Assignment { replicas, ..Assignment::default() }), ..Change::default() })
     }
 
     /// The effect of any change of `min.insync.replicas` (`ReplicationControlManager#removeTopicElrs`).
     fn clear_elr(&mut self) {
-        let (fixes, elr) = (self.books.fixes, self.state.elr.clone());
+        let (fixes, elr) = (self.setup.rules.controller, self.state.elr.clone());
         // Mutant: `MinimumKeepsElr` writes no `ClearElrRecord` (KAFKA-16540).
-        let is_written = (self.setup.elr || fixes.elr_drains) && !self.bugs.has(Slip::MinimumKeepsElr);
+        let is_written = (self.setup.elr || fixes.elr_drains) && !self.setup.rules.bugs.has(Slip::MinimumKeepsElr);
         if is_written && (!elr.is_empty() || self.last_known().is_some()) {
             let kept = if fixes.clearing_keeps_last_leader && self.state.isr.is_empty() {
                 self.state.last_known.or(elr.first().copied())
@@ -329,11 +321,11 @@ impl Controller {
         books.is_deleted = true;
         books.outdated_elr_entries = without(&books.outdated_elr_entries, &self.state.elr);
         // Mutant: `DeletionKeepsElrIndex` forgets the ELR's own entries too.
-        if self.bugs.has(Slip::DeletionKeepsElrIndex) {
+        if self.setup.rules.bugs.has(Slip::DeletionKeepsElrIndex) {
             books.outdated_elr_entries.extend(&self.state.elr);
         }
         // Kafka updates the directories' index inside its loop over the ISR.
-        if !self.state.isr.is_empty() || books.fixes.deletion_updates_index {
+        if !self.state.isr.is_empty() || self.setup.rules.controller.deletion_updates_index {
             books.directories.clear();
         }
     }

@@ -16,18 +16,6 @@ pub fn validate_alter_partition(
     brokers: &Registrations,
     requester: BrokerId,
     request: &AlterPartitionRequest,
-    slip: Option<Slip>,
-) -> Result<(), ErrorCode> {
-    validate_alter_partition_with(state, brokers, requester, request, Bugs::of(slip))
-}
-
-/// Like [`validate_alter_partition`], with a set of bugs.
-#[doc(hidden)]
-pub fn validate_alter_partition_with(
-    state: &PartitionState,
-    brokers: &Registrations,
-    requester: BrokerId,
-    request: &AlterPartitionRequest,
     bugs: Bugs<Slip>,
 ) -> Result<(), ErrorCode> {
     let registered = brokers.get(requester).map(|broker| broker.broker_epoch);

@@ -10,7 +10,6 @@ use strum::{Display, IntoStaticStr, VariantArray};
     Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, thiserror::Error, Display, IntoStaticStr, VariantArray,
 )]
 #[strum(serialize_all = "SCREAMING_SNAKE_CASE", const_into_str)]
-#[non_exhaustive]
 pub enum ErrorCode {
     /// An internal error in the broker.
     UnknownServerError,

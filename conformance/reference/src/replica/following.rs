@@ -17,7 +17,7 @@ use super::records::epoch_of;
 use super::rules::{Appended, BatchCut, Fencing, ReplyMatch};
 use super::slip::Slip;
 use super::tiering::DroppedHistory;
-use super::truncation::{OwnLog, truncation_target_with};
+use super::truncation::{OwnLog, truncation_target};
 use crate::storage::batch_reader::{BatchReader, LogBatch};
 use crate::storage::epoch_cache::EpochEnd;
 use crate::storage::log_error::{AppendError, LogError};
@@ -215,7 +215,8 @@ impl Process {
             return Ok(());
         }
         let is_deleted = self.log.log_start() < log_start && self.log.end_offset() == log_start;
-        if !std::mem::replace(&mut self.is_checked, true) && is_deleted && self.gap_fixes.discards_unchecked_log {
+        if !std::mem::replace(&mut self.is_checked, true) && is_deleted && self.setup.rules.gaps.discards_unchecked_log
+        {
             // The leader has dropped the epochs below its log start offset, so it could not tell whether we diverge there.
             self.restart_log_at(log_start)?;
             self.future.on_truncated(log_start);
@@ -276,7 +277,10 @@ impl Process {
 
     fn append_as_follower(&mut self, batches: &[u8]) -> Result<(), LogError> {
         let end = self.log.end_offset();
-        if self.gap_fixes.keeps_epoch_starts && self.log.epochs().latest().is_none() && self.log.log_start() == end {
+        if self.setup.rules.gaps.keeps_epoch_starts
+            && self.log.epochs().latest().is_none()
+            && self.log.log_start() == end
+        {
             // The first batch's epoch may have begun anywhere in the gap before it.
             let first = BatchReader::new(batches).next().and_then(Result::ok);
             if let Some(first) = first.filter(|batch| !batch.is_legacy() && batch.base_offset() > end) {
@@ -313,13 +317,12 @@ impl Process {
     /// request is needed.
     fn truncate_by(&mut self, entry: FetchEntry, end: EpochEnd) -> Result<(Offset, bool), LogError> {
         let rules = self.setup.rules;
-        let own = OwnLog::of(&self.log, entry.offset, end, rules.slip);
-        let target = truncation_target_with(own, end, rules.truncation, rules.epoch_mark, rules.slip);
+        let own = OwnLog::of(&self.log, entry.offset, end, rules.bugs);
+        let target = truncation_target(own, end, rules.truncation, rules.epoch_mark, rules.bugs);
         let offset = self.truncate(target.offset)?;
-        if target.finished {
+        // After an incomplete truncation, Kafka relies on a further one, but the next fetch can succeed instead.
+        if target.finished || rules.marks_every_truncation {
             self.future.on_truncated(offset);
-        } else {
-            self.future.on_partly_truncated(offset);
         }
         Ok((offset, target.finished))
     }

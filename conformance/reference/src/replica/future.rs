@@ -15,10 +15,9 @@ use super::names::{LeaderEpoch, Offset};
 use super::observe::{FutureState, log_records};
 use super::out_of_range::{AfterLatest, after_earliest, after_latest};
 use super::process::Process;
-use super::rules::{FutureReplica, MoveRules, Truncation};
+use super::rules::{FutureReplica, Truncation};
 use super::slip::Slip;
-use super::truncation::{OwnLog, truncation_target_with};
-use crate::bugs::Bugs;
+use super::truncation::{OwnLog, truncation_target};
 use crate::storage::fs::{self, SharedFs};
 use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
@@ -31,7 +30,6 @@ pub(super) struct Future {
     current: LogDirectory,
     replica: Option<Replica>,
     offline: bool,
-    rules: MoveRules,
 }
 
 #[derive(Debug)]
@@ -66,18 +64,12 @@ impl Entry {
 
 impl Future {
     /// Resumes a move that was in progress before the restart, if any.
-    pub(super) fn open(
-        setup: &BrokerSetup,
-        rules: MoveRules,
-        bugs: Bugs<Slip>,
-        current: LogDirectory,
-        fs: &SharedFs,
-    ) -> Result<Self, LogError> {
+    pub(super) fn open(setup: &BrokerSetup, current: LogDirectory, fs: &SharedFs) -> Result<Self, LogError> {
         let directory = setup.directory(current.other());
         fs.create_dir(&directory)?;
-        let mut future = Self { current, replica: None, offline: false, rules };
+        let mut future = Self { current, replica: None, offline: false };
         if !fs.list(&directory)?.is_empty() {
-            let log = setup.open_future_log(current.other(), bugs, fs)?;
+            let log = setup.open_future_log(current.other(), fs)?;
             let entry = Entry::new(&log, LeaderEpoch::NONE, setup.rules.future);
             future.replica = Some(Replica { log, entry });
         }
@@ -116,14 +108,6 @@ impl Future {
         };
     }
 
-    /// Like [`Self::on_truncated`], after a truncation that did not reach an epoch that the leader also has. Kafka relies
-    /// on a further truncation, but the next fetch can succeed instead.
-    pub(super) fn on_partly_truncated(&mut self, to: Offset) {
-        if self.rules.marks_every_truncation {
-            self.on_truncated(to);
-        }
-    }
-
     /// Tells the future replica to truncate to `to`, because the current replica has done so. The instruction is lost
     /// if the future replica's disk is offline.
     pub(super) fn on_truncated(&mut self, to: Offset) {
@@ -141,7 +125,7 @@ impl Process {
         if self.future.replica.is_some() {
             return Ok(());
         }
-        let log = self.setup.open_future_log(self.future.current.other(), self.bugs, &self.log.fs().clone())?;
+        let log = self.setup.open_future_log(self.future.current.other(), &self.log.fs().clone())?;
         let entry = Entry::new(&log, self.leader_epoch, self.setup.rules.future);
         self.future.replica = Some(Replica { log, entry });
         Ok(())
@@ -201,8 +185,8 @@ impl Process {
         let (offset, finished) = match (truncation, log.epochs().latest()) {
             (Some(truncation), Some(latest)) => {
                 let end = self.end_of_epoch(latest);
-                let own = OwnLog::of(log, entry.offset, end, rules.slip);
-                let target = truncation_target_with(own, end, truncation, rules.epoch_mark, rules.slip);
+                let own = OwnLog::of(log, entry.offset, end, rules.bugs);
+                let target = truncation_target(own, end, truncation, rules.epoch_mark, rules.bugs);
                 (target.offset, target.finished)
             }
             _ => (entry.offset.min(log.end_offset()), true),
@@ -263,7 +247,7 @@ impl Process {
         // Copying batches does not carry over an epoch that has no records yet, so Kafka loses it (KAFKA-15608).
         // Mutant: `SwapLosesEmptyEpoch` does so in every variant.
         let empty = self.log.epochs().entries().last().filter(|last| last.start_offset == log.end_offset()).copied();
-        if self.future.rules.keeps_empty_epoch
+        if self.setup.rules.keeps_empty_epoch
             && !self.slips(Slip::SwapLosesEmptyEpoch)
             && let Some(empty) = empty
         {

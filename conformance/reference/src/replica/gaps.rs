@@ -1,8 +1,6 @@
 //! What a broker does to its log apart from replication: keyed and transactional appends, cleaning and retention
 //! (docs/protocols/gaps.md).
 
-#![expect(clippy::exhaustive_enums, clippy::exhaustive_structs, reason = "hidden, and the adapter sets every rule")]
-
 use super::effects::{Answer, Effects};
 use super::error::ErrorCode;
 use super::names::Offset;
@@ -16,7 +14,7 @@ use crate::storage::producer_append::{AppendOrigin, TransactionProtocol};
 use crate::storage::record::Record;
 
 /// The fixes for a log with gaps. Kafka has none of them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a rule of its own")]
 pub struct GapFixes {
     /// The cleaner keeps the header of each epoch's first batch, and an empty log's first epoch starts at its end offset.
@@ -29,16 +27,6 @@ pub struct GapFixes {
     pub clamps_watermark: bool,
     /// The log start offset is checkpointed in the step that changes it.
     pub checkpoints_log_start: bool,
-}
-
-impl GapFixes {
-    pub(super) const NONE: Self = Self {
-        keeps_epoch_starts: false,
-        discards_unchecked_log: false,
-        isr_needs_log_start: false,
-        clamps_watermark: false,
-        checkpoints_log_start: false,
-    };
 }
 
 /// Work on a broker's own log.
@@ -94,7 +82,7 @@ impl Process {
             }
             LogTask::Clean(bound) => {
                 let starts = self.log.epochs().entries().iter().map(|entry| entry.start_offset);
-                let kept = starts.filter(|start| start.0 > 0 && self.gap_fixes.keeps_epoch_starts).collect();
+                let kept = starts.filter(|start| start.0 > 0 && self.setup.rules.gaps.keeps_epoch_starts).collect();
                 cleaner::clean_below(&mut self.log, *bound, kept, now)?;
             }
             LogTask::Expire(offset) => {
@@ -113,7 +101,7 @@ impl Process {
     /// Looks up the high watermark's file position, as a leader does before it compares it or waits for records.
     pub(super) fn locate_high_watermark(&mut self) {
         let located = self.position_of(self.log.high_watermark());
-        if located < self.log.log_start() && self.gap_fixes.clamps_watermark {
+        if located < self.log.log_start() && self.setup.rules.gaps.clamps_watermark {
             return;
         }
         self.log.force_high_watermark(located);

@@ -7,8 +7,7 @@ use std::collections::BTreeMap;
 use super::error::ErrorCode;
 use super::high_watermark::{Awaited, LeaderEnd, risen_high_watermark};
 use super::isr::{
-    AlterReaction, Candidate, IsrState, PendingIsr, SentProposal, is_eligible_with, may_expand,
-    on_alter_partition_reply,
+    AlterReaction, Candidate, IsrState, PendingIsr, SentProposal, is_eligible, may_expand, on_alter_partition_reply,
 };
 use super::message::{AlterPartitionRequest, Content, FetchRequest, Message};
 use super::names::{BrokerEpoch, BrokerId, Node, Offset};
@@ -25,7 +24,7 @@ impl Process {
         }
         let Role::Leader(leading) = &self.role else { return };
         let (now, log_end) = (self.now, self.log.end_offset());
-        let maximal = leading.isr.awaited(self.bugs);
+        let maximal = leading.isr.awaited(self.setup.rules.bugs);
         // Mutant: `CaughtUpNotAwaited` ignores caught-up followers outside the ISR.
         let awaited = leading.remotes.iter().map(|(broker, remote)| Awaited {
             end: remote.end,
@@ -35,7 +34,7 @@ impl Process {
                 // This also holds with `FencedReplicaJoins`. In the releases with that bug, fencing a follower raised the
                 // leader epoch, so the leader forgot that it had caught up.
                 && self.brokers.is_active(*broker)
-                && is_eligible_with(self.brokers.get(*broker), remote.broker_epoch, self.bugs),
+                && is_eligible(self.brokers.get(*broker), remote.broker_epoch, self.setup.rules.bugs),
         });
         // Mutant: `RisesUnderMinIsr` ignores the minimum ISR (KAFKA-15583).
         let leader = LeaderEnd {
@@ -55,7 +54,7 @@ impl Process {
     /// A replica outside the ISR may have lost its proposal, become ineligible or started to lag, so that it no longer holds
     /// the high watermark back. Kafka notices that only at the next append, ISR change or fetch from a new offset.
     pub(super) fn recheck_high_watermark(&mut self) {
-        if self.rechecks_watermark {
+        if self.setup.rules.rechecks_watermark {
             self.raise_high_watermark();
         }
     }
@@ -125,13 +124,13 @@ impl Process {
         let joins = may_expand(Candidate {
             proposal_pending: leading.isr.pending().is_some(),
             in_isr: leading.isr.committed().contains(&follower),
-            eligible: is_eligible_with(self.brokers.get(follower), remote.broker_epoch, self.bugs),
+            eligible: is_eligible(self.brokers.get(follower), remote.broker_epoch, self.setup.rules.bugs),
             end: remote.end.unwrap_or(Offset(-1)),
             high_watermark: self.log.high_watermark(),
             epoch_start,
         });
         let lacks_start = remote.log_start < Some(self.log.log_start());
-        if joins && !(lacks_start && self.gap_fixes.isr_needs_log_start) {
+        if joins && !(lacks_start && self.setup.rules.gaps.isr_needs_log_start) {
             let mut isr = leading.isr.committed().to_vec();
             isr.push(follower);
             self.propose(&isr);

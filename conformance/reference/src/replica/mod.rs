@@ -32,7 +32,6 @@
 //! There is no clock, randomness or thread here. [`rules`] holds the differences between variants, and [`slip`] lists
 //! the mutants.
 
-#[doc(hidden)]
 pub mod administration;
 pub mod alter_partition;
 pub mod broker;
@@ -46,7 +45,6 @@ pub mod error;
 pub mod fetcher;
 mod following;
 mod future;
-#[doc(hidden)]
 pub mod gaps;
 pub mod high_watermark;
 mod invariants;
@@ -67,7 +65,6 @@ mod role_change;
 pub mod rules;
 mod serving;
 pub mod slip;
-#[doc(hidden)]
 pub mod tiering;
 pub mod truncation;
 

@@ -86,9 +86,9 @@ impl Controller {
 
     /// Applies a change and holds an election. Returns `None` if that has no effect.
     pub(super) fn build(&self, change: &Change) -> Result<Option<ChangeRecord>, ErrorCode> {
-        let (before, fixes) = (&self.state, &self.books.fixes);
+        let (before, fixes) = (&self.state, &self.setup.rules.controller);
         // Mutant: `DirectoryClearsElr` builds the change of a directory as if the feature were off.
-        let forgets_elr = change.directory.is_some() && self.bugs.has(Slip::DirectoryClearsElr);
+        let forgets_elr = change.directory.is_some() && self.setup.rules.bugs.has(Slip::DirectoryClearsElr);
         let has_elr =
             self.setup.elr && !forgets_elr || fixes.elr_drains && (before.isr.is_empty() || !before.elr.is_empty());
         let mut assignment = change.assignment.clone().unwrap_or_else(|| self.assignment());
@@ -146,10 +146,11 @@ impl Controller {
         }
         let (new_replicas, new_isr) = (without(replicas, removing), without(isr, removing));
         let are_in_new_isr = |brokers: &[BrokerId]| brokers.iter().all(|broker| new_isr.contains(broker));
-        let added = if self.books.fixes.reassigns_from_original { &without(adding, removing) } else { adding };
+        let added =
+            if self.setup.rules.controller.reassigns_from_original { &without(adding, removing) } else { adding };
         // The added replicas must have caught up. If the replication factor falls, all that stay must be in sync too.
         // Mutant: requires that of every reassignment (KAFKA-19975).
-        let is_ready = if self.bugs.has(Slip::CompletionNeedsAll) {
+        let is_ready = if self.setup.rules.bugs.has(Slip::CompletionNeedsAll) {
             are_in_new_isr(&new_replicas)
         } else {
             are_in_new_isr(added) && (removing.len() <= adding.len() || are_in_new_isr(&new_replicas))
@@ -166,7 +167,7 @@ impl Controller {
         let min_isr = effective_min_isr(self.setup.min_isr, self.state.replicas.len());
         let everyone = PartitionState { replicas: self.brokers.all().keys().copied().collect(), ..self.state.clone() };
         let mut elr = target_elr(&everyone, &target.isr, min_isr, change.lost_disk.as_slice());
-        elr.retain(|member| target.replicas.contains(member) || !self.books.fixes.removed_leaves_elr);
+        elr.retain(|member| target.replicas.contains(member) || !self.setup.rules.controller.removed_leaves_elr);
         elr
     }
 
@@ -179,7 +180,7 @@ impl Controller {
             acceptable.apply(BrokerRecord { fenced: fenced || is_barred, shutting_down, ..*known });
         }
         let default = if self.setup.unclean_election { ElectionKind::Unclean } else { ElectionKind::Any };
-        let elected = elect(target, change.election.unwrap_or(default), &acceptable, has_elr, self.setup.slip);
+        let elected = elect(target, change.election.unwrap_or(default), &acceptable, has_elr, self.setup.rules.bugs);
         target.leader = elected.leader;
         // Kafka looks up a candidate's directory in the old replica list, and throws if it is not there.
         if elected.leader.is_some_and(|leader| !self.state.replicas.contains(&leader)) {
@@ -206,7 +207,7 @@ impl Controller {
     #[expect(clippy::option_option, reason = "as in the record")]
     fn next_last_known(&self, leader: Option<Option<BrokerId>>, isr: &[BrokerId]) -> LastKnown {
         let before = &self.state;
-        let remembers = self.books.fixes.last_member_is_remembered && before.leader.is_none();
+        let remembers = self.setup.rules.controller.last_member_is_remembered && before.leader.is_none();
         match (leader, before.isr.first()) {
             (_, Some(member)) if remembers && isr.is_empty() => Some(Some(*member)),
             (Some(Some(_)), _) => None,

@@ -15,7 +15,6 @@ use super::broker::BrokerSetup;
 use super::effects::{Effects, Input};
 use super::fetcher::{FetchEntry, Outstanding};
 use super::future::Future;
-use super::gaps::GapFixes;
 use super::high_watermark::effective_min_isr;
 use super::isr::{IsrState, SentProposal};
 use super::message::{Content, Message};
@@ -27,7 +26,6 @@ use super::observe::{self, BrokerState};
 use super::remote_replica::RemoteReplica;
 use super::slip::Slip;
 use super::tiering::DroppedHistory;
-use crate::bugs::Bugs;
 use crate::storage::log::Log;
 use crate::storage::log_error::LogError;
 use crate::storage::names::Millis;
@@ -84,11 +82,6 @@ pub(super) struct Process {
     pub(super) future: Future,
     /// True if the high watermark has risen in this step.
     pub(super) has_risen: bool,
-    /// See [`Broker::set_watermark_recheck`](super::broker::Broker::set_watermark_recheck).
-    pub(super) rechecks_watermark: bool,
-    pub(super) gap_fixes: GapFixes,
-    /// It includes the mutant in `setup`.
-    pub(super) bugs: Bugs<Slip>,
     /// True once the leader has accepted a fetch since the fetcher got the partition.
     pub(super) is_checked: bool,
     /// The replica list of the metadata that is about to be applied, if that has one.
@@ -153,7 +146,7 @@ impl Process {
         // With KAFKA-16146, the checkpoint also depends on the first segment.
         let may_differ =
             self.checkpointed_start != self.log.log_start() || self.log.tier.is_some_and(|tier| tier.omits_log_start);
-        if self.gap_fixes.checkpoints_log_start && may_differ {
+        if self.setup.rules.gaps.checkpoints_log_start && may_differ {
             self.setup.checkpoint_log_start(&self.log)?;
             self.checkpointed_start = self.log.log_start();
         }
@@ -190,7 +183,7 @@ impl Process {
     }
 
     pub(super) fn slips(&self, slip: Slip) -> bool {
-        self.bugs.has(slip)
+        self.setup.rules.bugs.has(slip)
     }
 
     pub(super) fn send(&mut self, to: Node, content: Content) -> Correlation {

@@ -5,7 +5,7 @@ use super::divergence::{FetchPosition, check_divergence};
 use super::effects::Answer;
 use super::epoch_check::{LocalReplica, check_leader_epoch};
 use super::error::ErrorCode;
-use super::list_offsets::{OffsetQuestion, list_offset_with};
+use super::list_offsets::{OffsetQuestion, list_offset};
 use super::message::{
     Content, EpochRequest, EpochRequestVersion, FetchReply, FetchRequest, Fetched, ListOffsetsRequest, ListedOffset,
     Message, OffsetSpec,
@@ -99,7 +99,7 @@ impl Process {
         {
             let end = self.end_of_epoch(last_fetched_epoch);
             let position = FetchPosition { offset: request.offset, last_fetched_epoch };
-            match check_divergence(end, log_start, position, self.setup.rules.slip) {
+            match check_divergence(end, log_start, position, self.setup.rules.bugs) {
                 Err(error) => return Ok(Err(error)),
                 Ok(Some(end)) => return reply(Fetched::Diverging(end)),
                 Ok(None) => {}
@@ -210,7 +210,7 @@ impl Process {
         let Some(leading) = self.leading() else { return Ok(Err(ErrorCode::NotLeaderOrFollower)) };
         let (leader_epoch, epoch_start) = (self.leader_epoch, leading.epoch_start);
         let question = OffsetQuestion { isolation, leader_epoch, epoch_start };
-        list_offset_with(&self.log, spec, question, self.bugs)
+        list_offset(&self.log, spec, question, self.setup.rules.bugs)
     }
 
     pub(super) fn consume(

@@ -12,7 +12,6 @@ use strum::{Display, IntoStaticStr, VariantArray};
 /// A mutant (a planted bug) of a broker or of the controller.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
-#[non_exhaustive]
 pub enum Slip {
     // The epoch cache (docs/protocols/replication.md 1.3 and 1.4).
     /// A new leader does not cache its epoch until its first append (KAFKA-7415).

@@ -21,18 +21,17 @@ use std::path::{Path, PathBuf};
 
 use super::checkpoint::TopicPartition;
 use super::fs::SharedFs;
-use super::leader_epoch_checkpoint::{EpochAssignment, LeaderEpochs};
+use super::leader_epoch_checkpoint::LeaderEpochs;
 use super::log_bounds::ReadBounds;
+use super::log_config::LogConfig;
 use super::log_error::LogError;
-use super::log_rules::{AddedLogRules, LogConfig, LogRules};
 use super::log_tier::LocalTier;
-use super::mutation::Mutation;
 use super::names::{LeaderEpoch, Millis, Offset};
 use super::producer_state::ProducerState;
+use super::rules::Rules;
 use super::segment::Segment;
 use super::segment_files::{FileKind, FileName, FileStage};
 use super::transaction_tracker::AbortedTxn;
-use crate::bugs::Bugs;
 
 /// One replica's log of a partition, stored in Kafka's file formats.
 #[derive(Debug)]
@@ -42,8 +41,7 @@ pub struct Log {
     pub(super) directory: PathBuf,
     pub(super) partition: TopicPartition,
     pub(super) config: LogConfig,
-    pub(super) rules: LogRules,
-    pub(super) added: AddedLogRules,
+    pub(super) rules: Rules,
     /// The segments by base offset. The last one is active.
     pub(super) segments: BTreeMap<Offset, Segment>,
     pub(crate) log_start: Offset,
@@ -56,9 +54,6 @@ pub struct Log {
     pub(super) producers: ProducerState,
     pub(super) epochs: LeaderEpochs,
     pub(super) deletions: Vec<Deletion>,
-    /// True if a truncation at or above the log end offset still removes the epochs that start there (the fix for
-    /// KAFKA-10706).
-    pub(super) cleans_epochs_at_end: bool,
     /// Set if the broker has a remote log manager.
     pub(crate) tier: Option<LocalTier>,
 }
@@ -102,15 +97,8 @@ impl Log {
 
     /// The variant of Kafka's behaviour that the log follows.
     #[must_use]
-    pub const fn rules(&self) -> &LogRules {
+    pub const fn rules(&self) -> &Rules {
         &self.rules
-    }
-
-    /// The planted bugs, including the mutant in its rules.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn bugs(&self) -> Bugs<Mutation> {
-        self.added.bugs.with(self.rules.cleaner.mutation)
     }
 
     /// The log start offset, which is the lowest readable offset.
@@ -154,18 +142,6 @@ impl Log {
     pub fn assign_epoch(&mut self, epoch: LeaderEpoch) -> Result<(), LogError> {
         let fs = self.fs.clone();
         self.epochs.assign(&*fs, epoch, self.next_offset)
-    }
-
-    /// Changes the rule for adding entries to the leader epoch cache.
-    pub fn set_epoch_assignment(&mut self, assignment: EpochAssignment) -> Result<(), LogError> {
-        let fs = self.fs.clone();
-        self.epochs.set_assignment(&*fs, assignment)
-    }
-
-    /// Controls whether a truncation at or above the log end offset still removes the epochs that start there. Passing
-    /// false reintroduces KAFKA-10706.
-    pub fn set_cleans_epochs_at_end(&mut self, cleans: bool) {
-        self.cleans_epochs_at_end = cleans;
     }
 
     /// Writes pending truncations of the leader epoch cache to its file. A broker does this in the background.

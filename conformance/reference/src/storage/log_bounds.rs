@@ -72,7 +72,7 @@ impl Log {
     /// has reopened a transaction during the round (docs/findings/truncated-marker.md).
     pub(super) fn keep_unstable_position(&mut self, old: &[Offset]) -> Result<(), LogError> {
         let Some(first) = self.read_bounds.first_unstable else { return Ok(()) };
-        if !self.added.fixes.swap_forgets_unstable_position
+        if !self.rules.swap_forgets_unstable_position
             && first < self.high_watermark
             && self.producers.was_reloaded(first)
             && let Some((base, segment)) = self.segments.range(..=first).next_back()
@@ -87,7 +87,7 @@ impl Log {
     /// The base offset of the batch that contains `offset`, else of the next batch, else the log end offset.
     pub(crate) fn locate(&self, offset: Offset) -> Result<Offset, LogError> {
         // An offset in the remote tier has no position.
-        if self.added.fixes.exact_read_bounds || offset < self.first_base() {
+        if self.rules.exact_read_bounds || offset < self.first_base() {
             return Ok(offset);
         }
         for segment in self.segments_between(offset, self.next_offset) {

@@ -9,7 +9,6 @@ use super::names::{Offset, ProducerEpoch, ProducerId, Sequence};
 
 /// A rejected or failed log operation.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum LogError {
     /// A file operation failed.
     #[error(transparent)]
@@ -69,7 +68,6 @@ impl LogError {
 
 /// The reason for rejecting an append. The names follow Kafka's error codes.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum AppendError {
     /// The input is not a sequence of well-formed batches.
     #[error("CORRUPT_MESSAGE: byte {position}: {fault}")]

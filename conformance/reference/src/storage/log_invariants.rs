@@ -8,11 +8,10 @@ use super::batch_reader::LogBatch;
 use super::cleaner_manager::CleaningState;
 use super::log::Log;
 use super::log_error::LogError;
-use super::log_rules::{AddedLogRules, LogRules};
 use super::names::{Offset, ProducerId};
 use super::partition::Partition;
 use super::producer_entry::BATCHES_TO_RETAIN;
-use super::rules::CheckpointClamp;
+use super::rules::{CheckpointClamp, Rules};
 use super::segment::Segment;
 use super::segment_files::FileKind;
 
@@ -22,13 +21,12 @@ impl Partition {
     /// # Panics
     ///
     /// If an invariant is broken.
-    #[doc(hidden)]
     pub fn validate(&self, has_round: bool) {
         let log = self.log();
         log.validate();
         let expected = has_round.then_some(CleaningState::InProgress);
         assert_eq!(self.manager().state(log.partition()), expected, "the cleaner's state must match its round");
-        if log.rules.cleaner.checkpoint_clamp == CheckpointClamp::Always {
+        if log.rules.checkpoint_clamp == CheckpointClamp::Always {
             let first_dirty = self.first_dirty().expect("the cleaner's checkpoint is readable");
             assert!(first_dirty <= Some(log.next_offset), "the cleaner's checkpoint is above the log end offset");
         }
@@ -41,7 +39,6 @@ impl Log {
     /// # Panics
     ///
     /// If an invariant is broken, or a file cannot be read.
-    #[doc(hidden)]
     pub fn validate(&self) {
         self.validate_offsets();
         let mut markers = BTreeSet::new();
@@ -63,7 +60,7 @@ impl Log {
         ] {
             assert!(offset <= end, "the {name} {offset} is above the log end offset {end}");
         }
-        if self.added.fixes.exact_read_bounds {
+        if self.rules.exact_read_bounds {
             let last_stable = self.last_stable_offset();
             assert!(start <= last_stable, "the last stable offset {last_stable} is below the log start offset {start}");
         }
@@ -121,7 +118,7 @@ impl Log {
             open.extend(entry.transaction_start.map(|first| (first, *producer)));
         }
         assert!(open.iter().copied().eq(self.producers.open_transactions()), "the open transactions must be {open:?}");
-        if self.rules == LogRules::repaired() && self.added == AddedLogRules::implied_by(&self.rules) {
+        if self.rules == Rules::repaired() {
             for (first, producer) in open {
                 let marker = markers.range((producer, first)..(producer, end)).next();
                 assert!(marker.is_none(), "the transaction at {first} is open although the log has its marker");

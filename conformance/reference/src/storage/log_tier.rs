@@ -19,17 +19,25 @@ use super::segment_files::{FileKind, FileName};
 
 /// The topic's settings for tiered storage.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct TopicTiering {
+pub struct TopicTiering {
     /// `remote.storage.enable`.
-    pub(crate) enabled: bool,
+    pub enabled: bool,
     /// `remote.log.copy.disable`.
-    pub(crate) copy_disabled: bool,
+    pub copy_disabled: bool,
 }
 
 impl TopicTiering {
     pub(crate) const fn copies(self) -> bool {
         self.enabled && !self.copy_disabled
     }
+}
+
+/// The settings with which a broker that has a remote log manager opens a log. `LocalTier` describes them.
+#[derive(Debug, Clone, Copy)]
+pub struct TierSetup {
+    pub(crate) topic: TopicTiering,
+    pub(crate) leaves_local_start: bool,
+    pub(crate) omits_log_start: bool,
 }
 
 /// What a log knows about its tiers, on a broker that has a remote log manager. None of it is stored.

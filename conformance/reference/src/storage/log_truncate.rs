@@ -24,7 +24,7 @@ impl Log {
         if offset >= self.next_offset {
             // No record is removed, but an epoch without records may start at the log end offset. If it stayed, a
             // follower would request the end of that epoch forever (KAFKA-10706).
-            if self.cleans_epochs_at_end {
+            if self.rules.cleans_epochs_at_end {
                 self.epochs.truncate_from_end(self.next_offset);
             }
             return Ok(());
@@ -44,7 +44,7 @@ impl Log {
             }
         }
         if let Some(active) = self.segments.values_mut().next_back() {
-            if self.added.fixes.truncation_loads_timestamp {
+            if self.rules.truncation_loads_timestamp {
                 active.load_largest();
             }
             let size = active.size();
@@ -65,7 +65,7 @@ impl Log {
         // After the producer state is rebuilt, completed transactions count as unreplicated again. Setting the high
         // watermark clears them. Kafka does that only if the truncation affects the high watermark; otherwise the next
         // append moves the last stable offset back.
-        if self.high_watermark >= offset || self.added.fixes.truncation_keeps_stable_offset {
+        if self.high_watermark >= offset || self.rules.truncation_keeps_stable_offset {
             self.set_high_watermark(self.high_watermark.min(offset));
         }
         Ok(())

@@ -11,14 +11,12 @@ use super::offset_map::OffsetMap;
 use super::round::{Progress, RoundError, RoundInput, RoundStorage, aborted_from};
 use super::rules::IndexFilter;
 use super::transaction_tracker::TransactionTracker;
-use crate::bugs::Bugs;
 
 /// Adds record keys to the offset map, from the first dirty offset until the upper bound or until the map is full.
 /// Returns the last offset that the map covers.
 pub(super) fn build<S: RoundStorage>(
     storage: &mut S,
     input: &RoundInput,
-    bugs: Bugs<Mutation>,
     map: &mut dyn OffsetMap,
 ) -> Result<Option<Offset>, RoundError<S::Error>> {
     let all = storage.segments();
@@ -27,7 +25,7 @@ pub(super) fn build<S: RoundStorage>(
     let dirty: Vec<_> =
         all.iter().filter(|segment| (start..input.upper_bound).contains(&segment.base)).copied().collect();
     let mut mapping =
-        Mapping { input, bugs, map, tracker: TransactionTracker::within(input.max_decompressed_bytes), mapped: None };
+        Mapping { input, map, tracker: TransactionTracker::within(input.max_decompressed_bytes), mapped: None };
     let from = match input.rules.index_filter {
         // Kafka also loads aborted transactions whose marker is below the first dirty offset. The scan starts after
         // those markers and never ends the transactions, so the producer's later committed data can look aborted
@@ -36,7 +34,7 @@ pub(super) fn build<S: RoundStorage>(
         IndexFilter::FirstDirty => input.first_dirty,
     };
     let aborted = aborted_from(storage, &all, start, from, input.upper_bound)?;
-    if !bugs.has(Mutation::AbortedUnknown) {
+    if !input.rules.slips(Mutation::AbortedUnknown) {
         mapping.tracker.add(aborted);
     }
     for (index, segment) in dirty.iter().enumerate() {
@@ -44,7 +42,7 @@ pub(super) fn build<S: RoundStorage>(
         let end = dirty.get(index + 1).map_or(input.upper_bound, |next| next.base);
         if mapping.segment(storage, segment, end)? {
             // Mutant: fails when the offset map is full, instead of cleaning only the range that the map covers.
-            if bugs.has(Mutation::FullMapFails) {
+            if input.rules.slips(Mutation::FullMapFails) {
                 return Err(RoundError::MapFull(segment.base));
             }
             break;
@@ -55,7 +53,6 @@ pub(super) fn build<S: RoundStorage>(
 
 struct Mapping<'a> {
     input: &'a RoundInput,
-    bugs: Bugs<Mutation>,
     map: &'a mut dyn OffsetMap,
     tracker: TransactionTracker,
     mapped: Option<Offset>,
@@ -83,7 +80,7 @@ impl Mapping<'_> {
         }
         // The offset gap between the last batch and the next segment has no records, so the offset map covers it too.
         // Otherwise the first dirty offset would stall there (KAFKA-8764).
-        if !self.bugs.has(Mutation::GapHoldsFirstDirtyBack) {
+        if !self.input.rules.slips(Mutation::GapHoldsFirstDirtyBack) {
             self.mapped = Some(Offset(end.0.saturating_sub(1)));
         }
         Ok(false)
@@ -98,7 +95,7 @@ impl Mapping<'_> {
             if self.batch(&batch).map_err(|error| error.within(position))? {
                 // Mutant: claims that the offset map covers the whole batch, although some of the batch's keys did not
                 // fit.
-                if self.bugs.has(Mutation::FullMapCoversItsBatch) {
+                if self.input.rules.slips(Mutation::FullMapCoversItsBatch) {
                     self.mapped = Some(batch.last_offset());
                 }
                 return Ok(true);
@@ -110,12 +107,12 @@ impl Mapping<'_> {
     }
 
     fn batch(&mut self, batch: &LogBatch<'_>) -> Result<bool, BatchError> {
-        let can_discard = self.tracker.read_with(batch, self.bugs)?;
+        let can_discard = self.tracker.read(batch, self.input.rules)?;
         // Control records and aborted data must not supersede committed records, so only mutants add them to the offset
         // map.
         let is_mapped = match (batch.is_control(), can_discard) {
-            (true, _) => self.bugs.has(Mutation::ControlRecordsKeyed),
-            (false, aborted) => !aborted || self.bugs.has(Mutation::AbortedRecordsMapped),
+            (true, _) => self.input.rules.slips(Mutation::ControlRecordsKeyed),
+            (false, aborted) => !aborted || self.input.rules.slips(Mutation::AbortedRecordsMapped),
         };
         if !is_mapped {
             return Ok(false);
@@ -124,12 +121,12 @@ impl Mapping<'_> {
         for record in unpacked.records()? {
             let Some(key) = record.key else { continue };
             if record.offset < self.input.first_dirty
-                || (record.value.is_none() && self.bugs.has(Mutation::TombstonesNotMapped))
+                || (record.value.is_none() && self.input.rules.slips(Mutation::TombstonesNotMapped))
             {
                 continue;
             }
             // A full offset map accepts no further record, even one whose key it already has.
-            let takes_it = self.bugs.has(Mutation::FullMapTakesKnownKeys) && self.map.get(key).is_some();
+            let takes_it = self.input.rules.slips(Mutation::FullMapTakesKnownKeys) && self.map.get(key).is_some();
             if self.map.is_full() && !takes_it {
                 return Ok(true);
             }

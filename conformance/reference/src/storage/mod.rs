@@ -38,7 +38,7 @@
 //! | 3.5 reading committed data | [`reader`] |
 //! | 4.4 checkpointed cleaning times, a rejected design | [`clean_times`] |
 //! | invariants | `log_invariants` |
-//! | configuration, rules and errors | [`log_rules`], [`log_error`] |
+//! | configuration and errors | [`log_config`], [`log_error`] |
 //!
 //! These modules use no clock, randomness or threads. Callers pass in the current time.
 
@@ -71,24 +71,22 @@ pub mod checkpoint;
 pub mod clean_times;
 pub mod cleaner;
 pub mod cleaner_manager;
-#[doc(hidden)]
 pub mod comparison;
 pub mod fs;
 pub mod leader_epoch_checkpoint;
 pub mod log;
 pub mod log_append;
 mod log_bounds;
+pub mod log_config;
 pub mod log_error;
 mod log_invariants;
 pub mod log_lookup;
 pub mod log_read;
-pub mod log_rules;
-pub(crate) mod log_tier;
+pub mod log_tier;
 pub mod log_truncate;
 pub mod memory_fs;
 pub mod offset_index;
 pub mod partition;
-#[doc(hidden)]
 pub mod producer_admission;
 pub mod producer_append;
 pub mod producer_entry;

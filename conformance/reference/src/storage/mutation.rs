@@ -12,7 +12,6 @@ use strum::{Display, IntoStaticStr, VariantArray};
 /// A mutant (a planted bug) of the log or its cleaner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Display, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
-#[non_exhaustive]
 pub enum Mutation {
     // Building the offset map (docs/protocols/compaction.md 2.4)
     /// Control records enter the offset map and are compacted by key, like data (a bug in crabka).

@@ -101,7 +101,7 @@ impl Log {
     /// Returns the original offsets if `batch` repeats one of its producer's last five batches
     /// (`ProducerStateEntry#findDuplicateBatch`).
     pub(super) fn find_duplicate(&self, batch: &RecordBatch<'_>) -> Option<Appended> {
-        let slips = |mutation| self.bugs().has(mutation);
+        let slips = |mutation| self.rules().slips(mutation);
         let entry = self.producers.producers().get(&batch.producer_id())?;
         let epoch = if slips(Mutation::DuplicateIgnoresEpoch) { entry.epoch } else { batch.producer_epoch() };
         let found = entry.find_duplicate(epoch, batch.base_sequence(), batch.last_sequence())?;
@@ -116,7 +116,7 @@ impl Log {
     /// Checks a client's batch against the pending verifications and the rules for a first batch. Without a `guard`,
     /// verification is turned off.
     pub(super) fn admit(&self, batch: &RecordBatch<'_>, guard: Option<Guard>) -> Result<(), AppendError> {
-        let slips = |mutation| self.bugs().has(mutation);
+        let slips = |mutation| self.rules().slips(mutation);
         let (producer, epoch, sequence) = (batch.producer_id(), batch.producer_epoch(), batch.base_sequence());
         let unknown = ProducerEntry::empty(producer);
         let entry = self.producers.producers().get(&producer).unwrap_or(&unknown);
@@ -135,7 +135,7 @@ impl Log {
         }
         let is_unknown = entry.epoch == ProducerEpoch::NONE;
         // A log that never held a record cannot have lost the producer's earlier batches (KAFKA-15591).
-        let is_new_log = self.added.new_log_starts_at_zero
+        let is_new_log = self.rules.new_log_starts_at_zero
             && self.next_offset == Offset(0)
             && !slips(Mutation::NewLogTakesAnySequence);
         // Under protocol 2, each transaction has a new epoch and so starts at 0 (KAFKA-18202).
@@ -145,7 +145,7 @@ impl Log {
         // A batch must not overtake an earlier one that waits for the coordinator. Kafka also applies this to a known
         // producer, whose sequence numbers already prevent it. A verified retry then blocks the producer's next batch.
         let overtakes = pending.is_some_and(|pending| sequence > pending.lowest_sequence)
-            && (is_unknown || !self.added.fixes.retry_blocks_no_batch)
+            && (is_unknown || !self.rules.retry_blocks_no_batch)
             && !slips(Mutation::BatchOvertakesVerification);
         if overtakes || (must_be_first && sequence != Sequence(0)) {
             return Err(AppendError::OutOfOrderSequence { producer, given: sequence, last: entry.last_sequence() });

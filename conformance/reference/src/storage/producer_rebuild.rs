@@ -21,10 +21,7 @@ impl Log {
         // snapshot of an earlier clean shutdown.
         self.remove_stray_snapshots()?;
         // Kafka assumes that a cleanly closed log without snapshots was written before producer state existed.
-        if clean_shutdown
-            && self.producers.snapshots(&*self.fs)?.is_empty()
-            && !self.added.fixes.replays_without_snapshot
-        {
+        if clean_shutdown && self.producers.snapshots(&*self.fs)?.is_empty() && !self.rules.replays_without_snapshot {
             let mut offsets = self.last_two_bases().into_iter().chain([self.next_offset]);
             return offsets.try_for_each(|offset| self.snapshot_producers_at(offset));
         }
@@ -35,7 +32,7 @@ impl Log {
     pub(super) fn rebuild_producers(&mut self, end: Offset, now: Millis) -> Result<(), LogError> {
         // Kafka assumes that a log without producers has none after a truncation either. It still loads the snapshot, so a
         // transaction that was open there stays open although its marker is in the log.
-        let skips_replay = self.producers.is_empty() && self.producers.map_end() >= end && !self.added.always_replays;
+        let skips_replay = self.producers.is_empty() && self.producers.map_end() >= end && !self.rules.always_replays;
         self.producers.truncate_and_reload(&*self.fs, self.log_start, end, now)?;
         if !skips_replay {
             let from = self.producers.map_end().max(self.log_start);
@@ -69,7 +66,7 @@ impl Log {
                 self.producers.complete(&completed);
             }
         }
-        if !self.added.fixes.replay_sees_every_epoch {
+        if !self.rules.replay_sees_every_epoch {
             self.producers.keep_batches_of_unchanged_epochs(before, from);
         }
         Ok(())
@@ -78,7 +75,7 @@ impl Log {
     /// Removes the snapshots with an open transaction whose marker is in the `old` segments but not in `cleaned`. A replay from
     /// such a snapshot would never complete the transaction. Kafka keeps them.
     pub(super) fn remove_outdated_snapshots(&self, old: &[Offset], cleaned: &Segment) -> Result<(), LogError> {
-        if !self.added.deletes_outdated_snapshots {
+        if !self.rules.deletes_outdated_snapshots {
             return Ok(());
         }
         let old: Vec<&Segment> = old.iter().filter_map(|base| self.segments.get(base)).collect();

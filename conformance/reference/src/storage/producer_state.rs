@@ -11,15 +11,13 @@ use super::batch::RecordBatch;
 use super::control::Marker;
 use super::fs::FileSystem;
 use super::log_error::{AppendError, LogError};
-use super::log_rules::EmptyMarker;
-use super::mutation::Mutation;
 use super::names::{Millis, Offset, ProducerId, Sequence};
 use super::producer_admission::Verifications;
 use super::producer_append::{AppendOrigin, CompletedTransaction, DataBatch, EndMarker};
 use super::producer_entry::ProducerEntry;
 use super::producer_snapshot;
+use super::rules::{EmptyMarker, Rules};
 use super::segment_files::{FileKind, FileName, FileStage};
-use crate::bugs::Bugs;
 
 /// A transaction that holds back the last stable offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,7 +34,7 @@ struct Transaction {
 pub struct ProducerState {
     directory: PathBuf,
     expiration: Millis,
-    empty_marker: EmptyMarker,
+    rules: Rules,
     producers: BTreeMap<ProducerId, ProducerEntry>,
     /// The open transactions, by the offset of their first record.
     ongoing: BTreeMap<Offset, Transaction>,
@@ -46,7 +44,6 @@ pub struct ProducerState {
     map_end: Offset,
     last_snapshot: Offset,
     pub(super) verifications: Verifications,
-    pub(super) bugs: Bugs<Mutation>,
 }
 
 /// The state before an append, for rolling it back.
@@ -61,18 +58,17 @@ pub(super) struct UndoPoint {
 impl ProducerState {
     /// Creates an empty state whose snapshots are in `directory`.
     #[must_use]
-    pub fn new(directory: &Path, expiration: Millis, empty_marker: EmptyMarker) -> Self {
+    pub fn new(directory: &Path, expiration: Millis, rules: Rules) -> Self {
         Self {
             directory: directory.to_owned(),
             expiration,
-            empty_marker,
+            rules,
             producers: BTreeMap::new(),
             ongoing: BTreeMap::new(),
             unreplicated: BTreeMap::new(),
             map_end: Offset(0),
             last_snapshot: Offset(0),
             verifications: Verifications::default(),
-            bugs: Bugs::NONE,
         }
     }
 
@@ -145,7 +141,7 @@ impl ProducerState {
         let completed = if batch.is_control() {
             self.append_control(&mut entry, origin, batch)?
         } else {
-            entry.append_data_with(origin, &data_batch(batch), self.bugs)?;
+            entry.append_data(origin, &data_batch(batch), self.rules.bugs)?;
             None
         };
         if let (None, Some(first)) = (open_before, entry.transaction_start) {
@@ -183,14 +179,14 @@ impl ProducerState {
         let Some(record) = records.first() else {
             // The cleaner has removed the marker's record, but the batch header still has the producer's epoch. Kafka
             // ignores that epoch, and the fixed variant restores it (docs/findings/epoch-of-an-emptied-marker.md).
-            if self.empty_marker == EmptyMarker::RestoresEpoch && batch.producer_epoch() > entry.epoch {
+            if self.rules.empty_marker == EmptyMarker::RestoresEpoch && batch.producer_epoch() > entry.epoch {
                 entry.set_epoch(batch.producer_epoch());
                 entry.last_timestamp = batch.max_timestamp();
             }
             return Ok(None);
         };
         let Some(marker) = Marker::of(record)? else { return Ok(None) };
-        entry.append_marker_with(
+        entry.append_marker(
             origin,
             &EndMarker {
                 epoch: batch.producer_epoch(),
@@ -199,7 +195,7 @@ impl ProducerState {
                 offset: batch.base_offset(),
                 timestamp: record.timestamp,
             },
-            self.bugs,
+            self.rules.bugs,
         )
     }
 

@@ -36,7 +36,7 @@ impl Log {
         let base = cleaned.base();
         let mut old: Vec<_> = old.to_vec();
         // Mutant: deletes the newest segment first, so a crash can keep an old value while its tombstone is gone.
-        if self.bugs().has(Mutation::OldFilesDeletedLastFirst) {
+        if self.rules().slips(Mutation::OldFilesDeletedLastFirst) {
             old.reverse();
         }
         for offset in &old {

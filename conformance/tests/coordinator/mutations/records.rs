@@ -1,5 +1,6 @@
 //! Claims about loading the log (docs/protocols/fencing.md 1.1, 3.7, 3.8 and 4.2).
 
+use fencepost_reference::bugs::Bugs;
 use fencepost_reference::coordinator::log::{Entry, Log, Producer};
 use fencepost_reference::coordinator::reconciliation::MemberState;
 use fencepost_reference::coordinator::records::{
@@ -93,7 +94,7 @@ fn older(rules: &Rules) -> Rules {
     Rules {
         commit_check: CommitCheck::Strict,
         record_format: RecordFormat::WithoutAssignmentEpochs,
-        mutation: None,
+        bugs: Bugs::NONE,
         ..rules.clone()
     }
 }

@@ -3,11 +3,12 @@
 use fencepost_reference::storage::batch::{RecordBatch, TimestampType};
 use fencepost_reference::storage::batch_builder::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::log::Log;
+use fencepost_reference::storage::log_config::LogConfig;
 use fencepost_reference::storage::log_error::{AppendError, LogError};
 use fencepost_reference::storage::log_read::Isolation;
-use fencepost_reference::storage::log_rules::{LogConfig, LogRules};
 use fencepost_reference::storage::names::{LeaderEpoch, Millis, Offset};
 use fencepost_reference::storage::record::Record;
+use fencepost_reference::storage::rules::Rules;
 use fencepost_reference::storage::segment_files::FileKind;
 
 use super::support::{
@@ -87,7 +88,7 @@ fn corrupt_unkeyed_and_control_batches_from_a_client_are_rejected() {
 /// A Kafka bug: a client can choose its tombstone's delete horizon (docs/findings/horizon-of-a-client.md).
 #[test]
 fn a_delete_horizon_from_a_client_survives_the_append_unless_fixed() {
-    for (rules, kept) in [(LogRules::kafka_4_4(), Some(Millis(5))), (LogRules::repaired(), None)] {
+    for (rules, kept) in [(Rules::kafka_4_4(), Some(Millis(5))), (Rules::repaired(), None)] {
         for timestamp_type in [TimestampType::CreateTime, TimestampType::LogAppendTime] {
             let fs = std::sync::Arc::new(fencepost_reference::storage::memory_fs::MemoryFs::new());
             let mut open = opening(false, 0);

@@ -274,7 +274,7 @@ fn a_crash_while_deleting_old_segments_leaves_a_suffix() {
     at_each_stop(
         |log| {
             three_segments(log);
-            log.set_config(fencepost_reference::storage::log_rules::LogConfig { delete: true, ..config() });
+            log.set_config(fencepost_reference::storage::log_config::LogConfig { delete: true, ..config() });
             log.set_high_watermark(Offset(6));
         },
         |log| {

@@ -1,8 +1,8 @@
 //! Tests of isolation levels, the last stable offset, truncation and segment deletion.
 
+use fencepost_reference::storage::log_config::LogConfig;
 use fencepost_reference::storage::log_error::LogError;
 use fencepost_reference::storage::log_read::Isolation::{Committed, LogEnd, Uncommitted};
-use fencepost_reference::storage::log_rules::LogConfig;
 use fencepost_reference::storage::names::{Millis, Offset};
 
 use super::support::{NOW, Producer, all_batches, config, end, new_log, put, put_in_transaction, read, texts};

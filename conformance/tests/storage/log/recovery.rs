@@ -6,10 +6,10 @@ use std::sync::Arc;
 use fencepost_reference::storage::fs::FileSystem;
 use fencepost_reference::storage::log::Log;
 use fencepost_reference::storage::log_read::Isolation::LogEnd;
-use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::memory_fs::{Loss, MemoryFs};
 use fencepost_reference::storage::names::{Millis, Offset};
 use fencepost_reference::storage::recovery::OpenLog;
+use fencepost_reference::storage::rules::Rules;
 
 use super::crash::{losses, three_segments};
 use super::support::{
@@ -200,7 +200,7 @@ fn a_truncation_keeps_the_producer_snapshot_of_an_earlier_clean_stop() {
 /// without producer state.
 #[test]
 fn kafka_forgets_its_producers_after_a_clean_stop_without_snapshots() {
-    for (rules, producers) in [(LogRules::kafka_4_4(), 0), (LogRules::repaired(), 1)] {
+    for (rules, producers) in [(Rules::kafka_4_4(), 0), (Rules::repaired(), 1)] {
         let (fs, mut log) = new_log();
         put_in_transaction(&mut log, &mut Producer::new(7), "a", Some("1"));
         log.close().expect("closed");

@@ -9,15 +9,16 @@ use fencepost_reference::storage::checkpoint::TopicPartition;
 use fencepost_reference::storage::control::Marker;
 use fencepost_reference::storage::log::Log;
 use fencepost_reference::storage::log_append::Appended;
+use fencepost_reference::storage::log_config::LogConfig;
 use fencepost_reference::storage::log_error::LogError;
 use fencepost_reference::storage::log_read::Isolation;
-use fencepost_reference::storage::log_rules::{LogConfig, LogRules};
 use fencepost_reference::storage::memory_fs::MemoryFs;
 use fencepost_reference::storage::names::{LeaderEpoch, Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use fencepost_reference::storage::producer_append::{AppendOrigin, TransactionProtocol};
 use fencepost_reference::storage::reader::{Handed, hand_out};
 use fencepost_reference::storage::record::Record;
 use fencepost_reference::storage::recovery::OpenLog;
+use fencepost_reference::storage::rules::Rules;
 
 pub(crate) const NOW: Millis = Millis(5000);
 
@@ -33,7 +34,8 @@ pub(crate) fn opening(clean_shutdown: bool, recovery_point: i64) -> OpenLog {
     OpenLog {
         partition: TopicPartition::new("t", 0),
         config: config(),
-        rules: LogRules::kafka_4_4(),
+        rules: Rules::kafka_4_4(),
+        tiering: None,
         log_start: Offset(0),
         recovery_point: Offset(recovery_point),
         clean_shutdown,

@@ -6,18 +6,18 @@ use std::sync::Arc;
 
 use fencepost_reference::storage::fs::FileSystem;
 use fencepost_reference::storage::log_read::Isolation;
-use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::memory_fs::{Loss, MemoryFs};
 use fencepost_reference::storage::names::Offset;
 use fencepost_reference::storage::partition::Partition;
 use fencepost_reference::storage::producer_append::TransactionProtocol::One;
+use fencepost_reference::storage::rules::Rules;
 use proptest::prelude::*;
 
 use super::support::{Driven, LOG_DIR, NOW, Producer, setup, text};
 
 /// Builds a partition with every kind of file. It is shut down cleanly if `close` is true, and crashes otherwise.
 fn stopped(close: bool) -> Arc<MemoryFs> {
-    let mut driven = Driven::new(LogRules::kafka_4_4(), 100);
+    let mut driven = Driven::new(Rules::kafka_4_4(), 100);
     let mut p = Producer::new(7, One);
     driven.put("a", Some("1"));
     driven.put_as(&mut p, "b", Some("aborted")).expect("appended");
@@ -47,7 +47,7 @@ fn files(fs: &MemoryFs) -> Vec<PathBuf> {
 /// Opens, reads, cleans, truncates and closes the partition. Returns the records of the first read, or `None` after an
 /// error.
 fn use_it(fs: &Arc<MemoryFs>) -> Option<Vec<String>> {
-    let mut partition = Partition::open(fs.clone(), Path::new(LOG_DIR), setup(LogRules::kafka_4_4(), 100), NOW).ok()?;
+    let mut partition = Partition::open(fs.clone(), Path::new(LOG_DIR), setup(Rules::kafka_4_4(), 100), NOW).ok()?;
     let read = |partition: &Partition| {
         // Read from each offset, so that every index entry is used.
         let (start, end) = (partition.log().log_start().0, partition.log().end_offset().0);

@@ -6,14 +6,14 @@ use std::sync::Arc;
 use fencepost_reference::storage::batch_builder::BatchHeader;
 use fencepost_reference::storage::fs::RealFs;
 use fencepost_reference::storage::log_read::Isolation;
-use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::names::{Millis, Offset};
 use fencepost_reference::storage::partition::Partition;
+use fencepost_reference::storage::rules::Rules;
 
 use super::support::{NOW, record, setup, text};
 
 fn open(directory: &Path, now: Millis) -> Partition {
-    Partition::open(Arc::new(RealFs), directory, setup(LogRules::kafka_4_4(), 100), now).expect("opens")
+    Partition::open(Arc::new(RealFs), directory, setup(Rules::kafka_4_4(), 100), now).expect("opens")
 }
 
 fn put(partition: &mut Partition, key: &str, value: Option<&str>) {

@@ -3,9 +3,9 @@
 
 use fencepost_reference::storage::batch_builder::{BatchBuilder, BatchHeader};
 use fencepost_reference::storage::log::Log;
+use fencepost_reference::storage::log_config::LogConfig;
 use fencepost_reference::storage::log_error::{AppendError, LogError};
 use fencepost_reference::storage::log_read::Isolation::{Committed, Uncommitted};
-use fencepost_reference::storage::log_rules::{LogConfig, LogRules};
 use fencepost_reference::storage::names::{Offset, ProducerEpoch, ProducerId};
 use fencepost_reference::storage::partition::RoundEnd;
 use fencepost_reference::storage::producer_append::{AppendOrigin, TransactionProtocol};
@@ -14,7 +14,7 @@ use fencepost_reference::storage::rules::{CheckpointClamp, Rules};
 
 use super::support::{Driven, Producer, config, record};
 
-const RULES: [LogRules; 2] = [LogRules::kafka_4_4(), LogRules::repaired()];
+const RULES: [Rules; 2] = [Rules::kafka_4_4(), Rules::repaired()];
 
 #[test]
 fn n1_an_unmapped_tombstone_gets_its_horizon_while_the_old_value_is_readable() {
@@ -34,7 +34,7 @@ fn n1_an_unmapped_tombstone_gets_its_horizon_while_the_old_value_is_readable() {
     }
 }
 
-fn n2(rules: LogRules, protocol: TransactionProtocol, config: LogConfig) -> Vec<String> {
+fn n2(rules: Rules, protocol: TransactionProtocol, config: LogConfig) -> Vec<String> {
     let mut driven = Driven::new(rules, 1);
     driven.partition.set_config(config);
     let mut p = Producer::new(7, protocol);
@@ -60,8 +60,8 @@ fn n2(rules: LogRules, protocol: TransactionProtocol, config: LogConfig) -> Vec<
 #[test]
 fn n2_a_stale_abort_entry_permanently_restores_a_deleted_key() {
     for protocol in [TransactionProtocol::One, TransactionProtocol::Two] {
-        assert_eq!(n2(LogRules::kafka_4_4(), protocol, config()), ["0:k=v"], "{protocol:?}");
-        let repaired = n2(LogRules::repaired(), protocol, config());
+        assert_eq!(n2(Rules::kafka_4_4(), protocol, config()), ["0:k=v"], "{protocol:?}");
+        let repaired = n2(Rules::repaired(), protocol, config());
         assert!(!repaired.contains(&"0:k=v".to_owned()), "{protocol:?}: {repaired:?}");
     }
 }
@@ -69,7 +69,7 @@ fn n2_a_stale_abort_entry_permanently_restores_a_deleted_key() {
 #[test]
 fn n2_needs_an_index_entry_between_the_marker_and_the_first_dirty_offset() {
     let sparse = LogConfig { index_interval_bytes: 4096, ..config() };
-    let left = n2(LogRules::kafka_4_4(), TransactionProtocol::One, sparse);
+    let left = n2(Rules::kafka_4_4(), TransactionProtocol::One, sparse);
     assert!(!left.contains(&"0:k=v".to_owned()), "{left:?}");
 }
 
@@ -84,7 +84,7 @@ enum Ending {
 /// Producer `p` aborts a transaction. Under protocol 1, its emptied data batch stays as the producer's last, and so
 /// does the transaction index entry. A later round swaps segments but does not write its checkpoint, so the first dirty
 /// offset ends up inside a segment that has this entry.
-fn n2_without_a_full_map(rules: LogRules, protocol: TransactionProtocol, ending: Ending) -> Vec<String> {
+fn n2_without_a_full_map(rules: Rules, protocol: TransactionProtocol, ending: Ending) -> Vec<String> {
     let mut driven = Driven::new(rules, 1000);
     driven.partition.set_config(LogConfig { segment_bytes: 1000, ..config() });
     let mut p = Producer::new(7, protocol);
@@ -130,11 +130,11 @@ fn n2_without_a_full_map(rules: LogRules, protocol: TransactionProtocol, ending:
 #[test]
 fn n2_needs_no_full_map_where_a_round_loses_its_checkpoint_under_protocol_1() {
     for ending in [Ending::CrashBeforeTheCheckpoint, Ending::AbortInTheSecondGroup] {
-        let kafka = n2_without_a_full_map(LogRules::kafka_4_4(), TransactionProtocol::One, ending);
+        let kafka = n2_without_a_full_map(Rules::kafka_4_4(), TransactionProtocol::One, ending);
         assert_eq!(kafka, ["2:k=v"], "the deleted key is back for good: {ending:?}");
-        let repaired = n2_without_a_full_map(LogRules::repaired(), TransactionProtocol::One, ending);
+        let repaired = n2_without_a_full_map(Rules::repaired(), TransactionProtocol::One, ending);
         assert_eq!(repaired, [""; 0], "{ending:?}");
-        let next_epoch = n2_without_a_full_map(LogRules::kafka_4_4(), TransactionProtocol::Two, ending);
+        let next_epoch = n2_without_a_full_map(Rules::kafka_4_4(), TransactionProtocol::Two, ending);
         assert_eq!(next_epoch, [""; 0], "protocol 2 keeps the marker instead of the data, and no entry: {ending:?}");
     }
 }
@@ -143,7 +143,7 @@ fn n2_needs_no_full_map_where_a_round_loses_its_checkpoint_under_protocol_1() {
 /// segment is replaced.
 #[test]
 fn n3_a_slow_round_shortens_the_time_that_a_consumer_has_to_see_a_tombstone() {
-    let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
+    let mut driven = Driven::new(Rules::kafka_4_4(), 10);
     driven.put("k", Some("v"));
     driven.put("k", None);
     driven.put("y", Some("1"));
@@ -221,9 +221,9 @@ fn n6_a_client_sends_a_tombstone_that_has_expired_already() {
 fn n8_records_appended_below_the_checkpoint_after_a_truncation_are_never_mapped() {
     // Enable only the fix that lowers the cleaner checkpoint on truncation. The fix for slow rounds would set the
     // tombstone's delete horizon one round later.
-    let kafka = LogRules::kafka_4_4();
-    let clamped = Rules { checkpoint_clamp: CheckpointClamp::Always, ..kafka.cleaner };
-    for (rules, back) in [(kafka, true), (LogRules { cleaner: clamped, ..kafka }, false)] {
+    let kafka = Rules::kafka_4_4();
+    let clamped = Rules { checkpoint_clamp: CheckpointClamp::Always, ..kafka };
+    for (rules, back) in [(kafka, true), (clamped, false)] {
         let mut driven = Driven::new(rules, 10);
         driven.put("k", Some("v"));
         driven.put("a", Some("1"));
@@ -248,7 +248,7 @@ fn n8_records_appended_below_the_checkpoint_after_a_truncation_are_never_mapped(
 
 #[test]
 fn n8_does_not_arise_while_the_policy_is_compact() {
-    let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
+    let mut driven = Driven::new(Rules::kafka_4_4(), 10);
     for key in ["k", "a", "b"] {
         driven.put(key, Some("v"));
     }

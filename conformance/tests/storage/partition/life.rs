@@ -15,13 +15,14 @@ use fencepost_reference::storage::cleaner::{CleaningHook, NoHook};
 use fencepost_reference::storage::control::Marker;
 use fencepost_reference::storage::fs::remove_if_exists;
 use fencepost_reference::storage::log::Log;
+use fencepost_reference::storage::log_config::LogConfig;
 use fencepost_reference::storage::log_error::LogError;
-use fencepost_reference::storage::log_rules::{LogConfig, LogRules};
 use fencepost_reference::storage::memory_fs::{Loss, MemoryFs};
 use fencepost_reference::storage::names::{Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use fencepost_reference::storage::partition::{Partition, PartitionSetup, Round, RoundEnd};
 use fencepost_reference::storage::producer_append::TransactionProtocol;
 use fencepost_reference::storage::round::{Progress, RoundError};
+use fencepost_reference::storage::rules::Rules;
 
 use super::files::Files;
 use super::oracle::{Event, Oracle};
@@ -113,7 +114,7 @@ impl Op {
 /// The rules, transaction protocol and offset map size for one sequence of operations.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Mode {
-    pub(crate) rules: LogRules,
+    pub(crate) rules: Rules,
     pub(crate) protocol: TransactionProtocol,
     pub(crate) ample_map: bool,
 }

@@ -1,7 +1,6 @@
 //! Follows tombstones and markers from round to round until they are removed
 //! (docs/protocols/compaction.md 2.6, 3.2, 3.4).
 
-use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::names::Millis;
 use fencepost_reference::storage::producer_append::TransactionProtocol::{One, Two};
 use fencepost_reference::storage::rules::Rules;
@@ -10,7 +9,7 @@ use super::support::{Driven, Producer};
 
 #[test]
 fn a_tombstone_is_stamped_by_its_first_round_and_removed_at_its_horizon() {
-    let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
+    let mut driven = Driven::new(Rules::kafka_4_4(), 10);
     driven.put("k", Some("v"));
     driven.put("k", None);
     driven.put("y", Some("1"));
@@ -28,7 +27,7 @@ fn a_tombstone_is_stamped_by_its_first_round_and_removed_at_its_horizon() {
 
 #[test]
 fn a_tombstone_survives_the_round_that_stamps_it_even_with_zero_retention() {
-    let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
+    let mut driven = Driven::new(Rules::kafka_4_4(), 10);
     let mut config = super::support::config();
     config.delete_retention_ms = Some(Millis(0));
     driven.partition.set_config(config);
@@ -41,7 +40,7 @@ fn a_tombstone_survives_the_round_that_stamps_it_even_with_zero_retention() {
 #[test]
 fn the_topic_retention_overrides_the_broker_retention() {
     for (topic, horizon) in [(Some(Millis(7)), 5007), (None, 5030)] {
-        let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
+        let mut driven = Driven::new(Rules::kafka_4_4(), 10);
         let mut config = super::support::config();
         config.delete_retention_ms = topic;
         config.broker_delete_retention_ms = Millis(30);
@@ -57,7 +56,7 @@ fn the_topic_retention_overrides_the_broker_retention() {
 #[test]
 fn a_marker_outlives_the_data_of_its_transaction() {
     for commit in [true, false] {
-        let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
+        let mut driven = Driven::new(Rules::kafka_4_4(), 10);
         let mut p = Producer::new(7, One);
         driven.put_as(&mut p, "k", Some("1")).expect("appended");
         driven.end(&mut p, commit);
@@ -90,7 +89,7 @@ fn a_marker_outlives_the_data_of_its_transaction() {
 #[test]
 fn a_producer_keeps_its_last_data_batch_under_protocol_1_and_its_marker_under_protocol_2() {
     for (protocol, left) in [(One, "0-0 empty"), (Two, "1-1 empty marker")] {
-        let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
+        let mut driven = Driven::new(Rules::kafka_4_4(), 10);
         let mut p = Producer::new(7, protocol);
         driven.put_as(&mut p, "k", Some("1")).expect("appended");
         driven.end(&mut p, true);
@@ -117,7 +116,7 @@ fn a_producer_keeps_its_last_data_batch_under_protocol_1_and_its_marker_under_pr
 #[test]
 fn aborted_data_is_removed_at_once_without_affecting_a_later_transaction() {
     for protocol in [One, Two] {
-        let mut driven = Driven::new(LogRules::kafka_4_4(), 10);
+        let mut driven = Driven::new(Rules::kafka_4_4(), 10);
         let mut p = Producer::new(7, protocol);
         driven.put_as(&mut p, "a", Some("aborted")).expect("appended");
         driven.end(&mut p, false);
@@ -133,7 +132,7 @@ fn aborted_data_is_removed_at_once_without_affecting_a_later_transaction() {
 /// (docs/protocols/compaction.md 4.2).
 #[test]
 fn kafka_8522_expiry_by_modification_time_keeps_a_tombstone_in_a_small_log_forever() {
-    for (rules, stays) in [(before_kip_534(), true), (LogRules::kafka_4_4(), false)] {
+    for (rules, stays) in [(before_kip_534(), true), (Rules::kafka_4_4(), false)] {
         let mut driven = Driven::new(rules, 10);
         driven.put("k", None);
         driven.put("y", Some("1"));
@@ -151,7 +150,7 @@ fn kafka_8522_expiry_by_modification_time_keeps_a_tombstone_in_a_small_log_forev
 /// (docs/protocols/compaction.md 4.3). In this test, 100 ms stand for one hour.
 #[test]
 fn kafka_4545_expiry_by_modification_time_removes_a_tombstone_before_a_consumer_sees_it() {
-    for (rules, told) in [(before_kip_534(), false), (LogRules::kafka_4_4(), true)] {
+    for (rules, told) in [(before_kip_534(), false), (Rules::kafka_4_4(), true)] {
         let mut driven = Driven::new(rules, 10);
         let hour = |hour: i64| 5000 + 100 * hour;
         let mut config = super::support::config();
@@ -179,6 +178,6 @@ fn kafka_4545_expiry_by_modification_time_removes_a_tombstone_before_a_consumer_
     }
 }
 
-fn before_kip_534() -> LogRules {
-    LogRules { cleaner: Rules::kafka_3_0(), ..LogRules::kafka_4_4() }
+fn before_kip_534() -> Rules {
+    Rules::kafka_3_0()
 }

@@ -6,7 +6,6 @@
 //! protocol 1, every round writes its checkpoint, because a lost one also causes the second. The fixed variant has no
 //! such restrictions.
 
-use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::memory_fs::Loss;
 use fencepost_reference::storage::mutation::Mutation;
 use fencepost_reference::storage::producer_append::TransactionProtocol;
@@ -67,7 +66,7 @@ proptest! {
     #[test]
     #[ignore = "runs in the regression run"]
     fn kafkas_rules_hold_with_an_ample_map_under_protocol_2(ops in prop::collection::vec(op(), 1..60)) {
-        let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
+        let mode = Mode { rules: Rules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
         holds_for_kafka(&live(mode, &ops))?;
     }
 
@@ -79,13 +78,13 @@ proptest! {
         ops in prop::collection::vec(op().prop_filter("ends early", |op| !op.may_end_a_round_early()), 1..60),
         protocol in protocol(),
     ) {
-        let mode = Mode { rules: LogRules::kafka_4_4(), protocol, ample_map: true };
+        let mode = Mode { rules: Rules::kafka_4_4(), protocol, ample_map: true };
         holds_for_kafka(&live(mode, &ops))?;
     }
 
     #[test]
     fn the_fixed_variant_holds_with_a_small_map(ops in prop::collection::vec(op(), 1..60), protocol in protocol()) {
-        let mode = Mode { rules: LogRules::repaired(), protocol, ample_map: false };
+        let mode = Mode { rules: Rules::repaired(), protocol, ample_map: false };
         prop_assert_eq!(live(mode, &ops), Ok(()));
     }
 }
@@ -96,19 +95,19 @@ proptest! {
     #[test]
     #[ignore = "runs in the regression run"]
     fn the_fixed_variant_holds_on_real_files(ops in prop::collection::vec(op(), 1..60), protocol in protocol()) {
-        let mode = Mode { rules: LogRules::repaired(), protocol, ample_map: false };
+        let mode = Mode { rules: Rules::repaired(), protocol, ample_map: false };
         prop_assert_eq!(live_on(mode, Files::of_this_machine(), &ops), Ok(()));
     }
 
     #[test]
     fn kafkas_rules_hold_on_real_files(ops in prop::collection::vec(op(), 1..60)) {
-        let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
+        let mode = Mode { rules: Rules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
         holds_for_kafka(&live_on(mode, Files::of_this_machine(), &ops))?;
     }
 }
 
 /// Runs up to `cases` random sequences of operations, and returns the first property violation.
-fn first_breach(rules: LogRules, ample_map: bool, cases: u32) -> Option<String> {
+fn first_breach(rules: Rules, ample_map: bool, cases: u32) -> Option<String> {
     let config = ProptestConfig { cases, max_shrink_iters: 0, failure_persistence: None, ..ProptestConfig::default() };
     let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     let breach = std::cell::RefCell::new(None);
@@ -125,17 +124,17 @@ fn first_breach(rules: LogRules, ample_map: bool, cases: u32) -> Option<String> 
 /// The random tests are useful only if they can find the known bugs.
 #[test]
 fn random_operations_with_a_small_map_find_n1_and_n2() {
-    let n1 = first_breach(LogRules::kafka_4_4(), false, 2000).expect("N1 is found");
+    let n1 = first_breach(Rules::kafka_4_4(), false, 2000).expect("N1 is found");
     assert!(n1.contains("S6"), "{n1}");
-    let mut without_n1 = LogRules::kafka_4_4();
-    without_n1.cleaner.stamping = Stamping::OnlyIfMapped;
+    let mut without_n1 = Rules::kafka_4_4();
+    without_n1.stamping = Stamping::OnlyIfMapped;
     let n2 = first_breach(without_n1, false, 20_000).expect("N2 is found");
     assert!(n2.contains("S13") || n2.contains("S1, S2"), "{n2}");
 }
 
 /// True if any of 400 random sequences of operations violates `property`. A sequence continues after violating another
 /// property.
-fn breaks(rules: LogRules, ample_map: bool, property: &str) -> bool {
+fn breaks(rules: Rules, ample_map: bool, property: &str) -> bool {
     let mut runner =
         TestRunner::new_with_rng(ProptestConfig::default(), TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     let lives = (prop::collection::vec(op(), 1..80), protocol());
@@ -150,24 +149,20 @@ fn breaks(rules: LogRules, ample_map: bool, property: &str) -> bool {
 #[test]
 #[ignore = "runs in the regression run"]
 fn some_mutant_or_known_bug_violates_each_of_these_properties() {
-    let slip = |mutation| LogRules { cleaner: Rules::repaired().with(mutation), ..LogRules::repaired() };
-    let files = LogRules { cleaner: Rules::kafka_3_0(), ..LogRules::kafka_4_4() };
+    let slip = |mutation| Rules::repaired().with(mutation);
+    let files = Rules::kafka_3_0();
     for (rules, ample_map, property) in [
         (slip(Mutation::CleansAboveHighWatermark), false, "S12:"),
-        (LogRules::kafka_4_4(), false, "S14:"),
+        (Rules::kafka_4_4(), false, "S14:"),
         (slip(Mutation::LastDataOfProducerDropped), false, "S16:"),
         // Plant this mutant in Kafka's rules. The fixed variant sets delete horizons only in the clean part of the log,
         // which is empty after a lost checkpoint, so it would hide the mutant.
-        (
-            LogRules { cleaner: Rules::kafka_4_4().with(Mutation::HorizonRenewed), ..LogRules::kafka_4_4() },
-            true,
-            "S18:",
-        ),
+        (Rules::kafka_4_4().with(Mutation::HorizonRenewed), true, "S18:"),
         (files, true, "L1, L2, L4:"),
         (slip(Mutation::AbortedRecordsKept), false, "L3:"),
         (slip(Mutation::GapHoldsFirstDirtyBack), false, "L5:"),
     ] {
-        assert!(breaks(rules, ample_map, property), "{property} {:?}", rules.cleaner.mutation);
+        assert!(breaks(rules, ample_map, property), "{property} {rules:?}");
     }
 }
 
@@ -188,7 +183,7 @@ fn a_lagging_consumer_misses_a_deletion_only_under_kafkas_rules() {
         Op::ConsumerReads { bytes: 1000 },
     ];
     let protocol = TransactionProtocol::Two;
-    for (rules, missed) in [(LogRules::kafka_4_4(), true), (LogRules::repaired(), false)] {
+    for (rules, missed) in [(Rules::kafka_4_4(), true), (Rules::repaired(), false)] {
         let mut lived = Life::new(Mode { rules, protocol, ample_map: false });
         let told: Vec<_> = life.iter().filter_map(|op| lived.run(op).err()).collect();
         assert_eq!(told.iter().any(|told| told.contains("S3:")), missed, "{told:?}");
@@ -216,8 +211,8 @@ fn recovery_from_an_old_recovery_point_reopens_a_cleaned_transaction_only_in_kaf
         Op::RollAndClean { map: 1 },
     ];
     let under = |rules| live(Mode { rules, protocol: TransactionProtocol::Two, ample_map: true }, &life);
-    assert_eq!(under(LogRules::kafka_4_4()), Err(format!("at the end: {REOPENED}")));
-    assert_eq!(under(LogRules::repaired()), Ok(()));
+    assert_eq!(under(Rules::kafka_4_4()), Err(format!("at the end: {REOPENED}")));
+    assert_eq!(under(Rules::repaired()), Ok(()));
 }
 
 #[test]
@@ -231,7 +226,7 @@ fn an_idle_round_may_remove_the_emptied_marker_of_a_forgotten_epoch() {
         Op::Stop { loss: Loss::Nothing },
         Op::CleanTwice { map: 1 },
     ];
-    let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
+    let mode = Mode { rules: Rules::kafka_4_4(), protocol: TransactionProtocol::Two, ample_map: true };
     assert_eq!(live(mode, &life), Ok(()));
 }
 
@@ -245,8 +240,8 @@ fn the_log_end_offset_is_lost_if_the_last_batch_leaves_no_header() {
         // Nothing is dirty, so only a lost checkpoint triggers another round.
         Op::CleanTwice { map: 1 },
     ];
-    let slip = LogRules { cleaner: Rules::kafka_4_4().with(Mutation::LastBatchNotKept), ..LogRules::kafka_4_4() };
-    for (rules, lost) in [(slip, true), (LogRules::kafka_4_4(), false)] {
+    let slip = Rules::kafka_4_4().with(Mutation::LastBatchNotKept);
+    for (rules, lost) in [(slip, true), (Rules::kafka_4_4(), false)] {
         let mut lived = Life::new(Mode { rules, protocol: TransactionProtocol::Two, ample_map: true });
         let told: Vec<_> = life.iter().filter_map(|op| lived.run(op).err()).collect();
         assert_eq!(told.iter().any(|told| told.contains("S17:")), lost, "{told:?}");

@@ -4,18 +4,19 @@
 use fencepost_reference::storage::cleaner_manager::first_dirty;
 use fencepost_reference::storage::fs::FileSystem;
 use fencepost_reference::storage::log::Log;
+use fencepost_reference::storage::log_config::LogConfig;
 use fencepost_reference::storage::log_error::LogError;
 use fencepost_reference::storage::log_read::Isolation::Committed;
-use fencepost_reference::storage::log_rules::{LogConfig, LogRules};
 use fencepost_reference::storage::names::{Millis, Offset};
 use fencepost_reference::storage::partition::RoundEnd;
 use fencepost_reference::storage::producer_append::TransactionProtocol::One;
 use fencepost_reference::storage::round::{Progress, RoundError};
+use fencepost_reference::storage::rules::Rules;
 
 use super::support::{Driven, Producer, config};
 
 fn driven() -> Driven {
-    Driven::new(LogRules::kafka_4_4(), 100)
+    Driven::new(Rules::kafka_4_4(), 100)
 }
 
 #[test]
@@ -236,7 +237,8 @@ fn the_cleaner_selects_the_dirtiest_log_that_is_not_in_progress_or_paused() {
         let open = OpenLog {
             partition: TopicPartition::new("t", partition),
             config: config(),
-            rules: LogRules::kafka_4_4(),
+            rules: Rules::kafka_4_4(),
+            tiering: None,
             log_start: Offset(0),
             recovery_point: Offset(0),
             clean_shutdown: false,

@@ -2,17 +2,16 @@
 //! (docs/protocols/compaction.md 5.1).
 
 use fencepost_reference::storage::fs::{FileSystem, read_all};
-use fencepost_reference::storage::log_rules::{LogConfig, LogRules};
+use fencepost_reference::storage::log_config::LogConfig;
 use fencepost_reference::storage::mutation::Mutation;
 use fencepost_reference::storage::names::{Millis, Offset};
+use fencepost_reference::storage::rules::Rules;
 use fencepost_reference::storage::segment_files::FileKind;
 
 use super::support::{Driven, config};
 
 fn with(mutation: Option<Mutation>) -> Driven {
-    let mut rules = LogRules::kafka_4_4();
-    rules.cleaner.mutation = mutation;
-    Driven::new(rules, 100)
+    Driven::new(mutation.into_iter().fold(Rules::kafka_4_4(), Rules::with), 100)
 }
 
 fn write_checkpoint(driven: &Driven, offset: i64) {

@@ -1,6 +1,5 @@
 //! Crashes a round at each of its file operations, and checks that the log keeps working.
 
-use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::memory_fs::Loss;
 use fencepost_reference::storage::mutation::Mutation;
 use fencepost_reference::storage::producer_append::TransactionProtocol;
@@ -41,8 +40,8 @@ fn the_log_keeps_working_after_a_crash_at_any_operation_of_a_round() {
     ];
     let losses =
         [Loss::Nothing, Loss::Everything, Loss::Some { seed: 1 }, Loss::Some { seed: 2 }, Loss::Some { seed: 3 }];
-    for rules in [LogRules::repaired(), LogRules::kafka_4_4()] {
-        let repaired = rules == LogRules::repaired();
+    for rules in [Rules::repaired(), Rules::kafka_4_4()] {
+        let repaired = rules == Rules::repaired();
         let protocols = if repaired {
             vec![TransactionProtocol::One, TransactionProtocol::Two]
         } else {
@@ -84,7 +83,7 @@ fn a_crash_that_loses_any_renames_never_exposes_aborted_records() {
         // Checkpoint the recovery point, so that recovery trusts the segment's indexes instead of rebuilding them.
         Op::Checkpoint,
     ];
-    let mode = Mode { rules: LogRules::kafka_4_4(), protocol: TransactionProtocol::One, ample_map: true };
+    let mode = Mode { rules: Rules::kafka_4_4(), protocol: TransactionProtocol::One, ample_map: true };
     let prepared = || {
         let mut life = Life::new(mode);
         for op in &before {
@@ -131,7 +130,7 @@ fn the_old_segments_that_survive_a_crash_are_a_suffix_of_their_group() {
         Op::End { producer: 0, commit: true },
         Op::Checkpoint,
     ];
-    let broken = |rules: LogRules| {
+    let broken = |rules: Rules| {
         let stopped = |stop| {
             let mode = Mode { rules, protocol: TransactionProtocol::Two, ample_map: true };
             let mut life = Life::new(mode);
@@ -143,9 +142,9 @@ fn the_old_segments_that_survive_a_crash_are_a_suffix_of_their_group() {
         };
         (0..60).filter_map(stopped).collect::<Vec<_>>()
     };
-    let rules = LogRules::kafka_4_4();
+    let rules = Rules::kafka_4_4();
     assert_eq!(broken(rules), [""; 0]);
     let slip = Rules::kafka_4_4().with(Mutation::OldFilesDeletedLastFirst);
-    let told = broken(LogRules { cleaner: slip, ..rules });
+    let told = broken(slip);
     assert!(told.iter().any(|told| told.starts_with("S15")), "{told:?}");
 }

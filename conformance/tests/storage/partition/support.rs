@@ -7,15 +7,16 @@ use std::sync::Arc;
 use fencepost_reference::storage::batch_builder::BatchHeader;
 use fencepost_reference::storage::checkpoint::TopicPartition;
 use fencepost_reference::storage::control::Marker;
+use fencepost_reference::storage::log_config::LogConfig;
 use fencepost_reference::storage::log_error::LogError;
 use fencepost_reference::storage::log_read::Isolation;
-use fencepost_reference::storage::log_rules::{LogConfig, LogRules};
 use fencepost_reference::storage::memory_fs::MemoryFs;
 use fencepost_reference::storage::names::{Millis, Offset, ProducerEpoch, ProducerId, Sequence};
 use fencepost_reference::storage::partition::{Partition, PartitionSetup, Round};
 use fencepost_reference::storage::producer_append::TransactionProtocol;
 use fencepost_reference::storage::record::Record;
 use fencepost_reference::storage::round::RoundOutcome;
+use fencepost_reference::storage::rules::Rules;
 
 pub(crate) const LOG_DIR: &str = "/logs";
 pub(crate) const NOW: Millis = Millis(5000);
@@ -31,7 +32,7 @@ pub(crate) fn config() -> LogConfig {
     }
 }
 
-pub(crate) fn setup(rules: LogRules, map_entries: usize) -> PartitionSetup {
+pub(crate) fn setup(rules: Rules, map_entries: usize) -> PartitionSetup {
     PartitionSetup { config: config(), rules, map_entries, ..PartitionSetup::new(TopicPartition::new("t", 0)) }
 }
 
@@ -61,7 +62,7 @@ pub(crate) fn record(key: &str, value: Option<&str>, now: Millis) -> Record {
 }
 
 impl Driven {
-    pub(crate) fn new(rules: LogRules, map_entries: usize) -> Self {
+    pub(crate) fn new(rules: Rules, map_entries: usize) -> Self {
         Self::with(setup(rules, map_entries))
     }
 

@@ -3,8 +3,8 @@
 //! to 12, and the marker is at 23.
 
 use fencepost_reference::storage::log_read::Isolation;
-use fencepost_reference::storage::log_rules::LogRules;
 use fencepost_reference::storage::names::Offset;
+use fencepost_reference::storage::rules::Rules;
 
 use super::support::Driven;
 use crate::vectors::hex;
@@ -15,7 +15,7 @@ fn bytes(hex: &str) -> Vec<u8> {
 
 /// Appends the hex-encoded batch, runs a round at time 5000, and returns the first remaining batch in hex.
 fn after_a_round(input: &str) -> String {
-    let mut driven = Driven::new(LogRules::kafka_4_4(), 100);
+    let mut driven = Driven::new(Rules::kafka_4_4(), 100);
     driven.partition.append_as_follower(&bytes(input)).expect("appended");
     driven.partition.roll().expect("rolled");
     driven.put("later", Some("1"));
@@ -47,7 +47,7 @@ fn a_v1_tombstone_is_converted_and_stamped_in_the_same_round() {
 
 #[test]
 fn a_v1_log_can_be_recovered_and_read() {
-    let mut driven = Driven::new(LogRules::kafka_4_4(), 100);
+    let mut driven = Driven::new(Rules::kafka_4_4(), 100);
     driven.partition.append_as_follower(&bytes(MAGIC_1)).expect("appended");
     driven.settle();
     let driven = driven.crash();

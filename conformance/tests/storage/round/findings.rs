@@ -184,7 +184,7 @@ fn kafka_4545_expiry_by_modification_time_can_remove_a_tombstone_right_after_its
 
 #[test]
 fn with_horizons_only_for_tombstones_markers_still_expire_by_modification_time() {
-    let rules = Rules { removal: Removal::DeleteHorizonOfTombstones, ..Rules::kafka_4_4() };
+    let rules = Rules { markers: Removal::SegmentMtime, ..Rules::kafka_4_4() };
     let mut log = Log::new(rules);
     log.end((7, 0), true);
     log.expire(7);

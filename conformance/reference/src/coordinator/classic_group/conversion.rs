@@ -6,19 +6,18 @@ use super::{Group, Member, Phase};
 use crate::coordinator::draft::{Draft, TimerAction};
 use crate::coordinator::group::ConsumerGroup;
 use crate::coordinator::{
-    AddedRules, ClassicGroup, ClassicGroupMember, Coordinator, Epoch, GroupId, MemberId, TopicName, TopicPartition,
+    ClassicGroup, ClassicGroupMember, Coordinator, Epoch, GroupId, MemberId, Rules, TopicName, TopicPartition,
 };
 
 impl ConsumerGroup {
     /// A static member that only replaces another one leaves the assignment valid. `generation` is the group epoch from
     /// before the request.
-    pub(crate) fn rebalances_after_downgrade(&self, added: AddedRules, generation: Epoch) -> bool {
-        let assigned_at = if added.downgrade_checks_target { self.assignment_epoch() } else { generation };
+    pub(crate) fn rebalances_after_downgrade(&self, rules: &Rules, generation: Epoch) -> bool {
+        let assigned_at = if rules.downgrade_checks_target { self.assignment_epoch() } else { generation };
         assigned_at < self.group_epoch()
     }
 }
 
-#[doc(hidden)]
 impl Coordinator {
     #[must_use]
     pub fn consumer_group_epoch(&self, group_id: &GroupId) -> Option<Epoch> {
@@ -87,7 +86,7 @@ impl Coordinator {
             draft.timers.push(TimerAction::CancelAll { member_id: member_id.clone() });
         }
         group.protocol_name = group.select_protocol();
-        if old.rebalances_after_downgrade(self.added, generation) {
+        if old.rebalances_after_downgrade(&self.rules, generation) {
             group.rebalance();
         }
         draft.remove_group().expect("the group has no member left");

@@ -31,7 +31,6 @@ pub enum Timer {
 }
 
 #[derive(Debug, Clone, Default)]
-#[non_exhaustive]
 pub struct Member {
     pub instance_id: Option<InstanceId>,
     pub protocols: Vec<ClassicProtocol>,

@@ -11,7 +11,7 @@
 //! Subscriptions and assignments are opaque bytes. Offsets are committed and fetched with [`Coordinator::handle`].
 //! The membership is not written to the log, so a failover keeps only the offsets.
 
-#![allow(missing_docs, clippy::exhaustive_enums, clippy::exhaustive_structs, reason = "not part of the public API")]
+#![expect(missing_docs, reason = "the requests and their fields have Kafka's names")]
 
 mod checks;
 mod conversion;
@@ -43,7 +43,6 @@ impl Groups {
     }
 }
 
-#[doc(hidden)]
 impl Coordinator {
     /// Sets `group.initial.rebalance.delay.ms` for the groups that are created later. Default: 0.
     pub fn set_initial_rebalance_delay(&mut self, delay_ms: i64) {

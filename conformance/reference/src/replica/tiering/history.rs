@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::metadata::{Record, Segment, SegmentId};
 use super::{Context, Log, LogError, SegmentState, TierFixes};
+use crate::storage::log_tier::{TierSetup, TopicTiering};
 
 /// A bug, under the name of its mutant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
@@ -42,12 +43,10 @@ impl TierFixes {
         self.bugs.has(bug)
     }
 
-    /// Tells a log which of the bugs are its own.
-    pub(super) fn configure(self, log: &mut Log) {
-        if let Some(tier) = &mut log.tier {
-            tier.leaves_local_start = self.has(TierBug::LocalStartLeftBehind);
-            tier.omits_log_start = self.has(TierBug::StartNotCheckpointed);
-        }
+    /// The settings of a log of this topic, with the bugs that are the log's own.
+    pub(in crate::replica) fn setup(self, topic: TopicTiering) -> TierSetup {
+        let leaves_local_start = self.has(TierBug::LocalStartLeftBehind);
+        TierSetup { topic, leaves_local_start, omits_log_start: self.has(TierBug::StartNotCheckpointed) }
     }
 
     /// Gives a log that was just loaded the start offset that it has with the bugs.

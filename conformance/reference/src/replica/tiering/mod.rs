@@ -14,8 +14,6 @@
 //!
 //! A task runs only when a [`TierTask`] says so. It waits where Kafka's would wait for the store or the metadata topic.
 
-#![expect(clippy::exhaustive_enums, clippy::exhaustive_structs, reason = "hidden, and the adapter sets every rule")]
-
 mod bootstrap;
 mod copy;
 mod expiration;
@@ -43,7 +41,7 @@ use crate::storage::log_error::LogError;
 use crate::storage::log_tier::TopicTiering;
 
 /// The fixes for tiered storage. Kafka has none of them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a rule of its own")]
 pub struct TierFixes {
     /// The bugs that Kafka has fixed, and that this tier has again.
@@ -244,9 +242,6 @@ impl RemoteTier {
     /// Gives the broker the tasks of its role (`RemoteLogManager#onLeadershipChange`). Call it for each broker after each step.
     pub fn settle(&mut self, broker: &mut Broker) -> Result<(), LogError> {
         let (id, remote) = (broker.setup().broker, &mut self.remote);
-        if let Ok(process) = broker.process() {
-            self.fixes.configure(&mut process.log);
-        }
         match broker.process() {
             Err(_) => drop(self.stop(id)),
             // A reassignment may have removed the replica.
@@ -311,7 +306,7 @@ impl RemoteTier {
         store_fails: bool,
     ) -> Result<Option<ErrorCode>, BrokerError> {
         let (id, topic) = (broker.setup().broker, TopicTiering { enabled, copy_disabled });
-        broker.set_tiering(enabled, copy_disabled);
+        broker.alter_tiering(topic);
         let Ok(process) = broker.process() else { return Ok(None) };
         let leads = process.leading().is_some();
         let tier = process.log.tier.as_mut().expect("the broker has a remote log manager");
@@ -320,7 +315,7 @@ impl RemoteTier {
             tier.highest_remote = Offset(-1);
         }
         // Without tiering, the checkpoint omits a log start offset that the first segment implies.
-        if enabled && process.gap_fixes.checkpoints_log_start {
+        if enabled && process.setup.rules.gaps.checkpoints_log_start {
             process.setup.checkpoint_log_start(&process.log)?;
         }
         if let Some(manager) = self.managers.get_mut(&id)

@@ -7,27 +7,17 @@ use fencepost_fixtures::variants::{
     UnknownDivergence,
 };
 use fencepost_reference::client::rules as reference;
-use fencepost_reference::client::slip::Slip;
 
-use crate::protocols::adapter::{Designs, Unavailable, mutant};
+use crate::protocols::adapter::{Designs, Unavailable, checked_bugs};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "strict";
 
-static DESIGNS: Designs<ConsumerRules> = Designs::new(Protocol::Consumer);
-
-pub(super) fn has_classic_seek(variant: Option<&str>) -> Result<bool, Unavailable> {
-    Ok(DESIGNS.rules(variant.unwrap_or(DEFAULT))?.classic_seek)
-}
-
 /// The rules of `variant`, with the mutant `slip`.
 pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
+    static DESIGNS: Designs<ConsumerRules> = Designs::new(Protocol::Consumer);
     let rules = DESIGNS.rules(variant.unwrap_or(DEFAULT))?;
-    Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_client(&rules) })
-}
-
-fn of_client(rules: &ConsumerRules) -> reference::Rules {
-    reference::Rules {
+    Ok(reference::Rules {
         detection: match rules.detection {
             Detection::None => reference::Detection::None,
             Detection::Validation => reference::Detection::Validation,
@@ -73,8 +63,9 @@ fn of_client(rules: &ConsumerRules) -> reference::Rules {
             UndefinedAnswer::Truncated => reference::UndefinedAnswer::Truncated,
             UndefinedAnswer::CannotTell => reference::UndefinedAnswer::CannotTell,
         },
-        slip: None,
-    }
+        classic_seek: rules.classic_seek,
+        bugs: checked_bugs(variant, slip)?,
+    })
 }
 
 pub(crate) const fn policy(policy: ResetPolicy) -> reference::ResetPolicy {

@@ -2,21 +2,22 @@
 
 use fencepost_fixtures::Protocol;
 use fencepost_fixtures::variants::reference::CoordinatorRules;
-use fencepost_fixtures::variants::{CommitCheck, FencingRules, Release, UnrevokedExit};
-use fencepost_fixtures::variants::{CurrentEpoch, RevocationSent, StaticLeave, StaticRejoin};
-use fencepost_reference::coordinator::{
-    self as reference, AddedRules, EmptyGroup, EpochZero, FullGroup, InstanceMapping, Mutation, PreferredAssignor,
-    Rules,
+use fencepost_fixtures::variants::{
+    CommitCheck, CurrentEpoch, FencingRules, Release, RevocationSent, StaticLeave, StaticRejoin, UnrevokedExit,
 };
+use fencepost_reference::coordinator::{
+    self as reference, EmptyGroup, EpochZero, FullGroup, InstanceMapping, PreferredAssignor, Rules,
+};
+use serde::Deserialize;
 
-use crate::protocols::adapter::{Designs, Unavailable, bugs, mutant};
+use crate::protocols::adapter::{Designs, Unavailable, checked_bugs};
 
 const DEFAULT: &str = "kafka-4.4";
 
-#[derive(Clone, Copy, serde::Deserialize)]
+#[derive(Clone, Copy, Deserialize)]
 struct Table {
     #[serde(flatten)]
-    rules: FencingRules,
+    shared: FencingRules,
     #[serde(flatten)]
     own: CoordinatorRules,
 }
@@ -28,40 +29,37 @@ fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(crate) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<Rules, Unavailable> {
-    Ok(Rules { mutation: mutant(Mutation::ALL, slip)?, ..rules_of(find(variant)?) })
+    let rules = rules_of(find(variant)?);
+    Ok(Rules { bugs: checked_bugs(variant, slip)?, ..rules })
 }
 
-/// The rules after a fail-over to the variant `next`. That names only a line of releases, so within the line of the
-/// design `own`, the fixes of its patch release stay.
-pub(super) fn after_fail_over(own: Option<&str>, next: &str, slip: Option<&str>) -> Result<Rules, Unavailable> {
-    let rules = of(Some(next), slip)?;
-    if find(own)?.rules.release != find(Some(next))?.rules.release {
-        return Ok(rules);
-    }
-    let Rules { epoch_zero, full_group, empty_group, instance_mapping, preferred_assignor, .. } = of(own, None)?;
-    Ok(Rules { full_group, epoch_zero, empty_group, instance_mapping, preferred_assignor, ..rules })
-}
-
-/// The rules of `variant` that [`Rules`] cannot hold.
-pub(super) fn added(variant: Option<&str>) -> Result<AddedRules, Unavailable> {
-    let rules = find(variant)?.rules;
-    // `heartbeat_fields` is a rule of the client, whose requests are in the trace. `rules_of` reads the last three.
-    let FencingRules { revocation_sent, current_epoch, static_rejoin, static_leave, .. } = rules;
-    Ok(AddedRules {
-        ownership_while_behind: current_epoch == CurrentEpoch::CheckedWhileBehind,
-        ownership_while_revoking: current_epoch == CurrentEpoch::CheckedWhileRevoking,
-        repeats_revocation: revocation_sent == RevocationSent::UntilRevoked,
-        repeated_static_join: Some(static_rejoin == StaticRejoin::Accepted),
-        leave_keeps_epochs: static_leave == StaticLeave::KeepsEpochs,
-        ignores_interval: !rules.assignment_delay || rules.release < Release::V4_3,
-        downgrades: false,
-        downgrade_checks_target: rules.release >= Release::V4_3,
-        bugs: bugs(variant, None),
+/// The rules after a fail-over from a coordinator with the rules `now` to the variant `next`. That names only a line of
+/// releases, so within the line of the design `own`, the fixes of its patch release stay.
+pub(super) fn after_fail_over(now: &Rules, own: Option<&str>, next: &str) -> Result<Rules, Unavailable> {
+    let (next, own) = (find(Some(next))?, find(own)?);
+    let patched = rules_of(if own.shared.release == next.shared.release { own } else { next });
+    Ok(Rules {
+        epoch_zero: patched.epoch_zero,
+        full_group: patched.full_group,
+        empty_group: patched.empty_group,
+        instance_mapping: patched.instance_mapping,
+        preferred_assignor: patched.preferred_assignor,
+        // The replayer adjusts a trace to the first group epoch only once. So keep that epoch, even if the new
+        // coordinator creates the group.
+        first_group_epoch: now.first_group_epoch,
+        // The proposed fixes and the bugs stay.
+        ownership_while_behind: now.ownership_while_behind,
+        ownership_while_revoking: now.ownership_while_revoking,
+        repeats_revocation: now.repeats_revocation,
+        leave_keeps_epochs: now.leave_keeps_epochs,
+        bugs: now.bugs,
+        ..rules_of(next)
     })
 }
 
+/// The client's rules are left out, because a trace's requests already follow them.
 fn rules_of(table: Table) -> Rules {
-    let Table { rules: fencing, own } = table;
+    let Table { shared: fencing, own } = table;
     let release = match fencing.release {
         Release::V4_0 => Rules::kafka_4_0(),
         Release::V4_2 => Rules::kafka_4_2(),
@@ -102,6 +100,12 @@ fn rules_of(table: Table) -> Rules {
         } else {
             PreferredAssignor::WaitsForBump
         },
+        assignment_delay: fencing.assignment_delay && release.assignment_delay,
+        repeated_static_join: fencing.static_rejoin == StaticRejoin::Accepted,
+        ownership_while_behind: fencing.current_epoch == CurrentEpoch::CheckedWhileBehind,
+        ownership_while_revoking: fencing.current_epoch == CurrentEpoch::CheckedWhileRevoking,
+        repeats_revocation: fencing.revocation_sent == RevocationSent::UntilRevoked,
+        leave_keeps_epochs: fencing.static_leave == StaticLeave::KeepsEpochs,
         ..release
     }
 }

@@ -6,20 +6,18 @@ use fencepost_fixtures::variants::gaps::GapRules;
 use fencepost_fixtures::variants::reference::FollowerRules;
 use fencepost_fixtures::variants::tiering::TieringRules;
 use fencepost_fixtures::variants::{
-    AnsweredEpoch, BatchCut, EpochMark, FutureReplica, KnownRecord, LateAnswer, RemoteState, ReplicationRules,
-    RequestEpoch, TruncationRule,
+    AnsweredEpoch, BatchCut, EpochMark, FutureMark, FutureReplica, KnownRecord, LateAnswer, MovedEpoch, RemoteState,
+    ReplicationRules, RequestEpoch, TruncationRule, WatermarkCheck,
 };
-use fencepost_fixtures::variants::{FutureMark, MovedEpoch, WatermarkCheck};
+use fencepost_reference::bugs::Bugs;
 use fencepost_reference::replica::administration::ControllerFixes;
-use fencepost_reference::replica::broker::Broker;
 use fencepost_reference::replica::gaps::GapFixes;
 use fencepost_reference::replica::message::EpochRequestVersion;
 use fencepost_reference::replica::rules as reference;
-use fencepost_reference::replica::slip::Slip;
 use fencepost_reference::replica::tiering::{TierBug, TierFixes};
 use serde::Deserialize;
 
-use crate::protocols::adapter::{Designs, Unavailable, bugs, mutant};
+use crate::protocols::adapter::{Designs, Unavailable, bugs, checked_bugs};
 
 /// The variant to use if none is named.
 const DEFAULT: &str = "proposal-kept";
@@ -27,7 +25,7 @@ const DEFAULT: &str = "proposal-kept";
 #[derive(Clone, Copy, Deserialize)]
 struct Table {
     #[serde(flatten)]
-    rules: ReplicationRules,
+    shared: ReplicationRules,
     #[serde(flatten)]
     follower: FollowerRules,
     #[serde(flatten)]
@@ -45,36 +43,31 @@ fn find(variant: Option<&str>) -> Result<Table, Unavailable> {
 
 /// The rules of `variant`, with the mutant `slip`.
 pub(super) fn of(variant: Option<&str>, slip: Option<&str>) -> Result<reference::Rules, Unavailable> {
-    let Table { rules, follower: own, .. } = find(variant)?;
-    let slip = slip.filter(|name| name.parse::<TierBug>().is_err());
-    Ok(reference::Rules { slip: mutant(Slip::ALL, slip)?, ..of_broker(&rules, own) })
+    let mut rules = of_table(&find(variant)?);
+    rules.bugs = checked_bugs(variant, slip.filter(|name| name.parse::<TierBug>().is_err()))?;
+    rules.tiering.bugs = bugs(variant, slip);
+    Ok(rules)
 }
 
-/// Gives the broker the rules of `variant` that [`reference::Rules`] cannot hold.
-pub(super) fn set_added(broker: &mut Broker, variant: Option<&str>) -> Result<(), Unavailable> {
-    let Table { rules, gaps, .. } = find(variant)?;
-    broker.set_gap_fixes(GapFixes {
-        keeps_epoch_starts: gaps.keeps_epoch_starts,
-        discards_unchecked_log: gaps.discards_unchecked_log,
-        isr_needs_log_start: gaps.isr_needs_log_start,
-        clamps_watermark: gaps.clamps_watermark,
-        checkpoints_log_start: gaps.checkpoints_log_start,
-    });
-    // `follower_state` needs a fetch of two steps, which no trace has. `of_controller` reads the last rule.
-    let ReplicationRules { moved_epoch, future_mark, watermark_check, .. } = rules;
-    broker.set_move_rules(reference::MoveRules {
-        keeps_empty_epoch: moved_epoch == MovedEpoch::Kept,
-        marks_every_truncation: future_mark == FutureMark::EveryTruncation,
-    });
-    broker.set_watermark_recheck(watermark_check == WatermarkCheck::AtOnce);
-    Ok(())
+/// The rules of a broker that runs `variant` in a cluster with the rules `cluster`. It has the cluster's bugs and remote tier.
+pub(super) fn of_member(cluster: &reference::Rules, variant: &str) -> Result<reference::Rules, Unavailable> {
+    Ok(reference::Rules { bugs: cluster.bugs, tiering: cluster.tiering, ..of_table(&find(Some(variant))?) })
 }
 
-/// The fixes for tiered storage in `variant`. `repeats_bootstrap` needs a crash within a step, which no trace has.
-pub(super) fn of_tier(variant: Option<&str>, slip: Option<&str>) -> Result<TierFixes, Unavailable> {
-    let rules = find(variant)?.tiering;
-    Ok(TierFixes {
-        bugs: bugs(variant, slip),
+fn of_gaps(rules: GapRules) -> GapFixes {
+    GapFixes {
+        keeps_epoch_starts: rules.keeps_epoch_starts,
+        discards_unchecked_log: rules.discards_unchecked_log,
+        isr_needs_log_start: rules.isr_needs_log_start,
+        clamps_watermark: rules.clamps_watermark,
+        checkpoints_log_start: rules.checkpoints_log_start,
+    }
+}
+
+/// `repeats_bootstrap` is left out: it needs a crash within a step, which no trace has.
+fn of_tier(rules: TieringRules) -> TierFixes {
+    TierFixes {
+        bugs: Bugs::NONE,
         downloads_first: rules.downloads_first,
         restores_producers: rules.restores_producers,
         finds_covering_segment: rules.finds_covering_segment,
@@ -91,13 +84,12 @@ pub(super) fn of_tier(variant: Option<&str>, slip: Option<&str>) -> Result<TierF
         reports_full_tier: rules.reports_full_tier,
         keeps_local_records: rules.keeps_local_records,
         rechecks_uploads: rules.rechecks_uploads,
-    })
+    }
 }
 
-/// The controller's rules in `variant`. The others are those of brokers that the controller model has abstracted.
-pub(super) fn of_controller(variant: Option<&str>) -> Result<ControllerFixes, Unavailable> {
-    let Table { rules: shared, controller: rules, .. } = find(variant)?;
-    Ok(ControllerFixes {
+/// The rules that are left out are those of brokers that the controller model has abstracted.
+fn of_controller(rules: ControllerRules, shared: &ReplicationRules) -> ControllerFixes {
+    ControllerFixes {
         removed_leaves_elr: rules.removed_leaves_elr,
         lost_disk_leaves_elr: rules.lost_disk_leaves_elr,
         elr_drains: rules.elr_drains,
@@ -114,11 +106,13 @@ pub(super) fn of_controller(variant: Option<&str>) -> Result<ControllerFixes, Un
         added_leaves_elr: rules.added_leaves_elr,
         recreated_replica_leaves_elr: rules.recreated_replica_leaves_elr,
         clearing_keeps_one_eligible: rules.clearing_keeps_one_eligible,
-    })
+    }
 }
 
-fn of_broker(rules: &ReplicationRules, own: FollowerRules) -> reference::Rules {
+/// `follower_state` is left out: it needs a fetch of two steps, which no trace has.
+fn of_table(table: &Table) -> reference::Rules {
     use EpochRequestVersion::{V0, V1, V2, V3, V4};
+    let rules = &table.shared;
     let told = rules.answered_epoch == AnsweredEpoch::Told;
     let fenced = rules.request_epoch == RequestEpoch::Current;
     // The highest OffsetsForLeaderEpoch version that the broker accepts. It may send a lower one.
@@ -156,7 +150,7 @@ fn of_broker(rules: &ReplicationRules, own: FollowerRules) -> reference::Rules {
             LateAnswer::ByOffset => reference::ReplyMatch::Offset,
             LateAnswer::ByOffsetAndEpoch => reference::ReplyMatch::OffsetAndEpoch,
         },
-        appended: if own.stops_at_later_epoch && rules.truncation == TruncationRule::OnFetch {
+        appended: if table.follower.stops_at_later_epoch && rules.truncation == TruncationRule::OnFetch {
             reference::Appended::UpToOwnEpoch
         } else {
             reference::Appended::All
@@ -179,7 +173,13 @@ fn of_broker(rules: &ReplicationRules, own: FollowerRules) -> reference::Rules {
             FutureReplica::CurrentsOffset => reference::FutureReplica::MarkOnly,
             FutureReplica::AsksOnce => reference::FutureReplica::LeaderOffset,
         },
-        slip: None,
+        keeps_empty_epoch: rules.moved_epoch == MovedEpoch::Kept,
+        marks_every_truncation: rules.future_mark == FutureMark::EveryTruncation,
+        rechecks_watermark: rules.watermark_check == WatermarkCheck::AtOnce,
+        gaps: of_gaps(table.gaps),
+        controller: of_controller(table.controller, rules),
+        tiering: of_tier(table.tiering),
+        bugs: Bugs::NONE,
     }
 }
 
@@ -191,10 +191,17 @@ mod tests {
     fn the_references_named_rules_match_the_variant_table() {
         for variant in reference::ReplicationRules::ALL {
             let (name, rules) = (variant.name(), variant.rules());
-            assert_eq!(of(Some(name), None).unwrap(), rules, "{name}");
-            let (added, implied) = (find(Some(name)).unwrap().rules, reference::MoveRules::implied_by(&rules));
-            assert_eq!(added.moved_epoch == MovedEpoch::Kept, implied.keeps_empty_epoch, "{name}");
-            assert_eq!(added.future_mark == FutureMark::EveryTruncation, implied.marks_every_truncation, "{name}");
+            let mut listed = of(Some(name), None).unwrap();
+            if name == DEFAULT {
+                // Only the table has the fixes for gaps, the controller and tiered storage.
+                listed = reference::Rules {
+                    gaps: rules.gaps,
+                    controller: rules.controller,
+                    tiering: rules.tiering,
+                    ..listed
+                };
+            }
+            assert_eq!(listed, rules, "{name}");
         }
     }
 }
