@@ -25,5 +25,3 @@ pub(crate) mod selection;
 pub(crate) mod smoke;
 pub(crate) mod standard;
 mod third_replica;
-
-pub(crate) use crate::pattern;

@@ -52,7 +52,7 @@ pub(crate) trait Judge {
     const PROMISES: &'static [Promise];
     const KIPS: &'static [Criterion];
 
-    /// The histories of one seed. A released seed keeps its histories, so new inputs go into a further one.
+    /// The histories of one seed. Users store seeds, so a history never changes, and new inputs go into a further one.
     fn generate(seed: u64, hello: &Hello) -> Vec<Vec<Self::Step>>;
     /// Resets the target, and plays one history.
     fn play(history: &[Self::Step], stage: &mut Stage<'_>) -> Result<Observed, Fault>;

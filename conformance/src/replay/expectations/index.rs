@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use fencepost_fixtures::TraceId;
 
 use super::Entry;
-use crate::replay::pattern;
+use crate::pattern;
 use crate::replay::runner::TraceResult;
 
 /// The entries of a list, each with its position.

@@ -57,7 +57,7 @@ fn choices(has_targets: bool) -> [Choice; 13] {
     ]
 }
 
-/// The first history of a seed. It is released, so nothing here may change.
+/// The first history of a seed. Users store seeds, so nothing here may change.
 pub(super) fn plain(seed: u64, features: &BTreeSet<Feature>) -> Vec<Step> {
     let rolls = rolls(seed, 1 + LENGTH);
     let mut limits = Limits::default();
