@@ -111,7 +111,7 @@ def export_manifest(old: Path) -> None:
 
 
 def log_directory(old: Path) -> None:
-    """The reference wrote this directory. One of its storage tests also opens it, and reads its records."""
+    """The first release's reference wrote this directory."""
     run(old, CONFORMANCE, "verify-log", HERE / "log-directory/t-0")
 
 
