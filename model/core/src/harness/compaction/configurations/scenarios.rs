@@ -1,7 +1,7 @@
 //! The configurations for findings and their fixes, crashes, the rule before KIP-534, rejected designs, and larger
 //! bounds.
 //!
-//! The scenarios for mutants are in `setting/mutant.rs`. N1 to N8 are the findings in
+//! The scenarios for mutants are in `mutants.rs`. N1 to N8 are the findings in
 //! `docs/protocols/compaction.md` 5.3.
 
 use super::{List, ORACLE};

@@ -1,5 +1,5 @@
 //! Each scenario has the smallest bounds that it needs, and runs under variants that fail it and variants that do not.
-//! The scenarios for mutants are in `setting/mutant.rs`.
+//! The scenarios for mutants are in `mutants.rs`.
 //!
 //! An array has one number for each of the brokers A, B and C. A pair is an offset and a leader epoch.
 

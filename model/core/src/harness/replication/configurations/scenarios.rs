@@ -1,5 +1,5 @@
 //! Each scenario has the smallest bounds that it needs, and runs under variants that fail it and variants that do not.
-//! The scenarios for mutants are in `setting/mutant.rs`.
+//! The scenarios for mutants are in `mutants.rs`.
 
 use super::{KAFKA, List, ORACLE, RENEWED};
 use crate::engine::protocol::Tier::{Full, Smoke};

@@ -22,7 +22,7 @@ pub(super) fn goals(list: &mut GoalList) {
         }
     }
     // This violation comes from a client's own delete horizon, even without the mutant. The trace keeps its id, because
-    // released ids never change.
+    // stored ids never change.
     let id = "slip/old-files-deleted-last-first/s7";
     list.add(id, "kafka-4.4/crash", Aim::Violation("S7"), &["KIP-534"], Some("/repaired"));
 }
