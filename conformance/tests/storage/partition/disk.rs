@@ -58,3 +58,21 @@ fn a_partition_on_disk_is_cleaned_closed_and_opened_again() {
     partition.set_high_watermark(Offset(4));
     assert_eq!(lines(&partition), ["2:y=1", "3:z=1"], "after an unclean stop too");
 }
+
+/// It has a cleaned segment with a tombstone, an aborted transaction and one more record.
+#[test]
+fn the_log_directory_of_the_first_release_opens_with_its_records() {
+    let stored = Path::new(env!("CARGO_MANIFEST_DIR")).join("../.ci/released/log-directory");
+    let directory = tempfile::tempdir().expect("a directory");
+    std::fs::create_dir(directory.path().join("t-0")).expect("created");
+    for folder in ["", "t-0"] {
+        for entry in std::fs::read_dir(stored.join(folder)).expect("listed").map(|entry| entry.expect("an entry")) {
+            if entry.path().is_file() {
+                std::fs::copy(entry.path(), directory.path().join(folder).join(entry.file_name())).expect("copied");
+            }
+        }
+    }
+    let mut partition = open(directory.path(), NOW);
+    partition.set_high_watermark(Offset(6));
+    assert_eq!(lines(&partition), ["1:deleted=null", "2:kept=2", "5:last=4"]);
+}
