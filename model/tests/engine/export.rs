@@ -257,7 +257,7 @@ fn the_check_ignores_citations_and_the_schema_number_but_not_the_title() {
     fs::write(&file, &stored).expect("written");
     assert_eq!(check(directory.path()).faults, Vec::<String>::new());
 
-    fs::write(&file, stored.replace("title: refused", "title: other")).expect("written");
+    fs::write(&file, stored.replace("title: fencing/toy/refused", "title: other")).expect("written");
     let faults = check(directory.path()).faults;
     assert!(
         faults.len() == 1 && faults[0].contains("refused.yaml:") && faults[0].contains("title: other"),

@@ -120,7 +120,7 @@ fn its_check_has_neither_the_built_in_matrix_nor_a_built_in_cause() {
         run(check, &registry).expect("it runs");
         let report = folder.report();
         let [summary, violation] = [0, 1].map(|index| &report["verdicts"][index]);
-        assert_eq!((&summary["unique"], &summary["expected"]), (&3.into(), &serde_json::Value::Null), "{report}");
+        assert_eq!((&summary["unique"], &summary["expected"]), (&3.into(), &"unknown".into()), "{report}");
         // The default quiescent state is the one without a timer.
         assert_eq!(violation["path"], "0/0/0", "{report}");
         assert!(!report.to_string().contains("docs/findings"), "{report}");

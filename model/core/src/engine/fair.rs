@@ -8,7 +8,6 @@ use indexmap::IndexSet;
 use super::assertion::with_steps;
 use super::effort;
 use super::events::Steps;
-pub(crate) use super::fairness::{Fairness, Timers, first_unmet};
 use super::path::{Indices, walk};
 use super::protocol::Protocol;
 use super::simulate::Random;

@@ -17,7 +17,7 @@ pub use self::graph::Graph;
 pub(crate) use self::graph::at_rest;
 use self::side::{Phase, Side, Successors};
 pub(crate) use self::walk::graph_of;
-pub(crate) use super::outcome::{Outcome, Role, Service, violates};
+use super::outcome::Service;
 
 /// When an event can occur. A race in the release can hide a harm that needs none, so a fix must pass with both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display)]

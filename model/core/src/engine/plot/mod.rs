@@ -15,7 +15,7 @@ pub use self::graph::Run;
 pub(crate) use self::search::play;
 pub use self::search::{Blocked, Played};
 use super::facts::Facts;
-pub(crate) use super::verbs::{BROKERS, By, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
+use super::verbs::{Move, Obstacle};
 
 /// A line of a story.
 #[derive(Clone, Copy, Debug)]

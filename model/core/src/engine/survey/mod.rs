@@ -48,10 +48,9 @@ pub(crate) use self::hasher::Collector;
 pub(crate) use self::reduced::Reducible;
 pub(super) use self::searchable::Searchable;
 use self::space::StepAt;
-pub(crate) use super::facts::ones;
+use super::facts::ones;
 use super::limits::{Cut, Limits, Observer, Progress};
 use super::path::Indices;
-pub(crate) use super::reads::{Forgetting, Hints, Needs, Piece, Reads, Scope};
 use super::runs::{Cost, Counted, Shortest};
 use super::symbolic::Findings;
 

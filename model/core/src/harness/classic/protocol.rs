@@ -5,11 +5,11 @@ use std::fmt;
 use strum::VariantNames;
 
 use super::display;
-use crate::engine::comparison::Role;
 use crate::engine::events::Events;
+use crate::engine::outcome::Role;
 use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::engine::reads::{Hints, Reads, Scope};
 use crate::engine::scene::{Harm, Scene};
-use crate::engine::survey::{Hints, Reads, Scope};
 use crate::engine::world::{ActionOf, Envelope, World, WorldState};
 use crate::protocols::classic::consumer::Consumer;
 use crate::protocols::classic::labels::Label;

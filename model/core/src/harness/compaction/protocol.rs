@@ -3,13 +3,13 @@
 use std::fmt;
 
 use super::{display, verbs};
-use crate::engine::comparison::{Outcome, Role, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
-use crate::engine::fair::Fairness;
-use crate::engine::plot::Verbs;
+use crate::engine::fairness::Fairness;
+use crate::engine::outcome::{Outcome, Role, violates};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
+use crate::engine::verbs::Verbs;
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::compaction::actors::{Actor, ActorState, Actors, Part};
 use crate::protocols::compaction::broker::Broker;

@@ -1,7 +1,7 @@
 //! The names of the compaction model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::plot::By::{self, Check, Limit, NoEffect, Story};
-use crate::engine::plot::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
+use crate::engine::verbs::By::{self, Check, Limit, NoEffect, Story};
+use crate::engine::verbs::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::compaction::actors::Part;
 use crate::protocols::compaction::batch::NONE;

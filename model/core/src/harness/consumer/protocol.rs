@@ -3,12 +3,12 @@
 use std::fmt;
 
 use super::{display, verbs};
-use crate::engine::comparison::{Outcome, Role, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
-use crate::engine::plot::Verbs;
+use crate::engine::outcome::{Outcome, Role, violates};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
+use crate::engine::verbs::Verbs;
 use crate::engine::world::{ActionOf, World, WorldState};
 use crate::protocols::consumer::actors::{Actor, ActorState, Actors};
 use crate::protocols::consumer::labels::NAMES;

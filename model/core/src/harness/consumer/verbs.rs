@@ -2,8 +2,8 @@
 
 use fencepost_fixtures::variants::Lookup;
 
-use crate::engine::plot::By::{Check, Limit, NoEffect, Story};
-use crate::engine::plot::{BROKERS, Move, Obstacle, Verbs, named, numeral};
+use crate::engine::verbs::By::{Check, Limit, NoEffect, Story};
+use crate::engine::verbs::{BROKERS, Move, Obstacle, Verbs, named, numeral};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::consumer::actors::Actors;
 use crate::protocols::consumer::bounds::{Bounds, Commits};

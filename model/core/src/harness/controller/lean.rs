@@ -9,7 +9,8 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::engine::survey::{Collector, Needs, Piece, Reducible};
+use crate::engine::reads::{Needs, Piece};
+use crate::engine::survey::{Collector, Reducible};
 use crate::engine::world::WorldState;
 use crate::protocols::controller::Controller;
 use crate::protocols::controller::brokers::Brokers;

@@ -1,6 +1,6 @@
 //! What a comparison of two rule sets needs from this model ([`crate::engine::comparison`]).
 
-use crate::engine::comparison::{Outcome, Role, Service};
+use crate::engine::outcome::{Outcome, Role, Service};
 use crate::protocols::controller::cluster::Cluster;
 use crate::protocols::controller::message::Step;
 use crate::protocols::controller::metadata::Set;

@@ -6,12 +6,12 @@ use strum::VariantNames;
 
 use super::display;
 use super::events::{mark_brokers, mark_quorum};
-use crate::engine::comparison::{Outcome, Role};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
+use crate::engine::outcome::{Outcome, Role};
 use crate::engine::protocol::{Claim, Protocol, Walk};
+use crate::engine::reads::{Forgetting, Hints, Reads, Scope};
 use crate::engine::scene::{Harm, Scene};
-use crate::engine::survey::{Forgetting, Hints, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use crate::protocols::controller::brokers::Brokers;
 use crate::protocols::controller::enabled::{broker_steps, controller_steps, has_high_numbers};

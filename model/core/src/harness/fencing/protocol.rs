@@ -3,13 +3,13 @@
 use std::fmt;
 
 use super::{display, verbs};
-use crate::engine::comparison::{self, Outcome, violates};
 use crate::engine::condition::Condition;
 use crate::engine::events::Events;
-use crate::engine::fair::Fairness;
-use crate::engine::plot::Verbs;
+use crate::engine::fairness::Fairness;
+use crate::engine::outcome::{self, Outcome, violates};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
+use crate::engine::verbs::Verbs;
 use crate::engine::world::{ActionOf, World, WorldState};
 use crate::protocols::fencing::actors::{self, Actor, ActorState, Actors, Role};
 use crate::protocols::fencing::consumer::Consumer;
@@ -103,12 +103,12 @@ impl Protocol for Fencing {
         properties::is_quiescent(world, state)
     }
 
-    fn role(timer: &Timer) -> comparison::Role {
+    fn role(timer: &Timer) -> outcome::Role {
         match timer {
-            Timer::Heartbeat | Timer::Reconcile | Timer::Interval | Timer::Replicate => comparison::Role::Due,
+            Timer::Heartbeat | Timer::Reconcile | Timer::Interval | Timer::Replicate => outcome::Role::Due,
             // Only a side that has rejected the commit can retry it.
-            Timer::Retry => comparison::Role::Optional,
-            _ => comparison::Role::Event,
+            Timer::Retry => outcome::Role::Optional,
+            _ => outcome::Role::Event,
         }
     }
 

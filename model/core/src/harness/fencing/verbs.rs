@@ -2,8 +2,8 @@
 
 use fencepost_fixtures::variants::ClientRule;
 
-use crate::engine::plot::By::{self, Check, Limit, NoEffect, Story};
-use crate::engine::plot::{Move, Obstacle, Verbs, named};
+use crate::engine::verbs::By::{self, Check, Limit, NoEffect, Story};
+use crate::engine::verbs::{Move, Obstacle, Verbs, named};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::fencing::actors::Role;
 use crate::protocols::fencing::bounds::Bounds;

@@ -3,8 +3,8 @@
 use std::fmt;
 
 use super::display;
-use crate::engine::comparison::{Outcome, Role, Service, violates};
 use crate::engine::condition::Condition;
+use crate::engine::outcome::{Outcome, Role, Service, violates};
 use crate::engine::protocol::{Claim, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{World, WorldState};

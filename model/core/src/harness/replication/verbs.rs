@@ -1,7 +1,7 @@
 //! The names of the replication model's steps in stories, and the reasons why one cannot happen.
 
-use crate::engine::plot::By::{self, Check, Limit, Story};
-use crate::engine::plot::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
+use crate::engine::verbs::By::{self, Check, Limit, Story};
+use crate::engine::verbs::{BROKERS, Deviation, Move, Obstacle, Since, Verbs, named, numeral};
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
 use crate::protocols::replication::bounds::Bounds;
 use crate::protocols::replication::broker::Broker;

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::display;
-use crate::engine::comparison::{Outcome, Role, Service, violates};
+use crate::engine::outcome::{Outcome, Role, Service, violates};
 use crate::engine::protocol::{Claim, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{World, WorldState};

@@ -12,9 +12,9 @@ use stateright::actor::{Actor, Id, Out};
 use strum::VariantNames;
 
 use super::label_set::LabelSet;
-use crate::engine::comparison::{Outcome, Role};
 use crate::engine::condition::Condition;
 use crate::engine::events::{Eventful, Events};
+use crate::engine::outcome::{Outcome, Role};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
 use crate::engine::world::{Action, ActionOf, World, WorldState};

@@ -13,7 +13,7 @@ pub mod steps;
 use std::collections::BTreeSet;
 
 use fencepost_fixtures::compaction::{Compaction as Vocabulary, Configure, State};
-use fencepost_fixtures::trace::{Behaviour, Body, Step, Trace};
+use fencepost_fixtures::trace::{Behaviour, Body, Header, Protocol, Step, Trace};
 use fencepost_fixtures::variants::{CompactionRules, Rules, Variant, Worth};
 use fencepost_fixtures::{Document, KafkaError};
 
@@ -22,10 +22,10 @@ use self::plan::Planned;
 use self::steps::{Rendering, configure, map_sizes};
 use super::configurations::{ORACLE, rules};
 use crate::engine::path::States;
-use crate::engine::protocol::{Aim, Goal, Walk};
-use crate::engine::repeat::Repetition;
+use crate::engine::protocol::{Aim, Exported, Goal, Walk};
+use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
-use crate::harness::shared::exporter::{Exporter, Rendered};
+use crate::harness::shared::exporter::{self, Design, Rendered};
 use crate::protocols::compaction::message::{Msg, Timer};
 use crate::protocols::compaction::mutant::Mutant;
 use crate::protocols::compaction::{Compaction, Setting};
@@ -224,73 +224,102 @@ fn repeat(world: &World<Compaction>, walk: &Walk<Compaction>) -> States<Compacti
     repetition.walk
 }
 
-impl Exporter for Compaction {
-    type Vocabulary = Vocabulary;
-    const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Compaction;
-    const KIP: &'static str = "KIP-534";
-    const ERRORS: &'static [KafkaError] = &[KafkaError::InvalidProducerEpoch, KafkaError::OutOfOrderSequenceNumber];
+/// True if the variant, without a mutant, passes the trace.
+fn passes(behaviour: &Behaved, variant: &Variant) -> bool {
+    let Rules::Compaction(rules) = variant.rules else { return false };
+    meets(behaviour, rules, Bugs::default()) == Ok(true)
+}
 
-    fn has_rules_of(&self, variant: &Variant) -> bool {
-        variant.rules == Rules::Compaction(self.setting.rules)
+impl Compaction {
+    /// Completes the header of a trace whose steps this design has produced.
+    fn document(&self, header: Header, behaviour: Behaved) -> Document {
+        let has_rules_of = &|variant: &Variant| variant.rules == Rules::Compaction(self.setting.rules);
+        let mutant = self.setting.bugs.first().map(Into::into);
+        Document::Compaction(
+            Rendered::replayed(behaviour, passes).trace(header, &Design { kip: "KIP-534", mutant, has_rules_of }),
+        )
     }
 
-    fn mutant_name(&self) -> Option<&'static str> {
-        self.setting.bugs.first().map(Into::into)
-    }
-
-    fn with_fix(&self) -> (&'static str, Self) {
-        let rules = rules(ORACLE).expect("the fixed variant exists");
-        (ORACLE, Self::new(Setting { rules, bugs: Bugs::default(), ..self.setting }))
-    }
-
-    fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
-        let behaviour = match goal {
+    fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Behaved, String> {
+        match goal {
             None => longest(world, walk),
             Some(Goal { aim: Aim::Violation("L7"), .. }) => render_uncleaned(world, walk),
             Some(goal) => render(world, walk, &harm(&world.protocol, goal, walk)),
-        };
-        behaviour.map(Rendered::new)
+        }
     }
 
-    fn render_twin(
+    /// Repeats a counterexample's choices in `fixed`. Returns `None` if the outcome is the same.
+    fn repeated(
+        header: Header,
         goal: &Goal,
         world: &World<Self>,
         walk: &Walk<Self>,
         fixed: &World<Self>,
-    ) -> Result<Option<Rendered<Self>>, String> {
+    ) -> Result<Option<Document>, String> {
         let harm = harm(&world.protocol, goal, walk);
         let twin = render(fixed, &repeat(fixed, walk), &harm)?;
         let differs = render(world, walk, &harm)?.steps.iter().map(outcome).ne(twin.steps.iter().map(outcome));
-        Ok(differs.then(|| Rendered::new(twin)))
+        Ok(differs.then(|| fixed.protocol.document(header, twin)))
     }
 
-    fn run_on(twin: &Document, world: &World<Self>, _: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Self>> {
-        let Document::Compaction(Trace { body: Body::Behaviour(twin), .. }) = twin else { return None };
+    /// The inputs of a trace with the results in this configuration.
+    fn answered(&self, trace: Behaved) -> Result<Behaved, String> {
+        let Behaviour { configure, steps, .. } = trace;
+        let mut rendering = Rendering::new(self, configure, false)?;
+        steps.into_iter().try_for_each(|step| rendering.repeat(step))?;
+        Ok(rendering.behaviour)
+    }
+}
+
+impl Exported for Compaction {
+    const TRACES: Protocol = Protocol::Compaction;
+    const ERRORS: &'static [KafkaError] = &[KafkaError::InvalidProducerEpoch, KafkaError::OutOfOrderSequenceNumber];
+
+    fn unreached(label: &str) -> Option<&'static str> {
+        goals::unreached(label)
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        let rules = rules(ORACLE).expect("the fixed variant exists");
+        Some((ORACLE, Self::new(Setting { rules, bugs: Bugs::default(), ..self.setting })))
+    }
+
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+        same_kind(one, other)
+    }
+
+    fn trace(header: Header, goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        Ok(world.protocol.document(header, Self::render(goal, world, walk)?))
+    }
+
+    fn twin(header: Header, goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        let repeat = |header, fixed: &_| Self::repeated(header, goal, world, walk, fixed);
+        exporter::twin(header, goal, &world.protocol, |bounds| bounds, repeat)
+    }
+
+    fn twin_in(
+        fixed: &World<Self>,
+        header: Header,
+        goal: &Goal,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Result<Option<Document>, String> {
+        let twin = Self::repeated(header.clone(), goal, world, walk, fixed);
+        exporter::failing_twin(&world.protocol, twin, || {
+            Ok(fixed.protocol.document(header, fixed.protocol.answered(Self::render(Some(goal), world, walk)?)?))
+        })
+    }
+
+    fn continued_twin(fixed: &World<Self>, twin: &Document, world: &World<Self>, _: &Walk<Self>) -> Option<Document> {
+        let Document::Compaction(Trace { body: Body::Behaviour(steps), .. }) = twin else { return None };
         let horizons = |model: &Self| (model.setting.rules.tombstones, model.setting.rules.markers);
         let is_about_horizons = horizons(&world.protocol) != horizons(&fixed.protocol);
-        is_about_horizons.then(|| retention::after(twin, &fixed.protocol).ok().map(Rendered::new))?
+        let longer = is_about_horizons.then(|| retention::after(steps, &fixed.protocol))?.ok()?;
+        Some(Document::Compaction(Rendered::replayed(longer, passes).continuing(twin)))
     }
 
-    fn passes(variant: &Variant, document: &Document) -> bool {
-        let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return false };
-        let Rules::Compaction(rules) = variant.rules else { return false };
-        meets(behaviour, rules, Bugs::default()) == Ok(true)
-    }
-
-    fn meets_trace(&self, document: &Document) -> Option<bool> {
+    fn passes_trace(&self, document: &Document) -> Option<bool> {
         let Document::Compaction(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return None };
         Some(meets(behaviour, self.setting.rules, self.setting.bugs) == Ok(true))
-    }
-
-    fn answered(&self, trace: Behaved) -> Option<Result<Behaved, String>> {
-        let Behaviour { configure, steps, .. } = trace;
-        Some(Rendering::new(self, configure, false).and_then(|mut rendering| {
-            steps.into_iter().try_for_each(|step| rendering.repeat(step))?;
-            Ok(rendering.behaviour)
-        }))
-    }
-
-    fn excuse(label: &str) -> Option<&'static str> {
-        goals::unreached(label)
     }
 }

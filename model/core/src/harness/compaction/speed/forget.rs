@@ -5,7 +5,7 @@
 use fencepost_fixtures::variants::HorizonRule;
 use smallvec::SmallVec;
 
-use crate::engine::survey::{Forgetting, Needs, Piece};
+use crate::engine::reads::{Forgetting, Needs, Piece};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::compaction::actors::ActorState;
 use crate::protocols::compaction::batch::{Batch, Kind, Record};

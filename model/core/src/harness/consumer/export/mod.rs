@@ -7,16 +7,16 @@ pub mod goals;
 pub mod steps;
 
 use fencepost_fixtures::consumer::{CONSUMER, Consumer as Vocabulary, State};
-use fencepost_fixtures::trace::{Behaviour, Step, Trace};
+use fencepost_fixtures::trace::{Behaviour, Header, Protocol, Step};
 use fencepost_fixtures::variants::{self, ConsumerRules, Detection, EpochMemory, Lookup, Variant};
 use fencepost_fixtures::{Document, KafkaError};
 
 use self::steps::{Choice, Rendering};
 use super::configurations::{ORACLE, rules};
-use crate::engine::protocol::{Goal, Walk};
+use crate::engine::protocol::{Exported, Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World};
-use crate::harness::shared::exporter::{Exporter, Rendered, differ_in_a_message, until_rest};
+use crate::harness::shared::exporter::{self, Design, Rendered, differ_in_a_message, until_rest};
 use crate::protocols::consumer::message::{Target, Timer};
 use crate::protocols::consumer::words::place;
 use crate::protocols::consumer::{Consumer, Setting};
@@ -122,7 +122,7 @@ fn fixed_variant(Consumer { setting, variant, .. }: &Consumer) -> &'static str {
 
 /// Adds the election of a follower that has caught up, of which the consumer learns last. The former leader must
 /// then fence its fetch.
-fn with_late_consumer(model: &Consumer, walk: &Walk<Consumer>) -> Option<Rendered<Consumer>> {
+fn with_late_consumer(model: &Consumer, walk: &Walk<Consumer>) -> Option<Rendered<Vocabulary>> {
     let mut setting = model.setting;
     let bounds = &mut setting.bounds;
     for budget in [&mut bounds.clean, &mut bounds.unclean, &mut bounds.metadata, &mut bounds.elapses] {
@@ -142,13 +142,42 @@ fn with_late_consumer(model: &Consumer, walk: &Walk<Consumer>) -> Option<Rendere
     let epoch = run.state().actors.cluster.elected().epoch;
     run.take_first(&|action| matches!(action, Action::Timeout(_, Timer::Metadata(heard)) if heard.epoch == epoch));
     run.settle(&|_| false);
-    Consumer::render(None, &world, &run.walk).ok()
+    rendered(&world, &run.walk).ok()
 }
 
-impl Exporter for Consumer {
-    type Vocabulary = Vocabulary;
-    const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Consumer;
-    const KIP: &'static str = "KIP-320";
+/// The steps of a path, with the variants that take the same ones.
+fn rendered(world: &World<Consumer>, walk: &Walk<Consumer>) -> Result<Rendered<Vocabulary>, String> {
+    let (behaviour, choices) = render(world, walk)?;
+    Rendered::checked(behaviour, |trace, variant| meets(trace, &choices, &world.protocol, variant))
+}
+
+/// A client's driver runs no broker, so it compares only the consumer's steps.
+fn last_compared(behaviour: &Behaviour<Vocabulary>) -> usize {
+    let is_consumers = |step: &Step<Vocabulary>| step.at.as_ref().is_some_and(|at| at.as_str() == CONSUMER);
+    behaviour.steps.iter().rposition(is_consumers).map_or(0, |index| index + 1)
+}
+
+impl Consumer {
+    /// Completes the header of a trace whose steps this design has produced.
+    fn document(&self, header: Header, rendered: Rendered<Vocabulary>) -> Document {
+        let has_rules_of = &|variant: &Variant| rules(variant.name) == Some(self.setting.rules);
+        let mutant = self.setting.bugs.first().map(Into::into);
+        Document::Consumer(rendered.trace(header, &Design { kip: "KIP-320", mutant, has_rules_of }))
+    }
+
+    /// The twin's steps and further ones, if it ends before a client could see the fix work. An implementation that has only
+    /// the fields of the fix fails these.
+    fn run_on(world: &World<Self>, walk: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Vocabulary>> {
+        let rested = differ_in_a_message(rendered, world, walk, fixed).then(|| until_rest(fixed, walk).walk)?;
+        if world.protocol.setting.rules.detection == fixed.protocol.setting.rules.detection {
+            return rendered(fixed, &rested).ok();
+        }
+        with_late_consumer(&fixed.protocol, &rested)
+    }
+}
+
+impl Exported for Consumer {
+    const TRACES: Protocol = Protocol::Consumer;
     const ERRORS: &'static [KafkaError] = &[
         KafkaError::FencedLeaderEpoch,
         KafkaError::UnknownLeaderEpoch,
@@ -159,55 +188,53 @@ impl Exporter for Consumer {
         KafkaError::OffsetNotAvailable,
     ];
 
-    fn has_rules_of(&self, variant: &Variant) -> bool {
-        rules(variant.name) == Some(self.setting.rules)
-    }
-
-    fn mutant_name(&self) -> Option<&'static str> {
-        self.setting.bugs.first().map(Into::into)
-    }
-
-    fn with_fix(&self) -> (&'static str, Self) {
+    fn fixed(&self) -> Option<(&'static str, Self)> {
         let variant = fixed_variant(self);
-        (variant, Self::new(variant, under(&self.setting, variant)))
+        Some((variant, Self::new(variant, under(&self.setting, variant))))
     }
 
-    fn render(_: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
-        let (behaviour, choices) = render(world, walk)?;
-        Rendered::checked(behaviour, |trace, variant| meets(trace, &choices, &world.protocol, variant))
-    }
-
-    fn render_twin(
-        _: &Goal,
-        world: &World<Self>,
-        walk: &Walk<Self>,
-        fixed: &World<Self>,
-    ) -> Result<Option<Rendered<Self>>, String> {
-        let twin = Self::render(None, fixed, &Repetition::of(fixed, walk).walk)?;
-        let (broken, _) = render(world, walk)?;
-        Ok((broken.steps != twin.behaviour.steps).then_some(twin))
-    }
-
-    fn run_on(_: &Document, world: &World<Self>, walk: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Self>> {
-        let rested = differ_in_a_message(world, walk, fixed).then(|| until_rest(fixed, walk).walk)?;
-        if world.protocol.setting.rules.detection == fixed.protocol.setting.rules.detection {
-            return Self::render(None, fixed, &rested).ok();
-        }
-        with_late_consumer(&fixed.protocol, &rested)
-    }
-
-    /// A client's driver runs no broker, so it compares only the consumer's steps.
-    fn last_compared(behaviour: &Behaviour<Vocabulary>) -> usize {
-        let is_consumers = |step: &Step<Vocabulary>| step.at.as_ref().is_some_and(|at| at.as_str() == CONSUMER);
-        behaviour.steps.iter().rposition(is_consumers).map_or(0, |index| index + 1)
-    }
-
-    fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
         match (one, other) {
             (Action::Timeout(_, Timer::Seek(Target::Nearest)), Action::Timeout(_, Timer::Seek(Target::Stored))) => true,
             // All brokers are one actor, so compare the broker that each message names instead of its destination.
             (Action::Deliver(one), Action::Deliver(other)) if place(&one.msg) != place(&other.msg) => false,
             _ => same_kind(one, other),
         }
+    }
+
+    fn trace(header: Header, goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        let rendered = rendered(world, walk)?;
+        let last_compared = last_compared(&rendered.behaviour);
+        let mut document = world.protocol.document(header, rendered);
+        if goal.is_none() {
+            document.header_mut().decisive = Some(last_compared);
+        }
+        Ok(document)
+    }
+
+    fn twin(header: Header, goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        let repeat = |header, fixed: &_| Self::twin_in(fixed, header, goal, world, walk);
+        exporter::twin(header, goal, &world.protocol, |bounds| bounds, repeat)
+    }
+
+    fn twin_in(
+        fixed: &World<Self>,
+        header: Header,
+        _: &Goal,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Result<Option<Document>, String> {
+        let twin = rendered(fixed, &Repetition::of(fixed, walk).walk)?;
+        let (broken, _) = render(world, walk)?;
+        Ok((broken.steps != twin.behaviour.steps).then(|| fixed.protocol.document(header, twin)))
+    }
+
+    fn continued_twin(
+        fixed: &World<Self>,
+        twin: &Document,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Option<Document> {
+        Some(Document::Consumer(Self::run_on(world, walk, fixed)?.continuing(twin)))
     }
 }

@@ -1,6 +1,6 @@
 //! What the timers and properties read, so that the search can cache their results.
 
-use crate::engine::survey::{Hints, Reads, Scope};
+use crate::engine::reads::{Hints, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::consumer::Consumer;
 use crate::protocols::consumer::actors::ActorState;

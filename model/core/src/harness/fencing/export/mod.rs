@@ -13,7 +13,7 @@ mod steps;
 
 use fencepost_fixtures::fencing::{Commit, Expire, Fencing as Vocabulary, Operation, Timer as TimerName};
 use fencepost_fixtures::names::Epoch;
-use fencepost_fixtures::trace::{Behaviour, Body, Trace};
+use fencepost_fixtures::trace::{Behaviour, Body, Header, Protocol, Trace};
 use fencepost_fixtures::variants::{FencingRules, Rules, Variant};
 use fencepost_fixtures::{Document, KafkaError};
 use stateright::Model;
@@ -21,10 +21,10 @@ use stateright::Model;
 pub use self::replay::meets;
 use self::steps::Rendering;
 use crate::engine::path::States;
-use crate::engine::protocol::{Aim, Goal, Walk};
+use crate::engine::protocol::{Aim, Exported, Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, Envelope, World, WorldState};
-use crate::harness::shared::exporter::{Exporter, Rendered};
+use crate::harness::shared::exporter::{self, Design, Rendered};
 use crate::protocols::fencing::message::{Msg, Timer};
 use crate::protocols::fencing::mutant::Mutant;
 use crate::protocols::fencing::{Fencing, Setting, properties};
@@ -98,54 +98,28 @@ fn fixed_rules() -> FencingRules {
     super::configurations::rules(ORACLE).expect("the fixed variant exists")
 }
 
-impl Exporter for Fencing {
-    type Vocabulary = Vocabulary;
-    const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Fencing;
-    const KIP: &'static str = "KIP-848";
-    const ERRORS: &'static [KafkaError] = &[
-        KafkaError::GroupIdNotFound,
-        KafkaError::GroupMaxSizeReached,
-        KafkaError::UnknownMemberId,
-        KafkaError::FencedMemberEpoch,
-        KafkaError::FencedInstanceId,
-        KafkaError::UnreleasedInstanceId,
-        KafkaError::StaleMemberEpoch,
-        KafkaError::IllegalGeneration,
-        KafkaError::NotCoordinator,
-        KafkaError::InvalidRequest,
-        KafkaError::UnsupportedVersion,
-        KafkaError::UnsupportedAssignor,
-        KafkaError::UnstableOffsetCommit,
-        KafkaError::OffsetMetadataTooLarge,
-        KafkaError::RebalanceInProgress,
-    ];
+/// True if the variant, without a mutant, passes the trace.
+fn passes(behaviour: &Behaved, variant: &Variant) -> bool {
+    matches!(variant.rules, Rules::Fencing(rules) if meets(behaviour, rules, Bugs::default()) == Ok(true))
+}
 
-    fn has_rules_of(&self, variant: &Variant) -> bool {
-        variant.rules == Rules::Fencing(self.setting.rules)
+impl Fencing {
+    /// Completes the header of a trace whose steps this design has produced.
+    fn document(&self, header: Header, behaviour: Behaved) -> Document {
+        let has_rules_of = &|variant: &Variant| variant.rules == Rules::Fencing(self.setting.rules);
+        let mutant = self.setting.bugs.first().map(Into::into);
+        Document::Fencing(
+            Rendered::replayed(behaviour, passes).trace(header, &Design { kip: "KIP-848", mutant, has_rules_of }),
+        )
     }
 
-    fn mutant_name(&self) -> Option<&'static str> {
-        self.setting.bugs.first().map(Into::into)
-    }
-
-    fn with_fix(&self) -> (&'static str, Self) {
-        let broken = self.setting;
-        // The fixed variant changes only the coordinator, so a bug that is planted in the client stays.
-        let setting = if broken.bugs.iter().any(Mutant::is_clients) {
-            Setting { rules: FencingRules { client: broken.rules.client, ..fixed_rules() }, ..broken }
-        } else {
-            Setting { rules: fixed_rules(), bugs: Bugs::default(), ..broken }
-        };
-        (ORACLE, Self::new(setting))
-    }
-
-    fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
+    fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Behaved, String> {
         let setting = &world.protocol.setting;
         let is_coverage = goal.is_some_and(|goal| matches!(goal.aim, Aim::Label(_)));
         let mut rendering = Rendering::new(&world.protocol, is_coverage && setting.rules == fixed_rules())?;
         let Some(goal) = goal else {
             rendering.follow(walk)?;
-            return Ok(Rendered::new(rendering.behaviour));
+            return Ok(rendering.behaviour);
         };
         rendering.asks &= goal.aim != Aim::Violation("S8");
         let path = prolonged(goal, world, walk);
@@ -164,19 +138,21 @@ impl Exporter for Fencing {
                 last.state = Some(whole);
             }
         }
-        Ok(Rendered::new(rendering.behaviour))
+        Ok(rendering.behaviour)
     }
 
-    fn render_twin(
+    /// Repeats a counterexample's choices in `fixed`. Returns `None` if the outcome is the same.
+    fn repeated(
+        header: Header,
         goal: &Goal,
         world: &World<Self>,
         walk: &Walk<Self>,
         fixed: &World<Self>,
-    ) -> Result<Option<Rendered<Self>>, String> {
+    ) -> Result<Option<Document>, String> {
         let mut repetition = Repetition::new(fixed);
         // Repeat each action with the first corresponding one in the fixed model, even if an identical one comes later.
         // The stored traces depend on this choice.
-        let mut repeat = |action| repetition.take_first(&|other| Self::corresponds(&action, other));
+        let mut repeat = |action| repetition.take_first(&|other| Self::same_choice(&action, other));
         for action in prolonged(goal, world, walk).into_iter().filter_map(|(_, action)| action) {
             repeat(action);
         }
@@ -197,13 +173,56 @@ impl Exporter for Fencing {
         }
         let (broken, Setting { rules, bugs, .. }) = (Self::render(Some(goal), world, walk)?, fixed.protocol.setting);
         let of_coordinator: Vec<_> = bugs.iter().filter(|mutant| !mutant.is_clients()).collect();
-        let same = meets(&broken.behaviour, rules, Bugs::of(&of_coordinator))?;
-        Ok((!same).then(|| Rendered::new(rendering.behaviour)))
+        let same = meets(&broken, rules, Bugs::of(&of_coordinator))?;
+        Ok((!same).then(|| fixed.protocol.document(header, rendering.behaviour)))
+    }
+
+    /// The inputs of a trace with the results in this configuration.
+    fn answered(&self, trace: Behaved) -> Result<Behaved, String> {
+        let mut rendering = Rendering::new(self, false)?;
+        trace.steps.into_iter().try_for_each(|step| rendering.step(step.operation))?;
+        Ok(rendering.behaviour)
+    }
+}
+
+impl Exported for Fencing {
+    const TRACES: Protocol = Protocol::Fencing;
+    const ERRORS: &'static [KafkaError] = &[
+        KafkaError::GroupIdNotFound,
+        KafkaError::GroupMaxSizeReached,
+        KafkaError::UnknownMemberId,
+        KafkaError::FencedMemberEpoch,
+        KafkaError::FencedInstanceId,
+        KafkaError::UnreleasedInstanceId,
+        KafkaError::StaleMemberEpoch,
+        KafkaError::IllegalGeneration,
+        KafkaError::NotCoordinator,
+        KafkaError::InvalidRequest,
+        KafkaError::UnsupportedVersion,
+        KafkaError::UnsupportedAssignor,
+        KafkaError::UnstableOffsetCommit,
+        KafkaError::OffsetMetadataTooLarge,
+        KafkaError::RebalanceInProgress,
+    ];
+
+    fn unreached(label: &str) -> Option<&'static str> {
+        goals::unreached(label)
+    }
+
+    fn fixed(&self) -> Option<(&'static str, Self)> {
+        let broken = self.setting;
+        // The fixed variant changes only the coordinator, so a bug that is planted in the client stays.
+        let setting = if broken.bugs.iter().any(Mutant::is_clients) {
+            Setting { rules: FencingRules { client: broken.rules.client, ..fixed_rules() }, ..broken }
+        } else {
+            Setting { rules: fixed_rules(), bugs: Bugs::default(), ..broken }
+        };
+        Some((ORACLE, Self::new(setting)))
     }
 
     /// True if two actions stand for the same choice. Commits must also have the same id, and new targets the same
     /// assignment.
-    fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
         let identity = |action: &ActionOf<Self>| match action {
             Action::Deliver(envelope) | Action::Drop(envelope) => match envelope.msg {
                 Msg::Commit(commit) | Msg::TxnCommit(commit) | Msg::Hand(commit) => u16::from(commit.id),
@@ -215,24 +234,30 @@ impl Exporter for Fencing {
         same_kind(one, other) && identity(one) == identity(other)
     }
 
-    fn passes(variant: &Variant, document: &Document) -> bool {
-        let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return false };
-        matches!(variant.rules, Rules::Fencing(rules) if meets(behaviour, rules, Bugs::default()) == Ok(true))
+    fn trace(header: Header, goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        Ok(world.protocol.document(header, Self::render(goal, world, walk)?))
     }
 
-    fn meets_trace(&self, document: &Document) -> Option<bool> {
+    fn twin(header: Header, goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        let repeat = |header, fixed: &_| Self::repeated(header, goal, world, walk, fixed);
+        exporter::twin(header, goal, &world.protocol, |bounds| bounds, repeat)
+    }
+
+    fn twin_in(
+        fixed: &World<Self>,
+        header: Header,
+        goal: &Goal,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Result<Option<Document>, String> {
+        let twin = Self::repeated(header.clone(), goal, world, walk, fixed);
+        exporter::failing_twin(&world.protocol, twin, || {
+            Ok(fixed.protocol.document(header, fixed.protocol.answered(Self::render(Some(goal), world, walk)?)?))
+        })
+    }
+
+    fn passes_trace(&self, document: &Document) -> Option<bool> {
         let Document::Fencing(Trace { body: Body::Behaviour(behaviour), .. }) = document else { return None };
         Some(meets(behaviour, self.setting.rules, self.setting.bugs) == Ok(true))
-    }
-
-    fn answered(&self, trace: Behaved) -> Option<Result<Behaved, String>> {
-        Some(Rendering::new(self, false).and_then(|mut rendering| {
-            trace.steps.into_iter().try_for_each(|step| rendering.step(step.operation))?;
-            Ok(rendering.behaviour)
-        }))
-    }
-
-    fn excuse(label: &str) -> Option<&'static str> {
-        goals::unreached(label)
     }
 }

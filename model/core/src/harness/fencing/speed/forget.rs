@@ -1,6 +1,6 @@
 //! What a search may forget of the fencing model. `engine/survey/forgetting` has the contract.
 
-use crate::engine::survey::{Needs, Piece};
+use crate::engine::reads::{Needs, Piece};
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::ActorState;
 

@@ -1,7 +1,7 @@
 //! What the timers and properties read, so that the search can cache their results.
 
 use super::forget::forget;
-use crate::engine::survey::{Forgetting, Hints, Reads, Scope};
+use crate::engine::reads::{Forgetting, Hints, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::ActorState;

@@ -9,16 +9,16 @@ pub mod goals;
 pub mod steps;
 
 use fencepost_fixtures::replication::{Replication as Vocabulary, State};
-use fencepost_fixtures::trace::{Behaviour, Step, Trace};
+use fencepost_fixtures::trace::{Behaviour, Header, Protocol, Step};
 use fencepost_fixtures::variants::Variant;
 use fencepost_fixtures::{Document, KafkaError};
 
 use self::steps::{Choice, Rendering};
 use super::configurations::{ORACLE, rules};
-use crate::engine::protocol::{Aim, Goal, Walk};
+use crate::engine::protocol::{Aim, Exported, Goal, Walk};
 use crate::engine::repeat::{Repetition, same_kind};
 use crate::engine::world::{Action, ActionOf, World};
-use crate::harness::shared::exporter::{Exporter, Rendered, differ_in_a_message, until_rest};
+use crate::harness::shared::exporter::{self, Design, Rendered, differ_in_a_message, until_rest};
 use crate::protocols::replication::bounds::Bounds;
 use crate::protocols::replication::log::MAX_BROKERS;
 use crate::protocols::replication::message::{Election, Timer};
@@ -62,7 +62,7 @@ fn begin(world: &World<Replication>) -> Result<(Rendering<'_>, Behaviour<Vocabul
 }
 
 /// Writes the trace of a path.
-fn rendered(world: &World<Replication>, walk: &Walk<Replication>) -> Result<Rendered<Replication>, String> {
+fn rendered(world: &World<Replication>, walk: &Walk<Replication>) -> Result<Rendered<Vocabulary>, String> {
     if world.protocol.setting.bounds.split_fetches {
         return Err("a trace delivers a fetch in one step, so split_fetches has no traces".to_owned());
     }
@@ -116,7 +116,7 @@ fn differ(broken: &Behaviour<Vocabulary>, twin: &Behaviour<Vocabulary>) -> bool 
 }
 
 /// Adds an election of which the new leader learns last, so that it must fence requests with a newer epoch.
-fn with_late_leader(model: &Replication, walk: &Walk<Replication>) -> Option<Rendered<Replication>> {
+fn with_late_leader(model: &Replication, walk: &Walk<Replication>) -> Option<Rendered<Vocabulary>> {
     let mut setting = model.setting;
     (setting.bounds.chosen, setting.bounds.epochs) = (setting.bounds.chosen + 1, setting.bounds.epochs + 1);
     let world = World::new(Replication::new(setting));
@@ -125,13 +125,48 @@ fn with_late_leader(model: &Replication, walk: &Walk<Replication>) -> Option<Ren
     let leader = run.state().actors.controller.now.leader;
     run.settle(&|action| matches!(action, Action::Timeout(id, Timer::Apply(_)) if *id == leader));
     run.settle(&|_| false);
-    Replication::render(None, &world, &run.walk).ok()
+    rendered(&world, &run.walk).ok()
 }
 
-impl Exporter for Replication {
-    type Vocabulary = Vocabulary;
-    const DOCUMENT: fn(Trace<Vocabulary>) -> Document = Document::Replication;
-    const KIP: &'static str = "KIP-320";
+/// Returns the name of the bounds without the mixed versions, because the trace under the fixed variant runs that
+/// variant on all brokers.
+fn twin_bounds(bounds: &str) -> &str {
+    match bounds {
+        "old-broker-lost-message" | "protocol-raised-at-a-lost-message" | "lost-message-in-an-old-format" => {
+            "lost-message"
+        }
+        "old-broker-fast-fail-over" | "protocol-raised-at-a-fast-fail-over" => "fast-fail-over",
+        name => name,
+    }
+}
+
+impl Replication {
+    /// Completes the header of a trace whose steps this design has produced.
+    fn document(&self, header: Header, rendered: Rendered<Vocabulary>) -> Document {
+        let has_rules_of = &|variant: &Variant| {
+            // In a cluster of mixed versions, the trace is named after the variant of the brokers without an entry in
+            // `others`.
+            let broker = self.setting.others.iter().position(Option::is_none);
+            broker.is_some_and(|broker| Some(self.setting.rules[broker]) == rules(variant.name))
+        };
+        let mutant = self.setting.bugs.first().map(name_in_traces);
+        Document::Replication(rendered.trace(header, &Design { kip: "KIP-320", mutant, has_rules_of }))
+    }
+
+    /// The twin's steps and further ones, if it ends before a client could see the fix work. An implementation that has only
+    /// the fields of the fix fails these.
+    fn run_on(world: &World<Self>, walk: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Vocabulary>> {
+        let (old, new) = (world.protocol.setting.rules[0], fixed.protocol.setting.rules[0]);
+        if old.request_epoch != new.request_epoch {
+            return with_late_leader(&fixed.protocol, &until_rest(fixed, walk).walk);
+        }
+        let adds_a_message = old.truncation != new.truncation || differ_in_a_message(rendered, world, walk, fixed);
+        adds_a_message.then(|| rendered(fixed, &until_rest(fixed, walk).walk).ok())?
+    }
+}
+
+impl Exported for Replication {
+    const TRACES: Protocol = Protocol::Replication;
     const ERRORS: &'static [KafkaError] = &[
         KafkaError::FencedLeaderEpoch,
         KafkaError::UnknownLeaderEpoch,
@@ -142,60 +177,15 @@ impl Exporter for Replication {
         KafkaError::NotEnoughReplicasAfterAppend,
     ];
 
-    fn has_rules_of(&self, variant: &Variant) -> bool {
-        // In a cluster of mixed versions, the trace is named after the variant of the brokers without an entry in
-        // `others`.
-        let broker = self.setting.others.iter().position(Option::is_none);
-        broker.is_some_and(|broker| Some(self.setting.rules[broker]) == rules(variant.name))
-    }
-
-    fn mutant_name(&self) -> Option<&'static str> {
-        self.setting.bugs.first().map(name_in_traces)
-    }
-
-    fn with_fix(&self) -> (&'static str, Self) {
+    fn fixed(&self) -> Option<(&'static str, Self)> {
         // Turn off the old message formats too, because the fixed variant needs leader epochs in the records.
         let bounds = Bounds { old_formats: 0, ..self.setting.bounds };
         let rules = [rules(ORACLE).expect("the fixed variant exists"); MAX_BROKERS];
         let setting = Setting { rules, others: [None; MAX_BROKERS], bugs: Bugs::default(), bounds };
-        (ORACLE, Self::new(setting))
+        Some((ORACLE, Self::new(setting)))
     }
 
-    fn render(goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Rendered<Self>, String> {
-        let mut trace: Rendered<Self> = rendered(world, walk)?;
-        if let Some(step) = goal.and_then(|goal| early_latest_offset(goal, world, walk)) {
-            trace.behaviour.steps.push(step);
-            trace.holds_for.clear();
-        }
-        Ok(trace)
-    }
-
-    fn render_twin(
-        goal: &Goal,
-        world: &World<Self>,
-        walk: &Walk<Self>,
-        fixed: &World<Self>,
-    ) -> Result<Option<Rendered<Self>>, String> {
-        let mut twin = Self::render(None, fixed, &Repetition::of(fixed, walk).walk)?;
-        if let Some(step) = early_latest_offset(goal, world, walk) {
-            // KIP-207: the leader refuses until its high watermark has reached the start of its epoch.
-            twin.behaviour.steps.push(Step { answer: None, error: Some(KafkaError::OffsetNotAvailable), ..step });
-            twin.holds_for.clear();
-        }
-        let broken = Self::render(None, world, walk)?;
-        Ok(differ(&broken.behaviour, &twin.behaviour).then_some(twin))
-    }
-
-    fn run_on(_: &Document, world: &World<Self>, walk: &Walk<Self>, fixed: &World<Self>) -> Option<Rendered<Self>> {
-        let (old, new) = (world.protocol.setting.rules[0], fixed.protocol.setting.rules[0]);
-        if old.request_epoch != new.request_epoch {
-            return with_late_leader(&fixed.protocol, &until_rest(fixed, walk).walk);
-        }
-        let adds_a_message = old.truncation != new.truncation || differ_in_a_message(world, walk, fixed);
-        adds_a_message.then(|| Self::render(None, fixed, &until_rest(fixed, walk).walk).ok())?
-    }
-
-    fn corresponds(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
+    fn same_choice(one: &ActionOf<Self>, other: &ActionOf<Self>) -> bool {
         match (one, other) {
             (Action::Timeout(id, Timer::Apply(image)), Action::Timeout(other_id, Timer::Apply(other))) => {
                 id == other_id && image.index == other.index
@@ -205,15 +195,43 @@ impl Exporter for Replication {
         }
     }
 
-    /// Returns the name of the bounds without the mixed versions, because the trace under the fixed variant runs that
-    /// variant on all brokers.
-    fn twin_bounds(bounds: &str) -> &str {
-        match bounds {
-            "old-broker-lost-message" | "protocol-raised-at-a-lost-message" | "lost-message-in-an-old-format" => {
-                "lost-message"
-            }
-            "old-broker-fast-fail-over" | "protocol-raised-at-a-fast-fail-over" => "fast-fail-over",
-            name => name,
+    fn trace(header: Header, goal: Option<&Goal>, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        let mut trace = rendered(world, walk)?;
+        if let Some(step) = goal.and_then(|goal| early_latest_offset(goal, world, walk)) {
+            trace.behaviour.steps.push(step);
+            trace.holds_for.clear();
         }
+        Ok(world.protocol.document(header, trace))
+    }
+
+    fn twin(header: Header, goal: &Goal, world: &World<Self>, walk: &Walk<Self>) -> Result<Document, String> {
+        let repeat = |header, fixed: &_| Self::twin_in(fixed, header, goal, world, walk);
+        exporter::twin(header, goal, &world.protocol, twin_bounds, repeat)
+    }
+
+    fn twin_in(
+        fixed: &World<Self>,
+        header: Header,
+        goal: &Goal,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Result<Option<Document>, String> {
+        let mut twin = rendered(fixed, &Repetition::of(fixed, walk).walk)?;
+        if let Some(step) = early_latest_offset(goal, world, walk) {
+            // KIP-207: the leader refuses until its high watermark has reached the start of its epoch.
+            twin.behaviour.steps.push(Step { answer: None, error: Some(KafkaError::OffsetNotAvailable), ..step });
+            twin.holds_for.clear();
+        }
+        let broken = rendered(world, walk)?;
+        Ok(differ(&broken.behaviour, &twin.behaviour).then(|| fixed.protocol.document(header, twin)))
+    }
+
+    fn continued_twin(
+        fixed: &World<Self>,
+        twin: &Document,
+        world: &World<Self>,
+        walk: &Walk<Self>,
+    ) -> Option<Document> {
+        Some(Document::Replication(Self::run_on(world, walk, fixed)?.continuing(twin)))
     }
 }

@@ -5,7 +5,7 @@
 
 use fencepost_fixtures::variants::{LateAnswer, RequestEpoch};
 
-use crate::engine::survey::{Forgetting, Needs, Piece};
+use crate::engine::reads::{Forgetting, Needs, Piece};
 use crate::engine::world::Envelope;
 use crate::protocols::replication::actors::ActorState;
 use crate::protocols::replication::bounds::Metadata;

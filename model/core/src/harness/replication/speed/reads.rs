@@ -1,7 +1,7 @@
 //! What the timers and properties read, so that the search can cache their results.
 
 use super::forget;
-use crate::engine::survey::{Hints, Reads, Scope};
+use crate::engine::reads::{Hints, Reads, Scope};
 use crate::engine::world::{Action, ActionOf, Envelope};
 use crate::protocols::replication::Replication;
 use crate::protocols::replication::actors::ActorState;

@@ -1,6 +1,6 @@
 //! What the replicas and the consumer must achieve once the faults and the writes stop (`work-ends`).
 
-use crate::engine::fair::{Fairness, first_unmet};
+use crate::engine::fairness::{Fairness, first_unmet};
 use crate::engine::protocol::Protocol;
 use crate::protocols::compaction::Compaction;
 use crate::protocols::compaction::actors::Actors;

@@ -1,7 +1,7 @@
 //! What a group must achieve once the faults stop (`work-ends`).
 
 use super::State;
-use crate::engine::fair::{Fairness, Timers, first_unmet};
+use crate::engine::fairness::{Fairness, Timers, first_unmet};
 use crate::protocols::fencing::Fencing;
 use crate::protocols::fencing::actors::{Actors, COORDINATOR};
 use crate::protocols::fencing::consumer::{Consumer, Life};
