@@ -37,7 +37,7 @@ impl<M: Mutant> Bugs<M> {
 
     /// This set with further mutants.
     #[must_use]
-    pub fn with(self, mutants: impl IntoIterator<Item = M>) -> Self {
+    pub(crate) fn with(self, mutants: impl IntoIterator<Item = M>) -> Self {
         Self(mutants.into_iter().fold(self.0, |bits, mutant| bits | 1 << mutant.number()), PhantomData)
     }
 

@@ -27,6 +27,8 @@
 //! assert_eq!(response, EpochEnd { epoch: LeaderEpoch(0), end_offset: Offset(5) });
 //! ```
 
+#![allow(rustdoc::private_intra_doc_links, reason = "these docs are for developers, who also read the private items")]
+
 pub mod bugs;
 pub mod client;
 pub mod coordinator;

@@ -93,12 +93,12 @@ impl Inspection {
             "high_watermark": self.high_watermark,
             "log_end": self.log_end,
             "first_open": self.first_open,
-            "unfinished": Value::from_iter(self.unfinished.iter().map(|path| path.to_string_lossy())),
+            "unfinished": self.unfinished.iter().map(|path| path.to_string_lossy()).collect::<Value>(),
             "counts": self.counts,
             "findings": findings,
-            "checks": Value::from_iter(checks),
+            "checks": checks.collect::<Value>(),
             "log_start": self.log_start,
-            "errors": Value::from_iter(self.errors.iter().map(ToString::to_string)),
+            "errors": self.errors.iter().map(ToString::to_string).collect::<Value>(),
         })
     }
 }

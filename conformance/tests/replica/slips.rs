@@ -107,7 +107,4 @@ fn each_mutant_breaks_a_claim_that_holds_without_it() {
 fn names_are_unique() {
     let names: std::collections::BTreeSet<_> = Slip::ALL.iter().map(|slip| slip.name()).collect();
     assert_eq!(names.len(), Slip::ALL.len());
-    for rules in ReplicationRules::ALL {
-        assert_eq!(ReplicationRules::by_name(rules.name()), Some(*rules));
-    }
 }

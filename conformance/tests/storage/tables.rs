@@ -104,7 +104,7 @@ fn before_kip_534_a_marker_expires_by_the_modification_time_of_its_segment() {
             let given = in_pass(
                 |pass| {
                     (pass.rules.tombstones, pass.rules.markers, pass.young_file) =
-                        (tombstones, Removal::SegmentMtime, young_file)
+                        (tombstones, Removal::SegmentMtime, young_file);
                 },
                 |pass| judge_batch(&view(&marker), true, pass),
             );

@@ -141,12 +141,6 @@ impl Coordinator {
         self.waiting.drain(..).map(|waiting| (waiting.ticket, Err(ErrorCode::NotCoordinator))).collect()
     }
 
-    /// Sets the replication mode for later writes. Switching to [`Replication::Immediate`] does not itself advance the
-    /// high watermark.
-    pub fn set_replication(&mut self, replication: Replication) {
-        self.config.replication = replication;
-    }
-
     /// Records that another broker now leads the partition, while this coordinator is still loaded. Requests fail with
     /// `NOT_COORDINATOR` until [`Coordinator::fail_over`].
     pub fn lose_leadership(&mut self) {

@@ -21,26 +21,21 @@ use crate::coordinator::state::State;
 
 /// A record with the fields of its batch that affect loading.
 #[derive(Debug)]
-#[expect(missing_docs, reason = "the fields have Kafka's names")]
 pub struct StoredRecord {
+    /// The key and the value.
     pub record: EncodedRecord,
     /// The producer, if the batch is transactional.
     pub producer: Option<Producer>,
+    /// True if the record is in a control batch.
     pub is_control: bool,
 }
 
 impl Coordinator {
-    /// Like [`Coordinator::load`], for non-transactional records in Kafka's bytes, at offsets from 0.
+    /// Like [`Coordinator::load`], for records in Kafka's bytes, at offsets from 0.
     ///
     /// A classic group's record replaces the consumer group of the same id. Classic groups are not served: only their
     /// committed offsets are kept. The same holds for share groups and streams groups, whose values are not
     /// read. Fails if Kafka cannot read a record, or if it does not fit the records before it.
-    pub fn load_encoded(rules: Rules, config: Config, records: &[EncodedRecord]) -> Result<Self, LoadError> {
-        let plain = |record: &EncodedRecord| StoredRecord { record: record.clone(), producer: None, is_control: false };
-        Self::load_stored(rules, config, &records.iter().map(plain).collect::<Vec<_>>())
-    }
-
-    /// Like [`Coordinator::load_encoded`], with transactions.
     pub fn load_stored(rules: Rules, config: Config, records: &[StoredRecord]) -> Result<Self, LoadError> {
         let mut last_classic = BTreeMap::new();
         let (mut entries, mut other_groups) = (Vec::new(), BTreeSet::new());

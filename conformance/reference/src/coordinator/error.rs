@@ -2,12 +2,10 @@
 
 #![expect(missing_docs, reason = "strum generates `into_str` without documentation")]
 
-use strum::{Display, IntoStaticStr, VariantArray};
+use strum::{Display, IntoStaticStr};
 
 /// A Kafka protocol error. `Display` prints Kafka's name, such as `STALE_MEMBER_EPOCH`.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, thiserror::Error, Display, IntoStaticStr, VariantArray,
-)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, thiserror::Error, Display, IntoStaticStr)]
 #[strum(serialize_all = "SCREAMING_SNAKE_CASE", const_into_str)]
 pub enum ErrorCode {
     /// An internal error in the coordinator.
@@ -68,9 +66,6 @@ pub enum ErrorCode {
 }
 
 impl ErrorCode {
-    /// Every value, in declaration order.
-    pub const ALL: &'static [Self] = Self::VARIANTS;
-
     /// The name in traces and reports.
     #[must_use]
     pub const fn name(self) -> &'static str {

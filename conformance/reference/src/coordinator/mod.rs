@@ -32,7 +32,7 @@
 //! The coordinator has no clock, randomness or threads. The caller supplies ids and the current time. [`Rules`] holds
 //! the differences between releases, and a [`Mutation`] plants a bug.
 
-pub mod assignor;
+mod assignor;
 mod classic;
 pub mod classic_group;
 pub mod commit_check;

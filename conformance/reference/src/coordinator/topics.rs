@@ -20,19 +20,19 @@ impl Topics {
 
     /// Returns the name of the topic with this id.
     #[must_use]
-    pub fn name(&self, id: Uuid) -> Option<&TopicName> {
+    pub(crate) fn name(&self, id: Uuid) -> Option<&TopicName> {
         self.by_name.iter().find(|(_, (other, _))| *other == id).map(|(name, _)| name)
     }
 
     /// Returns the partition count of the topic with this name.
     #[must_use]
-    pub fn partition_count(&self, name: &str) -> Option<i32> {
+    pub(crate) fn partition_count(&self, name: &str) -> Option<i32> {
         self.by_name.get(name).map(|&(_, count)| count)
     }
 
     /// Identifies a partition by topic id. Returns `None` for an unknown topic. The partition index is not checked.
     #[must_use]
-    pub fn partition(&self, name: &str, partition: i32) -> Option<TopicPartition> {
+    pub(crate) fn partition(&self, name: &str, partition: i32) -> Option<TopicPartition> {
         self.id(name).map(|topic_id| TopicPartition { topic_id, partition })
     }
 

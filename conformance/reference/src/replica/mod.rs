@@ -50,7 +50,7 @@ pub mod high_watermark;
 mod invariants;
 pub mod isr;
 mod leading;
-pub mod list_offsets;
+mod list_offsets;
 pub mod message;
 pub mod metadata;
 pub mod names;

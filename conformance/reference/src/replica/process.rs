@@ -59,7 +59,6 @@ pub(super) struct PendingProduce {
 
 /// A running broker. A crash loses everything here except the log's files.
 #[derive(Debug)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(super) struct Process {
     pub(super) setup: BrokerSetup,
     pub(super) broker_epoch: BrokerEpoch,

@@ -29,12 +29,12 @@ pub static NOTHING_KNOWN: CleanTimes = CleanTimes { pairs: Vec::new() };
 impl CleanTimes {
     /// Returns when `offset` was cleaned, or `None` if no recorded round passed it.
     #[must_use]
-    pub fn since(&self, offset: Offset) -> Option<Millis> {
+    pub(crate) fn since(&self, offset: Offset) -> Option<Millis> {
         self.pairs.iter().find(|(end, _)| offset < *end).map(|(_, time)| *time)
     }
 
     /// Records that a round that started at `time` cleaned everything below `end`.
-    pub fn add(&mut self, end: Offset, time: Millis, removal: Removal) {
+    pub(crate) fn add(&mut self, end: Offset, time: Millis, removal: Removal) {
         match removal {
             Removal::CheckpointPair => self.pairs = vec![(end, time)],
             Removal::CheckpointList if self.pairs.last().is_none_or(|(last, _)| *last < end) => {
@@ -74,7 +74,7 @@ impl CleanTimes {
     }
 
     /// Atomically writes the file for the log in `directory`.
-    pub fn write(&self, fs: &dyn FileSystem, directory: &Path) -> Result<(), LogError> {
+    pub(crate) fn write(&self, fs: &dyn FileSystem, directory: &Path) -> Result<(), LogError> {
         let lines = self.pairs.iter().map(|(end, time)| format!("{end} {time}"));
         write_lines(fs, &Self::path(directory), lines)
     }

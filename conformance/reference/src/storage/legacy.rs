@@ -81,6 +81,7 @@ impl<'a> Fields<'a> {
     }
 }
 
+#[expect(clippy::unused_self, reason = "`LogBatch` calls the same methods on both formats")]
 impl<'a> LegacyBatch<'a> {
     /// Parses the bytes of exactly one batch. Neither the CRC nor a wrapper's contents are checked.
     pub fn new(bytes: &'a [u8]) -> Result<Self, BatchError> {
@@ -104,26 +105,26 @@ impl<'a> LegacyBatch<'a> {
 
     /// The size in bytes, including the offset and length fields.
     #[must_use]
-    pub const fn size(&self) -> usize {
+    pub(crate) const fn size(&self) -> usize {
         self.bytes.len()
     }
 
     /// The message format version: 0 or 1.
     #[must_use]
-    pub const fn magic(&self) -> i8 {
+    pub(crate) const fn magic(&self) -> i8 {
         self.fields.magic
     }
 
     /// Returns the last offset, which is the only one in the header. Finding a wrapper's first offset requires
     /// decompressing it.
     #[must_use]
-    pub const fn base_offset(&self) -> Offset {
+    pub(crate) const fn base_offset(&self) -> Offset {
         self.last_offset()
     }
 
     /// The offset of the last record.
     #[must_use]
-    pub const fn last_offset(&self) -> Offset {
+    pub(crate) const fn last_offset(&self) -> Offset {
         Offset(self.fields.offset)
     }
 
@@ -135,48 +136,48 @@ impl<'a> LegacyBatch<'a> {
 
     /// Always false, because these formats have no control batches.
     #[must_use]
-    pub const fn is_control(&self) -> bool {
+    pub(crate) const fn is_control(&self) -> bool {
         false
     }
 
     /// Always false, because these formats have no transactions.
     #[must_use]
-    pub const fn is_transactional(&self) -> bool {
+    pub(crate) const fn is_transactional(&self) -> bool {
         false
     }
 
     /// Always `None`, because these formats cannot store a delete horizon.
     #[must_use]
-    pub const fn delete_horizon(&self) -> Option<Millis> {
+    pub(crate) const fn delete_horizon(&self) -> Option<Millis> {
         None
     }
 
     /// The outer record's timestamp, which for a wrapper is the largest inner one. It is [`Millis::NONE`] in v0.
     #[must_use]
-    pub const fn max_timestamp(&self) -> Millis {
+    pub(crate) const fn max_timestamp(&self) -> Millis {
         self.fields.timestamp
     }
 
     /// The timestamp type. It is always `CreateTime` in v0.
     #[must_use]
-    pub fn timestamp_type(&self) -> TimestampType {
+    pub(crate) fn timestamp_type(&self) -> TimestampType {
         self.fields.timestamp_type()
     }
 
     /// The compression codec. Fails for an unknown codec, and for zstd, which requires v2.
-    pub fn compression(&self) -> Result<Compression, BatchError> {
+    pub(crate) fn compression(&self) -> Result<Compression, BatchError> {
         self.fields.compression()
     }
 
     /// Always [`ProducerId::NONE`], because these formats have no producer id.
     #[must_use]
-    pub const fn producer_id(&self) -> ProducerId {
+    pub(crate) const fn producer_id(&self) -> ProducerId {
         ProducerId::NONE
     }
 
     /// Always [`ProducerEpoch::NONE`], because these formats have no producer epoch.
     #[must_use]
-    pub const fn producer_epoch(&self) -> ProducerEpoch {
+    pub(crate) const fn producer_epoch(&self) -> ProducerEpoch {
         ProducerEpoch::NONE
     }
 

@@ -139,19 +139,19 @@ impl Log {
 
     /// Records that `epoch` starts at the log end offset. A new leader does this before it writes any record
     /// (KAFKA-7415).
-    pub fn assign_epoch(&mut self, epoch: LeaderEpoch) -> Result<(), LogError> {
+    pub(crate) fn assign_epoch(&mut self, epoch: LeaderEpoch) -> Result<(), LogError> {
         let fs = self.fs.clone();
         self.epochs.assign(&*fs, epoch, self.next_offset)
     }
 
     /// Writes pending truncations of the leader epoch cache to its file. A broker does this in the background.
-    pub fn flush_epochs(&mut self) -> Result<(), LogError> {
+    pub(crate) fn flush_epochs(&mut self) -> Result<(), LogError> {
         let fs = self.fs.clone();
         self.epochs.flush(&*fs)
     }
 
     /// Removes expired producers. By default, a broker does this every ten minutes.
-    pub fn expire_producers(&mut self, now: Millis) {
+    pub(crate) fn expire_producers(&mut self, now: Millis) {
         self.producers.remove_expired(now);
     }
 
@@ -169,7 +169,7 @@ impl Log {
 
     /// The segments that overlap `[from, to)`. The first one may start below `from`.
     #[must_use]
-    pub fn segments_between(&self, from: Offset, to: Offset) -> impl DoubleEndedIterator<Item = &Segment> {
+    pub(crate) fn segments_between(&self, from: Offset, to: Offset) -> impl DoubleEndedIterator<Item = &Segment> {
         let first = self.segments.range(..=from).next_back().map_or(from, |(base, _)| *base);
         let range = if from < to { first..to } else { first..first };
         self.segments.range(range).map(|(_, segment)| segment)
@@ -177,13 +177,13 @@ impl Log {
 
     /// The inactive segments, starting with the one that contains `from` (`UnifiedLog#nonActiveLogSegmentsFrom`).
     #[must_use]
-    pub fn closed_segments_from(&self, from: Offset) -> impl DoubleEndedIterator<Item = &Segment> {
+    pub(crate) fn closed_segments_from(&self, from: Offset) -> impl DoubleEndedIterator<Item = &Segment> {
         self.segments_between(from, self.active_base())
     }
 
     /// The base offset of the segment after the one at `base`, or the log end offset if there is none.
     #[must_use]
-    pub fn end_of(&self, base: Offset) -> Offset {
+    pub(crate) fn end_of(&self, base: Offset) -> Offset {
         let next = self.segments.range((Bound::Excluded(base), Bound::Unbounded)).next();
         next.map_or(self.next_offset, |(base, _)| *base)
     }

@@ -39,7 +39,7 @@ impl Log {
 
     /// Moves the high watermark to a batch boundary, as Kafka does before it serves a consumer's fetch
     /// (`UnifiedLog#fetchHighWatermarkMetadata`). Fails if the log cannot be read.
-    pub fn align_high_watermark(&mut self) -> Result<(), LogError> {
+    pub(crate) fn align_high_watermark(&mut self) -> Result<(), LogError> {
         if !self.read_bounds.high_watermark_aligned {
             self.store_high_watermark(self.locate(self.high_watermark)?);
             self.read_bounds.high_watermark_aligned = true;

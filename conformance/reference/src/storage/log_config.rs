@@ -73,14 +73,14 @@ impl Default for LogConfig {
 impl LogConfig {
     /// The effective `delete.retention.ms`: the topic's value, else the broker's.
     #[must_use]
-    pub fn delete_retention(&self) -> Millis {
+    pub(crate) fn delete_retention(&self) -> Millis {
         self.delete_retention_ms.unwrap_or(self.broker_delete_retention_ms)
     }
 
     /// The age at which a segment is rolled. On a compacted topic it is capped at `max.compaction.lag.ms`, because the
     /// active segment cannot be cleaned (KIP-354).
     #[must_use]
-    pub fn max_segment_ms(&self) -> Millis {
+    pub(crate) fn max_segment_ms(&self) -> Millis {
         if self.compact && self.max_compaction_lag_ms.0 > 0 {
             self.segment_ms.min(self.max_compaction_lag_ms)
         } else {

@@ -39,7 +39,7 @@ impl Log {
     /// # Panics
     ///
     /// If an invariant is broken, or a file cannot be read.
-    pub fn validate(&self) {
+    pub(crate) fn validate(&self) {
         self.validate_offsets();
         let mut markers = BTreeSet::new();
         for segment in self.segments() {

@@ -72,7 +72,7 @@ impl Log {
     }
 
     /// Removes all records, and restarts the log at `offset`.
-    pub fn truncate_fully(&mut self, offset: Offset, now: Millis) -> Result<(), LogError> {
+    pub(crate) fn truncate_fully(&mut self, offset: Offset, now: Millis) -> Result<(), LogError> {
         self.restart_at(offset, offset, now)
     }
 
@@ -119,7 +119,7 @@ impl Log {
     }
 
     /// Advances a follower's log start offset to match the leader's. Fails if `to` is above the high watermark.
-    pub fn advance_log_start(&mut self, to: Offset) -> Result<(), LogError> {
+    pub(crate) fn advance_log_start(&mut self, to: Offset) -> Result<(), LogError> {
         if to > self.high_watermark {
             let (log_start, end) = (self.log_start, self.high_watermark);
             return Err(LogError::OffsetOutOfRange { asked: to, log_start, end });
@@ -129,7 +129,7 @@ impl Log {
 
     /// Returns the first offset of the batch that contains `offset`. Returns `None` if no batch contains it, or if the
     /// batch starts exactly there.
-    pub fn batch_start_of(&self, offset: Offset) -> Result<Option<Offset>, LogError> {
+    pub(crate) fn batch_start_of(&self, offset: Offset) -> Result<Option<Offset>, LogError> {
         let Some((_, segment)) = self.segments.range(..=offset).next_back() else { return Ok(None) };
         let Some(found) = segment.find(&*self.fs, offset)? else { return Ok(None) };
         let path = segment.path(FileKind::Log);

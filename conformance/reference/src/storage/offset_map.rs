@@ -57,12 +57,6 @@ impl ExactOffsetMap {
     pub fn new(capacity: usize) -> Self {
         Self { capacity: capacity.max(1), offsets: HashMap::new() }
     }
-
-    /// Creates a map with the capacity of Kafka's in a buffer of `bytes`: 24 bytes per slot, with a load factor of 0.9.
-    #[must_use]
-    pub fn of_buffer(bytes: usize) -> Self {
-        Self::new((bytes / 24).saturating_mul(9) / 10)
-    }
 }
 
 impl OffsetMap for ExactOffsetMap {

@@ -58,7 +58,7 @@ pub(super) struct UndoPoint {
 impl ProducerState {
     /// Creates an empty state whose snapshots are in `directory`.
     #[must_use]
-    pub fn new(directory: &Path, expiration: Millis, rules: Rules) -> Self {
+    pub(crate) fn new(directory: &Path, expiration: Millis, rules: Rules) -> Self {
         Self {
             directory: directory.to_owned(),
             expiration,
@@ -80,12 +80,12 @@ impl ProducerState {
 
     /// The offset below which the state reflects all batches.
     #[must_use]
-    pub const fn map_end(&self) -> Offset {
+    pub(crate) const fn map_end(&self) -> Offset {
         self.map_end
     }
 
     /// Records that the state reflects all batches below `offset`.
-    pub fn set_map_end(&mut self, offset: Offset) {
+    pub(crate) fn set_map_end(&mut self, offset: Offset) {
         self.map_end = offset;
     }
 
@@ -113,21 +113,21 @@ impl ProducerState {
 
     /// Drops the completed transactions whose marker is below the new high watermark, which lets the last stable offset
     /// advance.
-    pub fn on_high_watermark(&mut self, high_watermark: Offset) {
+    pub(crate) fn on_high_watermark(&mut self, high_watermark: Offset) {
         self.unreplicated.retain(|_, transaction| transaction.last_offset.is_none_or(|last| last >= high_watermark));
     }
 
     /// The last stable offset to store in the transaction index for `completed`. It is the first offset of the oldest
     /// other open transaction, or the offset after the marker if there is none.
     #[must_use]
-    pub fn last_stable_offset_after(&self, completed: &CompletedTransaction) -> Offset {
+    pub(crate) fn last_stable_offset_after(&self, completed: &CompletedTransaction) -> Offset {
         let others = self.ongoing.iter().find(|(_, transaction)| transaction.producer != completed.producer);
         others.map_or(completed.last_offset.next(), |(first, _)| *first)
     }
 
     /// Validates and applies a batch that already has its final offsets. A rejected batch leaves the state unchanged.
     /// Returns the transaction that the batch completes, if any.
-    pub fn append(
+    pub(crate) fn append(
         &mut self,
         origin: AppendOrigin,
         batch: &RecordBatch<'_>,
@@ -239,7 +239,7 @@ impl ProducerState {
     }
 
     /// Completes a transaction. Call this after adding an aborted transaction to the transaction index.
-    pub fn complete(&mut self, completed: &CompletedTransaction) {
+    pub(crate) fn complete(&mut self, completed: &CompletedTransaction) {
         if let Some(transaction) = self.ongoing.remove(&completed.first_offset) {
             let ended = Transaction { last_offset: Some(completed.last_offset), ..transaction };
             self.unreplicated.insert(completed.first_offset, ended);
@@ -247,13 +247,13 @@ impl ProducerState {
     }
 
     /// Removes the producers that have been idle for `producer.id.expiration.ms`.
-    pub fn remove_expired(&mut self, now: Millis) {
+    pub(crate) fn remove_expired(&mut self, now: Millis) {
         self.producers.retain(|_, entry| !entry.is_expired(now, self.expiration));
         self.verifications.remove_expired(now, self.expiration);
     }
 
     /// Removes all producers and snapshots, for a log that restarts at `offset`.
-    pub fn truncate_fully(&mut self, fs: &dyn FileSystem, offset: Offset) -> Result<(), LogError> {
+    pub(crate) fn truncate_fully(&mut self, fs: &dyn FileSystem, offset: Offset) -> Result<(), LogError> {
         self.clear();
         for snapshot in self.snapshots(fs)? {
             self.remove_snapshot(fs, snapshot)?;
@@ -265,7 +265,7 @@ impl ProducerState {
 
     /// Deletes the snapshots outside `(log_start, end]`, and loads the newest remaining one. Nothing is loaded if the
     /// state already ends at `end`.
-    pub fn truncate_and_reload(
+    pub(crate) fn truncate_and_reload(
         &mut self,
         fs: &dyn FileSystem,
         log_start: Offset,
@@ -285,7 +285,7 @@ impl ProducerState {
     }
 
     /// Updates the state after the log start offset has advanced.
-    pub fn on_log_start(&mut self, fs: &dyn FileSystem, log_start: Offset) -> Result<(), LogError> {
+    pub(crate) fn on_log_start(&mut self, fs: &dyn FileSystem, log_start: Offset) -> Result<(), LogError> {
         self.unreplicated.retain(|_, transaction| transaction.last_offset.is_none_or(|last| last >= log_start));
         self.map_end = self.map_end.max(log_start);
         self.last_snapshot = self.snapshots(fs)?.last().copied().unwrap_or(log_start);
@@ -324,7 +324,7 @@ impl ProducerState {
     }
 
     /// Writes a snapshot at [`Self::map_end`], unless there already is one that recent.
-    pub fn take_snapshot(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
+    pub(crate) fn take_snapshot(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
         if self.map_end > self.last_snapshot {
             producer_snapshot::write(fs, &self.snapshot_path(self.map_end), self.producers.values())?;
             self.last_snapshot = self.map_end;
@@ -359,7 +359,7 @@ impl ProducerState {
     }
 
     /// Removes the snapshot at `offset` if it exists.
-    pub fn remove_snapshot(&self, fs: &dyn FileSystem, offset: Offset) -> Result<(), LogError> {
+    pub(crate) fn remove_snapshot(&self, fs: &dyn FileSystem, offset: Offset) -> Result<(), LogError> {
         Ok(super::fs::remove_if_exists(fs, &self.snapshot_path(offset))?)
     }
 

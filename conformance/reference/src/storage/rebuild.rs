@@ -48,7 +48,7 @@ pub fn write(
 }
 
 /// Encodes the batch without its records. The result has no codec and no delete horizon, and keeps the max timestamp.
-pub fn header(batch: &RecordBatch<'_>) -> Result<Vec<u8>, BatchError> {
+pub(crate) fn header(batch: &RecordBatch<'_>) -> Result<Vec<u8>, BatchError> {
     // `RecordBatch::header` fails on an unknown codec, but an empty batch needs no codec.
     let known = BatchHeader {
         base_offset: batch.base_offset(),
@@ -65,7 +65,7 @@ pub fn header(batch: &RecordBatch<'_>) -> Result<Vec<u8>, BatchError> {
 }
 
 /// Encodes the batch with only the `retained` records and with this delete horizon.
-pub fn rebuild(
+pub(crate) fn rebuild(
     batch: &RecordBatch<'_>,
     mut retained: Vec<RecordView<'_>>,
     horizon: Option<Millis>,
@@ -97,7 +97,7 @@ pub fn rebuild(
 }
 
 /// Converts the `retained` records of a v0 or v1 batch into a v2 batch. Its offset range covers only those records.
-pub fn convert(
+pub(crate) fn convert(
     batch: &LegacyBatch<'_>,
     retained: &[RecordView<'_>],
     horizon: Option<Millis>,

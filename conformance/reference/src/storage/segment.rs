@@ -71,7 +71,7 @@ impl Segment {
     }
 
     /// Opens an existing segment. Fails if an index is missing or corrupt, which [`Self::rebuild`] can repair.
-    pub fn open(
+    pub(crate) fn open(
         fs: &dyn FileSystem,
         directory: &Path,
         base: Offset,
@@ -118,7 +118,7 @@ impl Segment {
 
     /// The size of the log file in bytes.
     #[must_use]
-    pub const fn size(&self) -> u64 {
+    pub(crate) const fn size(&self) -> u64 {
         self.size
     }
 
@@ -151,17 +151,17 @@ impl Segment {
     }
 
     /// The log file's modification time, which determined tombstone expiry before KIP-534.
-    pub fn modified(&self, fs: &dyn FileSystem) -> Result<Millis, LogError> {
+    pub(crate) fn modified(&self, fs: &dyn FileSystem) -> Result<Millis, LogError> {
         Ok(fs.modified(&self.path(FileKind::Log))?)
     }
 
     /// Sets the log file's modification time. A cleaned segment inherits that of its last source segment.
-    pub fn set_modified(&self, fs: &dyn FileSystem, at: Millis) -> Result<(), LogError> {
+    pub(crate) fn set_modified(&self, fs: &dyn FileSystem, at: Millis) -> Result<(), LogError> {
         Ok(fs.set_modified(&self.path(FileKind::Log), at)?)
     }
 
     /// The largest record timestamp, or the modification time if no record has one (`LogSegment#largestTimestamp`).
-    pub fn largest_timestamp(&self, fs: &dyn FileSystem) -> Result<Millis, LogError> {
+    pub(crate) fn largest_timestamp(&self, fs: &dyn FileSystem) -> Result<Millis, LogError> {
         match self.load_largest() {
             Some(largest) if largest.timestamp.0 >= 0 => Ok(largest.timestamp),
             _ => self.modified(fs),
@@ -173,7 +173,7 @@ impl Segment {
     }
 
     /// The max timestamp of the first batch, if there is one.
-    pub fn first_batch_timestamp(&self, fs: &dyn FileSystem) -> Result<Option<Millis>, LogError> {
+    pub(crate) fn first_batch_timestamp(&self, fs: &dyn FileSystem) -> Result<Option<Millis>, LogError> {
         if self.first_timestamp.is_some() {
             return Ok(self.first_timestamp);
         }
@@ -186,7 +186,7 @@ impl Segment {
 
     /// The segment's age in milliseconds for time-based rolling, when a batch with `timestamp` arrives at `now`. It
     /// uses record timestamps if the first batch has one, and the clock otherwise.
-    pub fn waited(&self, fs: &dyn FileSystem, now: Millis, timestamp: Millis) -> Result<i64, LogError> {
+    pub(crate) fn waited(&self, fs: &dyn FileSystem, now: Millis, timestamp: Millis) -> Result<i64, LogError> {
         Ok(match self.first_batch_timestamp(fs)? {
             Some(first) if first.0 >= 0 => timestamp.0.wrapping_sub(first.0),
             _ => now.0.wrapping_sub(self.created.0),
@@ -195,7 +195,7 @@ impl Segment {
 
     /// True if `offset` is 0 to 2^31-1 above the base offset, so that it fits in an index entry.
     #[must_use]
-    pub fn can_hold(&self, offset: Offset) -> bool {
+    pub(crate) fn can_hold(&self, offset: Offset) -> bool {
         relative_offset(self.base, offset).is_some()
     }
 
@@ -248,7 +248,7 @@ impl Segment {
     ///
     /// An index has no checksum, and a corrupt entry must not hide records. This therefore verifies the closest entry
     /// at or below `offset` against the log file, and returns 0 if it is wrong or missing.
-    pub fn start_of(&self, fs: &dyn FileSystem, offset: Offset) -> Result<u64, LogError> {
+    pub(crate) fn start_of(&self, fs: &dyn FileSystem, offset: Offset) -> Result<u64, LogError> {
         match self.offset_index.entry_for(offset) {
             Some(entry) if self.is_right(fs, entry)? => Ok(u64::from(entry.position)),
             _ => Ok(0),
@@ -270,7 +270,7 @@ impl Segment {
     }
 
     /// The first batch whose last offset is `offset` or later (`FileRecords#searchForOffsetFromPosition`).
-    pub fn find(&self, fs: &dyn FileSystem, offset: Offset) -> Result<Option<StoredBatch>, LogError> {
+    pub(crate) fn find(&self, fs: &dyn FileSystem, offset: Offset) -> Result<Option<StoredBatch>, LogError> {
         let path = self.path(FileKind::Log);
         for batch in self.batches(fs, self.start_of(fs, offset)?) {
             let batch = batch?;
@@ -282,7 +282,7 @@ impl Segment {
     }
 
     /// The offset after the last remaining batch, or the base offset if the segment is empty. Compaction can lower it.
-    pub fn next_offset(&self, fs: &dyn FileSystem) -> Result<Offset, LogError> {
+    pub(crate) fn next_offset(&self, fs: &dyn FileSystem) -> Result<Offset, LogError> {
         let path = self.path(FileKind::Log);
         let mut next = self.base;
         for batch in self.batches(fs, self.start_of(fs, Offset(i64::MAX))?) {
@@ -310,7 +310,7 @@ impl Segment {
     ///
     /// As in Kafka, the segment loses its largest timestamp if that was not used since the segment was opened and the
     /// truncation empties the time index.
-    pub fn truncate_to(&mut self, fs: &dyn FileSystem, offset: Offset) -> Result<(), LogError> {
+    pub(crate) fn truncate_to(&mut self, fs: &dyn FileSystem, offset: Offset) -> Result<(), LogError> {
         let position = self.find(fs, offset)?.map(|batch| batch.position);
         self.offset_index.truncate_to(fs, offset)?;
         self.time_index.truncate_to(fs, offset)?;
@@ -354,7 +354,7 @@ impl Segment {
     }
 
     /// Syncs the segment's files. The caller must sync the directory.
-    pub fn flush(&self, fs: &dyn FileSystem) -> Result<(), LogError> {
+    pub(crate) fn flush(&self, fs: &dyn FileSystem) -> Result<(), LogError> {
         fs.sync(&self.path(FileKind::Log))?;
         self.offset_index.flush(fs)?;
         self.time_index.flush(fs)?;
@@ -362,7 +362,7 @@ impl Segment {
     }
 
     /// Renames the segment's files to the suffix of `stage`, starting with the log file. Missing files are skipped.
-    pub fn change_stage(&mut self, fs: &dyn FileSystem, stage: FileStage) -> Result<(), LogError> {
+    pub(crate) fn change_stage(&mut self, fs: &dyn FileSystem, stage: FileStage) -> Result<(), LogError> {
         for kind in FileKind::OF_A_SEGMENT {
             let to = FileName::new(self.base, kind).at(stage).path(&self.directory);
             match fs.rename(&self.path(kind), &to) {

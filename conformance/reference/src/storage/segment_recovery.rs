@@ -26,7 +26,12 @@ use super::transaction_index::TransactionIndex;
 impl Segment {
     /// Opens a segment with empty indexes, which [`Self::recover`] then fills. The offset index has a temporary name
     /// until [`Self::finish_rebuild`], so a crash in between causes another rebuild.
-    pub fn rebuild(fs: &dyn FileSystem, directory: &Path, base: Offset, config: &LogConfig) -> Result<Self, LogError> {
+    pub(crate) fn rebuild(
+        fs: &dyn FileSystem,
+        directory: &Path,
+        base: Offset,
+        config: &LogConfig,
+    ) -> Result<Self, LogError> {
         let path = |kind| FileName::new(base, kind).path(directory);
         let max_bytes = config.segment_index_bytes;
         let offset_index = path(FileKind::OffsetIndex);
@@ -49,7 +54,7 @@ impl Segment {
     }
 
     /// Syncs the rebuilt files, and then gives the offset index its final name.
-    pub fn finish_rebuild(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
+    pub(crate) fn finish_rebuild(&mut self, fs: &dyn FileSystem) -> Result<(), LogError> {
         self.flush(fs)?;
         fs.sync_dir(&self.directory)?;
         let path = self.path(FileKind::OffsetIndex);
@@ -60,7 +65,7 @@ impl Segment {
 
     /// Replays the segment up to its first invalid batch, rebuilding the indexes and updating `producers` and `epochs`.
     /// Returns the number of remaining bytes, which [`Self::cut_tail`] removes.
-    pub fn recover(
+    pub(crate) fn recover(
         &mut self,
         fs: &dyn FileSystem,
         producers: &mut ProducerState,
@@ -98,7 +103,7 @@ impl Segment {
     }
 
     /// Truncates the log file at the first invalid batch that [`Self::recover`] found.
-    pub fn cut_tail(&self, fs: &dyn FileSystem) -> Result<(), LogError> {
+    pub(crate) fn cut_tail(&self, fs: &dyn FileSystem) -> Result<(), LogError> {
         let path = self.path(FileKind::Log);
         if fs.len(&path)? > self.size {
             fs.truncate(&path, self.size)?;

@@ -4,13 +4,13 @@
 use super::error::{BatchError, Fault};
 
 /// The maximum encoded size of a 32-bit varint.
-pub const MAX_VARINT_BYTES: usize = 5;
+pub(crate) const MAX_VARINT_BYTES: usize = 5;
 /// The maximum encoded size of a 64-bit varint.
-pub const MAX_VARLONG_BYTES: usize = 10;
+pub(crate) const MAX_VARLONG_BYTES: usize = 10;
 
 /// A read position in a byte slice.
 #[derive(Debug, Clone)]
-pub struct Cursor<'a> {
+pub(crate) struct Cursor<'a> {
     bytes: &'a [u8],
     position: usize,
 }
@@ -18,19 +18,19 @@ pub struct Cursor<'a> {
 impl<'a> Cursor<'a> {
     /// Creates a cursor at the start of `bytes`.
     #[must_use]
-    pub const fn new(bytes: &'a [u8]) -> Self {
+    pub(crate) const fn new(bytes: &'a [u8]) -> Self {
         Self { bytes, position: 0 }
     }
 
     /// The number of bytes read so far.
     #[must_use]
-    pub const fn position(&self) -> usize {
+    pub(crate) const fn position(&self) -> usize {
         self.position
     }
 
     /// The number of unread bytes.
     #[must_use]
-    pub const fn left(&self) -> usize {
+    pub(crate) const fn left(&self) -> usize {
         self.bytes.len().saturating_sub(self.position)
     }
 
@@ -41,7 +41,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reads the next `count` bytes. Fails if fewer are left.
-    pub fn take(&mut self, count: usize) -> Result<&'a [u8], BatchError> {
+    pub(crate) fn take(&mut self, count: usize) -> Result<&'a [u8], BatchError> {
         let rest = self.bytes.get(self.position..).unwrap_or_default();
         let taken =
             rest.get(..count).ok_or_else(|| self.fault(Fault::Truncated { needed: count, left: rest.len() }))?;
@@ -57,32 +57,32 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reads a signed byte.
-    pub fn i8(&mut self) -> Result<i8, BatchError> {
+    pub(crate) fn i8(&mut self) -> Result<i8, BatchError> {
         self.array().map(i8::from_be_bytes)
     }
 
     /// Reads a big-endian `i16`.
-    pub fn i16(&mut self) -> Result<i16, BatchError> {
+    pub(crate) fn i16(&mut self) -> Result<i16, BatchError> {
         self.array().map(i16::from_be_bytes)
     }
 
     /// Reads a big-endian `i32`.
-    pub fn i32(&mut self) -> Result<i32, BatchError> {
+    pub(crate) fn i32(&mut self) -> Result<i32, BatchError> {
         self.array().map(i32::from_be_bytes)
     }
 
     /// Reads a big-endian `u32`.
-    pub fn u32(&mut self) -> Result<u32, BatchError> {
+    pub(crate) fn u32(&mut self) -> Result<u32, BatchError> {
         self.array().map(u32::from_be_bytes)
     }
 
     /// Reads a big-endian `i64`.
-    pub fn i64(&mut self) -> Result<i64, BatchError> {
+    pub(crate) fn i64(&mut self) -> Result<i64, BatchError> {
         self.array().map(i64::from_be_bytes)
     }
 
     /// Reads a 32-bit zig-zag varint. Like Kafka, this accepts encodings that are longer than necessary.
-    pub fn varint(&mut self) -> Result<i32, BatchError> {
+    pub(crate) fn varint(&mut self) -> Result<i32, BatchError> {
         let raw = self.groups(MAX_VARINT_BYTES)?;
         // Kafka silently drops the bits of the fifth byte that do not fit in 32 bits.
         let raw = u32::try_from(raw & u64::from(u32::MAX)).unwrap_or_default();
@@ -90,7 +90,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reads a 64-bit zig-zag varint.
-    pub fn varlong(&mut self) -> Result<i64, BatchError> {
+    pub(crate) fn varlong(&mut self) -> Result<i64, BatchError> {
         let raw = self.groups(MAX_VARLONG_BYTES)?;
         Ok((raw >> 1).cast_signed() ^ -((raw & 1).cast_signed()))
     }
@@ -116,7 +116,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reads a varint length and that many bytes. As in Kafka, any negative length means null.
-    pub fn nullable(&mut self) -> Result<Option<&'a [u8]>, BatchError> {
+    pub(crate) fn nullable(&mut self) -> Result<Option<&'a [u8]>, BatchError> {
         match usize::try_from(self.varint()?) {
             Ok(length) => self.take(length).map(Some),
             Err(_) => Ok(None),
@@ -125,24 +125,24 @@ impl<'a> Cursor<'a> {
 }
 
 /// Appends a 32-bit zig-zag varint.
-pub fn put_varint(out: &mut Vec<u8>, number: i32) {
+pub(crate) fn put_varint(out: &mut Vec<u8>, number: i32) {
     put_groups(out, zig_zag(i64::from(number)));
 }
 
 /// Appends a 64-bit zig-zag varint.
-pub fn put_varlong(out: &mut Vec<u8>, number: i64) {
+pub(crate) fn put_varlong(out: &mut Vec<u8>, number: i64) {
     put_groups(out, zig_zag(number));
 }
 
 /// The number of bytes that [`put_varint`] would append.
 #[must_use]
-pub const fn varint_bytes(number: i32) -> usize {
+pub(crate) const fn varint_bytes(number: i32) -> usize {
     varlong_bytes(number as i64)
 }
 
 /// The number of bytes that [`put_varlong`] would append.
 #[must_use]
-pub const fn varlong_bytes(number: i64) -> usize {
+pub(crate) const fn varlong_bytes(number: i64) -> usize {
     let bits = u64::BITS - zig_zag(number).leading_zeros();
     if bits == 0 { 1 } else { bits.div_ceil(7) as usize }
 }

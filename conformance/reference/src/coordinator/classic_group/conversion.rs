@@ -53,6 +53,10 @@ impl Coordinator {
     ///
     /// `generation` is the group epoch from before the last other member was removed or replaced. `encode` gives the
     /// bytes of an assignment.
+    ///
+    /// # Panics
+    ///
+    /// If an invariant of the group is broken.
     pub fn downgrade(
         &mut self,
         group_id: &GroupId,

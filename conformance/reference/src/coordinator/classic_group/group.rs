@@ -87,17 +87,6 @@ impl Group {
     }
 
     #[must_use]
-    pub fn leader(&self) -> Option<&MemberId> {
-        self.leader.as_ref()
-    }
-
-    /// The name of the assignor that the members of this generation selected.
-    #[must_use]
-    pub fn protocol_name(&self) -> &str {
-        &self.protocol_name
-    }
-
-    #[must_use]
     pub fn members(&self) -> &BTreeMap<MemberId, Member> {
         &self.members
     }

@@ -240,6 +240,10 @@ impl RemoteTier {
     }
 
     /// Gives the broker the tasks of its role (`RemoteLogManager#onLeadershipChange`). Call it for each broker after each step.
+    ///
+    /// # Panics
+    ///
+    /// If an invariant of the log is broken.
     pub fn settle(&mut self, broker: &mut Broker) -> Result<(), LogError> {
         let (id, remote) = (broker.setup().broker, &mut self.remote);
         match broker.process() {
@@ -299,6 +303,10 @@ impl RemoteTier {
 
     /// Applies `remote.storage.enable` and `remote.log.copy.disable` (`TopicConfigHandler#maybeUpdateRemoteLogComponents`).
     /// Returns the error of a broker that fails to switch tiering off.
+    ///
+    /// # Panics
+    ///
+    /// If the broker has no remote log manager.
     pub fn alter(
         &mut self,
         broker: &mut Broker,
