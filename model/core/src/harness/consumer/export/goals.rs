@@ -89,6 +89,6 @@ const ROWS: &Coverage<Label> = &[
 pub(crate) fn goals() -> Vec<Goal> {
     let mut list = GoalList::new("consumer");
     list.scenario_violations(BROKEN, UNREPAIRED, &Scenarios::of(ORACLE, &[mutants::scenarios]).violations());
-    list.cover_scenarios(ROWS, "docs/protocols/consumers.md");
+    list.cover_scenarios(ROWS, |_| "docs/protocols/consumers.md");
     list.goals
 }

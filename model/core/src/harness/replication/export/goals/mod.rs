@@ -64,7 +64,10 @@ pub(crate) fn goals() -> Vec<Goal> {
         list.add(id, configuration, Aim::Violation(property), rests_on, Some("-twin"));
     }
     list.scenario_violations(BROKEN, UNREPAIRED, &Scenarios::of(ORACLE, &[mutants::scenarios]).violations());
-    list.cover_scenarios(coverage::ROWS, "docs/protocols/replication.md");
+    list.cover_scenarios(coverage::ROWS, |section| match section.split('.').next() {
+        Some("1" | "2") => "docs/protocols/replication.md",
+        _ => "docs/protocols/replication-leader.md",
+    });
     let sources: &[&str] = &["KIP-497", "KIP-841", "NodeToControllerRequestThread#handleResponse"];
     // The rule that fixes it is in no variant, so there is no twin.
     list.add("finding-resent-proposal", "kafka-4.4/resent-proposal", Aim::Violation("P1d"), sources, None);
