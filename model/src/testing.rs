@@ -1,16 +1,40 @@
 //! The internals that this crate's tests and its tool `examples/record.rs` use. They are not part of the public API.
 
 pub use crate::commands::parser::{Program, command, run};
-pub use crate::explorer::address::{ServeError, free_address, page};
+pub use crate::explorer::address::{ServeError, listen, page};
 pub use crate::matrix::{Matrix, Row};
 pub use crate::record::main as record;
 
 pub mod check {
+    use fencepost_core::registry::{Entry, Registry};
+
     pub use crate::check::plan::{Item, execute};
-    pub use crate::check::progress::{Nothing, Watcher};
+    pub use crate::check::progress::Watcher;
     pub use crate::check::verdict::{Answer, Report};
-    pub use crate::check::{CheckError, Options, check};
-    pub use crate::render::check::table::text;
+    pub use crate::check::{CheckError, Options};
+    use crate::check::{against, plan::Method, progress::Nothing};
+    use crate::matrix::Matrix;
+    use crate::render::check::table;
+
+    /// The result of a check, without times and memory figures, so that it is the same in every run.
+    #[derive(Debug)]
+    pub struct Checked {
+        pub report: Report,
+        pub exit_code: u8,
+        /// What `--format table` prints.
+        pub table: String,
+    }
+
+    pub fn check(registry: &Registry, options: &Options) -> Result<Checked, CheckError> {
+        let matrix = |entry: &Entry| Matrix::read(&options.matrix, entry.name);
+        let mut outcome = against(registry, options, Method::default(), &[], &Nothing, &matrix)?;
+        (outcome.report.seconds, outcome.report.peak_memory_bytes) = (0.0, 0);
+        for verdict in &mut outcome.report.verdicts {
+            (verdict.seconds, verdict.memory_bytes) = (0.0, 0);
+        }
+        let table = anstream::adapter::strip_str(&table::of_outcome(&outcome, "fencepost-model")).to_string();
+        Ok(Checked { exit_code: outcome.conclusion().exit_code(), table, report: outcome.report })
+    }
 }
 
 pub mod export {

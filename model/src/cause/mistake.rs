@@ -84,7 +84,7 @@ impl Mistake {
         };
         let fixed_variant = || {
             let fixed = subject.fixed_story(path)?;
-            Some(Fix { design: "in the fixed variant".to_owned(), story: fixed.story, outcome: None })
+            Some(Fix { design: "in the fixed variant".to_owned(), story: fixed, outcome: None })
         };
         let fix = with_one_change().or_else(fixed_variant);
         // The fixed variant can avoid these steps to a limit, but that does not make its difference a fix.

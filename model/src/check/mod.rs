@@ -99,15 +99,7 @@ pub enum CheckError {
     Team(#[from] TeamError),
 }
 
-/// Checks the configurations that `options` selects against the matrix.
-pub fn check(registry: &Registry, options: &Options, watcher: &dyn Watcher) -> Result<Report, CheckError> {
-    let outcome = against(registry, options, Method::default(), &[], watcher, &|entry| {
-        Ok(Matrix::read(&options.matrix, entry.name)?.with_later_properties(entry.model()))
-    })?;
-    Ok(outcome.report)
-}
-
-/// Like [`check`], with the expected results of each protocol taken from `matrix_of`. `own` lists user-defined
+/// Checks the configurations that `options` selects against the results in `matrix_of`. `own` lists user-defined
 /// configurations. If there are any and no globs, only those run, and the matrix is not read.
 pub(crate) fn against(
     registry: &Registry,

@@ -33,7 +33,7 @@ pub trait Watcher: Sync {
 
 /// A [`Watcher`] that displays nothing.
 #[derive(Clone, Copy, Debug)]
-pub struct Nothing;
+pub(crate) struct Nothing;
 
 impl Watcher for Nothing {
     fn begin(&self, _: &[Item]) {}

@@ -157,12 +157,6 @@ pub struct Report {
 }
 
 impl Report {
-    /// Returns the first exit code that applies: 4 (cut short), 2 (no verdict), 3 (stale matrix), 1 (unexpected result) or 0.
-    #[must_use]
-    pub fn exit_code(&self) -> u8 {
-        self.ledger().close().exit_code()
-    }
-
     /// A row of the matrix pins what its search covers, so its verdict is evidence enough.
     pub(crate) fn ledger(&self) -> Ledger {
         let mut ledger = Ledger::default();

@@ -43,7 +43,7 @@ impl Arguments {
         let (mut states, mut ledger) = (0, Ledger::default());
         for subject in &subjects {
             let space = subject.state_space().ok_or(CliError::Usage("random walks use no cache"))?;
-            match space.audit_with_quiescence(self.states.map_or(usize::MAX, NonZeroUsize::get)) {
+            match space.audit(self.states.map_or(usize::MAX, NonZeroUsize::get), true) {
                 Ok(compared) => {
                     ledger.require(subject.name(), compared > 0, || "No state was compared.".to_owned());
                     states += compared;

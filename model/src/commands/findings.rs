@@ -178,7 +178,7 @@ impl Arguments {
                 "`{name}` is not a Kafka release that fencepost knows; the latest is {}\n{hint}",
                 latest.minor()
             );
-            KafkaRelease::named(name).ok_or_else(|| CliError::Invalid(unknown))
+            KafkaRelease::named(name).ok_or(CliError::Invalid(unknown))
         };
         match self.release.len() {
             0..=2 => self.release.iter().map(named).collect(),

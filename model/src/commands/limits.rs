@@ -15,6 +15,7 @@ const GRACE_INTERVALS: u32 = 40;
 
 /// Resource limits. A run that reaches one is cut short and gives no verdict.
 #[derive(Debug, Args)]
+#[expect(clippy::struct_field_names, reason = "each field is named after its flag")]
 pub(super) struct LimitArgs {
     /// Stop after this many seconds
     #[arg(long, value_name = "SECONDS")]

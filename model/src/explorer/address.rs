@@ -29,13 +29,8 @@ pub enum ServeError {
     },
 }
 
-/// Resolves an address and checks that it can be bound, because Stateright panics if it cannot. Port 0 picks a free
-/// port.
-pub fn free_address(text: &str) -> Result<SocketAddr, ServeError> {
-    listen(text).map(|(_, address)| address)
-}
-
-pub(crate) fn listen(text: &str) -> Result<(TcpListener, SocketAddr), ServeError> {
+/// Resolves an address and binds it. Port 0 picks a free port.
+pub fn listen(text: &str) -> Result<(TcpListener, SocketAddr), ServeError> {
     let unknown = |source| ServeError::Address { address: text.to_owned(), source };
     let address = text
         .to_socket_addrs()

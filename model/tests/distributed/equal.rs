@@ -35,7 +35,7 @@ pub(crate) fn common(team: &Team) -> Common {
 }
 
 fn explored(model: &Puzzle, workers: usize, width: Width) -> Explored {
-    let team = Team::local(workers);
+    let team = local_team(workers);
     let ran = run(&team, vec![task(model.clone(), width)], &common(&team), &Limits::default(), &Unseen).expect("run");
     assert_eq!(ran.cut, None);
     ran.done.into_iter().next().expect("one task").explored
@@ -101,7 +101,7 @@ fn each_path_ends_in_a_violation_of_its_property() {
 
 #[test]
 fn a_limit_ends_all_workers_without_a_verdict() {
-    let team = Team::local(2);
+    let team = local_team(2);
     let limits = Limits { states: Some(100), ..Limits::default() };
     let ran = run(&team, vec![task(Puzzle::up_to(9), Width::Short)], &common(&team), &limits, &Unseen).expect("run");
     assert_eq!(ran.cut.map(|(cut, _)| cut), Some(Cut::States));
@@ -118,7 +118,7 @@ fn a_limit_keeps_the_violations_that_were_found() {
         }
     }
     // The first two properties fail within 9 steps, and so among the first 715 of this puzzle's billions of states.
-    let (team, shown) = (Team::local(2), Violated(Cell::new(None)));
+    let (team, shown) = (local_team(2), Violated(Cell::new(None)));
     let limits = Limits { states: Some(5_000), ..Limits::default() };
     run(&team, vec![task(Puzzle::up_to(200), Width::Short)], &common(&team), &limits, &shown).expect("run");
     assert_eq!(shown.0.get(), Some(0b11));
@@ -126,9 +126,14 @@ fn a_limit_keeps_the_violations_that_were_found() {
 
 #[test]
 fn several_tasks_run_in_order() {
-    let team = Team::local(2);
+    let team = local_team(2);
     let tasks = vec![task(Puzzle::up_to(3), Width::Short), task(Puzzle::up_to(4), Width::Exact)];
     let ran = run(&team, tasks, &common(&team), &Limits::default(), &Unseen).expect("run");
     // Four counters from 0 to `top` give (top + 1)^4 states.
     assert_eq!(ran.done.iter().map(|done| done.explored.unique()).collect::<Vec<_>>(), [256, 625]);
+}
+
+/// Creates a team within this process, with at least one worker.
+fn local_team(workers: usize) -> Team {
+    Team { workers: workers.max(1), hosts: Vec::new(), process: 0, wait: std::time::Duration::ZERO }
 }

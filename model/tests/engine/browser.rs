@@ -6,7 +6,7 @@ use std::process::Command;
 use std::sync::Arc;
 
 use fencepost_core::engine::limits::{Limits, Silent};
-use fencepost_model::testing::{free_address, page};
+use fencepost_model::testing::{listen, page};
 
 const CHROMIUM: &str = "chromium";
 
@@ -38,7 +38,7 @@ fn the_page_opens_at_the_last_state_with_the_violated_property_and_the_diagram()
     let registry = crate::toy::registry();
     let subject = Arc::clone(registry.find("toy/careless/one-ask").expect("a configuration"));
     let path = subject.shortest(0, &Limits::default(), &Silent).path.expect("two holders");
-    let address = free_address("127.0.0.1:0").expect("a free port");
+    let address = listen("127.0.0.1:0").expect("a free port").1;
     std::thread::spawn(move || subject.serve(address));
     let dom = opened(&page(address, &path));
     // The page shows the violation, the last state, the steps, the diagram and the properties.

@@ -76,7 +76,7 @@ fn the_audit_catches_each_kind_of_wrong_declaration() {
     let audit = |space: fn(&Toy) -> StateSpace, hidden| {
         let mut toy = Toy::new(Rule::Careless, 2);
         toy.peeks = Some(hidden);
-        space(&toy).audit(usize::MAX)
+        space(&toy).audit(usize::MAX, false)
     };
     let states = audit(StateSpace::uncached, Hidden::Nothing).expect("nothing is cached");
     assert_eq!(audit(StateSpace::cached, Hidden::Nothing), Ok(states));
@@ -109,7 +109,7 @@ fn a_counterexample_from_a_wrong_declaration_is_not_reported() {
 #[test]
 fn a_large_state_with_messages_in_flight_is_rebuilt_from_its_path() {
     let found = Fencing::configurations().into_iter().find(|one| one.name == "fencing/kafka-4.4/two-commits");
-    assert_eq!(StateSpace::uncached(&found.expect("it is built in").protocol).audit(1000), Ok(1000));
+    assert_eq!(StateSpace::uncached(&found.expect("it is built in").protocol).audit(1000, false), Ok(1000));
 }
 
 #[test]

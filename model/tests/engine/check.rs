@@ -6,9 +6,7 @@ use fencepost_core::engine::limits::{Cut, Limits};
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::registry::Registry;
 use fencepost_model::testing::Matrix;
-use fencepost_model::testing::check::Nothing;
-use fencepost_model::testing::check::{Answer, Report};
-use fencepost_model::testing::check::{CheckError, Options, check, text as report_text};
+use fencepost_model::testing::check::{Answer, CheckError, Checked, Options, check};
 
 use crate::toy::registry;
 
@@ -24,15 +22,15 @@ fn options(directory: &Path) -> Options {
     }
 }
 
-fn run(options: &Options) -> Result<Report, CheckError> {
-    check(&registry(), options, &Nothing)
+fn run(options: &Options) -> Result<Checked, CheckError> {
+    check(&registry(), options)
 }
 
 /// Returns a directory with an up-to-date matrix for the toy protocol.
 fn blessed() -> tempfile::TempDir {
     let directory = tempfile::tempdir().expect("a directory");
-    let report = run(&Options { bless: true, ..options(directory.path()) }).expect("blessed");
-    assert_eq!(report.exit_code(), 0, "{report:?}");
+    let checked = run(&Options { bless: true, ..options(directory.path()) }).expect("blessed");
+    assert_eq!(checked.exit_code, 0, "{checked:?}");
     directory
 }
 
@@ -42,24 +40,12 @@ fn edit(directory: &Path, edit: impl FnOnce(&mut Matrix)) {
     matrix.write(directory, "toy").expect("written");
 }
 
-/// Formats the report without times, memory figures and colours, so that it is the same in every run.
-fn text(report: &Report) -> String {
-    let mut report = report.clone();
-    for verdict in &mut report.verdicts {
-        verdict.seconds = 0.0;
-        verdict.memory_bytes = 0;
-    }
-    report.seconds = 0.0;
-    report.peak_memory_bytes = 0;
-    anstream::adapter::strip_str(&report_text(&report, "fencepost-model")).to_string()
-}
-
 #[test]
 fn what_was_blessed_is_as_expected() {
     let directory = blessed();
-    let report = run(&options(directory.path())).expect("checked");
-    assert_eq!(report.exit_code(), 0, "{}", text(&report));
-    insta::assert_snapshot!(text(&report));
+    let checked = run(&options(directory.path())).expect("checked");
+    assert_eq!(checked.exit_code, 0, "{}", checked.table);
+    insta::assert_snapshot!(checked.table);
 }
 
 #[test]
@@ -83,16 +69,16 @@ fn the_number_of_threads_changes_nothing() {
     let directory = blessed();
     let one = run(&Options { threads: 1, ..options(directory.path()) }).expect("checked");
     let four = run(&Options { threads: 4, ..options(directory.path()) }).expect("checked");
-    assert_eq!(text(&one), text(&four));
+    assert_eq!(one.table, four.table);
 }
 
 #[test]
 fn a_smaller_state_space_is_a_failure() {
     let directory = blessed();
     edit(directory.path(), |matrix| matrix.rows[0].unique += 1);
-    let report = run(&options(directory.path())).expect("checked");
-    assert_eq!(report.exit_code(), 1);
-    let wrong: Vec<_> = report.verdicts.iter().filter(|verdict| !verdict.as_expected).collect();
+    let checked = run(&options(directory.path())).expect("checked");
+    assert_eq!(checked.exit_code, 1);
+    let wrong: Vec<_> = checked.report.verdicts.iter().filter(|verdict| !verdict.as_expected).collect();
     assert_eq!(wrong.len(), 1);
     assert!(wrong[0].differences[0].contains("unique states instead of"), "{:?}", wrong[0].differences);
 }
@@ -109,16 +95,16 @@ fn the_matrix_pins_random_walks_and_their_seed() {
     // A random walk cannot find a shorter violation than the exhaustive search.
     let shortest = &matrix.row("toy/careless/one-ask").expect("a row").fails;
     assert!(row.fails["T2"] >= shortest["T2"]);
-    let report = run(&options(directory.path())).expect("checked");
-    assert!(text(&report).contains("simulated: 20 walks, seed 7"), "{}", text(&report));
+    let checked = run(&options(directory.path())).expect("checked");
+    assert!(checked.table.contains("simulated: 20 walks, seed 7"), "{}", checked.table);
 
     edit(directory.path(), |matrix| {
         let row = matrix.rows.iter_mut().find(|row| row.simulated.is_some()).expect("a row");
         row.simulated = row.simulated.map(|walks| Walks { seed: 8, ..walks });
     });
-    let report = run(&options(directory.path())).expect("checked");
-    assert_eq!(report.exit_code(), 1);
-    assert!(text(&report).contains("the matrix has other walks"), "{}", text(&report));
+    let checked = run(&options(directory.path())).expect("checked");
+    assert_eq!(checked.exit_code, 1);
+    assert!(checked.table.contains("the matrix has other walks"), "{}", checked.table);
 }
 
 #[test]
@@ -128,9 +114,9 @@ fn a_violation_that_nobody_expects_is_told_in_steps() {
         let row = matrix.rows.iter_mut().find(|row| row.configuration == "toy/careless/one-ask").expect("a row");
         row.fails.remove("T1");
     });
-    let report = run(&options(directory.path())).expect("checked");
-    assert_eq!(report.exit_code(), 1);
-    insta::assert_snapshot!(text(&report));
+    let checked = run(&options(directory.path())).expect("checked");
+    assert_eq!(checked.exit_code, 1);
+    insta::assert_snapshot!(checked.table);
 }
 
 #[test]
@@ -140,10 +126,10 @@ fn a_missing_violation_or_a_changed_length_is_a_failure() {
         matrix.rows[0].fails.insert("T1".to_owned(), 6);
         matrix.rows[1].fails.insert("T1".to_owned(), 5);
     });
-    let report = run(&options(directory.path())).expect("checked");
-    assert_eq!(report.exit_code(), 1);
+    let checked = run(&options(directory.path())).expect("checked");
+    assert_eq!(checked.exit_code, 1);
     let found = |configuration: &str| {
-        let mut verdicts = report.verdicts.iter();
+        let mut verdicts = checked.report.verdicts.iter();
         let verdict = verdicts.find(|verdict| verdict.configuration == configuration && verdict.property == "T1");
         verdict.map(|verdict| (verdict.expected, verdict.found))
     };
@@ -158,9 +144,9 @@ fn a_stale_matrix_exits_with_3() {
         matrix.rows[0].configuration = "toy/gone/one-ask".to_owned();
         matrix.rows[1].fails.insert("T9".to_owned(), 1);
     });
-    let report = run(&options(directory.path())).expect("checked");
-    assert_eq!(report.exit_code(), 3);
-    assert_eq!(report.stale.len(), 3, "{:?}", report.stale);
+    let checked = run(&options(directory.path())).expect("checked");
+    assert_eq!(checked.exit_code, 3);
+    assert_eq!(checked.report.stale.len(), 3, "{:?}", checked.report.stale);
 }
 
 #[test]
@@ -168,31 +154,31 @@ fn a_run_cut_short_exits_with_4_even_if_the_matrix_is_stale() {
     let directory = blessed();
     edit(directory.path(), |matrix| matrix.rows[0].configuration = "toy/gone/one-ask".to_owned());
     let limits = Limits { states: Some(10), ..Limits::default() };
-    let report = run(&Options { limits, ..options(directory.path()) }).expect("checked");
-    assert_eq!(report.exit_code(), 4);
-    assert!(report.verdicts.iter().any(|verdict| verdict.found == Answer::Cut(Cut::States)));
-    assert!(text(&report).contains("CUT SHORT"));
+    let checked = run(&Options { limits, ..options(directory.path()) }).expect("checked");
+    assert_eq!(checked.exit_code, 4);
+    assert!(checked.report.verdicts.iter().any(|verdict| verdict.found == Answer::Cut(Cut::States)));
+    assert!(checked.table.contains("CUT SHORT"));
 }
 
 #[test]
 fn unreached_labels_and_antecedents_fail_the_check() {
     let directory = tempfile::tempdir().expect("a directory");
     let registry = Registry::default().with::<crate::toy::DeadToy>();
-    let report = check(&registry, &Options { bless: true, ..options(directory.path()) }, &Nothing).expect("blessed");
+    let checked = check(&registry, &Options { bless: true, ..options(directory.path()) }).expect("blessed");
     // `--bless` does not accept a coverage label or property precondition that even `check --all` never reaches.
-    assert_eq!(report.exit_code(), 1);
-    let messages: Vec<_> = report.dead.iter().map(|dead| dead.message.as_str()).collect();
+    assert_eq!(checked.exit_code, 1);
+    let messages: Vec<_> = checked.report.dead.iter().map(|dead| dead.message.as_str()).collect();
     assert_eq!(
         messages,
         ["dead-toy: no step of any configuration has the label `pigs fly`", "dead-toy: no configuration exercises T4"]
     );
-    let smoke = check(&registry, &Options { all: false, ..options(directory.path()) }, &Nothing).expect("checked");
-    assert_eq!(smoke.exit_code(), 0, "the matrix says that a smoke run does not reach them");
+    let smoke = check(&registry, &Options { all: false, ..options(directory.path()) }).expect("checked");
+    assert_eq!(smoke.exit_code, 0, "the matrix says that a smoke run does not reach them");
     let mut matrix = Matrix::read(directory.path(), "dead-toy").expect("a matrix");
     matrix.labels_beyond_smoke.clear();
     matrix.write(directory.path(), "dead-toy").expect("written");
-    let smoke = check(&registry, &Options { all: false, ..options(directory.path()) }, &Nothing).expect("checked");
-    assert_eq!(smoke.exit_code(), 1);
+    let smoke = check(&registry, &Options { all: false, ..options(directory.path()) }).expect("checked");
+    assert_eq!(smoke.exit_code, 1);
 }
 
 #[test]
@@ -210,9 +196,9 @@ fn a_filtered_or_incomplete_run_cannot_be_blessed() {
 fn blessing_the_smoke_run_keeps_the_rows_of_the_full_run() {
     let directory = blessed();
     edit(directory.path(), |matrix| matrix.rows[0].unique = 1);
-    let report = run(&Options { all: false, bless: true, ..options(directory.path()) }).expect("blessed");
-    assert_eq!(report.blessed.len(), 1);
-    assert_eq!(run(&options(directory.path())).expect("checked").exit_code(), 0);
+    let checked = run(&Options { all: false, bless: true, ..options(directory.path()) }).expect("blessed");
+    assert_eq!(checked.report.blessed.len(), 1);
+    assert_eq!(run(&options(directory.path())).expect("checked").exit_code, 0);
 }
 
 #[test]
@@ -220,9 +206,9 @@ fn a_filter_runs_only_the_matching_configurations() {
     let directory = blessed();
     let names = |globs: &[&str], all: bool| {
         let globs = globs.iter().map(|glob| (*glob).to_owned()).collect();
-        let report = run(&Options { globs, all, ..options(directory.path()) })?;
-        assert_eq!(report.exit_code(), 0, "{}", text(&report));
-        let mut names: Vec<_> = report.verdicts.into_iter().map(|verdict| verdict.configuration).collect();
+        let checked = run(&Options { globs, all, ..options(directory.path()) })?;
+        assert_eq!(checked.exit_code, 0, "{}", checked.table);
+        let mut names: Vec<_> = checked.report.verdicts.into_iter().map(|verdict| verdict.configuration).collect();
         names.dedup();
         Ok::<_, CheckError>(names)
     };
@@ -241,8 +227,8 @@ fn the_report_is_written_as_json() {
     edit(directory.path(), |matrix| {
         matrix.rows[1].fails.remove("T1");
     });
-    let report = run(&options(directory.path())).expect("checked");
-    let json = serde_json::to_value(&report).expect("json");
+    let checked = run(&options(directory.path())).expect("checked");
+    let json = serde_json::to_value(&checked.report).expect("json");
     let verdicts = json["verdicts"].as_array().expect("a list");
     let wrong: Vec<_> = verdicts.iter().filter(|verdict| verdict["as_expected"] == false).collect();
     assert_eq!(wrong.len(), 1, "{json:#}");

@@ -26,7 +26,7 @@ fn options(directory: &Path) -> Options {
 fn exported() -> tempfile::TempDir {
     let directory = tempfile::tempdir().expect("a directory");
     let report = export::export(&registry(), &options(directory.path())).expect("exported");
-    assert_eq!(report.exit_code(), 0, "{report:?}");
+    assert_eq!(report.conclusion(false).exit_code(), 0, "{report:?}");
     directory
 }
 
@@ -47,7 +47,7 @@ fn read(directory: &Path, name: &str) -> Document {
 fn a_fresh_export_passes_the_check_and_is_reproducible() {
     let directory = exported();
     let report = check(directory.path());
-    assert_eq!(report.exit_code(), 0, "{report:?}");
+    assert_eq!(report.conclusion(false).exit_code(), 0, "{report:?}");
     // Four traces are written: `two-holders`, its fixed counterpart (twin), `given-back` and `refused`. `granted` is
     // omitted, because it is a prefix of the last two.
     assert_eq!((report.traces, report.contained, report.proved), (4, 1, 4));
@@ -90,7 +90,10 @@ fn the_check_reports_every_kind_of_difference() {
         let directory = exported();
         edit(directory.path());
         let report = check(directory.path());
-        (report.exit_code(), report.faults.into_iter().chain(report.broken).collect::<Vec<_>>().join("\n"))
+        (
+            report.conclusion(false).exit_code(),
+            report.faults.into_iter().chain(report.broken).collect::<Vec<_>>().join("\n"),
+        )
     };
     let replace = |directory: &Path, name: &str, from: &str, to: &str| {
         let text = fs::read_to_string(trace(directory, name)).expect("a file");
@@ -183,7 +186,7 @@ fn each_edit_is_saved_before_the_trace_is_replaced() {
     }
     let saved = ["yaml.orig", "yaml.orig.orig"].map(|end| fs::read_to_string(file.with_extension(end)).expect("saved"));
     assert_eq!(saved, ["first", "second"]);
-    assert_eq!(check(directory.path()).exit_code(), 0);
+    assert_eq!(check(directory.path()).conclusion(false).exit_code(), 0);
 }
 
 #[test]
@@ -204,7 +207,7 @@ fn an_interrupted_export_writes_nothing() {
     let directory = tempfile::tempdir().expect("a directory");
     let options = options(directory.path());
     options.limits.interrupted.store(true, std::sync::atomic::Ordering::Relaxed);
-    assert_eq!(export::export(&registry(), &options).expect("a report").exit_code(), 4);
+    assert_eq!(export::export(&registry(), &options).expect("a report").conclusion(false).exit_code(), 4);
     assert_eq!(fs::read_dir(&options.directory).expect("listed").count(), 0);
 }
 
@@ -237,14 +240,14 @@ fn a_search_that_was_cut_short_is_no_proof() {
     let directory = exported();
     let limits = Limits { states: Some(3), ..Limits::default() };
     let report = verify(&registry(), &Options { limits, ..options(directory.path()) }, Prove::Smoke).expect("checked");
-    assert_eq!(report.exit_code(), 4);
+    assert_eq!(report.conclusion(false).exit_code(), 4);
 }
 
 #[test]
 fn a_check_without_any_trace_fails() {
     let directory = tempfile::tempdir().expect("a directory");
     let report = verify(&Registry::default(), &options(directory.path()), Prove::Smoke).expect("checked");
-    assert_eq!(report.exit_code(), 1);
+    assert_eq!(report.conclusion(false).exit_code(), 1);
 }
 
 #[test]
@@ -301,8 +304,8 @@ fn one_pattern_writes_and_checks_the_traces_of_several_models_and_the_cases() {
     let globs =
         ["replication/*finding/elr-on*", "replication/*/clean/leader-0-follower-00-*"].map(str::to_owned).into();
     let options = Options { globs, ..options(directory.path()) };
-    assert_eq!(export::export(&registry, &options).expect("exported").exit_code(), 0);
-    assert_eq!(verify(&registry, &options, Prove::Smoke).expect("checked").exit_code(), 0);
+    assert_eq!(export::export(&registry, &options).expect("exported").conclusion(false).exit_code(), 0);
+    assert_eq!(verify(&registry, &options, Prove::Smoke).expect("checked").conclusion(false).exit_code(), 0);
     for id in ids {
         let file = options.directory.join(format!("{id}.yaml"));
         let text = fs::read_to_string(&file).expect("it was written");

@@ -9,7 +9,7 @@ use fencepost_core::engine::world::World;
 use fencepost_core::registry::Subject;
 use fencepost_model::render::show;
 use fencepost_model::testing::trace;
-use fencepost_model::testing::{ServeError, free_address, page};
+use fencepost_model::testing::{ServeError, listen, page};
 
 use crate::toy::{Rule, Toy, registry};
 
@@ -68,9 +68,9 @@ fn the_seed_and_number_determine_a_random_behaviour() {
 fn a_used_address_is_an_error_and_port_zero_picks_a_free_port() {
     let taken = TcpListener::bind("127.0.0.1:0").expect("a port");
     let address = taken.local_addr().expect("an address");
-    assert!(matches!(free_address(&address.to_string()), Err(ServeError::InUse(at)) if at == address));
-    assert!(matches!(free_address("nowhere"), Err(ServeError::Address { .. })));
-    let free = free_address("127.0.0.1:0").expect("a free port");
+    assert!(matches!(listen(&address.to_string()), Err(ServeError::InUse(at)) if at == address));
+    assert!(matches!(listen("nowhere"), Err(ServeError::Address { .. })));
+    let free = listen("127.0.0.1:0").expect("a free port").1;
     assert_ne!(free.port(), 0);
     assert_eq!(page(free, &Indices(vec![0, 2, 1])), format!("http://{free}/#/steps/0/2/1"));
 }

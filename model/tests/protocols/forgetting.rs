@@ -78,7 +78,7 @@ fn check(subject: &dyn Subject, rows: &[Index]) {
             compare(subject, &full, properties, Strategy::Symbolic);
         }
     }
-    assert_eq!(subject.state_space().expect(name).audit(AUDITED_STATES).err(), None, "{name}");
+    assert_eq!(subject.state_space().expect(name).audit(AUDITED_STATES, false).err(), None, "{name}");
 }
 
 macro_rules! law {

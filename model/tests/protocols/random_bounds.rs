@@ -49,7 +49,7 @@ fn check(base: &str, changes: &[Change], seed: u64) {
     let sampled = with_walks(Some(Walks { seed, number: 3, steps: 200 }));
     let walk = || sampled.count(Order::BreadthFirst, 1, &Limits::default(), &Silent);
     assert!(catch_unwind(AssertUnwindSafe(walk)).is_ok(), "{name}");
-    assert_eq!(with_walks(None).state_space().expect(name).audit(20).err(), None, "{name}");
+    assert_eq!(with_walks(None).state_space().expect(name).audit(20, false).err(), None, "{name}");
 }
 
 fn values(keys: &[About]) -> Vec<(String, String)> {

@@ -29,7 +29,7 @@ use crate::engine::script::{Script, Steering};
 use crate::engine::search::Labels;
 use crate::engine::simulate::Random;
 use crate::engine::state_space::StateSpace;
-use crate::engine::story::{FixedStory, Story};
+use crate::engine::story::Story;
 use crate::engine::swarm::Sample;
 use crate::engine::verbs::{Move, Obstacle};
 
@@ -110,7 +110,7 @@ pub trait Subject: Send + Sync {
     /// A path with the picture of each state. Returns `None` if the path does not fit.
     fn story(&self, path: &Indices) -> Option<Story>;
     /// Repeats a path's actions in the fixed variant, if the protocol has one.
-    fn fixed_story(&self, path: &Indices) -> Option<FixedStory>;
+    fn fixed_story(&self, path: &Indices) -> Option<Story>;
     /// Returns the state representation for fencepost's own breadth-first search. With `None`, a check uses
     /// [`Self::count`] and [`Self::shortest`].
     fn state_space(&self) -> Option<StateSpace>;

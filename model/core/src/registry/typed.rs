@@ -11,8 +11,9 @@ use timely::worker::Worker;
 
 use super::custom::{self, Custom, Question, QuestionError};
 use super::own_question::{self, Wanted};
+use super::registration::Registration;
 use super::subject::{Property, RenderError, Subject};
-use super::{OWN_MODEL, traces};
+use super::traces;
 use crate::drawing::diagram;
 use crate::engine::assertion::{FailedAssertion, within};
 use crate::engine::comparison::{Graph, graph_of};
@@ -28,51 +29,21 @@ use crate::engine::limits::{Limits, Observer};
 use crate::engine::path::{Indices, PathError, States, walk};
 use crate::engine::plot::{Played, Plot};
 use crate::engine::protocol::{Aim, Claim, Configuration, Exported, Goal, Protocol, Tier, Walks};
-use crate::engine::reads::Reads;
 use crate::engine::repeat::Repetition;
 use crate::engine::runs::{self, Counted, Order, Shortest};
 use crate::engine::script::{Script, Steering};
 use crate::engine::search::{self, Labels, Number, Visit};
 use crate::engine::simulate::{Random, random_path};
 use crate::engine::state_space::StateSpace;
-use crate::engine::story::{FixedStory, Story};
+use crate::engine::story::Story;
 use crate::engine::survey::{Request, Survey};
 use crate::engine::swarm::{self, Choice, Sample};
 use crate::engine::verbs::{Move, Obstacle};
 use crate::engine::world::{World, WorldState};
-use crate::engine::{distributed, panic_search, parity, survey, walks};
+use crate::engine::{distributed, panic_search, parity, walks};
 
 /// The number of states that [`Subject::identity`] hashes.
 const FIRST_STATES: usize = 300;
-
-/// What the registry knows about a protocol beyond [`Exported`].
-#[derive(Clone)]
-pub(super) struct Registration<P> {
-    /// See [`Subject::model`].
-    model: &'static str,
-    /// Builds the representation of states that the protocol allows.
-    space: fn(&P) -> StateSpace,
-    /// Searches for the runs that tell a story.
-    play: Option<fn(&P, &Plot<'_>, &Limits) -> Played>,
-}
-
-impl<P: Protocol> Registration<P> {
-    pub(super) const fn own(space: fn(&P) -> StateSpace) -> Self {
-        Self { model: OWN_MODEL, space, play: None }
-    }
-
-    pub(super) const fn built_in(space: fn(&P) -> StateSpace) -> Self {
-        Self { model: P::NAME, space, play: None }
-    }
-
-    /// For a built-in model that has [`Protocol::VERBS`].
-    pub(super) const fn with_stories(space: fn(&P) -> StateSpace) -> Self
-    where
-        P: Reads,
-    {
-        Self { model: P::NAME, space, play: Some(survey::play) }
-    }
-}
 
 /// A configuration with the registration of its protocol.
 pub(super) struct Typed<P>(pub(super) Configuration<P>, pub(super) Registration<P>);
@@ -201,8 +172,8 @@ impl<P: Exported> Subject for Typed<P> {
         Some(Story::new(&self.0.protocol, &self.walked(path).ok()?.1))
     }
 
-    fn fixed_story(&self, path: &Indices) -> Option<FixedStory> {
-        FixedStory::new(&self.0.protocol, &self.walked(path).ok()?.1)
+    fn fixed_story(&self, path: &Indices) -> Option<Story> {
+        Story::with_fix(&self.0.protocol, &self.walked(path).ok()?.1)
     }
 
     fn mermaid(&self, path: &Indices) -> Result<String, PathError> {

@@ -31,17 +31,7 @@ pub(crate) fn grouped(number: u64) -> String {
     text
 }
 
-/// Formats the report. The text contains ANSI colours, which the output stream strips if necessary.
-#[must_use]
-pub fn text(report: &Report, program: &str) -> String {
-    let mut text = table(&report.verdicts, &[]);
-    for verdict in report.verdicts.iter().filter(|verdict| !verdict.as_expected) {
-        explain(&mut text, verdict, program);
-    }
-    text + &footer(report, &report.ledger().close(), program)
-}
-
-/// Like [`text`], with explanations that need the configurations. Properties appear by name and id.
+/// Formats the table, the explanations and the totals. The output stream strips the ANSI colours if necessary.
 pub(crate) fn of_outcome(outcome: &Outcome, program: &str) -> String {
     let mut verdicts = outcome.report.verdicts.clone();
     let (mut details, mut explained) = (Vec::new(), Explained::default());
@@ -195,31 +185,6 @@ fn line(text: &mut String, cells: &[String; 10], widths: &[usize; 10], style: St
 
 fn memory(bytes: u64) -> String {
     if bytes == 0 { "-".to_owned() } else { format!("{} MB", bytes.div_ceil(1_000_000)) }
-}
-
-fn explain(text: &mut String, verdict: &Verdict, program: &str) {
-    let Verdict { configuration, property, statement, .. } = verdict;
-    if !verdict.differences.is_empty() {
-        let _ = writeln!(text, "\n{configuration}:");
-        for difference in &verdict.differences {
-            let _ = writeln!(text, "  {difference}");
-        }
-    }
-    let Answer::FailsIn(steps) = verdict.found else { return };
-    if verdict.steps.is_empty() {
-        if let Answer::FailsIn(expected) = verdict.expected {
-            let _ = writeln!(text, "\n{configuration}: {property} fails in {steps} steps instead of {expected}.");
-        }
-    } else {
-        let _ = writeln!(text, "\n{property} \"{statement}\" fails in {steps} steps:");
-        text.push_str(&numbered(&verdict.steps));
-    }
-    let _ = writeln!(text, "Explore it:   {program} explore {configuration} --violates {property}");
-    let _ = writeln!(
-        text,
-        "Save it:      {program} show {configuration} --violates {property} --format yaml > {}.yaml",
-        property.to_lowercase()
-    );
 }
 
 /// Formats steps as a numbered list, with continuation lines indented.

@@ -37,12 +37,6 @@ pub struct Team {
 }
 
 impl Team {
-    /// Creates a team within this process, with at least one worker.
-    #[must_use]
-    pub fn local(workers: usize) -> Self {
-        Self { workers: workers.max(1), hosts: Vec::new(), process: 0, wait: Duration::ZERO }
-    }
-
     /// Describes a process for an error message.
     pub(super) fn name(&self, process: usize) -> String {
         match self.hosts.get(process) {

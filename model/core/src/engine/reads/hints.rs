@@ -7,7 +7,7 @@ type Merge<S> = fn(&mut S, &S);
 
 /// Optional declarations for the symbolic search. The defaults are always sound.
 ///
-/// A wrong declaration can hide a violation. Test it with `StateSpace::audit` or the `audit` command.
+/// A wrong declaration can hide a violation. Test it with the `audit` command.
 pub struct Hints<P: Protocol> {
     /// True if `Reads::network_view` of the union of two sets of messages depends only on its result for each set.
     pub network_views_combine: bool,

@@ -24,7 +24,7 @@ pub enum Scope {
 /// Declares which parts of a state the protocol's functions read.
 ///
 /// Handlers need no declaration, because they receive only their cache key: the actor's state and the event. The other
-/// functions receive whole states, so a wrong declaration can hide a violation. Test it with `StateSpace::audit`.
+/// functions receive whole states, so a wrong declaration can hide a violation. Test it with the `audit` command.
 pub trait Reads: Protocol<ActorState: Eq + Send + Sync> {
     /// The part of an actor's state or of the network that the properties read.
     type View: Eq + Hash + Send + Sync;

@@ -99,16 +99,8 @@ impl StateSpace {
 
     /// Compares the successors, labels and property results of the first `states` states with the uncached ones, and
     /// tests the protocol's `Hints` on as many. Returns the number of states compared, or the first difference.
-    pub fn audit(self, states: usize) -> Result<usize, String> {
-        self.audit_both(states, false)
-    }
-
-    /// Like [`Self::audit`], and also checks that each of those states can reach a quiescent one.
-    pub fn audit_with_quiescence(self, states: usize) -> Result<usize, String> {
-        self.audit_both(states, true)
-    }
-
-    fn audit_both(&self, states: usize, rest: bool) -> Result<usize, String> {
+    /// With `rest`, also checks that each of those states can reach a quiescent one.
+    pub fn audit(self, states: usize, rest: bool) -> Result<usize, String> {
         let states = if self.is_unlimited && states == usize::MAX { UNLIMITED_AUDIT_STATES } else { states };
         let compared = self.explicit.audit(states, rest)?;
         self.forgetful.iter().try_for_each(|forgetful| forgetful.audit(compared))?;

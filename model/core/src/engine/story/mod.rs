@@ -64,20 +64,12 @@ pub struct Violation {
     is_outcome: bool,
 }
 
-/// A counterexample's actions, repeated in the fixed variant.
-#[derive(Debug)]
-pub struct FixedStory {
-    pub variant: &'static str,
-    /// The repeated path. Its steps have the same numbers as the counterexample's.
-    pub story: Story,
-}
-
-impl FixedStory {
-    pub(crate) fn new<P: Exported>(protocol: &P, walk: &Walk<P>) -> Option<Self> {
-        let (variant, fixed) = protocol.fixed()?;
-        let world = World::new(fixed);
+impl Story {
+    /// Repeats a counterexample's actions in the fixed variant. The steps keep their numbers.
+    pub(crate) fn with_fix<P: Exported>(protocol: &P, walk: &Walk<P>) -> Option<Self> {
+        let world = World::new(protocol.fixed()?.1);
         let actions: Vec<_> = walk.iter().filter_map(|(_, action)| *action).collect();
-        Some(Self { variant, story: Story::new(&world.protocol, &Repetition::aligned(&world, &actions)) })
+        Some(Self::new(&world.protocol, &Repetition::aligned(&world, &actions)))
     }
 }
 

@@ -51,7 +51,7 @@ impl<V: Vocabulary> Rendered<V> {
         if matches!(header.origin, Origin::Simulation { .. }) {
             header.rests_on = vec![design.kip.to_owned()];
         }
-        header.variant = variant_name::<V>(design, configuration(&header.origin)).to_owned();
+        variant_name::<V>(design, configuration(&header.origin)).clone_into(&mut header.variant);
         (header.mutant, header.decisive) = (design.mutant.map(str::to_owned), Some(self.behaviour.steps.len()));
         self.with_header(header)
     }
@@ -124,7 +124,7 @@ pub(crate) fn failing_twin<P: Exported>(
 
 /// True if the first difference between the two, apart from their states, is in a message. No client has then seen the fix.
 pub(crate) fn differ_in_a_message<P: Exported, V: Vocabulary>(
-    render: fn(&World<P>, &Walk<P>) -> Result<Rendered<V>, String>,
+    render: impl Fn(&World<P>, &Walk<P>) -> Result<Rendered<V>, String>,
     world: &World<P>,
     walk: &Walk<P>,
     fixed: &World<P>,

@@ -81,7 +81,11 @@ impl GoalList {
 
     /// Requests a trace with the id `BOUNDS/VARIANT/LABEL` for each labelled branch of the model. The trace cites the
     /// label's section, on the page that `page` returns for it.
-    pub(crate) fn cover_scenarios<L: Copy + Into<&'static str>>(&mut self, table: &Coverage<L>, page: fn(&str) -> &str) {
+    pub(crate) fn cover_scenarios<L: Copy + Into<&'static str>>(
+        &mut self,
+        table: &Coverage<L>,
+        page: fn(&str) -> &str,
+    ) {
         for (configuration, labels) in table {
             for label in labels.iter().map(|label| (*label).into()) {
                 let (section, _) = label.split_once(' ').expect("a label starts with its section");
