@@ -239,7 +239,7 @@ impl Batch {
     }
 
     /// Removes the record with the offset delta `at`.
-    pub fn drop_record(&mut self, at: u8) {
+    pub(crate) fn drop_record(&mut self, at: u8) {
         self.records &= !(0xf << (4 * at));
     }
 

@@ -37,7 +37,7 @@ impl Default for Reader {
 
 impl Reader {
     /// Handles a fetch response. Returns the next fetch, or `None` once the consumer has reached its target.
-    pub fn receive(&mut self, msg: Msg) -> Option<Msg> {
+    pub(crate) fn receive(&mut self, msg: Msg) -> Option<Msg> {
         let Msg::Fetched { batch, next, end, time } = msg else { return None };
         if self.target == NONE {
             self.target = end;

@@ -46,7 +46,7 @@ pub enum Reaction {
 /// leader Y  e0 e1 e2 e2   epoch 1 ends at 2  truncated at offset 2
 /// leader Z  e0 e0 e0 e2   epoch 0 ends at 3  offsets 1 and 2 differ, but only the epoch shows it
 /// ```
-pub fn on_validation_reply(
+pub(crate) fn on_validation_reply(
     setting: &Setting,
     position: &Position,
     history: &Epochs,
@@ -176,7 +176,7 @@ pub enum FetchError {
 
 /// Decides how the client reacts to a fetch error. `current` is true if the position is unchanged since the request.
 /// `from_replica` is true if the preferred replica responded.
-pub fn on_fetch_error(
+pub(crate) fn on_fetch_error(
     setting: &Setting,
     current: bool,
     from_replica: bool,
@@ -221,7 +221,12 @@ pub fn on_fetch_error(
 
 /// True if the client accepts the metadata `heard`, given its topic id and last seen epoch
 /// (`docs/protocols/consumers.md` 2 and 8).
-pub fn accepts_metadata(setting: &Setting, (topic, last_seen): (u8, Epoch), heard: &Heard, trail: &mut Trail) -> bool {
+pub(crate) fn accepts_metadata(
+    setting: &Setting,
+    (topic, last_seen): (u8, Epoch),
+    heard: &Heard,
+    trail: &mut Trail,
+) -> bool {
     let rules = &setting.rules;
     let accepted = match rules.topic {
         _ if rules.detection == Detection::None => true,

@@ -138,7 +138,7 @@ impl Coordinator {
 
     /// Replaces the state with the one at the high watermark, as loaded by a broker with `rules`. Waiting responses are
     /// discarded.
-    pub fn take_over(&mut self, setting: &Setting, rules: &FencingRules, held: &mut Held, trail: &mut Trail) {
+    pub(crate) fn take_over(&mut self, setting: &Setting, rules: &FencingRules, held: &mut Held, trail: &mut Trail) {
         let lost = held.lags(self);
         trail.mark(if lost { Label::FailedOverLoss } else { Label::FailedOver });
         let before = *self;

@@ -41,7 +41,7 @@ impl Producer {
     /// Handles a message and returns the next one to send. [`Msg::Handed`] goes to the consumer, and all others to the
     /// coordinator.
     #[deny(clippy::wildcard_enum_match_arm)]
-    pub fn receive(&mut self, msg: Msg) -> Option<Msg> {
+    pub(crate) fn receive(&mut self, msg: Msg) -> Option<Msg> {
         match msg {
             Msg::Hand(commit) => {
                 self.stage = Stage::Adding;

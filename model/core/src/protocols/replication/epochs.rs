@@ -94,7 +94,7 @@ impl Epochs {
     }
 
     /// Records that `epoch` starts at `start` as KIP-101 did: an entry that conflicts with the latest one is ignored.
-    pub fn assign_rising(&mut self, epoch: Epoch, start: Offset) {
+    pub(crate) fn assign_rising(&mut self, epoch: Epoch, start: Offset) {
         let rises = self.iter().next_back().is_none_or(|(latest, from)| epoch > latest && start >= from);
         if epoch >= 0 && rises {
             self.set(epoch, start);

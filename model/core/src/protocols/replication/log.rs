@@ -173,7 +173,7 @@ impl Log {
     }
 
     /// Removes the records below `offset` and makes it the log start offset.
-    pub fn cut_start(&mut self, offset: Offset) {
+    pub(crate) fn cut_start(&mut self, offset: Offset) {
         self.records.iter_mut().take(at(offset)).for_each(|record| *record = Record::NONE);
         self.start = offset;
     }

@@ -129,14 +129,12 @@ pub fn shrinks(state: &State, replica: Id) -> Option<Shrink> {
 }
 
 /// `ReplicaPresumesLeadership`: true if the replica's own metadata names it as the leader.
-#[must_use]
-pub fn presumes_leadership(state: &State, replica: Id) -> bool {
+pub(crate) fn presumes_leadership(state: &State, replica: Id) -> bool {
     is_following(state, replica, replica)
 }
 
 /// `ReplicaIsFollowing`: true if the metadata of `follower` names `leader` as the leader, in any epoch.
-#[must_use]
-pub fn is_following(state: &State, follower: Id, leader: Id) -> bool {
+pub(crate) fn is_following(state: &State, follower: Id, leader: Id) -> bool {
     state.replica(follower).follows(leader)
 }
 

@@ -281,8 +281,7 @@ impl State {
         self.replicas[(id.0 % ROOM) as usize]
     }
     /// Returns the state with one replica replaced.
-    #[must_use]
-    pub const fn with_replica(mut self, id: Id, replica: Replica) -> Self {
+    pub(crate) const fn with_replica(mut self, id: Id, replica: Replica) -> Self {
         // A store at a computed index would stall the copy that follows it.
         let mut at = 0;
         while at < ROOM {
@@ -307,8 +306,7 @@ impl State {
         some(self.quorum_epoch)
     }
     /// Returns the state with a new ISR in the quorum. The leader and epoch do not change.
-    #[must_use]
-    pub fn with_quorum_isr(mut self, isr: Ids) -> Self {
+    pub(crate) fn with_quorum_isr(mut self, isr: Ids) -> Self {
         self.quorum = Packed::new(self.quorum.leader(), isr);
         self
     }

@@ -59,8 +59,8 @@ impl Catalogue for Compaction {
         ];
         let list = List::of(ORACLE, &groups).with_general(GENERAL).with_starters("kafka-4.4", [STARTER, STARTER_2]);
         let mut configurations = list.configurations(model);
-        let last = List::of(ORACLE, &[scenarios::snapshots, scenarios::round_events, mutants::untraced_scenarios]);
-        configurations.extend(last.configurations(model));
+        let untraced = List::of(ORACLE, &[scenarios::snapshots, scenarios::round_events, mutants::untraced_scenarios]);
+        configurations.extend(untraced.configurations(model));
         configurations
     }
 

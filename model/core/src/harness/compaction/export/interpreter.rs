@@ -118,7 +118,7 @@ impl Interpreter {
     }
 
     /// Returns the complete observable state of the named replica.
-    pub fn observe(&self, at: Option<&BrokerName>) -> Result<State, String> {
+    pub(crate) fn observe(&self, at: Option<&BrokerName>) -> Result<State, String> {
         self.replica(self.place(at)?)?.observe(&self.setting)
     }
 

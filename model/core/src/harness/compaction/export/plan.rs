@@ -321,8 +321,7 @@ fn timed(protocol: &Compaction, broker: &Broker, timer: Timer) -> Result<Vec<Ope
 }
 
 /// Plans a `read_committed` read of the leader's whole log.
-#[must_use]
-pub fn read_all(state: &WorldState<Compaction>) -> Vec<Planned> {
+pub(crate) fn read_all(state: &WorldState<Compaction>) -> Vec<Planned> {
     let at = state.actors.brokers().position(|broker| broker.role == Role::Leader).unwrap_or(0);
     let from = state.actors.brokers().nth(at).map_or(0, |broker| broker.log.start.into());
     let read = Read { isolation: SeenIsolation::ReadCommitted, from, batches: None };
@@ -343,8 +342,7 @@ pub(super) fn try_round() -> Vec<Planned> {
 }
 
 /// Plans a cleaning round over the whole log, followed by a read of the result.
-#[must_use]
-pub fn clean_all(state: &WorldState<Compaction>) -> Vec<Planned> {
+pub(crate) fn clean_all(state: &WorldState<Compaction>) -> Vec<Planned> {
     let broker = &state.actors.broker;
     let mut operations = Vec::new();
     if broker.round.is_some() {

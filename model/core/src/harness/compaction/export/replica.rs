@@ -39,13 +39,12 @@ pub fn clock_ms(clock: u8) -> i64 {
 }
 
 /// Converts a duration from ticks to milliseconds.
-#[must_use]
-pub fn span_ms(ticks: u8) -> i64 {
+pub(crate) fn span_ms(ticks: u8) -> i64 {
     TICK_MS * i64::from(ticks)
 }
 
 /// Converts a duration from milliseconds to ticks. Fails unless it is a whole number of ticks that fits a byte.
-pub fn ticks(ms: i64) -> Result<u8, String> {
+pub(crate) fn ticks(ms: i64) -> Result<u8, String> {
     match u8::try_from(ms / TICK_MS) {
         Ok(ticks) if ms % TICK_MS == 0 => Ok(ticks),
         _ => Err(format!("{ms} ms cannot be expressed in the model's ticks")),
@@ -69,7 +68,7 @@ pub fn key(name: Option<&RecordName>) -> Result<u8, String> {
 }
 
 /// Converts a key's number to its name in a trace, or to `None` for [`UNKEYED`].
-pub fn key_name(key: u8) -> Result<Option<RecordName>, String> {
+pub(crate) fn key_name(key: u8) -> Result<Option<RecordName>, String> {
     match key {
         0 => "k".parse().map(Some),
         1 => "x".parse().map(Some),
@@ -88,7 +87,7 @@ pub fn producer(name: &ProducerName) -> Result<u8, String> {
 }
 
 /// Converts a producer's id to its name in a trace.
-pub fn producer_name(producer: u8) -> Result<ProducerName, String> {
+pub(crate) fn producer_name(producer: u8) -> Result<ProducerName, String> {
     if producer == 1 { "p".parse() } else { "q".parse() }
 }
 
@@ -125,14 +124,13 @@ impl Replica {
     }
 
     /// Returns the last sequence number that the producer wrote in its current epoch, if any.
-    #[must_use]
-    pub fn last_sequence(&self, producer: u8) -> Option<i32> {
+    pub(crate) fn last_sequence(&self, producer: u8) -> Option<i32> {
         self.sequences.get(&self.broker.log.producer(producer).last_data).copied()
     }
 
     /// Validates a batch's producer epoch and first sequence number (`ProducerAppendInfo#checkProducerEpoch`,
     /// `#checkSequence`).
-    pub fn admit(&self, producer: u8, epoch: u8, sequence: i32) -> Result<(), KafkaError> {
+    pub(crate) fn admit(&self, producer: u8, epoch: u8, sequence: i32) -> Result<(), KafkaError> {
         let Some(known) = self.epoch(producer) else { return Ok(()) };
         if epoch < known {
             return Err(KafkaError::InvalidProducerEpoch);
@@ -142,8 +140,7 @@ impl Replica {
     }
 
     /// Returns the last stable offset for the index entry of an ABORT marker that `producer` writes at offset `marker`.
-    #[must_use]
-    pub fn stable_beside(&self, producer: u8, marker: u8) -> u8 {
+    pub(crate) fn stable_beside(&self, producer: u8, marker: u8) -> u8 {
         stable_beside(&self.broker.log, producer, marker)
     }
 
@@ -200,8 +197,7 @@ impl Replica {
     }
 
     /// Returns the size of the segment with the index `at`, in bytes.
-    #[must_use]
-    pub fn segment_bytes(&self, at: usize) -> u32 {
+    pub(crate) fn segment_bytes(&self, at: usize) -> u32 {
         self.broker.log.batches_of(at).map(|batch| self.bytes(batch)).sum()
     }
 
@@ -285,7 +281,7 @@ impl Replica {
     }
 
     /// Returns the replica's complete observable state.
-    pub fn observe(&self, setting: &Setting) -> Result<State, String> {
+    pub(crate) fn observe(&self, setting: &Setting) -> Result<State, String> {
         let log = &self.broker.log;
         let aborted = log.aborted.iter().map(|entry| {
             let stable = log.stable_ahead(entry).or(self.stable_at.get(&entry.last).copied());

@@ -104,8 +104,7 @@ impl<'a> Rendering<'a> {
     }
 
     /// Returns the largest size that the active segment has reached, in bytes, plus a small margin.
-    #[must_use]
-    pub fn largest_segment(&self) -> u32 {
+    pub(crate) fn largest_segment(&self) -> u32 {
         self.largest + 2
     }
 

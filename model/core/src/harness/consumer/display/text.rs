@@ -14,8 +14,7 @@ use crate::protocols::consumer::words::{at, broker, epoch, heard, message, place
 use crate::protocols::consumer::{Consumer, Done};
 
 /// Returns the broker that a cluster action concerns.
-#[must_use]
-pub fn place_of_timer(timer: &Timer) -> u8 {
+pub(crate) fn place_of_timer(timer: &Timer) -> u8 {
     match timer {
         Timer::Elect(id)
         | Timer::Lead(id)

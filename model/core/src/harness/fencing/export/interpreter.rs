@@ -113,8 +113,7 @@ impl Interpreter {
 
     /// True if the trace's first broker stores assignment epochs, so that they can be observed. A fail-over does
     /// not change this.
-    #[must_use]
-    pub fn shows_assignment_epochs(&self) -> bool {
+    pub(crate) fn shows_assignment_epochs(&self) -> bool {
         stores_assignment_epochs(&self.setting.rules)
     }
 
@@ -471,8 +470,7 @@ impl Interpreter {
     }
 
     /// Returns the whole observable state: the group, its offsets, and every member that the trace has named.
-    #[must_use]
-    pub fn observe(&self) -> State {
+    pub(crate) fn observe(&self) -> State {
         let topics = self.setting.bounds.topics;
         let offsets = |ids: &[u8]| -> BTreeMap<_, _> {
             (0..topics.count())

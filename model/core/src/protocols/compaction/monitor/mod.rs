@@ -9,7 +9,6 @@ mod requests;
 mod rounds;
 
 pub(crate) use self::copies::Scanned;
-pub use self::rounds::{finished, swapped};
 use super::Setting;
 use super::batch::Batch;
 use super::broker::Broker;

@@ -109,8 +109,7 @@ fn is_recovered(before: &Log, after: &Log, output: &Output) -> bool {
 
 /// Returns the violations in a group that was just swapped in: altered records (S4), superseded records below a new
 /// delete horizon (S14), and unneeded empty batches (L1).
-#[must_use]
-pub fn swapped(truth: &Truth, before: &Log, after: &Log, output: &Output, round: &Round) -> u32 {
+fn swapped(truth: &Truth, before: &Log, after: &Log, output: &Output, round: &Round) -> u32 {
     let mut wrong = 0;
     let needed = |header: &Batch| {
         let producer = match header.producer() {
@@ -160,8 +159,7 @@ pub(super) fn is_superseded(round: &Round, offset: u8, key: u8) -> bool {
 }
 
 /// Returns the violations at the end of a round: superseded records that remain (L1), and a lack of progress (L5).
-#[must_use]
-pub fn finished(log: &Log, round: &Round) -> u32 {
+fn finished(log: &Log, round: &Round) -> u32 {
     let mut wrong = 0;
     let left =
         log.batches.iter().flat_map(Batch::keyed).any(|(offset, record)| is_superseded(round, offset, record.key));

@@ -67,8 +67,7 @@ impl Offence {
 
 /// The commit in flight whose delivery would violate the property. `None` if there is none, or if the property is not about
 /// commits in flight.
-#[must_use]
-pub fn culprit(world: &World<Fencing>, state: &State, property: &str) -> Option<(Commit, bool)> {
+pub(crate) fn culprit(world: &World<Fencing>, state: &State, property: &str) -> Option<(Commit, bool)> {
     let offence = match property {
         "S3" => Offence::Zombie,
         "S3'" => Offence::OldEpochZombie,

@@ -129,7 +129,7 @@ impl<'a> Rendering<'a> {
     }
 
     /// Returns the observable state of every broker and of the consumer.
-    pub fn observe(&self) -> Result<State, String> {
+    pub(crate) fn observe(&self) -> Result<State, String> {
         let mut state = State { consumer: Some(self.consumer()), ..State::default() };
         for id in 0..self.brokers() {
             state.brokers.insert(name(id), self.replica(id));

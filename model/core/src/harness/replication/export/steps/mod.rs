@@ -162,7 +162,7 @@ impl<'a> Rendering<'a> {
     }
 
     /// Returns the observable state of the controller and all brokers.
-    pub fn observe(&mut self) -> Result<State, String> {
+    pub(crate) fn observe(&mut self) -> Result<State, String> {
         let mut state = State { controller: Some(controller(&self.state.actors.controller.now)), ..State::default() };
         for id in 0..self.brokers() {
             state.brokers.insert(name(id), self.replica(id));
