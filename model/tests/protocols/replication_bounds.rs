@@ -112,7 +112,8 @@ fn a_loss_is_still_reported_after_a_second_crash() {
 #[test]
 fn a_hole_at_the_log_end_has_no_records_and_does_not_survive_a_restart() {
     let setting = setting("kafka-4.4", Bounds::BASE);
-    let mut leader = Broker { log: log(&[1]), ..Broker::new(&setting, A) };
+    let mut leader = Broker::new(&setting, A);
+    leader.log = log(&[1]);
     leader.log.end_at(2);
     let sent = Sent { round: 0, epoch: 0, offset: 1, last: 0 };
     assert!(
@@ -129,7 +130,8 @@ fn a_hole_at_the_log_end_has_no_records_and_does_not_survive_a_restart() {
 #[test]
 fn a_future_replica_that_ends_inside_a_batch_stops_copying() {
     let setting = setting("future-replica-marked", Bounds::BASE);
-    let mut broker = Broker { log: log(&[2]), ..Broker::new(&setting, A) };
+    let mut broker = Broker::new(&setting, A);
+    broker.log = log(&[2]);
     broker.step(&setting, A, Input::Timer(Timer::AlterLogDirs));
     broker.future.log = log(&[1]);
     broker.step(&setting, A, Input::Timer(Timer::Copy));

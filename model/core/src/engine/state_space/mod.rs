@@ -41,7 +41,7 @@ pub struct StateSpace {
 }
 
 impl StateSpace {
-    fn new(explicit: Box<dyn Searchable>, symbolic: Result<Symbolic, &'static str>) -> Self {
+    pub(super) fn new(explicit: Box<dyn Searchable>, symbolic: Result<Symbolic, &'static str>) -> Self {
         Self { explicit, symbolic, forgetful: None, reduced: None, is_unlimited: false, walker: None }
     }
 

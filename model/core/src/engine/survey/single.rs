@@ -84,7 +84,8 @@ mod tests {
     use crate::engine::limits::{Limits, Silent};
     use crate::engine::protocol::Catalogue;
     use crate::engine::state_space::StateSpace;
-    use crate::engine::survey::{Replayed, Request};
+    use crate::engine::survey::Request;
+    use crate::engine::survey::replayed::Replayed;
     use crate::protocols::tla::{Tla, variants::Replication};
 
     /// The audit expands one state at a time, so it cannot see a result that goes to another state of the block.

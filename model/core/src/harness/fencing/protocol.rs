@@ -72,7 +72,7 @@ impl Protocol for Fencing {
         match self.role(id) {
             Role::Coordinator => next::at_coordinator(&self.setting, &actors.broker, each),
             Role::Consumer(consumer) => {
-                next::at_consumer(&self.setting, consumer, &actors.consumers[usize::from(consumer)], each)
+                next::at_consumer(&self.setting, consumer, &actors.consumers[usize::from(consumer)], each);
             }
             Role::Assignor => next::at_assignor(&self.setting, actors.assignor, each),
             Role::Producer => next::at_producer(actors.producer, each),

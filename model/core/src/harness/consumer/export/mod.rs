@@ -26,7 +26,7 @@ fn begin(world: &World<Consumer>) -> Result<(Rendering<'_>, Behaviour<Vocabulary
     let mut rendering = Rendering::new(world)?;
     let configure = rendering.configure()?;
     let setup = rendering.setup()?;
-    let start = rendering.observe()?;
+    let start = rendering.observe();
     Ok((rendering, Behaviour { configure, setup, start, steps: Vec::new() }))
 }
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_fixtures::fencing::{
-    Commit, Configure, EndTransaction, Expire, FailOver, Fetch, Heartbeat, Leave, Offset, Operation, Replicate,
-    Replication, Timer as TimerName, TransactionResult, TxnCommit,
+    Commit, Configure, EndTransaction, Expire, FailOver, Fetch, GroupType, Heartbeat, Leave, Offset, Operation,
+    Replicate, Replication, Timer as TimerName, TransactionResult, TxnCommit,
 };
 use fencepost_fixtures::names::{
     Epoch, InstanceName, MemberName, MessageName, ProducerName, TopicName, TopicPartition,
@@ -229,7 +229,7 @@ pub(super) fn configure(setting: &Setting) -> Result<Configure, String> {
     }
     Ok(Configure {
         transaction_protocol: None,
-        group_type: Default::default(),
+        group_type: GroupType::default(),
         downgrades: false,
         topics,
         assignment_interval_ms: bounds.interval.then_some(1000),

@@ -27,6 +27,7 @@ impl Tunable for Replication {
         self.setting.bounds
     }
 
+    #[expect(clippy::too_many_lines, reason = "it is a table")]
     fn keys(bounds: &mut Bounds) -> Vec<Key<'_>> {
         let Bounds { fenced, stops, lossy, damages, moves, .. } = *bounds;
         let having = |budgets: &[u8]| -> u8 {

@@ -57,7 +57,7 @@ fn begin(world: &World<Replication>) -> Result<(Rendering<'_>, Behaviour<Vocabul
     let own = |id: u8| setting.others[usize::from(id)].map(ToOwned::to_owned);
     let configure = rendering.configure(own)?;
     let setup = rendering.setup()?;
-    let start = rendering.observe()?;
+    let start = rendering.observe();
     Ok((rendering, Behaviour { configure, setup, start, steps: Vec::new() }))
 }
 

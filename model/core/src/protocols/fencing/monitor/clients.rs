@@ -68,7 +68,7 @@ pub(super) fn check_consumer(
     let mut goes_on = after.life != Life::Active || is_open || after.open != 0;
     if !goes_on {
         next::at_consumer(setting, setting.bounds.consumer(after.slot), after, &mut |timer| {
-            goes_on |= timer == Timer::Heartbeat
+            goes_on |= timer == Timer::Heartbeat;
         });
     }
     require!(found, S19, goes_on, "The client stops sending heartbeats.");

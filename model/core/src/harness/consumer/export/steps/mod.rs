@@ -129,12 +129,12 @@ impl<'a> Rendering<'a> {
     }
 
     /// Returns the observable state of every broker and of the consumer.
-    pub(crate) fn observe(&self) -> Result<State, String> {
+    pub(crate) fn observe(&self) -> State {
         let mut state = State { consumer: Some(self.consumer()), ..State::default() };
         for id in 0..self.brokers() {
             state.brokers.insert(name(id), self.replica(id));
         }
-        Ok(state)
+        state
     }
 
     /// Returns the action for `choice` in the current state, or `None` if it is not enabled.

@@ -162,12 +162,12 @@ impl<'a> Rendering<'a> {
     }
 
     /// Returns the observable state of the controller and all brokers.
-    pub(crate) fn observe(&mut self) -> Result<State, String> {
+    pub(crate) fn observe(&mut self) -> State {
         let mut state = State { controller: Some(controller(&self.state.actors.controller.now)), ..State::default() };
         for id in 0..self.brokers() {
             state.brokers.insert(name(id), self.replica(id));
         }
-        Ok(state)
+        state
     }
 
     /// Converts a choice to an action in the current state. Returns `None` if that action is not enabled.
