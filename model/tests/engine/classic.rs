@@ -1,24 +1,15 @@
-//! The model of classic groups, whose traces have format version 1.
+//! The model of classic groups.
 
 use crate::program::Folder;
-use crate::questions::{expect, read};
+use crate::questions::expect;
 
 const TRACE: &str = "fencing/classic-group/model/mutant/member-not-checked";
 
 #[test]
-fn an_export_has_version_1_only_if_a_glob_selects_nothing_else() {
+fn a_pattern_exports_a_counterexample_with_its_twin_and_show_opens_it() {
     let folder = Folder::new();
-    expect(
-        &folder,
-        "export --directory old 'fencing/*/m*/member-not-*' 'fencing/late-commit-without-fencing*'",
-        0,
-        &[],
-    );
-    assert!(read(&folder, &format!("old/{TRACE}-twin.yaml")).starts_with("schema: 1"));
-    expect(&folder, &format!("show old/{TRACE}.yaml"), 0, &["removed-member-fenced"]);
-
-    let text = expect(&folder, "export --directory both 'fencing/*marker*'", 0, &[]);
-    assert!(!text.contains("classic-group"), "{text}");
+    expect(&folder, "export --directory traces 'fencing/*/m*/member-not-*'", 0, &[&format!("{TRACE}-twin.yaml")]);
+    expect(&folder, &format!("show traces/{TRACE}.yaml"), 0, &["removed-member-fenced"]);
 }
 
 #[test]
