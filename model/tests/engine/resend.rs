@@ -36,7 +36,8 @@ fn a_late_copy_restarts_a_cancelled_reassignment() {
 
 /// The steps of the shortest counterexample to `property`, as a trace.
 fn saved_steps(question: &str, property: &str) -> String {
-    let trace = expect(&Folder::new(), &format!("show {question} --violates {property} --format yaml"), 0, &[]);
+    let trace =
+        expect(&Folder::new(), &format!("show {question} --violates {property} --format yaml 2>/dev/null"), 0, &[]);
     trace.split_once("\nsteps:").expect("a trace has steps").1.to_owned()
 }
 
