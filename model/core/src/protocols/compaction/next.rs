@@ -90,7 +90,7 @@ steps! {
             if if replays { bounds.replays } else { round.is_some() || bounds.snapshots || broker.is_uncleanable() }
             => broker.crash(setting, moment, replays, &mut effect.trail);
 
-        // The log is truncated, as it is when a follower diverges from its leader.
+        // The log is truncated. This stands for a period in which the replica was a follower and had diverged.
         Truncate { to } if may_change && world.cuts < bounds.truncations,
             for to in if bounds.above_watermark { log.high } else { log.start }..log.end
             => broker.truncate(setting, to, &mut effect.trail);

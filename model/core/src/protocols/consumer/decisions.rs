@@ -175,7 +175,7 @@ pub enum FetchError {
 }
 
 /// Decides how the client reacts to a fetch error. `current` is true if the position is unchanged since the request.
-/// `from_replica` is true if the preferred replica responded.
+/// `from_replica` is true if the client has a preferred read replica.
 pub(crate) fn on_fetch_error(
     setting: &Setting,
     current: bool,

@@ -19,8 +19,8 @@
 //!    end, or throws `LogTruncationException` if it has no reset policy.
 //! 5. **Commit.** A committed offset includes the epoch, so that the partition's next consumer can validate it too.
 //!
-//! The Java client has two gaps. In step 3 it checks the end offset of the response but not its epoch ([`rules::Check`]). It
-//! also accepts a late fetch response from the old leader after the validation ([`rules::Rules::late_fetch_checked`]).
+//! The Java client has two gaps. In step 3 it checks the end offset of the response but not its epoch (the rule `confirmation`). It
+//! also accepts a late fetch response from the old leader after the validation (the rule `late_fetch`).
 //!
 //! # The model
 //!
@@ -33,8 +33,8 @@
 //! | the application seeks, commits or restarts | `KafkaConsumer` |
 //! | a broker responds | `Partition#fetchRecords`, `ReplicaManager#lastOffsetForLeaderEpoch` |
 //!
-//! Read [`message`], [`client`] and [`decisions`] first, then [`properties`]. `harness/consumer/configurations` lists the bounds, each
-//! with its reason.
+//! [`next`] lists every step with its guard and its handler. Then read [`client`], [`decisions`] and [`properties`].
+//! `harness/consumer/configurations` lists the bounds, each with its reason.
 //!
 //! The actors are the consumer and the cluster. The cluster is one actor because a follower copies its leader's log in one step.
 //! Messages between a broker and the consumer are unordered and can be delayed without limit. Diagrams show each broker separately.

@@ -17,6 +17,7 @@ steps! {
     /// The steps that the cluster can start.
     pub(crate) fn at_cluster(setting: &Setting, cluster: &Cluster) {
         let (bounds, elected, leader) = (&setting.bounds, cluster.elected(), cluster.leader());
+        let [.., told] = cluster.spent;
         let brokers = || 0..bounds.brokers;
         let has_epochs = usize::try_from(elected.epoch + 1).is_ok_and(|next| next < MAX_EPOCHS);
         let has_room = |id: u8, records: Offset| {
@@ -59,7 +60,7 @@ steps! {
             => cluster.recreate(setting, id, &mut output.trail);
 
         // This replaces the consumer's step `Metadata` if metadata travels in messages.
-        Tell(heard) if bounds.told_by_message && cluster.spent[2] < bounds.metadata, for heard in cluster.answers()
+        Tell(heard) if bounds.told_by_message && told < bounds.metadata, for heard in cluster.answers()
             => output.sends.push(cluster.tell(heard));
     }
     others: Timer::Metadata(_) | Timer::Poll | Timer::Elapse | Timer::Fail(_) | Timer::Seek(_) | Timer::Find | Timer::Commit
@@ -186,7 +187,8 @@ fn may_receive(setting: &Setting, client: &Client, cluster: &Cluster, heard: Hea
 fn seek_targets(setting: &Setting, client: &Client) -> impl Iterator<Item = Target> {
     let (bounds, lookup, [.., seeks, _, _]) = (&setting.bounds, setting.rules.lookup, client.spent);
     // The model starts with the committed offset loaded. A real consumer loads it in its first poll, unless it has sought.
-    let loading = bounds.starts_unread() && bounds.start.committed.is_some() && client.idle && client.spent == [0; 7];
+    let is_first_step = client.idle && client.spent == [0; 7];
+    let loading = bounds.starts_unread() && bounds.start.committed.is_some() && is_first_step;
     let may_seek = seeks < bounds.seeks && !(loading && client.thrown.is_none());
     let chosen = if may_seek { bounds.targets } else { &[] };
     // A seek to the result of `findOffsets` needs no budget.

@@ -73,7 +73,7 @@ steps! {
             => Some(client.leave(setting, epoch));
         Return if client.life == Life::Left && client.returns < bounds.returns => { client.come_back(); None };
 
-        // It stops without leaving. A static member restarts with a new member id.
+        // It stops without leaving. A static member that has stopped or left restarts with a new member id.
         Crash if active && first && bounds.crashes > 0 => { client.crash(setting); None };
         Restart if matches!(client.life, Life::Left | Life::Crashed) && bounds.is_static(me) && client.restarts < bounds.restarts
             => { client.restart(setting, me); None };

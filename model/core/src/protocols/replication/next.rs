@@ -73,7 +73,7 @@ steps! {
         // The follower's back-off ends, and it sends its next request.
         Poll if up && may_fetch(broker) => it.poll();
 
-        // The follower's request times out.
+        // The follower's request times out. `round` counts its timeouts and its crashes.
         Fail { peer } if up && broker.round - broker.crashes < bounds.fails[own],
             for peer in 0..bounds.brokers, if awaits(broker, peer)
             => it.fail(peer);
