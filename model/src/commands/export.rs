@@ -26,7 +26,7 @@ pub(super) struct Arguments {
     /// A KIP, a Jira id or a finding, or trace ids, as globs with `*` and `?`
     #[arg(value_name = "BUG|GLOB")]
     globs: Vec<String>,
-    /// Write nothing; fail on any difference
+    /// Write nothing; fail on any difference except in layout and citations
     #[arg(long)]
     check: bool,
     /// Also prove that the paths in large configurations are the shortest

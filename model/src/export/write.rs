@@ -1,6 +1,6 @@
 //! `export` without `--check`: searches for the goals, and writes their traces.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use super::directory::{at, update};
 use super::report::KEPT;
 use super::{
     Contained, ExportError, Made, Options, Report, chosen, chosen_cases, contained, file, files_of, gaps, known,
-    seek_all, selects, to_yaml,
+    seek_all, selects, to_yaml, with_covering_traces,
 };
 
 /// Writes the traces of the goals. Without a filter, also removes its own files that no goal produces any more.
@@ -20,7 +20,7 @@ use super::{
 /// A run that is cut short writes no file.
 pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportError> {
     known(registry, &options.globs)?;
-    let options = &with_covering_traces(registry, options)?;
+    let options = &with_covering_traces(registry, options, |file| !file.exists())?;
     let mut directory = open(registry, options)?;
     let mut report = Report::default();
     let mut output = Output::default();
@@ -51,18 +51,6 @@ pub fn export(registry: &Registry, options: &Options) -> Result<Report, ExportEr
         report.gaps = gaps::gaps(registry, &output.made, &options.directory);
     }
     Ok(report)
-}
-
-/// Also selects each trace that the directory lacks, and that covers a selected goal. `export --check` needs those.
-fn with_covering_traces(registry: &Registry, options: &Options) -> Result<Options, ExportError> {
-    let mut globs = options.globs.clone();
-    for entry in registry.protocols.iter().filter(|_| !options.globs.is_empty()) {
-        let (selected, recorded) = (chosen(entry, &options.globs)?, Contained::read(options, entry)?.contained);
-        let covering: BTreeSet<_> = selected.iter().filter_map(|(goal, _)| recorded.get(goal.id.as_str())).collect();
-        let ids = entry.goals.iter().map(|goal| &goal.id).filter(|id| covering.contains(&id.to_string()));
-        globs.extend(ids.filter(|id| !file(&options.directory, id).exists()).map(ToString::to_string));
-    }
-    Ok(Options { globs, ..options.clone() })
 }
 
 /// Checks every output path before the searches start.

@@ -85,6 +85,18 @@ fn a_trace_that_is_a_prefix_of_another_is_omitted() {
 }
 
 #[test]
+fn a_filtered_check_compares_the_trace_that_covers_a_selected_goal() {
+    let directory = exported();
+    let options = Options { globs: vec!["*/granted".to_owned()], ..options(directory.path()) };
+    let code = || verify(&registry(), &options, Prove::Smoke).expect("checked").conclusion(true).exit_code();
+    assert_eq!(code(), 0);
+    let file = trace(directory.path(), "given-back");
+    let text = fs::read_to_string(&file).expect("a file");
+    fs::write(&file, text.replace("client 1 asks", "client 3 asks")).expect("written");
+    assert_eq!(code(), 1);
+}
+
+#[test]
 fn the_check_reports_every_kind_of_difference() {
     let fault = |edit: &dyn Fn(&Path)| {
         let directory = exported();
