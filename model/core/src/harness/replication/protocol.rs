@@ -59,7 +59,7 @@ impl Protocol for Replication {
 
     fn actor_state(&self, actors: &Actors, id: u8) -> ActorState {
         match self.part(id) {
-            Part::Broker(id) => ActorState::Broker(actors.all[usize::from(id)].clone()),
+            Part::Broker(id) => ActorState::Broker(actors.all[usize::from(id)]),
             Part::Controller => ActorState::Controller(actors.controller.clone()),
         }
     }

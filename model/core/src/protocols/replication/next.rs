@@ -86,7 +86,7 @@ steps! {
             => it.expire(place);
 
         // The leader records the position of a fetch for which it has already read the log.
-        RecordFetch(index), for (index, _) in (0..).zip(&broker.fetches) => it.record_fetch(index);
+        RecordFetch(index), for (index, _) in (0..).zip(&*broker.fetches) => it.record_fetch(index);
 
         // `replica.lag.time.max.ms` elapses, and the leader proposes to remove its lagging followers.
         ShrinkIsr if broker.leads() && broker.lags < bounds.shrinks => it.lag_time_passes();

@@ -166,7 +166,7 @@ pub fn state(state: &WorldState<Replication>, formatter: &mut fmt::Formatter<'_>
         writeln!(formatter, "an earlier step violated a property")?;
     }
     for (id, one) in state.actors.numbered() {
-        for fetch in &one.fetches {
+        for fetch in &*one.fetches {
             write!(formatter, "\n{} has read the fetch of {}", broker(id), fetch_in_progress(fetch))?;
         }
     }

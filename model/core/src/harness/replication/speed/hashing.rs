@@ -39,9 +39,7 @@ impl Hash for Broker {
         let mut image = [0_u8; 128];
         let mut at = 0;
         let mut put = |bytes: &[u8]| {
-            if let Some(place) = image.get_mut(at..at + bytes.len()) {
-                place.copy_from_slice(bytes);
-            }
+            image[at..at + bytes.len()].copy_from_slice(bytes);
             at += bytes.len();
         };
         put(&self.log.image());

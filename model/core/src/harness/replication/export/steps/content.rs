@@ -119,7 +119,7 @@ impl Rendering<'_> {
 
     /// Returns the observable state of a broker, or `None` if it is down.
     pub(super) fn replica(&mut self, id: u8) -> Option<BrokerState> {
-        let broker = self.broker(id).clone();
+        let broker = *self.broker(id);
         if !broker.up {
             return None;
         }
