@@ -116,7 +116,7 @@ fn every_property_holds_in_one_configuration_and_fails_in_another_or_for_a_corru
     let mut gaps = Vec::new();
     for entry in Registry::shipped().protocols.iter().filter(|entry| !entry.name.starts_with("tla-parity")) {
         let rows = matrix(entry.name).rows;
-        let corruptions = std::fs::read_to_string(format!("core/src/protocols/{}/corruptions.rs", entry.name));
+        let corruptions = std::fs::read_to_string(format!("core/src/harness/{}/corruptions.rs", entry.name));
         let (corruptions, subject) = (corruptions.expect("each model has its corruptions"), &entry.subjects[0]);
         for property in subject.properties() {
             let (id, name) = (property.id.to_owned(), subject.property_name(property.id));

@@ -29,7 +29,7 @@ const NEITHER: &str = "enabled labels setting steps words";
 const NAMESAKES: [&str; 4] = ["bounds", "effect", "elected", "Elected"];
 
 /// The only functions in a handler's file that may name such a field, with that field.
-const EXCEPTIONS: [&str; 15] = [
+const EXCEPTIONS: [&str; 14] = [
     // Accessors for the properties and the hashes.
     "replication/broker.rs committed_end committed",
     "compaction/batch.rs image due",
@@ -38,15 +38,14 @@ const EXCEPTIONS: [&str; 15] = [
     // These create a message or a batch with an empty history.
     "compaction/batch.rs emptied due",
     "compaction/batch.rs emptied late",
-    "compaction/broker.rs handle_message truth",
-    "fencing/consumer.rs on_timer grip",
+    "fencing/consumer.rs retry grip",
     "fencing/consumer.rs stamp grip",
-    // The entry point tells the observer what a crash has lost.
-    "replication/step.rs register lost",
     // These decide which steps the environment can take.
     "gaps/cluster.rs steps history",
-    "consumer/cluster.rs timers ended",
-    "consumer/cluster.rs timers unclean",
+    "compaction/next.rs has_transaction truth",
+    "consumer/next.rs may_commit unclean",
+    // A guard inside `steps!` has no function.
+    "consumer/next.rs  ended",
     // The clock.
     "tiering/cluster.rs locally_expired history",
     "tiering/expiration.rs choose history",

@@ -60,8 +60,8 @@ steps! {
             => cluster.recreate(setting, id, &mut output.trail);
 
         // This replaces the consumer's step `Metadata` if metadata travels in messages.
-        Tell(heard) if bounds.told_by_message && told < bounds.metadata, for heard in cluster.answers()
-            => output.sends.push(cluster.tell(heard));
+        Tell(answer) if bounds.told_by_message && told < bounds.metadata, for answer in cluster.answers()
+            => output.sends.push(cluster.tell(answer));
     }
     others: Timer::Metadata(_) | Timer::Poll | Timer::Elapse | Timer::Fail(_) | Timer::Seek(_) | Timer::Find | Timer::Commit
         | Timer::Restart,
@@ -78,9 +78,9 @@ steps! {
 
     steps {
         // The consumer receives the metadata of any election so far. A new leader makes it validate its position (KIP-320).
-        Metadata(heard) if !bounds.told_by_message && metadata < bounds.metadata,
-            for heard in cluster.answers(), if may_receive(setting, client, cluster, heard)
-            => client.refresh_metadata(setting, heard, effect);
+        Metadata(answer) if !bounds.told_by_message && metadata < bounds.metadata,
+            for answer in cluster.answers(), if may_receive(setting, client, cluster, answer)
+            => client.refresh_metadata(setting, answer, effect);
 
         // The application polls.
         Poll if client.idle => effect.trail.mark(Label::Polls);
@@ -145,7 +145,7 @@ pub(super) fn consumer_receives(client: &mut Client, setting: &Setting, msg: Msg
         Msg::EpochEndReply(_, Purpose::Find, sent, answer) => client.looked_up(setting, &sent, answer, effect),
         // A reset finds the new position.
         Msg::ListOffsetsReply(_, spec, _, answer) => client.listed(setting, spec, answer, effect),
-        Msg::Metadata(heard) => client.hear(setting, heard, effect),
+        Msg::Metadata(answer) => client.hear(setting, answer, effect),
         Msg::Fetch(..) | Msg::EpochEnd(..) | Msg::ListOffsets(..) => {}
     }
 }
@@ -177,11 +177,11 @@ fn may_commit(setting: &Setting, cluster: &Cluster, id: u8) -> bool {
 }
 
 /// Metadata that is older than the client's needs the budget `stale`. So does a last response that is not the newest.
-fn may_receive(setting: &Setting, client: &Client, cluster: &Cluster, heard: Heard) -> bool {
+fn may_receive(setting: &Setting, client: &Client, cluster: &Cluster, answer: Heard) -> bool {
     let (bounds, [metadata, stale, ..]) = (&setting.bounds, client.spent);
-    heard != client.known
+    answer != client.known
         && (stale < bounds.stale
-            || !client.is_stale(heard) && (metadata + 1 < bounds.metadata || heard == cluster.elected()))
+            || !client.is_stale(answer) && (metadata + 1 < bounds.metadata || answer == cluster.elected()))
 }
 
 fn seek_targets(setting: &Setting, client: &Client) -> impl Iterator<Item = Target> {
