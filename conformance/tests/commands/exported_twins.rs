@@ -94,3 +94,22 @@ fn files_on_standard_input_are_judged_alike() {
 fn the_files_own_responses_can_still_be_demanded() {
     replay("replication/kafka-6361-twin.yaml --hold-against all", "kafka-4.4", &json!({}), 1);
 }
+
+#[test]
+fn an_edited_response_is_compared_as_it_is_written() {
+    let sandbox = Sandbox::new();
+    sandbox.run(&format!("cp {FOLDER}/fencing/kip-1251*.yaml ."), 0);
+    let (twin, counterexample) = (sandbox.read("kip-1251-twin.yaml"), sandbox.read("kip-1251.yaml"));
+    let fetch = "- do: {fetch: {member: a, epoch: 3, partitions: [t-0], require_stable: false}}\n  answer: {offsets: {t-0: 999}}\n";
+    let kafka = target("kafka-4.4", &json!({ "kinds": ["wire"] }));
+    sandbox.write("kip-1251-twin.yaml", &format!("{twin}{fetch}"));
+    for command in ["replay", "replay --compatible-with 4.4", "test --saved-only --compatible-with 4.4"] {
+        let report = sandbox.run(&format!("fencepost-conformance {command} kip-1251-twin.yaml {kafka}"), 1);
+        assert_contains(&report, "999");
+    }
+    sandbox.write("kip-1251-twin.yaml", &twin);
+    let both = format!("fencepost-conformance replay kip-1251.yaml kip-1251-twin.yaml {kafka}");
+    sandbox.run(&both, 0);
+    sandbox.write("kip-1251.yaml", &format!("{counterexample}{fetch}"));
+    sandbox.run(&both, 1);
+}

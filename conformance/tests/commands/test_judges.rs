@@ -316,7 +316,9 @@ fn log_that_trusts_its_offsets() -> String {
 fn a_log_that_rightly_refuses_a_batch_gets_no_offset_beyond_its_end() {
     let sandbox = Sandbox::new();
     sandbox.write("right.py", &log_that_trusts_its_offsets());
-    for operation in ["high_watermark: 1", "truncate: 1", "crash: {loses_from: 1}"] {
+    for (operation, records) in
+        [("high_watermark: 1", "[0, a, v]"), ("truncate: 1", ""), ("crash: {loses_from: 1}", "")]
+    {
         let trace = format!(
             "
 schema: 0
@@ -336,7 +338,7 @@ steps:
   answer: {{first: 0, last: 0}}
 - do: {{{operation}}}
 - do: {{read: {{isolation: read_committed, from: 0}}}}
-  answer: {{records: []}}
+  answer: {{records: [{records}]}}
 "
         );
         sandbox.write("saved.yaml", &trace);
