@@ -1,6 +1,7 @@
 //! The flags and steps that all commands with a verdict per trace share: the expectation list, reports and exit code.
 
 use std::collections::BTreeSet;
+use std::fs::File;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
@@ -162,6 +163,16 @@ fn read_list(path: &Path, may_be_new: bool) -> Result<Expectations, String> {
     Expectations::read(path).map_err(|error| error.to_string())
 }
 
+/// Waits until no other run updates a list in this folder, and keeps them waiting until the result is dropped. An update
+/// replaces the file, so the file itself cannot hold the lock. A file system without locks gets none.
+fn lock_folder_of(path: &Path) -> Option<File> {
+    let path = path.canonicalize().or_else(|_| std::path::absolute(path)).ok()?;
+    let folder = File::open(path.parent()?).ok()?;
+    #[cfg(unix)]
+    rustix::io::retry_on_intr(|| rustix::fs::flock(&folder, rustix::fs::FlockOperation::LockExclusive)).ok()?;
+    Some(folder)
+}
+
 /// Returns the updated list, and adds a note for everything that the update removed.
 fn update_list(
     path: &Path,
@@ -170,6 +181,7 @@ fn update_list(
     filtered: bool,
     notes: &mut Vec<String>,
 ) -> Result<Expectations, String> {
+    let _lock = lock_folder_of(path);
     // The user or another run may have changed the file since this run started.
     let old = read_list(path, true).map_err(|error| format!("the list was not updated: {error}"))?;
     let (planned, all): (Vec<_>, Vec<_>) = (assessment.planned().collect(), assessment.run.results.iter().collect());

@@ -131,7 +131,7 @@ fn the_python_driver_has_at_most_150_lines() {
 #[test]
 fn a_failed_smoke_check_comes_with_advice() {
     let target = "--target \"sh -c 'python3 $CRATE/drivers/python/fencing_functions.py; exit 3'\"";
-    assert_contains(&run(&format!("test {target}"), 1), "To fix: exit with code 0 on");
+    assert_contains(&run(&format!("test {target}"), 2), "to fix: exit with code 0 on");
 }
 
 #[test]

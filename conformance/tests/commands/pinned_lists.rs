@@ -83,3 +83,19 @@ fn a_list_that_lost_lines_is_refused() {
         assert_contains(&sandbox.replay("fence", &format!("{PASSING} --expect cut.yaml"), 2), "restore the list");
     }
 }
+
+#[test]
+fn parallel_updates_keep_each_others_entries() {
+    let sandbox = Sandbox::new();
+    let update = |folder| {
+        let flags = "--variant 4.2 --hold-against right --expect list.yaml --update-expect";
+        format!("fencepost-conformance replay 'fencing/{folder}/*' {flags} >/dev/null")
+    };
+    let entries = |separator| {
+        sandbox.run(&format!("rm -f list.yaml; {} {separator} {}; wait", update("row"), update("regression")), 0);
+        sandbox.read("list.yaml").matches("- trace: ").count()
+    };
+    let all = entries(";");
+    assert!(all > 1);
+    assert_eq!([entries("&"), entries("&"), entries("&")], [all; 3]);
+}

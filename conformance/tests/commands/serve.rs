@@ -133,7 +133,7 @@ fn a_program_that_only_prints_passes_no_trace() {
 
 #[test]
 fn a_program_that_cannot_start_or_crashes_is_an_error() {
-    assert_contains(&serve("-- ./missing", 2), "cannot start ./missing");
+    assert_contains(&serve("-- ./missing", 2), "command could not be started");
     assert_contains(&serve("--start-timeout 0.1 -- cat", 2), "sent no Kafka request");
     assert_contains(&serve(&format!("{CONTROL} -- {CONSUMER} crash"), 2), "out of memory");
 }

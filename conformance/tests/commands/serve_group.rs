@@ -97,7 +97,7 @@ fn a_program_that_never_joins_passes_no_scenario() {
     assert_contains(&serve("-- yes read 0 2", 2), "printed a record before it joined the group");
     assert_contains(&serve("--start-timeout 0.2 -- yes error", 2), "did not join $GROUP within 0.2 s");
     assert_contains(&serve("-- true", 2), "before it joined $GROUP");
-    assert_contains(&serve("-- ./missing", 2), "cannot start ./missing");
+    assert_contains(&serve("-- ./missing", 2), "command could not be started");
 }
 
 #[test]

@@ -113,6 +113,7 @@ fn fails_only_its_own_trace(mode: &str, kind: FaultKind, says: &str) -> Result<(
     let why = &report["traces"][1]["why"];
     let has = |key: &str, part: &str| why[key].as_str().is_some_and(|text| text.contains(part));
     check(why["fault"] == json!(kind) && has("message", says), why)?;
+    check(has("message", r#"its last command was {"cmd":"step","trace":"fencing/bad""#), why)?;
     // An extra response is detected at the following step.
     check(why["at"] == json!(Place::step(if mode == "twice" { 4 } else { 3 })), why)?;
     check(has("standard_error", "this is the end"), why)
@@ -139,7 +140,7 @@ fn never_starts_again() -> Result<(), Failed> {
     let directory = tempfile::tempdir()?;
     let target = target(&format!("once:{}", directory.path().join("started").display()))?;
     let report = replay(&target, &["fencing/bad", "fencing/a", "fencing/b", "fencing/c", "fencing/d", "fencing/e"], 1)?;
-    check(column(&report, "verdict") == ["broken", "broken", "broken", "broken", "not run", "not run"], &report)
+    check(column(&report, "verdict") == ["broken", "broken", "broken", "broken", "broken", "not run"], &report)
 }
 
 /// Waits up to 10 seconds for the process whose id is in `id_file` to disappear. An unreaped zombie counts as running.

@@ -9,6 +9,8 @@ use std::sync::Arc;
 
 use crate::scenarios::Partition;
 use crate::serve::Options;
+use crate::serve::TARGET_NAME;
+use crate::targets::driver::not_started;
 use crate::targets::driver::process::Process;
 use crate::targets::{Fault, FaultKind};
 
@@ -53,7 +55,7 @@ impl Application {
             never_block(&output)?;
             Ok((Process::spawn_with_output(command, writer.into(), Arc::clone(options.cancelled))?, output))
         };
-        let (process, output) = start().map_err(|error| crate::serve::program::not_started(program, &error))?;
+        let (process, output) = start().map_err(|error| not_started(TARGET_NAME, &error))?;
         Ok(Self {
             process,
             output,
