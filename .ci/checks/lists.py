@@ -1,6 +1,6 @@
 """Checks that every expectation list that we ship knows every built-in trace.
 
-A trace that is newer than a list cannot fail a run. That suits users' lists, but would silence our own gates.
+A list does not pin a trace that is newer than it, so a gate would not notice that its driver skips that trace.
 The replayer decides which traces are new. It runs each list on a driver that supports nothing, which must also fail.
 The arguments are the replayer, and optionally patterns of the lists to check.
 """
@@ -30,7 +30,7 @@ def problem(replayer: str, path: str) -> str | None:
     report = json.loads(done.stdout)
     if not report["traces"] or done.returncode == 0:
         return f"{path}: the run of an idle driver exited with {done.returncode}\n{done.stderr}"
-    return next((f"{path}: {note}" for note in report["notes"] if note.startswith("New traces")), None)
+    return f"{path}: New traces: {', '.join(report['new_traces'][:10])}" if report["new_traces"] else None
 
 
 def matching(pattern: str) -> list[str]:

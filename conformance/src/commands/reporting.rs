@@ -1,6 +1,5 @@
 //! The flags and steps that all commands with a verdict per trace share: the expectation list, reports and exit code.
 
-use std::collections::BTreeSet;
 use std::fs::File;
 use std::path::{Path, PathBuf};
 
@@ -11,14 +10,10 @@ use fencepost_fixtures::program::{Outputs, earlier_reports, with_checksum, write
 use super::output::{cannot_write, color, fail, print, refuse_text};
 use crate::exit::Exit;
 use crate::replay::annotation::Annotations;
-use crate::replay::bugs::{exported_for, names_bugs};
 use crate::replay::expectations::Expectations;
 use crate::replay::runner::{Run, TraceResult};
-use crate::replay::selection::names_built_in_traces;
 use crate::report::terminal::Style;
 use crate::report::{Assessment, Subjects, Summary, json, junit, markdown, some_ids, terminal};
-use crate::scenarios;
-use crate::serve::batch_by_batch;
 
 /// How many ids a note names.
 pub(super) const IDS_SHOWN: usize = 10;
@@ -102,7 +97,7 @@ pub(super) fn run_and_report(
             errors.extend(written.map_err(|error| cannot_write(path, &error)).err());
         }
     }
-    let result = if errors.is_empty() { try_run(arguments, &files, traces, run) } else { Err(errors) };
+    let result = if errors.is_empty() { try_run(arguments, &files, run) } else { Err(errors) };
     result.unwrap_or_else(|errors| {
         // Write the reports even though the run failed, so that CI does not publish those of an earlier run.
         let assessment = Assessment::new(Run::empty(name), false);
@@ -190,7 +185,7 @@ fn update_list(
     for entry in old.entries_removed_by(&updated) {
         let link = entry.link.as_ref().map(|link| format!(" ({link})")).unwrap_or_default();
         notes.push(format!(
-            "Removed from the list, because it passes: {}. Its reason was: {}{link}",
+            "Removed from the list, because it no longer fails: {}. Its reason was: {}{link}",
             entry.trace, entry.reason
         ));
     }
@@ -208,13 +203,11 @@ fn update_list(
 fn try_run(
     arguments: &ReportArgs,
     files: &[(&Path, Format)],
-    traces: &[String],
     run: impl FnOnce() -> Result<Outcome, Vec<String>>,
 ) -> Result<Conclusion, Vec<String>> {
-    check_arguments(arguments, traces).map_err(|error| [error])?;
     let list = arguments.expect.as_deref().map(|path| read_list(path, arguments.update_expect));
     let list = list.transpose().map_err(|error| [error])?;
-    let Outcome { mut assessment, annotations, mut subjects, target_noun, filtered, mut errors, mut notes } = run()?;
+    let Outcome { mut assessment, annotations, subjects, target_noun, filtered, mut errors, mut notes } = run()?;
     let Some(mut list) = list else {
         return Ok(report(
             arguments,
@@ -230,8 +223,6 @@ fn try_run(
         ));
     };
 
-    // An outdated pin gives only a warning, even if an argument selects nothing but its trace.
-    subjects.arguments.retain(|_, ids| !ids.iter().any(|id| list.has_outdated_pin(id, &annotations)));
     let planned: Vec<&TraceResult> = assessment.planned().collect();
     let unlisted = Summary { annotations: &annotations, subjects: &subjects, ..Summary::new(&assessment) };
     if arguments.update_expect && unlisted.is_incomplete() {
@@ -242,12 +233,11 @@ fn try_run(
             Err(error) => errors.push(error),
         }
     }
-    assessment.checked = Some(list.check(&planned, &annotations, filtered));
-    // Traces newer than the expectation list normally cannot fail the run. With `--update-expect` they can, so that a
-    // refused update does not exit with 0.
-    let ids = assessment.run.results.iter().map(|result| &result.id);
-    let new_traces: BTreeSet<_> = if arguments.update_expect { BTreeSet::new() } else { list.new_among(ids.clone()) };
-    let mut summary = Summary {
+    let checked = list.check(&planned, &annotations, filtered);
+    notes.extend(checked.new_harms.iter().cloned());
+    assessment.checked = Some(checked);
+    let new_traces = list.new_among(assessment.run.results.iter().map(|result| &result.id));
+    let summary = Summary {
         assessment: &assessment,
         new_traces,
         annotations: &annotations,
@@ -257,37 +247,7 @@ fn try_run(
         notes,
         unfinished: false,
     };
-    // An update would also accept the new failures.
-    let may_update = summary.new_failures().next().is_none();
-    if !summary.new_traces.is_empty() {
-        let ids = some_ids(summary.new_traces.iter().copied(), IDS_SHOWN);
-        let until = if may_update { "you add them with --update-expect" } else { "the list knows them" };
-        summary.notes.push(format!("New traces do not fail the run until {until}: {ids}."));
-    }
-    let outdated = some_ids(ids.filter(|id| list.has_outdated_pin(id, &annotations)), IDS_SHOWN);
-    if !outdated.is_empty() {
-        let advice = if may_update { " Unpin them with --update-expect." } else { "" };
-        summary.notes.push(format!(
-            "warning: These pinned traces are now inconclusive, because the target cannot show what they are about: \
-             {outdated}.{advice}"
-        ));
-    }
     Ok(report(arguments, files, summary))
-}
-
-fn check_arguments(arguments: &ReportArgs, traces: &[String]) -> Result<(), String> {
-    if arguments.update_expect
-        && let Some(other) = traces.iter().find(|argument| {
-            !names_built_in_traces(argument)
-                && !scenarios::names_built_in(argument)
-                && !batch_by_batch::names_built_in(argument)
-                && !names_bugs(argument)
-                && exported_for(argument).is_none()
-        })
-    {
-        return Err(format!("--update-expect works only with built-in traces, and `{other}` is not a built-in id"));
-    }
-    Ok(())
 }
 
 fn render(format: Format, summary: &Summary<'_>, verbose: bool) -> String {

@@ -10,6 +10,7 @@ pub(crate) mod document;
 pub(crate) mod expectations;
 pub(crate) mod fingerprint;
 mod forms;
+pub(crate) mod harms;
 mod likeness;
 pub(crate) mod observed;
 pub(crate) mod planted;

@@ -25,6 +25,8 @@ pub(crate) enum Reason {
     Lost(String),
     /// The target failed, but so does the release that it is compared with.
     Excused(String),
+    /// The trace is an exported counterexample, and its twin is in the run.
+    HasTwin,
     /// A reason that needs no special treatment in reports.
     Other(String),
 }
@@ -46,6 +48,7 @@ impl Reason {
             Self::Skipped(_, why) => format!("skipped: {why}"),
             Self::HiddenResult(_) => "the target cannot show the result of the decisive step".to_owned(),
             Self::HiddenSubject(_) => "the target cannot show what the trace is about".to_owned(),
+            Self::HasTwin => "it records a bug, and its twin is the test".to_owned(),
             Self::Lost(why) => format!("{LOST}{why}"),
             Self::Excused(text) | Self::Other(text) => text.clone(),
         }
@@ -66,7 +69,7 @@ impl fmt::Display for Reason {
             Self::HiddenResult(step) | Self::HiddenSubject(step) => {
                 write!(formatter, "{}, step {step}", self.heading())
             }
-            Self::Lost(_) => formatter.write_str(&self.heading()),
+            Self::Lost(_) | Self::HasTwin => formatter.write_str(&self.heading()),
             Self::Excused(text) | Self::Other(text) => formatter.write_str(text),
         }
     }

@@ -54,7 +54,7 @@ impl<'a> Summary<'a> {
     pub(super) fn causes(&self) -> Vec<Cause<'a>> {
         let mut classes: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for result in self.assessment.planned() {
-            classes.entry((self.assessment.is_listed(result), self.is_new(result))).or_default().push(result);
+            classes.entry(self.assessment.is_listed(result)).or_default().push(result);
         }
         let causes =
             classes.into_values().flat_map(|results| cause::group(results, self.annotations)).map(|failures| {

@@ -56,9 +56,6 @@ fn case(summary: &Summary<'_>, result: &TraceResult) -> TestCase {
         if summary.assessment.is_listed(result) {
             return skipped(&format!("expected deviation at {message}"));
         }
-        if summary.is_new(result) {
-            return skipped(&format!("newer than the expectation list: {message}"));
-        }
         let mut status = TestCaseStatus::non_success(kind);
         status.set_message(printable(message)).set_description(printable_lines(description));
         status

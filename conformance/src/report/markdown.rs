@@ -63,11 +63,7 @@ fn write(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
 }
 
 fn write_failures(out: &mut String, summary: &Summary<'_>) -> fmt::Result {
-    let listed = |result| match (summary.assessment.is_listed(result), summary.is_new(result)) {
-        (true, _) => "yes",
-        (false, true) => "new trace",
-        (false, false) => "",
-    };
+    let listed = |result| if summary.assessment.is_listed(result) { "yes" } else { "" };
     let broken = summary.breakdowns().into_iter().filter_map(|group| {
         let result = group[0];
         let Some(Verdict::Broken(breakdown)) = &result.verdict else { return None };

@@ -12,6 +12,7 @@ use super::kips::Criterion;
 use super::printable_path;
 use crate::protocols::playable::Difference;
 use crate::replay::annotation::{Annotation, Source};
+use crate::replay::harms::Harms;
 use crate::replay::replayer::{Breakdown, Failure, Verdict};
 use crate::replay::runner::TraceResult;
 use crate::targets::{Fault, Place};
@@ -61,6 +62,8 @@ pub(crate) struct PromiseResult {
     pub(crate) is_allowed: bool,
     /// The shortest example, if the promise is broken.
     pub(crate) breach: Option<Breach>,
+    #[serde(skip)]
+    pub(crate) harms: Harms,
 }
 
 /// The results of one judge's random histories, or of one saved history.
@@ -101,7 +104,7 @@ pub(crate) fn histories(count: u64) -> String {
 impl PromiseResult {
     pub(crate) fn new(promise: Promise, allowed: &[String]) -> Self {
         let is_allowed = allowed.iter().any(|name| name == promise.name);
-        Self { promise, tested: 0, broken: 0, is_allowed, breach: None }
+        Self { promise, tested: 0, broken: 0, is_allowed, breach: None, harms: Harms::default() }
     }
 
     /// The breach, unless `--allow` accepts it.
@@ -220,7 +223,12 @@ impl Judged {
                 result.failure().and_then(|breach| breach.saved.as_ref()).map(|path| format!("saved as {path}"));
             let requests = result.failure().into_iter().flat_map(|breach| breach.requests.clone());
             let explanation = requests.chain(saved).collect();
-            let annotation = Annotation { source: Source::Promise, explanation, ..Annotation::default() };
+            let annotation = Annotation {
+                source: Source::Promise,
+                explanation,
+                harms: result.harms.clone(),
+                ..Annotation::default()
+            };
             (TraceResult { verdict, ..TraceResult::planned(&id(name), &title, protocol) }, annotation)
         };
         let mut results: Vec<_> = self.promises.iter().map(of_promise).collect();

@@ -22,7 +22,7 @@ pub(crate) struct Summary<'a> {
     pub(crate) subjects: &'a Subjects,
     /// What a fault is attributed to: `driver`, `broker` or `client`.
     pub(crate) target_noun: &'static str,
-    /// Built-in traces that are newer than the expectation list. They do not affect the exit code.
+    /// Built-in traces that are newer than the expectation list. It does not pin them.
     pub(crate) new_traces: BTreeSet<&'a TraceId>,
     /// Errors outside any trace: invalid input, a driver that did not start, a failed write.
     pub(crate) errors: Vec<String>,
@@ -158,7 +158,7 @@ impl<'a> Summary<'a> {
 
     /// True if the trace was lost to a time-out or a limit, and the expectation list does not excuse that.
     pub(super) fn is_lost(&self, result: &TraceResult) -> bool {
-        loss(self.annotations, &result.id).is_some() && !self.assessment.is_listed(result) && !self.is_new(result)
+        loss(self.annotations, &result.id).is_some() && !self.assessment.is_listed(result)
     }
 
     /// The planned traces, and any other trace on which the driver broke.
@@ -166,14 +166,8 @@ impl<'a> Summary<'a> {
         self.assessment.planned().chain(self.assessment.faults().filter(|result| result.is_broken()))
     }
 
-    pub(super) fn is_new(&self, result: &TraceResult) -> bool {
-        self.new_traces.contains(&result.id)
-    }
-
     pub(super) fn fails_the_run(&self, result: &TraceResult) -> bool {
-        matches!(result.verdict, Some(Verdict::Failed(_) | Verdict::Broken(_)))
-            && !self.assessment.is_listed(result)
-            && !self.is_new(result)
+        matches!(result.verdict, Some(Verdict::Failed(_) | Verdict::Broken(_))) && !self.assessment.is_listed(result)
     }
 }
 

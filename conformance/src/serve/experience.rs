@@ -182,19 +182,20 @@ impl Experience {
             || self.printed.len() > self.sent.len() + SURPLUS_LIMIT
     }
 
-    pub(super) fn outcome(&self, real_leader: &Broker) -> Outcome {
+    /// Every harm that the application has suffered, the worst first, or else its one safe outcome.
+    pub(super) fn outcomes(&self, real_leader: &Broker) -> Vec<Outcome> {
         let truncated = Offsets::of(self.truncated.iter().copied());
         let mut received: BTreeSet<&Read> = self.earlier.iter().collect();
         let repeated = Offsets::of(self.printed.iter().filter(|read| !received.insert(read)).map(|read| read.offset));
         let may_repeat = self.policy == ResetPolicy::Earliest && truncated.is_some();
-        if !may_repeat && let Some(repeated) = repeated.clone() {
-            return Outcome::Repeated(repeated);
-        }
-        if let Some(wrong) = self.wrong_records() {
-            return Outcome::WrongRecords(wrong);
-        }
-        if !self.is_over() {
-            return Outcome::Stalled(self.next_offset());
+        let mut harms = Vec::from_iter(repeated.clone().filter(|_| !may_repeat).map(Outcome::Repeated));
+        harms.extend(self.wrong_records().map(Outcome::WrongRecords));
+        let wrong_commit = self.wrong_commit.as_ref().map(|_| Outcome::WrongCommitEpoch);
+        if self.error.is_none() && self.printed.last().is_none_or(|last| last.value != LAST_VALUE) {
+            // A wrong record can end the play before the rest of the log is due.
+            harms.extend((!self.is_over()).then(|| Outcome::Stalled(self.next_offset())));
+            harms.extend(wrong_commit);
+            return harms;
         }
 
         let surviving = readable(real_leader);
@@ -203,13 +204,11 @@ impl Experience {
         let reported_from = self.error.as_ref().map(|_| self.truncated.first().copied().unwrap_or(0));
         let missing = missing.filter(|offset| reported_from.is_none_or(|from| *offset < from));
         let (allowed, skipped): (Vec<i64>, Vec<i64>) = missing.partition(|offset| *offset < self.reset_to);
-        if (self.error.is_none() || !self.printed.is_empty())
-            && let Some(skipped) = Offsets::of(skipped)
-        {
-            return Outcome::Skipped(skipped);
+        if self.error.is_none() || !self.printed.is_empty() {
+            harms.extend(Offsets::of(skipped).map(Outcome::Skipped));
         }
-        match (&self.error, truncated, self.policy) {
-            _ if self.wrong_commit.is_some() => Outcome::WrongCommitEpoch,
+        harms.extend(wrong_commit);
+        let end = match (&self.error, truncated, self.policy) {
             (Some(_), Some(truncated), _) => Outcome::TruncationReported(truncated),
             (Some(_), None, ResetPolicy::None) if self.found_no_offset => Outcome::Correct,
             (Some(_), None, _) => Outcome::FalseAlarm,
@@ -218,7 +217,9 @@ impl Experience {
                 .map(Outcome::ResetToEarliest)
                 .or(Offsets::of(allowed).map(Outcome::ResetToLatest))
                 .unwrap_or(Outcome::Correct),
-        }
+        };
+        harms.extend((harms.is_empty() || !end.is_safe()).then_some(end));
+        harms
     }
 
     /// The printed records must be a subsequence of those sent.

@@ -25,7 +25,9 @@ pub(super) trait Application {
 /// The result of playing a script.
 #[derive(Debug)]
 pub(super) struct Play {
+    /// The worst harm, or the safe outcome.
     pub(super) outcome: Outcome,
+    pub(super) further_harms: Vec<Outcome>,
     /// True if the trace's decisive step has happened.
     pub(super) is_decisive: bool,
     /// True if a wait for a commit timed out, although the client has committed before.
@@ -35,6 +37,12 @@ pub(super) struct Play {
     pub(super) history: Vec<PastStep>,
     /// What the program itself did or failed to do, if that explains the outcome.
     pub(super) cause: Option<String>,
+}
+
+impl Play {
+    pub(super) fn outcomes(&self) -> impl Iterator<Item = &Outcome> {
+        std::iter::once(&self.outcome).chain(&self.further_harms)
+    }
 }
 
 /// Runs the application until `goal` holds. Returns false if it stalls, or if the scenario is over.
@@ -101,14 +109,12 @@ pub(super) fn play(
         _ if !experience.is_over() && cluster.remnant.is_some() => cluster.remnant.map(stuck_at),
         _ => cluster.resumed_without_epoch.map(|offset| format!("committed offset {offset} without its leader epoch")),
     };
-    let outcome = experience.outcome(cluster.phase.real_leader());
-    let cause = if outcome == Outcome::WrongCommitEpoch {
-        experience.wrong_commit.clone()
-    } else {
-        experience.misread().or(cause)
-    };
+    let mut outcomes = experience.outcomes(cluster.phase.real_leader());
+    let causes: Vec<_> = experience.misread().or(cause).into_iter().chain(experience.wrong_commit.clone()).collect();
+    let cause = (!causes.is_empty()).then(|| causes.join("; "));
     Ok(Play {
-        outcome,
+        outcome: outcomes.remove(0),
+        further_harms: outcomes,
         is_decisive,
         is_commit_late: uncommitted.is_some() && cluster.has_committed && !cluster.experience.is_over(),
         last_phase: cluster.phase.clone(),

@@ -82,9 +82,11 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
     // reference client's. Otherwise a program that does nothing could pass.
     let last_contact = |play: &Play| play.exchanges.last().map(|exchange| (exchange.step, exchange.broker.clone()));
     let shares = |reference: &Play| {
-        reference.outcome == *outcome
-            && (!matches!(outcome, Outcome::Stalled(_) | Outcome::FalseAlarm)
-                || (!play.exchanges.is_empty() && last_contact(play) == last_contact(reference)))
+        play.outcomes().all(|outcome| {
+            reference.outcomes().any(|shared| shared == outcome)
+                && (!matches!(outcome, Outcome::Stalled(_) | Outcome::FalseAlarm)
+                    || (!play.exchanges.is_empty() && last_contact(play) == last_contact(reference)))
+        })
     };
     if shares(&fixed) {
         return passed("; the fixed variant cannot avoid this either");
@@ -112,16 +114,17 @@ pub(super) fn judge(script: &Script, play: &Play, variant: &str, rejected: Optio
     let explanation: Vec<String> = play.cause.clone().or(unfenced).or(missing).into_iter().chain(rejected).collect();
     let mismatch = Mismatch::Client { expected: (&fixed.outcome).into(), got: outcome.into() };
     let cause = Cause { operation: Some(script.situation()), mismatch };
+    let difference = |got: &Outcome| Difference {
+        part: "outcome".into(),
+        expected: fixed.outcome.to_string(),
+        got: got.to_string(),
+    };
     let failure = Failure {
         // Expectation lists store the step, so it must not depend on when a line of output arrived.
         at: Place::step(script.steps),
         steps: script.steps,
         doing: play.last_phase.to_string(),
-        differences: vec![Difference {
-            part: "outcome".into(),
-            expected: fixed.outcome.to_string(),
-            got: outcome.to_string(),
-        }],
+        differences: play.outcomes().map(difference).collect(),
         before: play.history.clone(),
         state_before: Vec::new(),
         state_at: None,

@@ -73,7 +73,6 @@ fn usage_errors_exit_with_2() {
         "replay my-trace.yaml --target /there/is/no/such/driver",
         "replay --jobs 0",
         "replay --step-timeout -1",
-        "replay my-trace.yaml --expect e.yaml --update-expect",
         "replay my-trace.yaml --expect no-such-list.yaml",
         "show fencing/there-is-no-such-trace",
         "no-such-command",

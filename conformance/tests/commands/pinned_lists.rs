@@ -34,25 +34,26 @@ fn a_pinned_trace_must_be_compared_until_the_list_is_updated() {
 }
 
 #[test]
-fn a_trace_from_a_later_release_is_reported_but_does_not_fail() {
+fn a_trace_from_a_later_release_fails_like_any_other() {
     let (sandbox, list) = pinned();
-    let mode = |mode| format!("{mode} {BUG}");
-    sandbox.replay("fence", &format!("{BUG} {CHECK}"), 1);
     sandbox.write("list.yaml", &list.replace(&format!("{:08x}", crc32c::crc32c(BUG.as_bytes())), "00000000"));
-    for mode in ["fence", "skip", "die"].map(mode) {
-        let output = sandbox.replay(&mode, &format!("{BUG} {CHECK} --junit r.xml"), 0);
-        assert_contains(&output, &format!("--update-expect: {BUG}."));
-        assert_contains(&sandbox.read("r.xml"), r#"failures="0" errors="0""#);
+    for (mode, exit) in [("fence", 1), ("die", 2)] {
+        sandbox.replay(&format!("{mode} {BUG}"), &format!("{BUG} {CHECK}"), exit);
     }
-    sandbox.replay(&mode("die"), &format!("{BUG} {UPDATE}"), 2);
 }
 
 #[test]
-fn a_users_own_trace_is_never_excused_as_new() {
-    let (sandbox, _) = pinned();
-    let trace = sandbox.run(&format!("fencepost-conformance show {BUG} --format yaml"), 0);
-    sandbox.write("own.yaml", &trace.replace(BUG, "fencing/own"));
-    sandbox.replay("fence", &format!("own.yaml {CHECK}"), 1);
+fn an_update_takes_a_folder_and_removes_the_entry_of_a_counterexample_beside_its_twin() {
+    let sandbox = Sandbox::new();
+    let files = "\"$CRATE\"/tests/data/exported-by-0.1.4/replication";
+    let replay = format!("fencepost-conformance replay {files} --variant 4.4 --expect list.yaml");
+    sandbox.write(
+        "list.yaml",
+        "- {trace: replication/bugs/kafka-6361, step: '1', message: m, reason: We have the fix.}\n",
+    );
+    sandbox.run(&replay, 3);
+    assert_contains(&sandbox.run(&format!("{replay} --update-expect"), 0), "We have the fix.");
+    sandbox.run(&replay, 0);
 }
 
 #[test]

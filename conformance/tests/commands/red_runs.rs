@@ -6,16 +6,13 @@ use crate::sandbox::{BUG, Sandbox, assert_contains};
 fn new_failures_come_before_a_stale_list() {
     let (sandbox, arguments) = (Sandbox::new(), "'fencing/epoch-check/*' --expect list.yaml");
     sandbox.replay("fence", &format!("{arguments} --update-expect"), 3);
-    // The list also lacks a trace, for which a green run would advise an update.
-    let list = sandbox.read("list.yaml").replace(&format!("{:08x}", crc32c::crc32c(BUG.as_bytes())), "00000000");
-    sandbox.write("list.yaml", &list);
     assert!(sandbox.replay("fence", arguments, 3).ends_with("exit 3  the expectation list is stale\n"));
     let report = sandbox.replay("text epoch-check/newer-epoch", &format!("{arguments} {BUG} --markdown r.md"), 3);
     let end = report.split_once("\nNew failures:\n").expect("a list").1;
     assert!(end.starts_with("    fencing/epoch-check/newer-epoch"), "{end}");
-    assert!(end.ends_with("exit 3  2 new failures; the expectation list is stale\n"), "{end}");
+    assert!(end.ends_with("exit 3  3 new failures; the expectation list is stale\n"), "{end}");
     assert!(!report.contains("--update-expect"), "{report}");
-    assert_contains(&sandbox.read("r.md"), "(exit 3): 2 new failures;");
+    assert_contains(&sandbox.read("r.md"), "(exit 3): 3 new failures;");
 }
 
 #[test]

@@ -57,28 +57,33 @@ fn a_file_with_a_transaction_also_gets_one_batch_per_response() {
 }
 
 #[test]
-fn a_trace_that_has_joined_the_default_is_new_for_an_older_list() {
+fn a_listed_harm_does_not_hide_another_in_the_same_play() {
     let sandbox = Sandbox::new();
-    let (first, second) = ("consumer/transactions/aborted", "consumer/batch-by-batch/transactions/aborted");
-    let serve = |arguments: &str, name, exit| {
-        let command = format!("fencepost-conformance serve {CONTROL} {arguments} --expect list.yaml");
-        sandbox.run(&format!("{command} -- {}", reader(name)), exit)
+    let consumer = "
+import sys
+from consumer_wire import Position
+from reader import Reader
+class Mine(Reader):
+    def to_commit(self, record):
+        return Position(record.offset + 1, self.leader.epoch)
+    def unpack(self, batch):
+        if 'gives-up' in sys.argv and batch.is_control and not batch.records:
+            self.give_up('cannot decode a batch')
+        return batch.data()
+Mine('').run()
+";
+    sandbox.write("mine.py", consumer);
+    let serve = |flags: &str, flaw: &str, exit| {
+        let command = format!("fencepost-conformance serve consumer/compacted/empty-marker --expect list.yaml {flags}");
+        sandbox.run(&format!("PYTHONPATH=\"$CRATE/clients/wrong\" {command} -- python3 -B mine.py {flaw}"), exit)
     };
-    // An older release knew the trace, but not its second play.
-    let make_older = || {
-        let hash = format!("{:08x}", crc32c::crc32c(second.as_bytes()));
-        sandbox.write("list.yaml", &sandbox.read("list.yaml").replace(&hash, "00000000"));
-    };
-    let (both, wrong) = (format!("{first} {second}"), "ReaderDeliversAbortedRecords");
-    serve("--update-expect", "Reader", 0);
-    assert_contains(&serve(&both, wrong, 1), "2 new failures");
-    make_older();
-    assert_contains(&serve(&both, wrong, 0), &format!("--update-expect: {second}, {first}."));
-    serve(&format!("{both} --update-expect"), "Reader", 0);
-    assert_contains(&serve(&both, wrong, 1), "2 new failures");
-    // A trace that the older list pins stays pinned.
-    make_older();
-    assert_contains(&serve(&both, wrong, 1), "1 new failure");
+    serve("--update-expect", "", 3);
+    sandbox.write("list.yaml", &sandbox.read("list.yaml").replace("not explained yet", "known"));
+    serve("", "", 0);
+    let report = serve("", "gives-up", 3);
+    for part in ["1 new failure", "committed a wrong leader epoch", "false alarm", "cannot decode a batch"] {
+        assert_contains(&report, part);
+    }
 }
 
 #[test]

@@ -61,8 +61,21 @@ fn a_list_accepts_a_broken_promise_until_it_is_repaired() {
     let (sandbox, flags) = (with_mistake(COORDINATOR, STRICT), "--count 3 --expect known.yaml");
     sandbox.run(&format!("{TEST} {WRONG} {flags} --update-expect"), 3);
     sandbox.write("known.yaml", &sandbox.read("known.yaml").replace("not explained yet", "We lack KIP-1251."));
-    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags} --seed 3"), 0), "KIP-1251 is broken");
+    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 0), "KIP-1251 is broken");
     assert_contains(&sandbox.run(&format!("{TEST} {RIGHT} {flags}"), 3), "fencing/promise/owner-accepted passes");
+}
+
+#[test]
+fn an_entry_accepts_only_its_own_harms_in_its_own_histories() {
+    let (sandbox, flags) = (with_mistake(COORDINATOR, STRICT), "--count 1 --expect known.yaml");
+    let entry = "- {trace: fencing/promise/owner-accepted, step: '0', message: 'owner-accepted: expected kept, got broken', reason: r}";
+    sandbox.write("known.yaml", entry);
+    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 3), "records no `harms`");
+    sandbox.run(&format!("{TEST} {WRONG} {flags} --update-expect"), 0);
+    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags} --seed 1"), 1), "(KIP-1251)\" in history 1");
+    // This one also refuses the current epoch.
+    sandbox.write("wrong.py", &COORDINATOR.replace(STRICT.0, "< member.epoch:"));
+    assert_contains(&sandbox.run(&format!("{TEST} {WRONG} {flags}"), 1), "is refused\" in history 0");
 }
 
 #[test]

@@ -164,6 +164,8 @@ pub(crate) struct Observed {
     tested: BTreeMap<&'static str, u64>,
     /// The first breach of each promise, or the first that is no known bug.
     breaches: BTreeMap<&'static str, Breach>,
+    /// Every breach that is not excused, as its promise, its harm and its Kafka bug.
+    harms: BTreeSet<(&'static str, &'static str, Option<&'static str>)>,
     /// The excused bugs that occurred, each with the promise that it breaks.
     excused: BTreeMap<&'static str, &'static str>,
     /// What the target skipped, with its reason.
@@ -218,15 +220,17 @@ impl Observed {
         for (promise, breach) in earlier.breaches {
             self.breaches.entry(promise).or_insert(breach);
         }
+        self.harms.extend(earlier.harms);
         self.excused.extend(earlier.excused);
         self.skipped.extend(earlier.skipped);
         self.slowest = self.slowest.max(earlier.slowest);
     }
 
-    /// Notes a breach, unless it is excused. Returns true if it is now the promise's example.
+    /// Notes a breach, unless it is excused. Returns true if it is now the promise's example. Expectation lists store `harm`.
     fn breach(
         &mut self,
         promise: &'static str,
+        harm: &'static str,
         bug: Option<&'static str>,
         excuses: &Excuses,
         describe: impl FnOnce() -> (String, Vec<String>),
@@ -235,6 +239,7 @@ impl Observed {
             self.excused.insert(bug, promise);
             return false;
         }
+        self.harms.insert((promise, harm, bug));
         let is_better = self.breaches.get(promise).is_none_or(|first| first.bug.is_some() && bug.is_none());
         if is_better {
             let (message, requests) = describe();

@@ -9,6 +9,7 @@ use fencepost_fixtures::program::write_new_file;
 use super::file::{self, Saved};
 use super::shrink::shrink;
 use super::{End, Example, Judge, Observed, Output, Stage};
+use crate::replay::harms::{ANY_HISTORY, history_name};
 use crate::report::printable_path;
 use crate::report::promises::{Judged, PromiseResult};
 use crate::targets::Fault;
@@ -41,12 +42,23 @@ impl<S: Clone> Tally<S> {
     }
 
     /// Returns false if further histories are pointless.
-    fn add<J: Judge<Step = S>>(&mut self, seed: u64, history: &[S], played: &Observed, stage: &Stage<'_>) -> bool {
+    fn add<J: Judge<Step = S>>(
+        &mut self,
+        (seed, index): (u64, usize),
+        history: &[S],
+        played: &Observed,
+        stage: &Stage<'_>,
+    ) -> bool {
         let judged = &mut self.judged;
         for result in &mut judged.promises {
             let name = result.promise.name;
             let Some(breach) = played.breaches.get(name) else { continue };
             result.broken += 1;
+            for &(_, harm, bug) in played.harms.iter().filter(|(promise, ..)| *promise == name) {
+                // A broker's assignor can depend on the random topic ids, so its bug shows in other histories each time.
+                let varies = bug.is_some() && stage.address.is_some();
+                result.harms.add(harm, bug, &if varies { ANY_HISTORY.to_owned() } else { history_name(seed, index) });
+            }
             // A known bug is named only if it explains every breach, and a saved file must be able to pass.
             let is_test = J::tests(name, history, played, stage);
             let is_better =
@@ -109,9 +121,11 @@ pub(super) fn random<J: Judge>(
     output: &mut Output<'_>,
 ) -> Judged {
     let (mut tally, hello, mut is_whole) = (Tally::new::<J>(stage), stage.hello, true);
-    for (seed, history) in seeds.flat_map(|seed| J::generate(seed, hello).into_iter().map(move |it| (seed, it))) {
+    for (seed, (index, history)) in
+        seeds.flat_map(|seed| J::generate(seed, hello).into_iter().enumerate().map(move |it| (seed, it)))
+    {
         match stage.play::<J>(&history) {
-            Ok(played) => is_whole = tally.add::<J>(seed, &history, &played, stage),
+            Ok(played) => is_whole = tally.add::<J>((seed, index), &history, &played, stage),
             Err(_) if stage.cancelled.load(Ordering::Relaxed) => break,
             Err(fault) => {
                 let saved = output.save(&format!("{}-broken-{seed}", J::SUBJECT), &file::write(None, None, &history));
@@ -155,7 +169,7 @@ pub(super) fn repeat<J: Judge>(stage: &mut Stage<'_>, saved: &Saved) -> Judged {
                 break;
             }
         };
-        is_whole = tally.add::<J>(0, &history, &played, stage);
+        is_whole = tally.add::<J>((0, 0), &history, &played, stage);
         gap = gap.or_else(|| match (played.skipped.first(), played.breaches.keys().next(), &played.end) {
             (Some(what), ..) => Some(format!("the target skipped {what}, so the run proves no repair")),
             (_, Some(other), End::Early | End::Stalled(false)) if !stage.allows(other) || saved.promise.is_some() => {

@@ -9,6 +9,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::Entry;
 use super::pins::Pins;
+use crate::replay::harms::Harms;
 
 /// One item of the top-level sequence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -27,6 +28,7 @@ impl<'de> Deserialize<'de> for Item {
             trace: Option<String>,
             step: Option<String>,
             message: Option<String>,
+            harms: Option<Harms>,
             #[serde(default, deserialize_with = "validated::written")]
             reason: Option<String>,
             link: Option<String>,
@@ -41,6 +43,7 @@ impl<'de> Deserialize<'de> for Item {
                     trace: required(fields.trace, "trace")?,
                     step: required(fields.step, "step")?,
                     message: required(fields.message, "message")?,
+                    harms: fields.harms.unwrap_or_default(),
                     reason: required(fields.reason, "reason")?,
                     link: fields.link,
                 })),

@@ -177,7 +177,12 @@ impl Group<'_> {
                 // Before KIP-1251, Kafka accepts the current epoch, and refuses every older one.
                 let bug = (is_older && !self.outcome.played.has(OLDER_OWNER_ACCEPTED)).then_some(KIP_1251);
                 let owns = format!("{name} has owned {} ever since it had epoch {}", refused.name(), commit.epoch);
-                self.known_breach(OWNER_ACCEPTED, bug, format!("{owns}, but its commit with that epoch is refused"));
+                self.known_breach(
+                    OWNER_ACCEPTED,
+                    "the commit of an owner is refused",
+                    bug,
+                    format!("{owns}, but its commit with that epoch is refused"),
+                );
                 Some(OLDER_OWNER_REFUSED)
             } else {
                 self.commits.working.insert(operation);

@@ -85,6 +85,7 @@ impl Group<'_> {
         let accepted = format!("{name}'s commit for {} is accepted", partition.name());
         self.known_breach(
             FORMER_OWNER_REFUSED,
+            "the commit of a former owner is accepted",
             finding,
             format!("{accepted} after another member has received it{known}"),
         );

@@ -164,14 +164,18 @@ impl Group<'_> {
         };
         let has_pattern = self.address.is_some_and(|address| address.sends_pattern);
         let advice = if has_pattern { " (--max-version ConsumerGroupHeartbeat=0 sends no pattern)" } else { "" };
-        self.breach(CONVERGES, format!("{name} receives {other}, which is in none of the group's topics{advice}"));
+        self.breach(
+            CONVERGES,
+            "a member receives a foreign partition",
+            format!("{name} receives {other}, which is in none of the group's topics{advice}"),
+        );
         Err(Stop::Over)
     }
 
     /// The coordinator refuses a join because it still knows the member. If that is excused, the member leaves first.
     fn rejoin_fenced(&mut self, name: Name) -> Result<(), Stop> {
         let message = format!("{name} cannot join again while it is a member, and gets FENCED_MEMBER_EPOCH");
-        self.known_breach(MEMBER_STAYS, Some(FENCED_REJOIN), message);
+        self.known_breach(MEMBER_STAYS, "a member cannot join again", Some(FENCED_REJOIN), message);
         if !self.excuses.bugs.contains(FENCED_REJOIN) {
             return Err(Stop::Over);
         }
@@ -185,7 +189,7 @@ impl Group<'_> {
     fn fenced(&mut self, name: Name, error: &str) -> Result<(), Stop> {
         let member = &self.members[&name];
         if !member.has_joined() {
-            self.breach(MEMBER_STAYS, format!("{name} cannot join, and gets {error}"));
+            self.breach(MEMBER_STAYS, "a member cannot join", format!("{name} cannot join, and gets {error}"));
             return Err(Stop::Over);
         }
         if member.known.is_member && member.client.lost <= 1 {
@@ -193,7 +197,12 @@ impl Group<'_> {
             let has_lost_both = member.known.epoch > member.client.epoch
                 && member.client.owned.keys().any(|partition| !member.known.assigned.contains(partition));
             let bug = (has_lost_both && error == "FENCED_MEMBER_EPOCH").then_some(FENCED_IN_REVOCATION);
-            self.known_breach(MEMBER_STAYS, bug, format!("{name} gets {error}, although it has lost {lost} response"));
+            self.known_breach(
+                MEMBER_STAYS,
+                "a member is fenced",
+                bug,
+                format!("{name} gets {error}, although it has lost {lost} response"),
+            );
         }
         self.join(name)
     }
@@ -210,7 +219,7 @@ impl Group<'_> {
             }
             if let Some((other, _)) = self.members.iter().find(|(other, it)| **other != name && it.owns(partition)) {
                 let message = format!("{name} has {}, which {other} has not released", partition.name());
-                self.breach(ONE_OWNER, message);
+                self.breach(ONE_OWNER, "a partition has two owners", message);
                 return Err(Stop::Over);
             }
         }
@@ -227,7 +236,11 @@ impl Group<'_> {
         match self.send("leave", &json!({ "member": name, "epoch": -1 }))? {
             None => self.member(name).known.is_member = was_member,
             Some(Err(error)) if was_member => {
-                self.breach(MEMBER_STAYS, format!("{name} is a member, but gets {error} when it leaves"));
+                self.breach(
+                    MEMBER_STAYS,
+                    "a member cannot leave",
+                    format!("{name} is a member, but gets {error} when it leaves"),
+                );
                 return Err(Stop::Over);
             }
             Some(_) => self.member(name).client = Client::default(),
@@ -290,7 +303,11 @@ impl Group<'_> {
         };
         self.count(CONVERGES);
         problem.map_or(Ok(()), |problem| {
-            self.breach(CONVERGES, format!("after {rounds} rounds of heartbeats, {problem}"));
+            self.breach(
+                CONVERGES,
+                "the group does not converge",
+                format!("after {rounds} rounds of heartbeats, {problem}"),
+            );
             Err(Stop::Stalled)
         })
     }
