@@ -9,9 +9,9 @@ trap 'rm -rf "$work"' EXIT
 
 [ -z "$(gofmt -l "$kfake")" ]
 
-export INPUT_PROGRAM=${FENCEPOST_CONFORMANCE:?} INPUT_JUNIT=$work/junit.xml
+export INPUT_PROGRAM=${FENCEPOST_CONFORMANCE:?} INPUT_JUNIT=$work/junit.xml INPUT_COMMAND=replay
 export GITHUB_STEP_SUMMARY=$work/summary.md GITHUB_OUTPUT=$work/output
-on_kfake() { "$kfake/with-cluster" sh -c "INPUT_BOOTSTRAP=\$BOOTSTRAP bash $action"; }
+on_kfake() { "$kfake/with-cluster" sh -c "INPUT_BOOTSTRAP=\$BOOTSTRAP INPUT_COMPATIBLE_WITH=latest bash $action"; }
 
 # The run passes only if each listed trace fails with exactly the listed message.
 INPUT_EXPECT=$kfake/bugs.yaml INPUT_ARGUMENTS=$(sed -n 's/^- trace: //p' "$kfake/bugs.yaml") on_kfake
@@ -39,10 +39,10 @@ INPUT_PROMISES_ARGUMENTS+=' --mutant granted-at-once'
 if INPUT_PROMISES=all INPUT_DRIVER=reference bash "$action"; then exit 1; fi
 grep -q 'promises (all) exited with 1' "$GITHUB_STEP_SUMMARY"
 
-# The command test saves a failure where the action uploads it, and a later run plays it.
-unset INPUT_TRACES INPUT_PROMISES INPUT_PROMISES_ARGUMENTS
+# The default command, test, saves a failure where the action uploads it, and a later run plays it.
+unset INPUT_COMMAND INPUT_TRACES INPUT_PROMISES INPUT_PROMISES_ARGUMENTS
 rm "$GITHUB_STEP_SUMMARY"
-export INPUT_COMMAND=test INPUT_OUT=$work/saved
+export INPUT_OUT=$work/saved
 sed 's/<= member.epoch:/== member.epoch:/' conformance/drivers/python/coordinator.py >"$work/wrong.py"
 if INPUT_ARGUMENTS='--count 1' INPUT_DRIVER="python3 $work/wrong.py" bash "$action"; then exit 1; fi
 grep -q 'commit with that epoch is refused' "$GITHUB_STEP_SUMMARY"

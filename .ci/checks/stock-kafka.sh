@@ -16,7 +16,7 @@ replay() {
 
 # names EXIT: the names that an address can decide. EXIT is the exit code for KIP-1251.
 names() {
-  local status=0 replay=("$program" replay --bootstrap "$BOOTSTRAP" --jobs 32 --step-timeout 60 --clean-timeout 180)
+  local status=0 replay=("$program" replay --bootstrap "$BOOTSTRAP" --compatible-with latest --jobs 32 --step-timeout 60 --clean-timeout 180)
   "${replay[@]}" KAFKA-8522
   "${replay[@]}" KIP-1251 || status=$?
   [ "$status" = "$1" ]

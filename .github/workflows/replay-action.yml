@@ -16,7 +16,6 @@ jobs:
       - id: fencepost
         uses: ./.github/actions/replay
         with:
-          command: test
           driver: python3 conformance/drivers/python/coordinator.py
           arguments: --protocol fencing
       - uses: actions/upload-artifact@v7

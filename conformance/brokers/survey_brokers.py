@@ -19,15 +19,16 @@ RESULTS = HERE.parents[1] / "model/results/brokers.json"
 PAGE = HERE.parents[1] / "docs/brokers.md"
 # The checks must hold on this broker, or they prove nothing about the others.
 CONTROL = "kafka-4.4.0"
+LATEST = "--compatible-with=latest"
 # Each broker's options for `replay`. The page explains them.
 BROKERS = {
     "kafka-3.9.1": ["--compatible-with=3.9.1"],
     "kafka-4.0.2": ["--compatible-with=4.0.2"],
     "kafka-4.1.2": ["--compatible-with=4.1.2"],
-    CONTROL: [],
-    "librdkafka-mock": ["--max-version=ConsumerGroupHeartbeat=off,LeaveGroup=1"],
-    "kfake": [],
-    "nisshi": [],
+    CONTROL: [LATEST],
+    "librdkafka-mock": [LATEST, "--max-version=ConsumerGroupHeartbeat=off,LeaveGroup=1"],
+    "kfake": [LATEST],
+    "nisshi": [LATEST],
 }
 CONFIRMED = [name for name in BROKERS if name == CONTROL or not name.startswith("kafka-")]
 CLASSIC = "fencing/classic-group/"

@@ -2,8 +2,8 @@ name: fencepost replay
 description: Test a Kafka-compatible broker or a driver, with a JUnit report and a job summary, and upload each failing history.
 inputs:
   command:
-    description: Set this to `test`, which runs every judge that fits the target. `replay` runs only the traces.
-    default: replay
+    description: The default, `test`, runs every judge that fits the target. `replay` runs only the traces.
+    default: test
   bootstrap:
     description: HOST:PORT of a running broker. Set either this or driver.
   driver:

@@ -8,12 +8,12 @@ if [ "${INPUT_BOOTSTRAP:+set}" = "${INPUT_DRIVER:+set}" ]; then
   echo "::error::Set exactly one of the inputs bootstrap and driver."
   exit 2
 fi
-if [[ ${INPUT_COMMAND:=replay} != test && ($INPUT_COMMAND != replay || -n ${INPUT_SAVED:-}) ]]; then
+if [[ ${INPUT_COMMAND:=test} != test && ($INPUT_COMMAND != replay || -n ${INPUT_SAVED:-}) ]]; then
   echo "::error::The input command must be test or replay, and the input saved needs test."
   exit 2
 fi
 if [[ $INPUT_COMMAND = test && (-n ${INPUT_FUZZ:-}${INPUT_PROMISES:-}${INPUT_PROMISES_ARGUMENTS:-} || ${INPUT_TRACES:-true} != true) ]]; then
-  echo "::error::The command test chooses its own judges. Remove the inputs fuzz, promises, promises-arguments and traces."
+  echo "::error::The command test chooses its own judges. Remove the inputs fuzz, promises, promises-arguments and traces, or set command to replay."
   exit 2
 fi
 if [[ -n ${INPUT_FUZZ:-} && (-z ${INPUT_DRIVER:-} || ! $INPUT_FUZZ =~ ^[1-9][0-9]*$) ]]; then

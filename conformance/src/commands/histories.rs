@@ -45,7 +45,7 @@ impl<'a> Venue<'a> {
             sends_pattern: cluster.sends_empty_pattern(),
         });
         let (excuses, progress) = (Excuses { bugs: (mode.bugs)(&design.design), except: None }, Progress::default());
-        Stage { target, hello, settings, excuses, commits_by_majority: false, allowed, address, cancelled, progress }
+        Stage { target, hello, settings, excuses, allowed, address, cancelled, progress }
     }
 }
 

@@ -164,7 +164,7 @@ fn judge(
     spinner: &Spinner,
 ) -> Result<Outcome, Fault> {
     let cancelled = interruption_flag();
-    let plan = Plan::new(arguments, launcher, cluster, &files)?;
+    let plan = Plan::new(arguments, launcher, cluster)?;
     let output = Output { folder: &arguments.out, errors: Vec::new() };
     let mut runner = Judges { arguments, plan: &plan, launcher, cluster, cancelled: &cancelled, spinner, output };
     let mut subjects = Subjects { named: arguments.protocol.iter().copied().collect(), ..Subjects::default() };

@@ -369,3 +369,10 @@ fn a_name_tests_the_tombstones_of_a_broker() {
     assert_contains(&test.replay("KIP-534", 1), "KAFKA-4545 is present");
     assert_contains(&test.replay("KAFKA-8522", 0), "KAFKA-8522 is absent");
 }
+
+#[test]
+fn a_broker_is_compared_with_a_release_only_if_the_user_names_one() {
+    let test = Test::new();
+    assert!(!test.replay(COMPACTION, 0).contains("Compared with"));
+    assert_contains(&test.replay(&format!("{COMPACTION} --compatible-with 4.4"), 0), "Compared with kafka-4.4");
+}

@@ -17,7 +17,7 @@ fn serve(arguments: &str, exit: i32) -> String {
 
 #[test]
 fn a_client_without_epochs_passes_the_controls_and_skips_records_after_a_truncation() {
-    let report = serve(&format!("-- {CONSUMER}"), 1);
+    let report = serve(&format!("--compatible-with 4.4 -- {CONSUMER}"), 1);
     assert_contains(&report, &format!("{CONTROL}: correct"));
     assert_contains(&report, &format!("{TRUNCATION}: records skipped silently (offsets 3, 4)"));
     assert_contains(&report, &format!("{RESTART}: truncation reported (offsets 3, 4)"));
@@ -219,4 +219,14 @@ fn each_trace_has_its_own_names_and_the_fixed_ones_still_work() {
         "2 passed",
     );
     assert_eq!(sandbox.run("sort -u names", 0).lines().count(), 2);
+}
+
+#[test]
+fn only_a_named_release_excuses_a_bug_of_its_client() {
+    let serve = |flags: &str, exit| {
+        let command = format!("fencepost-conformance serve consumer/s15/replaced-record-accepted-earliest {flags}");
+        Sandbox::new().run(&format!("{command} -- {}", reader("Reader")), exit)
+    };
+    assert_contains(&serve("", 1), "records skipped silently");
+    assert_contains(&serve("--compatible-with 4.4", 0), "known bug S15");
 }

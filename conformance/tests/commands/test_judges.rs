@@ -106,10 +106,11 @@ fn a_high_watermark_is_judged_before_the_first_request_and_by_the_third_replica(
 }
 
 #[test]
-fn a_leader_may_commit_by_rafts_rule_also_in_a_saved_history() {
+fn only_the_user_allows_a_leader_to_commit_by_rafts_rule() {
     let sandbox = with_mistake(&raft(), (FASTEST, "len(self.log)"));
     sandbox.write("h.yaml", "promise: high-watermark-safe\nsteps: [elect: {leader: A}, produce: 1, follow: B]");
-    sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT}"), 0);
+    sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT}"), 1);
+    sandbox.run(&format!("{TEST} h.yaml --saved-only {RIGHT} --allow follows-minority-leader"), 0);
     sandbox.run(&format!("{TEST} h.yaml --saved-only {WRONG} --allow follows-minority-leader"), 1);
 }
 
@@ -198,7 +199,12 @@ fn kip_1251_is_partial_without_one_of_its_parts() {
 #[ignore = "runs in the regression run"]
 fn the_other_kips_are_partial_without_one_of_their_parts() {
     assert_kept(REPLICAS, "--count 5", "KIP-279", None);
-    assert_kept(&raft(), "--count 40", "KIP-279", Some("an unclean election"));
+    assert_kept(
+        &raft(),
+        "--count 40 --allow follows-minority-leader,follows-unclean-leader",
+        "KIP-279",
+        Some("an unclean election"),
+    );
     assert_kept(LOG, "--count 1", "KIP-534", Some("a marker's retention"));
     for (design, hello, flags, name, part) in [
         ("kafka-4.4", json!({ "protocols": ["replication"], "kinds": ["function"] }), "", "KIP-279", "truncation"),

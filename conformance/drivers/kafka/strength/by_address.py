@@ -75,6 +75,7 @@ class Broker(ExitStack):
                 return 2, {}
             time.sleep(0.05)
         command = [REPLAYER, "replay", f"--bootstrap={self.address}", "--format=json", f"--jobs={JOBS}"]
+        command.append("--compatible-with=latest")
         command += ["--clean-timeout=20", "--start-timeout=20", "--step-timeout=20", *selection]
         run = subprocess.run(command, stdout=subprocess.PIPE, check=False)
         return run.returncode, {it["id"]: it["verdict"] for it in json.loads(run.stdout or "{}").get("traces", [])}

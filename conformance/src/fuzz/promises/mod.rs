@@ -124,8 +124,6 @@ pub(crate) struct Stage<'a> {
     /// The settings for `reset`.
     pub(crate) settings: Settings<'a>,
     pub(crate) excuses: Excuses,
-    /// True if a probe has shown that the leader commits by Raft's rule.
-    pub(crate) commits_by_majority: bool,
     /// The values of `--allow`.
     pub(crate) allowed: &'a [String],
     pub(crate) address: Option<Address>,
