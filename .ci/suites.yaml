@@ -326,7 +326,7 @@ targets:
   replica-histories:
     guards: Kafka's classes keep the promises of replication in random histories.
     needs: [java, programs]
-    run: $drivers/kafka/fuzz "$($drivers/newest-kafka)" --promises --protocol replication --seed "$SEED"
+    run: bash .ci/checks/own-release.sh "$($drivers/newest-kafka)" --protocol replication --seed "$SEED"
   live-logs:
     guards: The files of running brokers pass `verify-log`.
     needs: [kafka, programs]

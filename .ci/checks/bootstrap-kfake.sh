@@ -32,15 +32,8 @@ INPUT_DRIVER=reference bash "$action" | grep '2 agreed'
 if INPUT_DRIVER='python3 conformance/drivers/python/fencing_functions.py' bash "$action"; then exit 1; fi
 grep -q 'fuzz run exited with 2' "$GITHUB_STEP_SUMMARY"
 
-# The promises alone can decide the job.
-export INPUT_FUZZ='' INPUT_TRACES=false INPUT_PROMISES=fencing INPUT_PROMISES_ARGUMENTS="--count 5 --out '$work'"
-INPUT_DRIVER='python3 conformance/drivers/python/coordinator.py' bash "$action" | grep 'KIP-1251 is kept'
-INPUT_PROMISES_ARGUMENTS+=' --mutant granted-at-once'
-if INPUT_PROMISES=all INPUT_DRIVER=reference bash "$action"; then exit 1; fi
-grep -q 'promises (all) exited with 1' "$GITHUB_STEP_SUMMARY"
-
 # The default command, test, saves a failure where the action uploads it, and a later run plays it.
-unset INPUT_COMMAND INPUT_TRACES INPUT_PROMISES INPUT_PROMISES_ARGUMENTS
+unset INPUT_COMMAND INPUT_FUZZ
 rm "$GITHUB_STEP_SUMMARY"
 export INPUT_OUT=$work/saved
 sed 's/<= member.epoch:/== member.epoch:/' conformance/drivers/python/coordinator.py >"$work/wrong.py"

@@ -17,6 +17,6 @@ for run in "fencing $count" "compaction $count" "controller $count" "tiering $((
     --variant "$version" --step-timeout 60 --target "$target"
 done
 # Kafka must keep a coordinator's promises, apart from its findings, of which the run must meet the main one.
-"$FENCEPOST_CONFORMANCE" fuzz --promises --protocol fencing --seed "${2:-0}" --count "$((10 + count / 20))" \
-  --out "$(dirname "$jar")" --variant "$version" --step-timeout 60 --target "$target" |
+"$FENCEPOST_CONFORMANCE" test --protocol fencing --seed "${2:-0}" --count "$((10 + count / 20))" \
+  --out "$(dirname "$jar")" --compatible-with "$version" --step-timeout 60 --target "$target" |
   awk '{ print } /^Found zombie-commit/ { found = 1 } END { exit !found }'

@@ -24,10 +24,10 @@ names() {
 
 # The coordinator keeps its promises with and without its assignment delay. Without it, zombie-commit must show.
 promises() {
-  local fuzz=("$program" fuzz --promises --bootstrap "$BOOTSTRAP" --variant "$newest" --step-timeout 30)
-  "${fuzz[@]}" | tee report.txt
+  local test=("$program" test --protocol fencing --bootstrap "$BOOTSTRAP" --compatible-with "$newest" --step-timeout 30)
+  "${test[@]}" --count 100 | tee report.txt
   grep -q '^Found zombie-commit' report.txt
-  "${fuzz[@]}" --count 12 --max-version IncrementalAlterConfigs=off
+  "${test[@]}" --count 12 --max-version IncrementalAlterConfigs=off
 }
 
 # passes_test RELEASE TEXT...: every judge passes the release under its own name, and the report has each TEXT.

@@ -129,9 +129,9 @@ def stories_and_histories(old: Path, model: Path, conformance: Path) -> None:
     run(old, model, "check", "model/stories")
     run(old, model, "check", STORIES / "questions/impossible-step.yaml", "--json=story.json")
     require_keys(STORIES / "story.json", old / "story.json")
-    repeat: list[str | Path] = [conformance, "fuzz", "--promises", "--repeat"]
+    repeat: list[str | Path] = [conformance, "test", "--target=reference", "--saved-only"]
     run(old, *repeat, STORIES / "history-replication.yaml")
-    if "FAIL owner-accepted" not in run(old, *repeat, STORIES / "history-fencing.yaml", "--variant=4.2.1", codes=(1,)):
+    if "bug of KIP-1251" not in run(old, *repeat, STORIES / "history-fencing.yaml", "--compatible-with=4.2.1"):
         sys.exit("the saved history no longer shows the refused commit")
 
 

@@ -26,10 +26,6 @@ inputs:
     description: More arguments for the command, separated by white space. Quotes group words, and nothing is expanded.
   fuzz:
     description: For `replay` with a driver, also run this many seeded random sequences per protocol.
-  promises:
-    description: For `replay`, also run fuzz --promises for these protocols, separated by white space, or for `all` that the target has.
-  promises-arguments:
-    description: More arguments for fuzz --promises, such as --allow or --count. They are split as those of `arguments` are.
   traces:
     description: For `replay`, set this to false to replay no traces. There is no JUnit report then.
     default: 'true'
@@ -85,8 +81,6 @@ runs:
         INPUT_EXPECT: ${{ inputs.expect }}
         INPUT_ARGUMENTS: ${{ inputs.arguments }}
         INPUT_FUZZ: ${{ inputs.fuzz }}
-        INPUT_PROMISES: ${{ inputs.promises }}
-        INPUT_PROMISES_ARGUMENTS: ${{ inputs.promises-arguments }}
         INPUT_TRACES: ${{ inputs.traces }}
         INPUT_JUNIT: ${{ inputs.junit }}
         INPUT_PROGRAM: ${{ inputs.program }}

@@ -12,24 +12,20 @@ if [[ ${INPUT_COMMAND:=test} != test && ($INPUT_COMMAND != replay || -n ${INPUT_
   echo "::error::The input command must be test or replay, and the input saved needs test."
   exit 2
 fi
-if [[ $INPUT_COMMAND = test && (-n ${INPUT_FUZZ:-}${INPUT_PROMISES:-}${INPUT_PROMISES_ARGUMENTS:-} || ${INPUT_TRACES:-true} != true) ]]; then
-  echo "::error::The command test chooses its own judges. Remove the inputs fuzz, promises, promises-arguments and traces, or set command to replay."
+if [[ $INPUT_COMMAND = test && (-n ${INPUT_FUZZ:-} || ${INPUT_TRACES:-true} != true) ]]; then
+  echo "::error::The command test chooses its own judges. Remove the inputs fuzz and traces, or set command to replay."
   exit 2
 fi
 if [[ -n ${INPUT_FUZZ:-} && (-z ${INPUT_DRIVER:-} || ! $INPUT_FUZZ =~ ^[1-9][0-9]*$) ]]; then
   echo "::error::The input fuzz needs the input driver, and must be a positive number of sequences."
   exit 2
 fi
-if [[ ${INPUT_TRACES:=true} != true && ($INPUT_TRACES != false || ! ${INPUT_FUZZ:-}${INPUT_PROMISES:-} =~ [[:alnum:]]) ]]; then
-  echo "::error::The input traces must be true, or false together with the input fuzz or promises."
+if [[ ${INPUT_TRACES:=true} != true && ($INPUT_TRACES != false || -z ${INPUT_FUZZ:-}) ]]; then
+  echo "::error::The input traces must be true, or false together with the input fuzz."
   exit 2
 fi
 
 program=${INPUT_PROGRAM:-$(install_program conformance)}
-split_words promises "${INPUT_PROMISES:-}"
-protocols=("${words[@]}")
-split_words promises-arguments "${INPUT_PROMISES_ARGUMENTS:-}"
-promises_arguments=("${words[@]}")
 split_words saved "${INPUT_SAVED:-}"
 arguments=("${words[@]}")
 split_words arguments "${INPUT_ARGUMENTS:-}"
@@ -69,10 +65,5 @@ option --markdown "$GITHUB_STEP_SUMMARY"
 status=0
 [ "$INPUT_TRACES" = false ] || quoted "$program" "$INPUT_COMMAND" "${arguments[@]}" || status=$?
 [ -z "${INPUT_FUZZ:-}" ] || fuzz "The seeded fuzz run" --seed=0 "--count=$INPUT_FUZZ"
-for protocol in "${protocols[@]}"; do
-  arguments=(--promises "${promises_arguments[@]}")
-  [ "$protocol" = all ] || option --protocol "$protocol"
-  fuzz "The test of the promises ($protocol)" "${arguments[@]}"
-done
 echo "exit-code=$status" >>"$GITHUB_OUTPUT"
 exit "$status"

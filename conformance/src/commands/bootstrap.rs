@@ -1,4 +1,4 @@
-//! The flags of `test`, `replay` and `fuzz` for a broker's address.
+//! The flags of `test` and `replay` for a broker's address.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -13,7 +13,7 @@ use crate::bootstrap::{Administration, Client, Cluster, Security, VersionCap};
 /// The time allowed for shutdown after a signal. It is long because the run must delete its topics and groups.
 const SHUTDOWN_SECONDS: u64 = 60;
 
-#[derive(Debug, Default, Args)]
+#[derive(Debug, Args)]
 pub(super) struct BootstrapArgs {
     /// Test a running broker through the Kafka protocol (see docs/testing-a-broker.md)
     #[arg(long, visible_alias = "bootstrap-server", value_name = "HOST:PORT", value_delimiter = ',')]
@@ -34,40 +34,6 @@ pub(super) struct BootstrapArgs {
     /// Shell command that starts a compaction of `$TOPIC` [default: wait for the broker's cleaner]
     #[arg(long, value_name = "COMMAND", requires = "bootstrap", help_heading = "Broker")]
     compact: Option<String>,
-}
-
-// The flags of `BootstrapArgs` that concern a group coordinator.
-#[derive(Debug, Args)]
-pub(super) struct CoordinatorArgs {
-    /// Judge the group coordinator of a running broker (see docs/testing-a-coordinator.md)
-    #[arg(long, visible_alias = "bootstrap-server", value_name = "HOST:PORT", value_delimiter = ',')]
-    #[arg(requires = "promises", conflicts_with_all = ["target", "mutant"])]
-    #[arg(hide_short_help = true, help_heading = "Broker")]
-    bootstrap: Vec<String>,
-    /// Kafka client properties for TLS (PEM) and SASL (PLAIN, SCRAM)
-    #[arg(long, value_name = "FILE", requires = "bootstrap")]
-    #[arg(hide_short_help = true, help_heading = "Broker")]
-    command_config: Option<PathBuf>,
-    /// The highest version of an API to use, such as `OffsetFetch=7`, or `off` to do without the API (repeatable)
-    #[arg(long, value_name = "API=VERSION", value_delimiter = ',', requires = "bootstrap")]
-    #[arg(hide_short_help = true, help_heading = "Broker")]
-    max_version: Vec<VersionCap>,
-}
-
-impl CoordinatorArgs {
-    pub(super) fn is_set(&self) -> bool {
-        !self.bootstrap.is_empty()
-    }
-
-    pub(super) fn connect(&self, target: &TargetArgs) -> Result<Cluster, String> {
-        let all = BootstrapArgs {
-            bootstrap: self.bootstrap.clone(),
-            command_config: self.command_config.clone(),
-            max_version: self.max_version.clone(),
-            ..BootstrapArgs::default()
-        };
-        all.connect(target, false)
-    }
 }
 
 impl BootstrapArgs {

@@ -1,4 +1,4 @@
-//! What `test` and `fuzz --promises` need to play histories on a driver or a broker.
+//! What `test` needs to play histories on a driver or a broker.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;

@@ -1,4 +1,4 @@
-//! What random or saved histories have shown of each promise. `test` and `fuzz --promises` share these results, their
+//! What random or saved histories have shown of each promise. These are the results of `test`, their
 //! text, and the evidence that they need for exit code 0.
 
 use std::collections::{BTreeMap, BTreeSet};

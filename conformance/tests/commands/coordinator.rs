@@ -1,4 +1,4 @@
-//! `fuzz --promises` on coordinators, and the other verdicts on coordinators and on the KIPs of a `fuzz` run.
+//! The histories of `test` on coordinators, and the other verdicts on coordinators and on the KIPs of a `fuzz` run.
 
 use fencepost_reference::coordinator::Mutation;
 use serde_json::json;
@@ -7,7 +7,8 @@ use crate::reference_driver::{skipping_target, target};
 use crate::sandbox::{Sandbox, assert_contains};
 
 const EXAMPLE: &str = include_str!("../../drivers/python/coordinator.py");
-const FUZZ: &str = "fencepost-conformance fuzz --promises --protocol fencing";
+const TEST: &str = "fencepost-conformance test --protocol fencing";
+const SAVED: &str = "fencepost-conformance test --saved-only";
 const RIGHT: &str = "--target 'python3 right.py'";
 const EDITED: &str = "--target 'python3 edited.py'";
 const ZOMBIE_COMMIT: &str = "[join: a, join: b, target: {t-0: b}, heartbeat: a, target: {t-1: b}]";
@@ -31,21 +32,21 @@ fn a_mistake_breaks_its_promise_and_repeats_until_it_is_repaired() {
         ("converges", "range(self.topics[topic])", "range(1, self.topics[topic])"),
     ] {
         let sandbox = with_edit(right, wrong);
-        let report = sandbox.run(&format!("{FUZZ} {EDITED} --count 4"), 1);
-        assert_contains(&report, &format!("FAIL {promise}: "));
+        let report = sandbox.run(&format!("{TEST} {EDITED} --count 4"), 1);
+        assert_contains(&report, &format!("/promise/{promise}   FAIL"));
         assert!(report.split("FAIL").all(|failure| failure.matches(" -> ").count() <= 12), "{report}");
         assert!(promise != "one-owner" || report.contains("KIP-1251 is not tested"), "{report}");
-        sandbox.run(&format!("{FUZZ} {EDITED} --repeat history-fencing-{promise}-*"), 1);
-        sandbox.run(&format!("{FUZZ} {RIGHT} --repeat history-fencing-{promise}-*"), 0);
+        sandbox.run(&format!("{SAVED} {EDITED} history-fencing-{promise}-*"), 1);
+        sandbox.run(&format!("{SAVED} {RIGHT} history-fencing-{promise}-*"), 0);
     }
 }
 
 #[test]
 fn an_allowed_promise_passes_and_still_breaks_its_kip() {
     let sandbox = with_edit("<= member.epoch:", "== member.epoch:");
-    assert_contains(&sandbox.run(&format!("{FUZZ} {RIGHT} --count 3"), 0), "KIP-1251 is kept");
+    assert_contains(&sandbox.run(&format!("{TEST} {RIGHT} --count 3"), 0), "KIP-1251 is kept");
     assert_contains(
-        &sandbox.run(&format!("{FUZZ} {EDITED} --count 3 --allow owner-accepted"), 0),
+        &sandbox.run(&format!("{TEST} {EDITED} --count 3 --allow owner-accepted"), 0),
         "KIP-1251 is broken",
     );
 }
@@ -54,13 +55,15 @@ fn an_allowed_promise_passes_and_still_breaks_its_kip() {
 fn an_untested_promise_does_not_pass() {
     for (operation, promise) in [("commit", "owner-accepted"), ("heartbeat", "converges")] {
         let target =
-            skipping_target("kafka-4.4", &json!({ "features": ["targets"] }), move |_, it| it.get(operation).is_some());
+            skipping_target("kafka-4.4", &json!({ "kinds": ["wire"], "features": ["targets"] }), move |_, it| {
+                it.get(operation).is_some()
+            });
         let sandbox = Sandbox::new();
-        let report = sandbox.run(&format!("{FUZZ} {target} --count 3"), 2);
+        let report = sandbox.run(&format!("{TEST} {target} --count 3"), 2);
         assert_contains(&report, &format!("{promise} was not tested"));
         assert_contains(&report, "KIP-1251 is not tested");
         sandbox.write("saved.yaml", ZOMBIE_COMMIT);
-        sandbox.run(&format!("{FUZZ} {target} --repeat saved.yaml"), 2);
+        sandbox.run(&format!("{SAVED} {target} saved.yaml"), 2);
     }
 }
 
@@ -68,10 +71,13 @@ fn an_untested_promise_does_not_pass() {
 fn kafkas_zombie_commit_is_excused_only_for_a_release_that_has_it() {
     let (sandbox, kafka) = (Sandbox::new(), target("kafka-4.4", &json!({})));
     sandbox.write("saved.yaml", ZOMBIE_COMMIT);
-    let repeat = format!("{FUZZ} --repeat saved.yaml");
-    assert_contains(&sandbox.run(&format!("{repeat} {kafka}"), 0), "Found zombie-commit in 1 history");
-    assert_contains(&sandbox.run(&format!("{repeat} {kafka} --variant fixed"), 1), "as in Kafka's zombie-commit");
-    assert!(!sandbox.run(&format!("{repeat} --variant fixed"), 0).contains("zombie-commit"));
+    let repeat = format!("{SAVED} saved.yaml");
+    assert_contains(
+        &sandbox.run(&format!("{repeat} {kafka} --compatible-with 4.4"), 0),
+        "Found zombie-commit in 1 history",
+    );
+    assert_contains(&sandbox.run(&format!("{repeat} {kafka}"), 1), "as in Kafka's zombie-commit");
+    assert!(!sandbox.run(&format!("{repeat} --target reference"), 0).contains("zombie-commit"));
 }
 
 #[test]
@@ -81,12 +87,12 @@ fn a_zombie_commit_with_the_current_epoch_and_another_cause_fails() {
     sandbox
         .write("edited.py", &sandbox.read("edited.py").replace(r#"for partition in request["offsets"]:"#, unchecked));
     sandbox.write("saved.yaml", "[join: a, join: b]");
-    assert_contains(&sandbox.run(&format!("{FUZZ} {EDITED} --repeat saved.yaml"), 1), "FAIL former-owner-refused");
+    assert_contains(&sandbox.run(&format!("{SAVED} {EDITED} saved.yaml"), 1), "former-owner-refused  broken");
 }
 
 #[test]
 fn a_saved_history_with_every_step_tests_every_promise() {
-    let report = Sandbox::new().run(&format!("{FUZZ} --repeat \"$CRATE/tests/data/group-history.yaml\""), 0);
+    let report = Sandbox::new().run(&format!("{SAVED} --target reference \"$CRATE/tests/data/group-history.yaml\""), 0);
     assert_eq!(report.matches("kept, tested").count(), 6, "{report}");
 }
 
@@ -100,7 +106,7 @@ fn bad_input_is_named() {
         ("- join: a\n", "--allow typo", "unknown promise `typo`"),
     ] {
         sandbox.write("saved.yaml", history);
-        assert_contains(&sandbox.run(&format!("{FUZZ} --repeat saved.yaml {flags}"), 2), message);
+        assert_contains(&sandbox.run(&format!("{SAVED} saved.yaml --target reference {flags}"), 2), message);
     }
 }
 
@@ -178,8 +184,8 @@ fn only_the_mutants_that_refuse_every_older_epoch_are_blamed_for_kip_1251() {
 #[test]
 #[ignore = "runs in the regression run"]
 fn the_correct_designs_keep_every_promise() {
-    for variant in ["kafka-4.3", "kafka-4.4", "fixed"] {
-        Sandbox::new().run(&format!("{FUZZ} --variant {variant}"), 0);
+    for flags in ["--compatible-with 4.3", "--compatible-with 4.4", ""] {
+        Sandbox::new().run(&format!("{TEST} --target reference {flags}"), 0);
     }
 }
 
@@ -189,7 +195,7 @@ fn the_correct_designs_keep_every_promise() {
 fn an_epoch_bump_during_a_revocation_fences_a_member_after_one_lost_response() {
     let sandbox = Sandbox::new();
     sandbox.write("h.yaml", "[join: b, target: {t-1: c}, join: c, heartbeat: b, reconcile: b, join: a, time_out: b]");
-    sandbox.run(&format!("{FUZZ} --variant kafka-4.4 --repeat h.yaml"), 0);
-    let report = sandbox.run(&format!("{FUZZ} --variant assignment-epoch-bumped --repeat h.yaml"), 1);
-    assert_contains(&report, "FAIL member-stays: b gets FENCED_MEMBER_EPOCH");
+    sandbox.run(&format!("{SAVED} h.yaml --target reference --compatible-with 4.4"), 0);
+    let report = sandbox.run(&format!("{SAVED} h.yaml {}", target("assignment-epoch-bumped", &json!({}))), 1);
+    assert_contains(&report, "b gets FENCED_MEMBER_EPOCH");
 }

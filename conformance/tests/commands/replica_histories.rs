@@ -1,9 +1,9 @@
-//! Histories of three replicas and their high watermarks, in `replay` and in `fuzz --promises`.
+//! Histories of three replicas and their high watermarks, in `replay` and in `test`.
 
 use crate::sandbox::{Sandbox, assert_contains};
 
 const EXAMPLE: &str = include_str!("../../drivers/python/two_replicas.py");
-const FUZZ: &str = "fencepost-conformance fuzz --promises --target 'python3 driver.py'";
+const TEST: &str = "fencepost-conformance test --target 'python3 driver.py'";
 const REPLAY: &str = "fencepost-conformance replay --target 'python3 driver.py' replication/convergence";
 const TRUNCATION: &str = "self.truncate(min(end, self.end_of(epoch)[1]))";
 
@@ -21,7 +21,7 @@ fn example_with(changes: &[(&str, &str)]) -> Sandbox {
 
 #[test]
 fn the_example_keeps_every_promise() {
-    let report = example_with(&[]).run(&format!("{FUZZ} --count 20"), 0);
+    let report = example_with(&[]).run(&format!("{TEST} --count 20"), 0);
     assert_eq!(report.matches("kept, tested").count(), 7, "{report}");
 }
 
@@ -33,11 +33,12 @@ fn a_follower_that_trusts_a_returning_leader_fails_a_short_history_until_it_is_r
         ("replicas[name].commit()", "replicas[name].commit(); replicas[name].source = None"),
     ]);
     assert_contains(&sandbox.run(&format!("{REPLAY}/minority/'ea-w-fb-*'"), 1), "kept a divergent record");
-    let report = sandbox.run(&format!("{FUZZ} --count 80 --allow follows-unclean-leader,high-watermark-safe"), 1);
-    let (steps, rest) = report.split_once("--repeat ").expect("a saved history");
-    assert_eq!(steps.lines().filter(|line| line.get(3..4) == Some(":")).count(), 8, "{report}");
-    let repeat = format!("{FUZZ} --repeat {}", rest.lines().next().expect("a path"));
-    assert_contains(&sandbox.run(&repeat, 1), "FAIL follows-minority-leader");
+    let report = sandbox.run(&format!("{TEST} --count 80 --allow follows-unclean-leader,high-watermark-safe"), 1);
+    let (steps, rest) = report.split_once("saved as ").expect("a saved history");
+    let steps = steps.split_once("/promise/follows-minority-leader   FAIL").expect("the promise's failure").1;
+    assert_eq!(steps.lines().filter(|line| line.get(5..6) == Some(":")).count(), 8, "{report}");
+    let repeat = format!("{TEST} --saved-only {}", rest.lines().next().expect("a path"));
+    assert_contains(&sandbox.run(&repeat, 1), "follows-minority-leader  broken");
     sandbox.write("driver.py", EXAMPLE);
     sandbox.run(&repeat, 0);
 }
@@ -58,14 +59,17 @@ fn each_unsafe_high_watermark_fails_although_the_logs_converge() {
     ] {
         assert_contains(&example_with(changes).run(&format!("{REPLAY}/'{traces}'"), 1), harm);
     }
-    let report = example_with(&never_falls).run(&format!("{FUZZ} --count 20"), 1);
-    assert!(report.contains("FAIL high-watermark-safe") && report.matches("FAIL").count() == 1, "{report}");
+    let report = example_with(&never_falls).run(&format!("{TEST} --count 20"), 1);
+    assert!(
+        report.contains("/promise/high-watermark-safe   FAIL") && report.matches("broken in").count() == 1,
+        "{report}"
+    );
 }
 
 #[test]
 fn a_high_watermark_that_is_hidden_or_never_rises_is_not_tested() {
     for change in [(", \"high_watermarks\"", ""), ("min([len(self.log), *self.positions.values()])", "0")] {
-        let report = example_with(&[change]).run(&format!("{FUZZ} --count 20"), 0);
+        let report = example_with(&[change]).run(&format!("{TEST} --count 20"), 0);
         assert_contains(&report, "not tested: it needs the feature high_watermarks");
     }
 }
@@ -75,20 +79,20 @@ fn a_driver_with_two_replicas_is_judged_on_those() {
     for replicas in ["dict(A=Replica(), B=Replica())", "dict(A=Replica(), B=(b := Replica()), C=b)"] {
         let sandbox = example_with(&[("{name: Replica() for name in names}", replicas)]);
         assert_contains(&sandbox.run(&format!("{REPLAY}/history/'eb-w-e*'"), 0), "runs only two replicas");
-        sandbox.run(&format!("{FUZZ} --count 20 --allow third-replica,follows-minority-leader"), 0);
+        sandbox.run(&format!("{TEST} --count 20 --allow third-replica,follows-minority-leader"), 0);
     }
 }
 
 #[test]
 fn a_driver_that_skips_every_follow_does_not_pass() {
-    let report = example_with(&[("{\"follow\": record}", "{\"none\": record}")]).run(&format!("{FUZZ} --count 3"), 2);
+    let report = example_with(&[("{\"follow\": record}", "{\"none\": record}")]).run(&format!("{TEST} --count 3"), 2);
     assert_contains(&report, "The target skipped `follow`");
 }
 
 #[test]
 fn a_replica_that_stores_nothing_keeps_no_promise() {
     let sandbox = example_with(&[("replicas[name].append(ids)", "pass")]);
-    let report = sandbox.run(&format!("{FUZZ} --count 40"), 1);
+    let report = sandbox.run(&format!("{TEST} --count 40"), 1);
     assert!(!report.contains("kept, tested") && !report.contains("is kept"), "{report}");
 }
 
@@ -101,9 +105,6 @@ fn lost_ack_is_excused_only_under_a_variant_that_has_it() {
     let [a, b, c] = ["A", "B", "C"].map(|leader| format!("elect: {{leader: {leader}}}"));
     let steps = [&a, "produce: 1", "follow: B", &c, "follow: B", &a, "follow: C", &b, "follow: A"];
     sandbox.write("history.yaml", &format!("- {}\n", steps.join("\n- ")));
-    assert_contains(&sandbox.run(&format!("{FUZZ} --repeat history.yaml"), 0), "lost-ack");
-    assert_contains(
-        &sandbox.run(&format!("{FUZZ} --repeat history.yaml --variant fixed"), 1),
-        "FAIL high-watermark-safe",
-    );
+    assert_contains(&sandbox.run(&format!("{TEST} --saved-only history.yaml --compatible-with 4.4"), 0), "lost-ack");
+    assert_contains(&sandbox.run(&format!("{TEST} --saved-only history.yaml"), 1), "FAIL");
 }

@@ -91,10 +91,7 @@ fn a_saved_history_passes_only_if_its_own_promise_was_tested_and_kept() {
         ("third-replica", "[produce: 1]", "", 2, "it is about replication"),
     ] {
         sandbox.write("h.yaml", &format!("promise: {promise}\nsteps: {steps}\n"));
-        for command in ["test --saved-only", "fuzz --promises --repeat"] {
-            let report = sandbox.run(&format!("fencepost-conformance {command} h.yaml {WRONG} {flags}"), exit);
-            assert!(report.contains(message) || report.contains("does not have it"), "{report}");
-        }
+        assert_contains(&sandbox.run(&format!("{TEST} --saved-only h.yaml {WRONG} {flags}"), exit), message);
     }
     assert_contains(&sandbox.run(&format!("mkdir empty; {TEST} empty {RIGHT}"), 2), "has no YAML file");
 }
@@ -133,7 +130,6 @@ fn an_old_release_is_excused_for_its_own_bugs_alone() {
         assert_contains(&report, bug);
     }
     sandbox.run(&format!("{TEST} h.yaml --saved-only {old} --compatible-with 4.2.1"), 1);
-    sandbox.run(&format!("fencepost-conformance fuzz --promises --repeat h.yaml {old} --variant 4.1.2"), 1);
 }
 
 #[test]

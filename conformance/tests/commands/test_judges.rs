@@ -127,7 +127,6 @@ fn no_release_excuses_a_history_that_names_a_bug() {
         for release in ["4.1.2", "4.2.1", "4.3.1", "4.4.0"] {
             sandbox.run(&format!("{TEST} h.yaml --saved-only {kafka} --compatible-with {release}"), 1);
         }
-        sandbox.run(&format!("fencepost-conformance fuzz --promises --repeat h.yaml {kafka}"), 1);
         sandbox.run(&format!("{TEST} h.yaml --saved-only --target reference"), 0);
     }
 }

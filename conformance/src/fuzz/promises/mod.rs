@@ -47,8 +47,8 @@ pub(crate) trait Judge {
     const SUBJECT: Subject;
     /// What a driver must declare.
     const FEATURES: &'static [Feature];
-    /// The default of `--count` for `fuzz`, and for `test`.
-    const COUNTS: [u64; 2];
+    /// The default of `--count`.
+    const COUNT: u64;
     const PROMISES: &'static [Promise];
     const KIPS: &'static [Criterion];
 
@@ -69,7 +69,7 @@ pub(crate) trait Judge {
 pub(crate) struct Mode {
     pub(crate) subject: Subject,
     pub(crate) features: &'static [Feature],
-    pub(crate) counts: [u64; 2],
+    pub(crate) count: u64,
     pub(crate) promises: &'static [Promise],
     pub(crate) bugs: fn(&Design) -> BTreeSet<&'static str>,
     /// Parses the text of a saved history, and returns its length.
@@ -87,7 +87,7 @@ impl Mode {
         Self {
             subject: J::SUBJECT,
             features: J::FEATURES,
-            counts: J::COUNTS,
+            count: J::COUNT,
             promises: J::PROMISES,
             bugs: J::bugs,
             parse: |text| file::steps::<J::Step>(text).map(|steps| steps.len()),

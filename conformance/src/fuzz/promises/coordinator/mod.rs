@@ -57,7 +57,7 @@ impl Judge for Coordinator {
 
     const SUBJECT: Subject = Subject::Fencing;
     const FEATURES: &'static [Feature] = &[];
-    const COUNTS: [u64; 2] = [300, 140];
+    const COUNT: u64 = 140;
     const PROMISES: &'static [Promise] = &[
         Promise::required(ONE_OWNER, "a partition that moves between two members of the group"),
         Promise::required(FORMER_OWNER_REFUSED, "an accepted `commit`, and a partition that moves to another member"),
