@@ -38,7 +38,7 @@ Outcomes = dict[str, str]
 
 def serve(program: str, scenarios: list[str], *options: str) -> list[str]:
     client, *arguments = program.split()
-    command = [str(DRIVERS / "fencepost-conformance"), "serve", "--group", "--no-seeks", *options]
+    command = [str(DRIVERS / "fencepost-conformance"), "serve", "--group", *options]
     return [*command, *(f"group/{pattern}" for pattern in scenarios), "--", executable(f"{client}-member"), *arguments]
 
 

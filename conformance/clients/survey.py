@@ -84,7 +84,7 @@ def executable(client: str) -> str:
 
 
 def run_scripted(client: str) -> dict[str, str]:
-    options = ["--tombstones", "--compatible-with=latest", "--format=json"]
+    options = ["--compatible-with=latest", "--format=json"]
     command = [str(DRIVERS / "fencepost-conformance"), "serve", *options]
     run = subprocess.run([*command, "--", executable(client)], stdout=subprocess.PIPE, text=True, check=False)
     if run.returncode not in (0, 1):

@@ -22,9 +22,8 @@ FILES = ["flaws.py", "gaps.py", "pools.py", "blind.py"]
 
 def play(file: Path, name: str, protocol: str, scenarios: list[str], *options: str) -> dict[str, str]:
     """Return the outcome of each scenario that failed, that a broken program could not finish, or that wasted work."""
-    truncation = ["--tombstones", "--compatible-with=latest"]
-    folder, mode = ("consumer", truncation) if protocol == "truncation" else ("group", ["--group"])
-    mode += ["--no-seeks"] if folder == "group" and not name.startswith("Seeks") else []
+    folder, mode = ("consumer", ["--compatible-with=latest"]) if protocol == "truncation" else ("group", ["--group"])
+    mode += ["--seeks"] if folder == "group" and name.startswith("Seeks") else []
     ids = [name if name.startswith("candidate/") else f"{folder}/{name}" for name in scenarios]
     start = f"import sys; sys.path[:0] = sys.argv[1:]; from {file.stem} import {name}; {name}({protocol!r}).run()"
     member = [sys.executable, "-S", "-c", start, str(HERE), str(file.parent)]

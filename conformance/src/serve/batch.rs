@@ -41,7 +41,7 @@ fn is_tombstone(record: &Record) -> bool {
     matches!(&record.entry, Entry::Value(value) if value == NULL)
 }
 
-/// True for a tombstone or an empty value, which only a program for `--tombstones` can print.
+/// True for a tombstone or an empty value.
 pub(super) fn is_blank(record: &Record) -> bool {
     matches!(&record.entry, Entry::Value(value) if value == NULL || value.is_empty())
 }

@@ -51,7 +51,9 @@ impl From<Verdict> for Judgement {
 pub(super) fn obstacle(script: &Script, play: &Play, traffic: &Traffic, options: &Options<'_>) -> Option<&'static str> {
     let configure = &script.configure;
     let may_have_reported = configure.reset == ResetPolicy::None && !play.outcome.is_safe();
-    if script.has_transactions() && traffic.read_committed == Some(!configure.read_committed) {
+    // A program with the wrong isolation level cannot pass, but the aborted records that it prints fail it.
+    let ignores_isolation = script.has_transactions() && traffic.read_committed == Some(!configure.read_committed);
+    if ignores_isolation && !play.outcomes().any(|outcome| matches!(outcome, Outcome::WrongRecords(_))) {
         Some("the program does not use the isolation level in $ISOLATION")
     } else if configure.preferred_replica.is_some() && traffic.ignores_preferred_replica {
         Some("the client cannot fetch from a follower (Fetch version 11)")

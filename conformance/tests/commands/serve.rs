@@ -28,10 +28,9 @@ fn a_client_without_epochs_passes_the_controls_and_skips_records_after_a_truncat
     assert_contains(&report, "note      committed offset 5 without its leader epoch");
     assert_contains(&report, "consumer/s20/same-leader-returns: records skipped silently (offsets 3, 4)");
     assert_contains(&report, "note      sent Fetch without a leader epoch");
-    assert_eq!(report.matches("   FAIL   ").count(), 5, "only the two reset policies share a cause: {report}");
+    assert_eq!(report.matches("   FAIL   ").count(), 8, "plays with one cause are shown once: {report}");
     assert_contains(&report, "KIP-320 is broken: the consumer misses the truncation in ");
-    assert_contains(&report, "43 planned = 14 passed + 6 failed + 23 inconclusive");
-    assert_contains(&report, "Tombstones and delete horizons: not tested");
+    assert_contains(&report, "49 planned = 14 passed + 28 failed + 7 inconclusive");
 }
 
 /// The command line of a consumer in `clients/wrong/gaps.py`.
@@ -95,8 +94,7 @@ fn a_trace_of_another_protocol_gets_the_routes_to_a_client() {
 }
 
 #[test]
-fn tombstones_are_served_only_on_request() {
-    assert_contains(&serve(&format!("'consumer/tombstones/*' -- {CONSUMER}"), 2), "needs --tombstones");
+fn a_tombstone_must_be_printed_as_null() {
     let report = serve(&format!("--tombstones consumer/tombstones/before-a-cleaning -- {CONSUMER}"), 1);
     assert_contains(&report, "printed an empty value for offset 3, but that is a tombstone");
 }
@@ -169,7 +167,11 @@ fn the_children_of_the_program_are_killed() {
 #[test]
 fn an_unplayable_trace_is_inconclusive_with_its_reason() {
     assert_contains(&serve("consumer/commit/after-a-seek -- true", 2), "the application must seek");
-    assert_contains(&serve(&format!("consumer/transactions/aborted -- {CONSUMER}"), 2), "$ISOLATION");
+}
+
+#[test]
+fn a_consumer_that_ignores_its_isolation_level_fails_for_an_aborted_record() {
+    assert_contains(&serve(&format!("consumer/transactions/aborted -- {CONSUMER}"), 1), "wrong records");
 }
 
 #[test]

@@ -65,15 +65,15 @@ fn flawed(name: &str, protocol: &str) -> String {
 }
 
 #[test]
-fn every_report_counts_the_repeats_that_only_no_seeks_fails() {
+fn every_report_counts_the_repeats_that_pass_only_with_seeks() {
     let sandbox = Sandbox::new();
     let command = "fencepost-conformance serve --group group/handover --json j --junit x --markdown m";
-    let text = sandbox.run(&format!("{command} -- {}", flawed("ResumeGoesBack", "cooperative")), 0);
+    let text = sandbox.run(&format!("{command} --seeks -- {}", flawed("ResumeGoesBack", "cooperative")), 0);
     for report in [text, sandbox.read("j"), sandbox.read("x"), sandbox.read("m")] {
         assert_contains(&report, "group/handover: records repeated below");
         assert_contains(&report, "partitions given up needlessly: 0");
     }
-    let report = sandbox.run(&format!("{command} --no-seeks -- {}", flawed("ResumeGoesBack", "cooperative")), 1);
+    let report = sandbox.run(&format!("{command} -- {}", flawed("ResumeGoesBack", "cooperative")), 1);
     assert_contains(&report, "although the client itself had committed offset 5");
 }
 
