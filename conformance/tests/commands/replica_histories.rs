@@ -54,6 +54,7 @@ fn each_unsafe_high_watermark_fails_although_the_logs_converge() {
     for (changes, traces, harm) in [
         (&[(TRUNCATION, taken.as_str())][..], "history/high-*", "covers a divergent record"),
         (&[(TRUNCATION, counted.as_str())], "history/diverging-*", "a record that an in-sync follower lacks"),
+        (&never_falls[..1], "unclean/high-*", "above its log end"),
         (&never_falls, "unclean/high-*", "a record that the leader has not committed"),
         (&[(", \"snapshots\": snapshots", "")], "longer/*", "shows no high watermark"),
     ] {
