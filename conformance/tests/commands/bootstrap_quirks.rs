@@ -376,3 +376,11 @@ fn a_broker_is_compared_with_a_release_only_if_the_user_names_one() {
     assert!(!test.replay(COMPACTION, 0).contains("Compared with"));
     assert_contains(&test.replay(&format!("{COMPACTION} --compatible-with 4.4"), 0), "Compared with kafka-4.4");
 }
+
+#[test]
+fn a_broker_without_kip_848_is_tested_by_the_commits_of_classic_groups() {
+    let test = Test::new();
+    let command = format!("fencepost-conformance test --bootstrap {} --protocol fencing", test.broker.address);
+    // The mock accepts a commit before its member has the assignment.
+    assert_contains(&test.sandbox.run(&command, 1), "classic-group/commit/new-generation-without-assignment   FAIL");
+}
