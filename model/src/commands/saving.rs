@@ -5,13 +5,13 @@
 //! other fixes, because one of them could remove its own bug.
 
 use std::cell::Cell;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use fencepost_core::engine::limits::{Cut, Limits};
 use fencepost_core::registry::custom::Question;
 use fencepost_core::registry::{self, Registry};
-use fencepost_fixtures::program::OutputFolder;
+use fencepost_fixtures::program::{OutputFolder, printable};
 
 use super::overrides::Overrides;
 use super::{CliError, print, warn};
@@ -25,6 +25,7 @@ use crate::check::{self, Options};
 use crate::hunt::{self, Entry};
 use crate::matrix::Matrix;
 use crate::question_file;
+use crate::render::file_name::free_name;
 
 /// The limit of each check. Most need a small part of it.
 const MOST_STATES: u64 = 20_000_000;
@@ -41,8 +42,9 @@ pub(super) fn save(
     let written = outcomes.iter().zip(times).zip(1..).try_for_each(|((outcome, time), number): (_, usize)| {
         let root = if outcomes.len() > 1 { root.join(number.to_string()) } else { root.to_owned() };
         let checker = checker.within(*time);
+        let origin = format!("# It was saved by a hunt of {}.", printable(&outcome.label.design));
         outcome.entries.iter().try_for_each(|entry| {
-            cut = cut.or(save_entry(entry, &mut folder, &root, &checker)?.filter(|cut| *cut != Cut::States));
+            cut = cut.or(save_entry((entry, &origin), &mut folder, &root, &checker)?.filter(|cut| *cut != Cut::States));
             Ok(())
         })
     });
@@ -50,9 +52,17 @@ pub(super) fn save(
     written.map(|()| cut)
 }
 
+/// The first file for this cause that is free, or that a hunt of the same design has saved. Only such a file has the line
+/// `origin`.
+fn place(root: &Path, entry: &Entry, origin: &str) -> PathBuf {
+    let is_own = |file: &Path| std::fs::read_to_string(file).is_ok_and(|text| text.lines().any(|line| line == origin));
+    let stem = entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-");
+    free_name(root, &stem, &is_own)
+}
+
 /// Returns the limit that has cut the file's checks short.
 fn save_entry(
-    entry: &Entry,
+    (entry, origin): (&Entry, &str),
     folder: &mut OutputFolder<'_>,
     root: &Path,
     checker: &Checker<'_>,
@@ -61,8 +71,8 @@ fn save_entry(
         print(format!("Not saved: {}, because only a hunt looks for endless work\n", entry.name()))?;
         return Ok(None);
     }
-    let file = root.join(format!("{}.yaml", entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-")));
-    let (text, flaw) = checker.file_for(entry)?;
+    let file = place(root, entry, origin);
+    let (text, flaw) = checker.file_for(entry, origin)?;
     let cut = checker.cut.take();
     if let Some(cut) = cut.filter(|_| file.exists()) {
         print(format!("Kept {}, because the check of the new file was cut short ({cut})\n", file.display()))?;
@@ -107,7 +117,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Returns the file, and why it is no regression test although its cause has a fix.
-    fn file_for(&self, entry: &Entry) -> Result<(String, Option<String>), CliError> {
+    fn file_for(&self, entry: &Entry, origin: &str) -> Result<(String, Option<String>), CliError> {
         let (name, fix) = (entry.diagnosis.name_in_file().unwrap_or_else(|| entry.name()), entry.cause().repair());
         let mut plain = Draft::of(entry);
         // After the fix, this property is the file's evidence. Its least bounds may have none of the model's work.
@@ -151,7 +161,7 @@ impl<'a> Checker<'a> {
         let comment: String =
             lines.into_iter().flatten().flat_map(|line| ["# ".to_owned(), line, "\n".to_owned()]).collect();
         let question = repaired(&draft.question, &draft.fixes);
-        Ok((comment + "\n" + &question_file::print(&question, &draft.expected, self.registry)?, flaw))
+        Ok((comment + origin + "\n\n" + &question_file::print(&question, &draft.expected, self.registry)?, flaw))
     }
 
     /// Adds what the file needs to pass with `fix`, or says why that is not possible.

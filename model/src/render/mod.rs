@@ -3,6 +3,7 @@
 pub(crate) mod bug;
 pub(crate) mod check;
 pub(crate) mod edits;
+pub(crate) mod file_name;
 pub(crate) mod length;
 pub(crate) mod saved;
 pub(crate) mod scenario;

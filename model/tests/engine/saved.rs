@@ -160,3 +160,25 @@ fn a_hunt_whose_time_is_over_checks_no_file_and_replaces_none() {
     let text = expect(&folder, hunt, 4, &["Kept s/replaced-record.yaml", "cut short (time limit)"]);
     assert_eq!(read(&folder, "s/replaced-record.yaml"), checked, "{text}");
 }
+
+#[test]
+fn a_hunt_replaces_only_the_files_that_a_hunt_of_its_design_has_saved() {
+    let (folder, mine) = (with_file("replaced-record.yaml", "mine"), "replaced-record.yaml");
+    let hunt = "hunt consumer/kafka-4.4 --effort 1 --threads 1 --until replaced-record --save .";
+    expect(&folder, hunt, 1, &["Saved ./replaced-record-2.yaml"]);
+    let first = read(&folder, "replaced-record-2.yaml");
+    expect(&folder, &format!("{hunt} --set auto.offset.reset=earliest"), 1, &["Saved ./replaced-record-3.yaml"]);
+    assert_eq!((read(&folder, mine), read(&folder, "replaced-record-2.yaml")), ("mine".to_owned(), first));
+    expect(&folder, hunt, 1, &["Saved ./replaced-record-2.yaml"]);
+}
+
+#[test]
+fn the_printed_command_saves_a_trace_beside_a_story_of_the_same_name() {
+    let story = "configuration: fencing/4.2\nsteps: [commit a, join b, {deliver: [a, commit]}]\n";
+    let folder = with_file("owner-commit-accepted.yaml", story);
+    let text = expect(&folder, "check owner-commit-accepted.yaml", 1, &[]);
+    let save = text.lines().find_map(|line| line.strip_prefix("Save it:      fencepost-model ")).expect("a command");
+    expect(&folder, save, 0, &[]);
+    assert_eq!(read(&folder, "owner-commit-accepted.yaml"), story);
+    assert!(read(&folder, "owner-commit-accepted-2.yaml").contains("protocol: fencing"));
+}

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
+use std::path::Path;
 
 use fencepost_core::engine::keys::{is_on, text};
 use fencepost_core::engine::limits::Cut;
@@ -19,6 +20,7 @@ use crate::check::plan::Decider;
 use crate::check::story::Variation;
 use crate::check::verdict::{Answer, Verdict};
 use crate::matrix::Matrix;
+use crate::render::file_name::free_name;
 use crate::render::saved::Chosen;
 use crate::render::show;
 use crate::render::trace;
@@ -117,7 +119,9 @@ pub(super) fn commands(run: &Run, verdict: &Verdict, arguments: &str, program: &
             || run.telling.is_some() && Chosen { subject, path: &path, property, title: None }.has_trace()
     };
     if path.is_some_and(has_trace) {
-        all.push(("Save it:", format!("{program} show {arguments} --format yaml > {}.yaml", name.to_lowercase())));
+        // The shell empties the file before `show` reads its input, which can have the property's name too.
+        let file = free_name(Path::new(""), &name.to_lowercase(), &|_| false);
+        all.push(("Save it:", format!("{program} show {arguments} --format yaml > {}", file.display())));
     }
     all
 }
