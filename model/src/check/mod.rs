@@ -258,7 +258,7 @@ fn run_of(
     }
     if let Some(own) = own {
         warnings.extend_from_slice(&own.custom.warnings);
-        warnings.extend(own.judge(results, unviolated.as_ref(), &mut report.verdicts[verdicts.clone()]));
+        own.judge(results, unviolated.as_ref(), &mut report.verdicts[verdicts.clone()]);
         if let Some(telling) = &telling {
             telling.judge(own.expected.impossible, counted.cut.is_some(), &mut report.verdicts[verdicts.clone()]);
             warnings.extend_from_slice(&telling.warnings);

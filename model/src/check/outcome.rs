@@ -60,7 +60,7 @@ pub(crate) struct Run {
     pub(crate) missing_evidence: Option<String>,
     /// True if the user asked for this very configuration. Only then does it have warnings.
     pub(crate) named: bool,
-    /// Enabled faults that never occurred, missing work, and expectations that claim more than the run showed.
+    /// Enabled faults that never occurred, and missing work.
     pub(crate) warnings: Vec<String>,
     /// The causes of the violations, by the property's id. [`Outcome::attribute`] finds them.
     pub(crate) causes: BTreeMap<&'static str, Diagnosis>,

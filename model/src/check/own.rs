@@ -50,11 +50,8 @@ pub(crate) struct Expected {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ExpectedVerdict {
-    /// The property is exercised and not violated. This is also accepted, with a warning, if the run only took random
-    /// walks, or stopped checking the property after an event such as an unclean election.
+    /// Exercised, and checked and true in every reachable state. A file can also spell it `holds unconditionally`.
     Holds,
-    /// Exercised, and true in every reachable state.
-    HoldsUnconditionally,
     NotViolated,
     NotExercised,
     Fails,
@@ -68,7 +65,8 @@ impl ExpectedVerdict {
 
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let text = text.to_ascii_lowercase();
-        let plain = [Self::Holds, Self::HoldsUnconditionally, Self::NotViolated, Self::NotExercised, Self::Fails];
+        let text = if text == "holds unconditionally" { "holds" } else { &text };
+        let plain = [Self::Holds, Self::NotViolated, Self::NotExercised, Self::Fails];
         let plain = plain.into_iter().find(|verdict| verdict.to_string() == text);
         plain.or_else(|| text.strip_prefix("fails in ")?.parse().ok().map(Self::FailsIn))
     }
@@ -78,7 +76,6 @@ impl fmt::Display for ExpectedVerdict {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Holds => formatter.write_str("holds"),
-            Self::HoldsUnconditionally => formatter.write_str("holds unconditionally"),
             Self::NotViolated => formatter.write_str("not violated"),
             Self::NotExercised => formatter.write_str("not exercised"),
             Self::Fails => formatter.write_str("fails"),
@@ -121,12 +118,13 @@ impl OwnCheck {
         }
     }
 
-    /// Sets the expected results in `verdicts` to the user's, because no matrix row supplied them. Returns the
-    /// warnings.
-    pub(super) fn judge(&self, results: &Results, rest: Option<&Unviolated>, verdicts: &mut [Verdict]) -> Vec<String> {
+    /// Sets the expected results in `verdicts` to the user's, because no matrix row supplied them.
+    pub(super) fn judge(&self, results: &Results, rest: Option<&Unviolated>, verdicts: &mut [Verdict]) {
         let (summary, violations) = verdicts.split_first_mut().expect("every run has a summary");
         summary.expected = Answer::Holds;
-        let warnings = rest.map(|rest| self.compare(results, rest, &mut summary.differences)).unwrap_or_default();
+        if let Some(rest) = rest {
+            self.compare(results, rest, &mut summary.differences);
+        }
         summary.as_expected = summary.found == Answer::Holds && summary.differences.is_empty();
         for (verdict, property) in violations.iter_mut().zip(results.shortest.keys()) {
             verdict.expected = match (self.expected.verdicts.get(property), verdict.found) {
@@ -139,7 +137,6 @@ impl OwnCheck {
                 verdict.steps.clear();
             }
         }
-        warnings
     }
 
     /// Fails each expected violation that has another cause than the named ones.
@@ -203,9 +200,9 @@ impl OwnCheck {
         ))
     }
 
-    /// Compares the number of states and the unviolated properties with what is expected. Returns the warnings.
-    fn compare(&self, results: &Results, rest: &Unviolated, differences: &mut Vec<String>) -> Vec<String> {
-        let (subject, mut warnings) = (self.custom.subject.as_ref(), Vec::new());
+    /// Compares the number of states and the unviolated properties with what is expected.
+    fn compare(&self, results: &Results, rest: &Unviolated, differences: &mut Vec<String>) {
+        let subject = self.custom.subject.as_ref();
         let counted = results.counted.as_ref().expect("every configuration is counted");
         let unique = counted.progress.unique;
         if let Some(expected) = self.expected.states.filter(|expected| *expected != unique) {
@@ -218,14 +215,14 @@ impl OwnCheck {
             match expected {
                 ExpectedVerdict::NotViolated => {}
                 ExpectedVerdict::NotExercised if !found.is_exercised() => {}
-                ExpectedVerdict::Holds | ExpectedVerdict::HoldsUnconditionally if found == Standing::Holds => {}
-                ExpectedVerdict::Holds if found.is_exercised() => warnings.push(format!(
-                    "{mismatch}. Expect `not violated` to accept that, or `holds unconditionally` to fail."
-                )),
+                ExpectedVerdict::Holds if found == Standing::Holds => {}
+                ExpectedVerdict::Holds if found.is_exercised() => {
+                    let more = if rest.sampled { "search without `walks`" } else { "set `unconditional: true`" };
+                    differences.push(format!("{mismatch}. Expect `not violated`, or {more} to check every state."));
+                }
                 _ => differences.push(mismatch),
             }
         }
-        warnings
     }
 }
 

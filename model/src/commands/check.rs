@@ -344,7 +344,9 @@ fn check(
 fn new_file(check: &OwnCheck, mut expected: Expected, registry: &Registry) -> Result<String, CliError> {
     let starter = Starter::of(&check.custom).filter(|_| expected.verdicts.is_empty());
     let example = starter.and_then(|starter| check.custom.subject.find_property(starter.property).ok());
-    expected.verdicts.extend(example.map(|property| (property, ExpectedVerdict::Holds)));
+    let is_complete = check.custom.subject.walks().is_none() && check.custom.subject.conditions().is_empty();
+    let verdict = if is_complete { ExpectedVerdict::Holds } else { ExpectedVerdict::NotViolated };
+    expected.verdicts.extend(example.map(|property| (property, verdict)));
     let base = Question::parse(registry.resolve(&check.given.base)?.name())?.base;
     Ok(question_file::print(&Question { base, ..check.given.clone() }, &expected, registry)?)
 }

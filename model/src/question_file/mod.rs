@@ -27,7 +27,7 @@ use crate::check::own::{Expected, ExpectedVerdict};
 use crate::route::question_named;
 use crate::story::{Storyline, Timing, Written};
 
-const VERDICTS: &str = "holds, holds unconditionally, not violated, not exercised, fails, or fails in N";
+const VERDICTS: &str = "holds, not violated, not exercised, fails, or fails in N";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 const BECAUSE: &str = " because ";
 

@@ -46,19 +46,29 @@ fn without_its_condition_an_unclean_election_loses_an_acknowledged_record() {
 #[test]
 fn an_expectation_says_how_much_doubt_it_accepts() {
     let folder = Folder::new();
-    for (configuration, verdict, code, warns) in [
-        (UNCLEAN, "P1d: holds", 0, true),
-        (UNCLEAN, "P1d: holds unconditionally", 1, false),
+    for (configuration, verdict, code, advises) in [
+        (UNCLEAN, "P1d: holds", 1, true),
+        (UNCLEAN, "P1d: holds unconditionally", 1, true),
         (UNCLEAN, "P1d: not violated", 0, false),
+        (UNCLEAN, "P4a: holds", 0, false),
         (UNCLEAN, "P4a: holds unconditionally", 0, false),
-        (SAMPLED, "P6a: holds", 0, true),
-        (SAMPLED, "P6a: holds unconditionally", 1, false),
+        (SAMPLED, "P6a: holds", 1, true),
+        (SAMPLED, "P6a: holds unconditionally", 1, true),
         (SAMPLED, "P6a: not violated", 0, false),
         ("replication/kafka-4.4/proposal-taken-back", "P7c: not violated", 1, false),
     ] {
         question(&folder, configuration, &format!("expect: {{{verdict}}}"));
         let text = expect(&folder, "check --config c.yaml", code, &[]);
-        assert_eq!(text.contains("Warning:"), warns, "{verdict}\n{text}");
+        let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert_eq!(text.contains("Expect `not violated`"), advises, "{verdict}\n{text}");
+    }
+}
+
+#[test]
+fn a_printed_file_expects_only_what_its_search_can_show() {
+    for (change, verdict) in [("", "holds"), (" --walks 9", "not violated"), (":unconditional=false", "not violated")] {
+        let text = expect(&Folder::new(), &format!("check --print-config replication/4.4/starter-2{change}"), 0, &[]);
+        assert!(text.contains(&format!("no-acked-record-lost: {verdict}\n")), "{text}");
     }
 }
 
