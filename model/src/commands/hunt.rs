@@ -202,6 +202,7 @@ impl Arguments {
             until: self.until.clone(),
             fail_on: self.fail_on,
             expected: hunted.expected.clone(),
+            refuses_losses: hunted.refuses_losses,
         };
         let hunt = Hunt::new(registry, question, options)
             .map_err(|error| with_meant_keys(error, &hunted.question, registry))?;

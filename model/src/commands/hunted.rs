@@ -29,6 +29,8 @@ pub(super) struct Hunted {
     pub(super) question: Question,
     /// The causes that its files expect.
     pub(super) expected: Vec<String>,
+    /// True if one of its files is unconditional, and so refuses the losses that its own settings permit.
+    pub(super) refuses_losses: bool,
 }
 
 impl Hunted {
@@ -58,6 +60,7 @@ impl Hunted {
                 first.label.ignored.push(format!("{} has the same design.", hunted.label.name));
                 first.label.ignored.extend(hunted.label.ignored);
                 first.expected.extend(hunted.expected);
+                first.refuses_losses |= hunted.refuses_losses;
             }
         }
         Ok(all.into_values().collect())
@@ -85,7 +88,7 @@ impl Hunted {
         let missing =
             Release::of(registry.model_of(protocol), variant).as_ref().map(Release::missing_bounds).unwrap_or_default();
         question.bounds.splice(..0, missing);
-        Ok(Self { label: Label::of(design), question, expected: Vec::new() })
+        Ok(Self { label: Label::of(design), question, expected: Vec::new(), refuses_losses: false })
     }
 
     /// A file's other bounds are small so that its search ends. As pins, they would only hide violations.
@@ -100,6 +103,7 @@ impl Hunted {
         hunted.question.bounds.extend(settings);
         hunted.question.rules.clone_from(&given.rules);
         hunted.expected = with_causes(check, registry, &Limits::default()).1;
+        hunted.refuses_losses = given.unconditional;
 
         let start = registry.customize(&Question { base: given.base.clone(), ..Question::default() })?;
         let is_changed = |name: &str, value: &_| start.bound(name).as_ref() != Some(value);
@@ -118,7 +122,6 @@ impl Hunted {
             "other keys",
         ));
         ignored.extend((custom.subject.walks() != start.subject.walks()).then(|| "`walks`".to_owned()));
-        ignored.extend((given.unconditional && !given.has_starter_bounds()).then(|| "`unconditional`".to_owned()));
         let hints =
             keys.iter().filter_map(|key| Some(format!(" To keep `{}`, write `{}`.", key.name, key.kafka_name?.0)));
         let sentence =
@@ -182,6 +185,8 @@ impl Hunted {
             format!("{}, more events", self.label.name)
         };
         more.label.ignored.clear();
+        // The file has not asked for these events.
+        more.refuses_losses = false;
         more.question.bounds.extend_from_slice(&events);
         Ok((!events.is_empty()).then_some(more))
     }

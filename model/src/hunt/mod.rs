@@ -75,6 +75,8 @@ pub(crate) struct Options {
     pub(crate) fail_on: FailOn,
     /// The names of the causes that are not new, because the user expects them.
     pub(crate) expected: Vec<String>,
+    /// True if a loss that the pinned settings permit fails the hunt, unless it is expected.
+    pub(crate) refuses_losses: bool,
 }
 
 /// What a report calls a hunt.
@@ -123,6 +125,7 @@ pub(crate) struct Outcome {
     failed_assertion: Option<FailedAssertion>,
     fail_on: FailOn,
     unconditional: bool,
+    refuses_losses: bool,
     /// The argument of `--until`, if no entry has that cause or property.
     pub(crate) missed: Option<String>,
     /// True if the hunt ended at the cause of `--until`.
@@ -162,9 +165,15 @@ impl Outcome {
     /// A permitted loss is a violation only for a user who has dropped the conditions.
     fn fails(&self, entry: &Entry) -> bool {
         match self.fail_on {
+            _ if self.refuses(entry) => true,
             FailOn::Any => entry.is_new() || self.unconditional || entry.cause().permitted().is_none(),
             FailOn::New => entry.is_new(),
         }
+    }
+
+    /// True for a loss that the settings of an unconditional file permit, and that the file does not expect.
+    fn refuses(&self, entry: &Entry) -> bool {
+        self.refuses_losses && entry.cause().permitted().is_some() && !entry.is_expected
     }
 }
 
@@ -299,6 +308,7 @@ impl<'a> Hunt<'a> {
             coverage: Coverage::new(&self, &work.ladder, &work.tally),
             fail_on: self.options.fail_on,
             unconditional: self.question.unconditional,
+            refuses_losses: self.options.refuses_losses,
             seconds: self.options.effort.map_or(start.elapsed(), |_| work.spent).as_secs_f64(),
             seed: self.options.seed,
             cut: work.cut.clone(),

@@ -68,7 +68,11 @@ fn failure(outcome: &Outcome) -> Option<String> {
             if failing.len() > 1 { ", the worst of them" } else { ":" },
             worst.name()
         ));
-        parts.extend((new == 0).then(|| "To accept known causes, add --fail-on new.".to_owned()));
+        if failing.iter().any(|entry| outcome.refuses(entry)) {
+            parts.push("The file is unconditional, so it refuses a loss that its settings permit.".to_owned());
+        } else if new == 0 {
+            parts.push("To accept known causes, add --fail-on new.".to_owned());
+        }
     }
     parts.extend(outcome.cut.iter().map(|cut| format!("Cut short: {cut}.")));
     parts.extend(conclusion.untested(name).map(|_| "Nothing was tested.".to_owned()));
