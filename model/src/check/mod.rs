@@ -260,7 +260,7 @@ fn run_of(
         warnings.extend_from_slice(&own.custom.warnings);
         own.judge(results, unviolated.as_ref(), &mut report.verdicts[verdicts.clone()]);
         if let Some(telling) = &telling {
-            telling.judge(own.expected.impossible, counted.cut.is_some(), &mut report.verdicts[verdicts.clone()]);
+            telling.judge(&own.expected, counted.cut.is_some(), &mut report.verdicts[verdicts.clone()]);
             warnings.extend_from_slice(&telling.warnings);
         }
     }
@@ -288,7 +288,11 @@ fn run_of(
         assumed: notes.chain(telling.as_ref().and_then(Telling::unknown_bugs)).collect(),
         file_arguments: own.map(|own| own.arguments.clone()).filter(|arguments| !arguments.is_empty()),
         missing_evidence: own
-            .filter(|_| telling.as_ref().is_none_or(|one| one.impossible.is_none() && one.limit.is_none()))
+            .filter(|_| {
+                telling
+                    .as_ref()
+                    .is_none_or(|one| one.impossible.is_none() && one.limit.is_none() && one.stall.is_none())
+            })
             .and_then(|own| own.missing_evidence(results, registry)),
         telling,
         named,

@@ -42,6 +42,8 @@ pub(crate) struct Expected {
     pub(crate) states: Option<u64>,
     /// The number of the story's step that cannot happen.
     pub(crate) impossible: Option<usize>,
+    /// True if the story's consumer does not read on after the last step.
+    pub(crate) is_stuck: bool,
     /// The result that the user expects for each property, keyed by the property's index.
     pub(crate) verdicts: BTreeMap<usize, ExpectedVerdict>,
     /// For an expected failure, the names of the only causes that it may have.

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::Options;
 use super::outcome::add_cause;
-use super::own::OwnCheck;
+use super::own::{Expected, OwnCheck};
 use super::plan::{Item, Results, collect};
 use super::verdict::Verdict;
 use crate::cause::{Diagnosis, harm_rank};
@@ -29,6 +29,8 @@ pub(crate) struct Telling {
     pub(crate) impossible: Option<Impossible>,
     /// The limit of the model that kept the story from being told to its end.
     pub(crate) limit: Option<Impossible>,
+    /// Why the consumer does not read on after the last step.
+    pub(super) stall: Option<String>,
     pub(crate) warnings: Vec<String>,
     /// After a pass, what the story does with any timing and without conditions.
     pub(crate) variations: Vec<Variation>,
@@ -67,7 +69,7 @@ pub(crate) struct Variation {
 pub(super) fn execute(check: &OwnCheck, options: &Options) -> Option<(Item, Results, Telling)> {
     let (story, item) = (check.story.as_ref()?, check.item());
     let subject = item.subject.as_ref();
-    let Told { played, impossible, limit, mut warnings } = story.tell(subject, &options.limits);
+    let Told { played, impossible, limit, stall, mut warnings } = story.tell(subject, &options.limits);
     let mut counted = played.counted.clone();
     let unnamed = played.violations.iter().filter(|(index, _)| !check.expected.verdicts.contains_key(index));
     let accepted = unnamed.filter(|(index, run)| is_newly_seen(check, story, **index, run));
@@ -96,6 +98,7 @@ pub(super) fn execute(check: &OwnCheck, options: &Options) -> Option<(Item, Resu
         story: story.clone(),
         impossible,
         limit,
+        stall,
         warnings,
         variations: Vec::new(),
         arguments: check.arguments.clone(),
@@ -129,13 +132,13 @@ fn is_newly_seen(check: &OwnCheck, story: &Storyline, property: usize, run: &Run
 }
 
 impl Telling {
-    /// Compares the story's end with the expected one. `expected` is the number of the step that cannot happen.
-    pub(super) fn judge(&self, expected: Option<usize>, is_cut: bool, verdicts: &mut [Verdict]) {
+    /// Compares the story's end with the expected one.
+    pub(super) fn judge(&self, expected: &Expected, is_cut: bool, verdicts: &mut [Verdict]) {
         for verdict in verdicts.iter_mut().filter(|verdict| self.accepted.contains(&verdict.property.as_str())) {
             verdict.accept();
             verdict.steps.clear();
         }
-        let difference = match (&self.limit, &self.impossible, expected) {
+        let difference = match (&self.limit, &self.impossible, expected.impossible) {
             (Some(limit), ..) => limit.text.clone(),
             (_, Some(Impossible { step, text, .. }), _) if self.is_stuck => {
                 format!("{text} If that is right, add `impossible: {step}` to `expect`.")
@@ -143,7 +146,11 @@ impl Telling {
             (_, None, Some(step)) if !is_cut => {
                 format!("step {step} of the story is expected to be impossible, but every step happens")
             }
-            _ => return,
+            _ => match (&self.stall, expected.is_stuck) {
+                (Some(stall), false) => format!("{stall} If that is right, add `consumer: stuck` to `expect`."),
+                (None, true) if !is_cut => "the consumer is expected to be stuck at the end, but it is not".to_owned(),
+                _ => return,
+            },
         };
         verdicts[0].differences.insert(0, difference);
         verdicts[0].as_expected = false;

@@ -99,8 +99,9 @@ impl Scenario {
     ) -> Result<Self, CliError> {
         let (subject, properties) = (&check.custom.subject, check.custom.subject.properties());
         let wanted = violates.map(|name| subject.find_property(name)).transpose()?;
-        let Told { played, impossible, limit, warnings } = story.tell(subject.as_ref(), &Search::start(limits).limits);
-        for warning in warnings {
+        let Told { played, impossible, limit, stall, warnings } =
+            story.tell(subject.as_ref(), &Search::start(limits).limits);
+        for warning in warnings.into_iter().chain(stall) {
             warn(&warning);
         }
         let is_found = wanted.map_or(!played.violations.is_empty(), |index| played.violations.contains_key(&index));

@@ -221,6 +221,10 @@ impl ConfigFile {
                 expected.impossible = Some(value.parse().map_err(|_| invalid("the number of a step"))?);
                 continue;
             }
+            if key == "consumer" && self.steps.is_some() {
+                expected.is_stuck = (value == "stuck").then_some(true).ok_or_else(|| invalid("`stuck`"))?;
+                continue;
+            }
             let start = value.to_ascii_lowercase().find(BECAUSE);
             let verdict = ExpectedVerdict::parse(value[..start.unwrap_or(value.len())].trim_end());
             let unknown = |error| QuestionError::Invalid(format!("{error}\n{}", property_advice(custom.protocol)));

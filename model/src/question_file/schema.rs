@@ -41,12 +41,14 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
         let bugs = name_pattern(own()).map(|names| format!("|^({names})(:.+)?$")).unwrap_or_default();
         let vocabulary = vocabularies().get(custom.model());
         let bounds = if vocabulary.is_some() { "(/[^/]+)?" } else { "/[^/]+" };
+        let counts = ["states", "impossible"].map(|key| (key.to_owned(), count.clone()));
+        let stuck = (custom.model() == "consumer").then(|| ("consumer".to_owned(), json!({"const": "stuck"})));
         protocols.push(json!({"title": custom.protocol, "properties": {
             "configuration": {"pattern": format!("^{}/[^/]+{bounds}${bugs}", Name::of(subject.name()).protocol)},
             "set": mapping(key_schemas(&custom.bounds)),
             "rules": rules,
             "steps": vocabulary.map_or(json!(false), Vocabulary::schema),
-            "expect": mapping(verdicts.chain(["states", "impossible"].map(|key| (key.to_owned(), count.clone()))).collect()),
+            "expect": mapping(verdicts.chain(counts).chain(stuck).collect()),
         }}));
     }
     Ok(json!({

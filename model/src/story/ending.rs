@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use fencepost_core::engine::limits::Limits;
 use fencepost_core::engine::plot::{Blocked, Played};
-use fencepost_core::engine::verbs::{By, Since};
+use fencepost_core::engine::verbs::{By, Since, Undone};
 use fencepost_core::registry::Subject;
 use indexmap::IndexSet;
 
@@ -21,6 +21,8 @@ pub(crate) struct Told {
     pub(crate) impossible: Option<Impossible>,
     /// The limit that kept some run from taking a step. Only the violations are then results.
     pub(crate) limit: Option<Impossible>,
+    /// Why the consumer does not read on after the last step.
+    pub(crate) stall: Option<String>,
     /// The steps that had no effect, the work that was left, and the properties that were not checked.
     pub(crate) warnings: Vec<String>,
 }
@@ -43,7 +45,7 @@ impl Storyline {
         let limit = limit.or_else(|| self.at_users_bound(played.stuck?, limits));
         let limit = limit.or_else(|| self.at_replica_order(played.stuck?, subject, &played));
         let impossible = played.stuck.filter(|_| limit.is_none()).map(|index| self.forbidden(index, subject, &played));
-        let mut warnings = [self.warnings.clone(), waits].concat();
+        let (mut warnings, mut stall) = ([self.warnings.clone(), waits].concat(), None);
         if played.counted.cut.is_none() && limit.is_none() {
             warnings.extend(self.idle_holds(&played, &used_holds));
             warnings.extend(self.idle_events(subject, &played));
@@ -51,11 +53,13 @@ impl Storyline {
                 let step = self.step_named(*index);
                 format!("{step} is played as in Kafka {release}. Before that, {before}, so later steps can differ.")
             }));
-            if played.stuck.is_none() {
-                warnings.extend(subject.left_undone(&played.calm.path));
+            match subject.left_undone(&played.calm.path).filter(|_| played.stuck.is_none()) {
+                Some(Undone::Stuck(reason)) => stall = Some(reason),
+                Some(Undone::ByModel(reason)) => warnings.push(reason),
+                None => {}
             }
         }
-        Told { played, impossible, limit, warnings }
+        Told { played, impossible, limit, stall, warnings }
     }
 
     fn step_named(&self, index: usize) -> String {

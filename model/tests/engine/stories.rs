@@ -235,11 +235,17 @@ fn a_trace_that_needs_two_fixes_is_no_regression_test_of_the_named_one() {
 
 /// KAFKA-12257, which Kafka fixed with topic ids.
 #[test]
-fn a_consumer_that_rejects_the_current_metadata_gets_a_warning() {
+fn a_consumer_that_rejects_the_current_metadata_fails_the_story_unless_that_is_expected() {
     for (release, stalls) in [("2.8", true), ("3.1", false)] {
         let steps = "[elect B, append B, recreate A, append A]";
-        let folder = with_file(&format!("configuration: consumer/{release}\nsteps: {steps}"));
-        let (checked, shown) = (expect(&folder, "check s.yaml", 0, &[]), expect(&folder, "show s.yaml", 0, &[]));
+        let story = format!("configuration: consumer/{release}\nsteps: {steps}\n");
+        let expecting = with_file(&format!("{story}expect: {{consumer: stuck}}"));
+        expect(&expecting, "check s.yaml", i32::from(!stalls), &[]);
+        expect(&expecting, "check s.yaml --print-config --timing rest", 0, &["\n  consumer: stuck\n"]);
+        let folder = with_file(&story);
+        let checked = expect(&folder, "check s.yaml", i32::from(stalls), &[]);
+        let shown = expect(&folder, "show s.yaml", 0, &[]);
+        assert_eq!(checked.contains("At the end, the consumer rejects the current metadata"), stalls, "{checked}");
         assert_eq!(checked.contains("Warning: After step 3, the routine step `metadata"), stalls, "{checked}");
         assert_eq!(shown.contains("rejects this metadata"), stalls, "{shown}");
     }

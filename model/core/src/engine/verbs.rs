@@ -116,6 +116,15 @@ impl<P: Protocol> Verbs<P> {
     }
 }
 
+/// Work that is left at the end of a story, with the sentences that say why.
+#[derive(Clone, Debug)]
+pub enum Undone {
+    /// A client has stopped for good, which fails the story.
+    Stuck(String),
+    /// A simplification of the model keeps the work from being done.
+    ByModel(String),
+}
+
 /// What prevents a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum By {

@@ -31,7 +31,7 @@ use crate::engine::simulate::Random;
 use crate::engine::state_space::StateSpace;
 use crate::engine::story::Story;
 use crate::engine::swarm::Sample;
-use crate::engine::verbs::{Move, Obstacle};
+use crate::engine::verbs::{Move, Obstacle, Undone};
 
 /// The description of a property, for reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -144,7 +144,7 @@ pub trait Subject: Send + Sync {
     /// Any limit of the model that the path has reached.
     fn limit_after(&self, path: &Indices) -> Option<String>;
     /// See `Protocol::left_undone`.
-    fn left_undone(&self, path: &Indices) -> Option<String>;
+    fn left_undone(&self, path: &Indices) -> Option<Undone>;
     /// See `Exported::passes_trace`.
     fn passes_trace(&self, trace: &fencepost_fixtures::Document) -> Option<bool>;
     /// Searches the runs that tell a story. `None` if the model has no stories.

@@ -38,7 +38,7 @@ use crate::engine::state_space::StateSpace;
 use crate::engine::story::Story;
 use crate::engine::survey::{Request, Survey};
 use crate::engine::swarm::{self, Choice, Sample};
-use crate::engine::verbs::{Move, Obstacle};
+use crate::engine::verbs::{Move, Obstacle, Undone};
 use crate::engine::world::{World, WorldState};
 use crate::engine::{distributed, panic_search, parity, walks};
 
@@ -291,7 +291,7 @@ impl<P: Exported> Subject for Typed<P> {
         obstacle.map(|obstacle| obstacle.reason)
     }
 
-    fn left_undone(&self, path: &Indices) -> Option<String> {
+    fn left_undone(&self, path: &Indices) -> Option<Undone> {
         self.0.protocol.left_undone(&walk(&self.world(), path).ok()?[path.steps()].0.actors)
     }
 

@@ -8,7 +8,7 @@ use crate::engine::events::Events;
 use crate::engine::outcome::{Outcome, Role, violates};
 use crate::engine::protocol::{Claim, Protocol, Walk};
 use crate::engine::scene::{Harm, Scene};
-use crate::engine::verbs::Verbs;
+use crate::engine::verbs::{Undone, Verbs};
 use crate::engine::world::{ActionOf, World, WorldState};
 use crate::protocols::consumer::actors::{Actor, ActorState, Actors};
 use crate::protocols::consumer::labels::NAMES;
@@ -26,7 +26,7 @@ impl Protocol for Consumer {
     const PROPERTY_NAMES: &'static [(&'static str, &'static str)] = properties::NAMES;
     const VERBS: Option<Verbs<Self>> = Some(verbs::VERBS);
 
-    fn left_undone(&self, actors: &Actors) -> Option<String> {
+    fn left_undone(&self, actors: &Actors) -> Option<Undone> {
         verbs::unread(&self.setting, actors)
     }
 

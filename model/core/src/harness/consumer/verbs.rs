@@ -3,7 +3,7 @@
 use fencepost_fixtures::variants::Lookup;
 
 use crate::engine::verbs::By::{Check, Limit, NoEffect, Story};
-use crate::engine::verbs::{BROKERS, Move, Obstacle, Verbs, named, numeral};
+use crate::engine::verbs::{BROKERS, Move, Obstacle, Undone, Verbs, named, numeral};
 use crate::engine::world::{Action, ActionOf, World, WorldState};
 use crate::protocols::consumer::actors::Actors;
 use crate::protocols::consumer::bounds::{Bounds, Commits};
@@ -17,7 +17,7 @@ use crate::protocols::consumer::{Consumer, Setting};
 
 pub(super) const VERBS: Verbs<Consumer> = Verbs { name, obstacle, may_retry: |_| false, unlimited, limit };
 const CLIENT: &str = "consumer";
-const STALL: &str = "the consumer rejects the current metadata as outdated. No property requires it to read on";
+const STALL: &str = "the consumer rejects the current metadata as outdated";
 
 fn broker(id: u8) -> &'static str {
     BROKERS[usize::from(id)]
@@ -64,27 +64,29 @@ fn name(world: &World<Consumer>, state: &WorldState<Consumer>, action: &ActionOf
     }
 }
 
-/// Names the first committed record that the consumer has not reached. An exception and [`STALL`] already say why.
-pub(super) fn unread(setting: &Setting, Actors { cluster, client }: &Actors) -> Option<String> {
-    let (leader, preferred) = (cluster.leader()?, setting.bounds.preferred);
+/// Says why the consumer does not read on, unless an exception has told the application.
+pub(super) fn unread(setting: &Setting, Actors { cluster, client }: &Actors) -> Option<Undone> {
+    let (leader, preferred) = (cluster.leader().filter(|_| client.thrown.is_none())?, setting.bounds.preferred);
+    if client.rejects(setting, cluster.elected()) {
+        return Some(Undone::Stuck(format!("At the end, {STALL}.")));
+    }
     let end = if setting.bounds.read_committed { leader.log.last_stable(leader.high) } else { leader.high };
     let next = client.position.offset;
-    if next >= end || client.thrown.is_some() || client.rejects(setting, cluster.elected()) {
+    if next >= end {
         return None;
     }
     if next == UNDEFINED {
-        return Some("At the end, the consumer has no position. No property requires it to find one.".to_owned());
+        return Some(Undone::Stuck("At the end, the consumer has no position.".to_owned()));
     }
-    let reason = if preferred != NOBODY && cluster.broker(preferred).high <= next {
-        let replica = broker(preferred);
-        format!(
-            "Its preferred replica {replica} cannot serve it. The model's leader names {replica} even outside the ISR, \
-             where only `follow: {replica}` updates it."
-        )
-    } else {
-        "No property requires it to read on.".to_owned()
-    };
-    Some(format!("At the end, the consumer has not read the committed record at offset {next}. {reason}"))
+    let unread = format!("At the end, the consumer has not read the committed record at offset {next}.");
+    if preferred == NOBODY || cluster.broker(preferred).high > next {
+        return Some(Undone::Stuck(unread));
+    }
+    let replica = broker(preferred);
+    Some(Undone::ByModel(format!(
+        "{unread} Its preferred replica {replica} cannot serve it. The model's leader names {replica} even outside the \
+         ISR, where only `follow: {replica}` updates it."
+    )))
 }
 
 fn position(target: Target) -> [&'static str; 2] {
