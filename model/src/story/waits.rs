@@ -38,6 +38,7 @@ impl Storyline {
             }
             play = other;
         }
+        plays.add_violations_without_waits(&mut play);
         let step = |index: usize| format!("step {}, `{}`", index + 1, self.steps[index].text);
         let ended = play.ended.iter().map(|Ended { stuck, line, is_election }| {
             let what = if *is_election { "the fail-over" } else { "the routine step" };
@@ -61,6 +62,23 @@ impl Play {
 impl Plays<'_> {
     fn without(&self, ended: Vec<Ended>) -> Play {
         self.story.play_once(self.subject, self.limits, ended, &(0..0))
+    }
+
+    /// After the stuck line, a routine step waits again for its later line. The story does not say that it must, so the
+    /// violations also count that need the step before that line.
+    fn add_violations_without_waits(&self, Play { played, ended, .. }: &mut Play) {
+        let to_its_line = |one: &Ended| Ended { stuck: if one.is_election { one.stuck } else { one.line - 1 }, ..*one };
+        let longer: Vec<_> = ended.iter().map(to_its_line).collect();
+        if longer == *ended {
+            return;
+        }
+        let other = self.without([&ended[..], &longer].concat()).played;
+        played.counted.failed |= other.counted.failed;
+        played.counted.applied |= other.counted.applied;
+        played.counted.cut = played.counted.cut.or(other.counted.cut);
+        for (property, run) in other.violations {
+            played.violations.entry(property).or_insert(run);
+        }
     }
 
     /// The waits that last beyond the line `stuck`. The fail-over comes first, and the others in the order of their lines.

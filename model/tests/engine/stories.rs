@@ -354,3 +354,14 @@ fn a_shrink_without_effect_makes_no_later_step_impossible_in_an_old_release() {
         expect(&folder, "check s.yaml", code, &[words]);
     }
 }
+
+#[test]
+fn a_later_mention_of_a_routine_step_that_could_not_wait_hides_no_violation() {
+    let steps = "commit a, join b, deliver coordinator a heartbeat_reply, commit a, deliver a coordinator commit";
+    for rest in ["", ", heartbeat a"] {
+        let folder = with_file(&format!("configuration: fencing/4.2\nsteps: [{steps}{rest}]\n"));
+        expect(&folder, "check s.yaml", 1, &["owner-commit-accepted (S4) fails", "KIP-1251"]);
+        expect(&folder, "show s.yaml", 0, &["STALE_MEMBER_EPOCH"]);
+        expect(&folder, "check s.yaml --rule KIP-1251=applied", 0, &[]);
+    }
+}
