@@ -30,8 +30,10 @@ grep -q '<failure' out/check.xml
 grep -rq no-zombie-commit out/gallery
 INPUT_QUESTIONS="'my questions'" INPUT_HUNTS=no/such-design expect 2
 
-# This question passes, because its bounds have no target change. Only a hunt of its design finds the undone fix.
+# This question does not test its rule, because its bounds have no target change. Only a hunt finds the undone fix.
 printf 'configuration: fencing/kafka-4.4/general:commits=1\nrules: {KIP-1251: undone}\n' >undone.yaml
+INPUT_QUESTIONS=undone.yaml expect 2
+echo 'expect: {untested: [KIP-1251]}' >>undone.yaml
 INPUT_QUESTIONS=undone.yaml expect 0
 INPUT_QUESTIONS=undone.yaml INPUT_HUNT_EFFORT=1 expect 1
 grep -q 'lacks the fix of KIP-1251' summary.md

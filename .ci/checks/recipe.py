@@ -54,9 +54,10 @@ def effort_of_the_guide() -> int:
 
 
 def question_of(design: Design) -> dict[str, Any]:
-    """Returns the guide's question file with the design."""
+    """Returns the guide's question file with the design. Its bounds need not reach the rules, which the hunt tests."""
     bounds = re.findall(r"echo 'configuration: \w+/\S+/(\S+)'", GUIDE)[0]
-    return {"configuration": f"{design.name}/{bounds}", "rules": dict(rule.split("=") for rule in design.rules)}
+    rules = dict(rule.split("=") for rule in design.rules)
+    return {"configuration": f"{design.name}/{bounds}", "rules": rules, "expect": {"untested": list(rules)}}
 
 
 def run_job(program: str, design: Design, command: list[str], *, keeps_mutant: bool = False) -> Any:

@@ -86,17 +86,25 @@ def expectation_lists(old: Path) -> None:
 
 
 def question_file(old: Path) -> None:
-    run(old, MODEL, "check", f"--config={HERE}/ed8d5f1/question.yaml")
+    if not passes(old, HERE / "ed8d5f1/question.yaml"):
+        require_corrected("48a14de", {("question.yaml", "untested")}, "this question's result changed")
+    if not all(verdict["as_expected"] for verdict in json.loads((old / "question.json").read_text())["verdicts"]):
+        sys.exit("ed8d5f1/question.yaml has other verdicts")
+
+
+def passes(old: Path, file: Path) -> bool:
+    """Checks a question. Exit code 2 can mean that a key had no effect, but a refused file leaves no verdicts."""
+    output = run(old, MODEL, "check", f"--config={file}", "--report=question.json", codes=(0, 1, 2))
+    report = json.loads((old / "question.json").read_text())
+    if not report.get("verdicts"):
+        sys.exit(f"{file} was refused: {report}{output}")
+    return bool(report["exit_code"] == 0)
 
 
 def questions(release: str, old: Path) -> None:
     """Each file expects what its release found, including the number of states."""
     folder = HERE / release / "questions"
-    changed = set()
-    for file in sorted(folder.glob("*.yaml")):
-        run(old, MODEL, "check", f"--config={file}", "--report=question.json", codes=(0, 1))
-        if json.loads((old / "question.json").read_text())["exit_code"] != 0:
-            changed.add((f"questions/{file.name}", ""))
+    changed = {(f"questions/{file.name}", "") for file in sorted(folder.glob("*.yaml")) if not passes(old, file)}
     require_corrected(release, changed, "these questions' results changed")
 
 

@@ -10,12 +10,14 @@
 //! | [`verdict`] | compares the results with the matrix |
 //! | `causes` | the causes that a question file expects |
 //! | `story` | the check of a question file with `steps` |
+//! | `effects` | the user's faults and rules that a pass must have tested |
 //! | `idle_bounds` | the bounds that have no effect |
 //! | `scope` | what a run did and did not establish |
 //! | `elsewhere` | the findings that break a property outside a run's bounds |
 //! | [`progress`] | displays progress during the searches |
 
 pub(crate) mod causes;
+mod effects;
 pub(crate) mod elsewhere;
 pub(crate) mod idle_bounds;
 mod look;
@@ -294,6 +296,7 @@ fn run_of(
                     .is_none_or(|one| one.impossible.is_none() && one.limit.is_none() && one.stall.is_none())
             })
             .and_then(|own| own.missing_evidence(results, registry)),
+        idle_keys: Vec::new(),
         telling,
         named,
         resolved: None,

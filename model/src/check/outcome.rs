@@ -58,6 +58,8 @@ pub(crate) struct Run {
     pub(crate) telling: Option<Telling>,
     /// Why a user's own configuration tested nothing, and what to change.
     pub(crate) missing_evidence: Option<String>,
+    /// The user's faults and rules that had no effect, if those are the missing evidence.
+    pub(crate) idle_keys: Vec<String>,
     /// True if the user asked for this very configuration. Only then does it have warnings.
     pub(crate) named: bool,
     /// Enabled faults that never occurred, and missing work.

@@ -44,6 +44,8 @@ pub(crate) struct Expected {
     pub(crate) impossible: Option<usize>,
     /// True if the story's consumer does not read on after the last step.
     pub(crate) is_stuck: bool,
+    /// The keys of the faults that need not occur, and of the rules that need not take effect.
+    pub(crate) untested: Vec<String>,
     /// The result that the user expects for each property, keyed by the property's index.
     pub(crate) verdicts: BTreeMap<usize, ExpectedVerdict>,
     /// For an expected failure, the names of the only causes that it may have.

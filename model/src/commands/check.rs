@@ -378,6 +378,10 @@ fn search(
         outcome.attribute(registry, &|configuration, property| bugs.shows_cause(configuration, property));
         for check in own {
             check.judge_causes(&mut outcome, registry, &options.limits);
+            // The columns of a bug's table have the program's own rules, and the bug is their evidence.
+            if check.file.is_some() || bugs.compared.iter().all(|name| name != check.custom.subject.name()) {
+                check.require_effects(&mut outcome, registry, &options.limits);
+            }
         }
         let view = bugs.judge(&mut outcome, registry);
         Ok::<_, CliError>((outcome, view))

@@ -172,6 +172,11 @@ impl<'a> Checker<'a> {
                 return Ok(draft);
             }
             let run = &outcome.runs[0];
+            // The fix can prevent a fault, and the least bounds need not reach every rule of the design.
+            if !run.idle_keys.is_empty() {
+                draft.expected.untested.extend_from_slice(&run.idle_keys);
+                continue;
+            }
             if run.missing_evidence.is_some() {
                 let old = draft.expected.verdicts.insert(entry.case.property, ExpectedVerdict::NotExercised);
                 if old == Some(ExpectedVerdict::NotExercised) {
@@ -271,6 +276,7 @@ impl<'a> Checker<'a> {
         if !outcome.report.cut {
             outcome.attribute(self.registry, &|_, _| names_causes);
             own[0].judge_causes(&mut outcome, self.registry, &options.limits);
+            own[0].require_effects(&mut outcome, self.registry, &options.limits);
         }
         if !outcome.report.cut {
             return Ok(outcome);

@@ -221,6 +221,11 @@ impl ConfigFile {
                 expected.impossible = Some(value.parse().map_err(|_| invalid("the number of a step"))?);
                 continue;
             }
+            if key == "untested" {
+                let keys = value.trim_matches(['[', ']']).split(',').map(str::trim);
+                expected.untested = keys.filter(|key| !key.is_empty()).map(str::to_owned).collect();
+                continue;
+            }
             if key == "consumer" && self.steps.is_some() {
                 expected.is_stuck = (value == "stuck").then_some(true).ok_or_else(|| invalid("`stuck`"))?;
                 continue;

@@ -132,6 +132,9 @@ pub(crate) fn print_story(story: &Storyline, custom: &Custom, expected: &Expecte
 fn expectations(Custom { subject, .. }: &Custom, expected: &Expected) -> String {
     let mut out = expected.impossible.map(|step| format!("  impossible: {step}\n")).unwrap_or_default();
     out.extend(expected.is_stuck.then_some("  consumer: stuck\n"));
+    if !expected.untested.is_empty() {
+        let _ = writeln!(out, "  untested: [{}]", expected.untested.join(", "));
+    }
     if let Some(states) = expected.states {
         let _ = writeln!(out, "  states: {states}");
     }

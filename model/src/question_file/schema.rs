@@ -43,12 +43,13 @@ pub(crate) fn schema(registry: &Registry) -> Result<Value, QuestionError> {
         let bounds = if vocabulary.is_some() { "(/[^/]+)?" } else { "/[^/]+" };
         let counts = ["states", "impossible"].map(|key| (key.to_owned(), count.clone()));
         let stuck = (custom.model() == "consumer").then(|| ("consumer".to_owned(), json!({"const": "stuck"})));
+        let untested = ("untested".to_owned(), json!({"type": "array", "items": {"type": "string"}}));
         protocols.push(json!({"title": custom.protocol, "properties": {
             "configuration": {"pattern": format!("^{}/[^/]+{bounds}${bugs}", Name::of(subject.name()).protocol)},
             "set": mapping(key_schemas(&custom.bounds)),
             "rules": rules,
             "steps": vocabulary.map_or(json!(false), Vocabulary::schema),
-            "expect": mapping(verdicts.chain(counts).chain(stuck).collect()),
+            "expect": mapping(verdicts.chain(counts).chain(stuck).chain([untested]).collect()),
         }}));
     }
     Ok(json!({

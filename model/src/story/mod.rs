@@ -26,7 +26,7 @@ mod waits;
 
 use std::sync::Arc;
 
-use fencepost_core::engine::limits::Limits;
+use fencepost_core::engine::limits::{Cut, Limits};
 use fencepost_core::engine::plot::{Played, Run};
 use fencepost_core::engine::script::Script;
 use fencepost_core::registry::custom::{Custom, Question, QuestionError};
@@ -183,7 +183,7 @@ impl Storyline {
         registry.customize(&self.in_bounds(&question)).expect("the story has this configuration").subject
     }
 
-    fn in_bounds(&self, design: &Question) -> Question {
+    pub(crate) fn in_bounds(&self, design: &Question) -> Question {
         Question { bounds: self.bounds.clone(), walks: Some(Question::EXHAUSTIVE), ..design.clone() }
     }
 
@@ -194,6 +194,12 @@ impl Storyline {
 
     pub(crate) fn play(&self, subject: &dyn Subject, limits: &Limits) -> Played {
         self.search(subject, limits).0.played
+    }
+
+    /// True if a state of the story has other successors in `baseline`.
+    pub(crate) fn differs(&self, subject: &dyn Subject, baseline: &dyn Subject, limits: &Limits) -> Result<bool, Cut> {
+        let Played { differs, counted, .. } = self.search_beside(subject, Some(baseline), limits).0.played;
+        counted.cut.filter(|_| !differs).map_or(Ok(differs), Err)
     }
 
     /// The experiments that name a cause. For a story, they confirm every fix on the story itself.

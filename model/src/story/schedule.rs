@@ -62,7 +62,7 @@ impl Storyline {
     /// Plays the story without the waits in `ended`, and without the events of the lines in `skipped`.
     pub(super) fn play_once(
         &self,
-        subject: &dyn Subject,
+        (subject, baseline): (&dyn Subject, Option<&dyn Subject>),
         limits: &Limits,
         ended: Vec<Ended>,
         skipped: &Range<usize>,
@@ -85,6 +85,7 @@ impl Storyline {
             lines: (0..self.steps.len()).map(line).collect(),
             turn: &|index, step| schedule.turn(index, step),
             release: oldest_release(&self.given),
+            baseline: baseline.map(Subject::protocol),
         };
         let played = subject.play(&plot, limits);
         let (used_holds, waits) = (schedule.used_holds.take(), schedule.waits.take());

@@ -13,13 +13,25 @@ use super::schedule::{Ended, Play, Wait, is_across};
 struct Plays<'a> {
     story: &'a Storyline,
     subject: &'a dyn Subject,
+    /// The design that each play is compared with.
+    baseline: Option<&'a dyn Subject>,
     limits: &'a Limits,
 }
 
 impl Storyline {
     /// Returns the play that counts, and a warning for each wait that has decided it.
     pub(super) fn search(&self, subject: &dyn Subject, limits: &Limits) -> (Play, Vec<String>) {
-        let plays = Plays { story: self, subject, limits };
+        self.search_beside(subject, None, limits)
+    }
+
+    /// Like [`Self::search`], and also compares the states of that play with `baseline`.
+    pub(super) fn search_beside(
+        &self,
+        subject: &dyn Subject,
+        baseline: Option<&dyn Subject>,
+        limits: &Limits,
+    ) -> (Play, Vec<String>) {
+        let plays = Plays { story: self, subject, baseline, limits };
         let (mut play, mut expected) = (plays.without(Vec::new()), None);
         while let Some(stuck) = play.played.stuck {
             let Some(other) = plays.beyond(&play, stuck) else {
@@ -61,7 +73,7 @@ impl Play {
 
 impl Plays<'_> {
     fn without(&self, ended: Vec<Ended>) -> Play {
-        self.story.play_once(self.subject, self.limits, ended, &(0..0))
+        self.story.play_once((self.subject, self.baseline), self.limits, ended, &(0..0))
     }
 
     /// After the stuck line, a routine step waits again for its later line. The story does not say that it must, so the
@@ -73,6 +85,7 @@ impl Plays<'_> {
             return;
         }
         let other = self.without([&ended[..], &longer].concat()).played;
+        played.differs |= other.differs;
         played.counted.failed |= other.counted.failed;
         played.counted.applied |= other.counted.applied;
         played.counted.cut = played.counted.cut.or(other.counted.cut);
@@ -138,7 +151,9 @@ impl Plays<'_> {
     fn was_meant(&self, play: &Play, other: &Play) -> bool {
         let (Some(stuck), Some(line)) = (play.played.stuck, other.played.stuck) else { return false };
         let is_ended = |wait: Wait| other.ended.iter().any(|ended| self.story.ends(*ended, wait));
-        let once = |ended: &[Ended], skipped| self.story.play_once(self.subject, self.limits, ended.to_vec(), &skipped);
+        let once = |ended: &[Ended], skipped| {
+            self.story.play_once((self.subject, None), self.limits, ended.to_vec(), &skipped)
+        };
         let is_named = across(play, stuck).any(|wait| wait.is_named && wait.line == line && is_ended(wait))
             || other.ended[play.ended.len()..].iter().any(|ended| !ended.is_election && ended.line == line);
         // The line is to blame itself if it happens without the lines in between, or fails without the stuck one too.

@@ -192,7 +192,7 @@ fn a_step_is_called_the_bug_only_where_that_is_established() {
 #[test]
 fn a_pass_says_what_was_tried_and_keeps_its_assumptions_for_verbose() {
     let folder = with_files(&[("s.yaml", STORY)]);
-    let check = "check replication/3.9.1/general --set writes=0,1 --set chosen=1 --set unclean=1 --format summary";
+    let check = "check replication/3.9.1/general --set writes=0,1 --set chosen=1 --format summary";
     let text = expect(&folder, check, 0, &["2 brokers, 1 record (none at the first leader), 1 election."]);
     assert!(text.contains("Not tried: broker crashes, unclean elections") && !text.contains("ZooKeeper"), "{text}");
     let text = expect(&folder, "check s.yaml --rule KIP-279=applied --verbose", 0, &["Kafka 1.1 with KIP-279 applied"]);

@@ -33,7 +33,9 @@ fn the_fixed_variant_needs_each_of_its_rules_for_longer_paths() {
         ),
     ] {
         let check = format!("check controller/fixed/general:brokers=2:min_isr=1:{bounds} --report r.json");
-        expect(&folder, &check, 0, &[]);
+        // Some of the other rules take effect only without this one.
+        let (_, text) = folder.run(&check);
+        assert!(text.contains("No violation in all"), "{text}");
         expect(&folder, &format!("{check} --rule {rule}=false"), 1, &[]);
         let report = folder.report();
         let verdicts = report["verdicts"].as_array().expect("a list");

@@ -24,14 +24,14 @@ fn flat(text: &str) -> String {
 }
 
 #[test]
-fn an_enabled_fault_that_never_occurs_is_a_warning_in_every_format() {
+fn a_fault_that_the_user_enabled_and_that_never_occurs_is_untested_in_every_format() {
     let folder = Folder::new();
     for format in ["summary --verbose", "table"] {
         let check = format!("check {NEVER_UNCLEAN} --format {format} --json r.json --junit j --markdown m");
-        expect(&folder, &check, 0, &[WARNING, "Did not occur: unclean elections"]);
+        expect(&folder, &check, 2, &[WARNING, "Did not occur: unclean elections"]);
     }
-    assert!(["r.json", "j", "m"].iter().all(|file| read(&folder, file).contains(WARNING)));
-    assert!(read(&folder, "m").contains("## Model check: passed; see the warnings"));
+    assert!(["r.json", "j", "m"].iter().all(|file| read(&folder, file).replace('\\', "").contains(WARNING)));
+    assert!(read(&folder, "m").contains("## Model check: FAILED"));
     expect(&folder, &format!("show {NEVER_UNCLEAN}"), 0, &[WARNING]);
     expect(&folder, &format!("show {NEVER_UNCLEAN} --violates P1d"), 1, &[WARNING]);
     expect(&folder, &format!("gallery --out g {NEVER_UNCLEAN}"), 0, &["has no counterexample", WARNING]);

@@ -51,7 +51,7 @@ fn an_added_bound_without_effect_is_refused() {
 fn a_split_fetch_refutes_the_reset_and_accepts_the_replacement() {
     let folder = Folder::new();
     let reset = "replication/fixed/skipped-epoch --rule follower_state=reset";
-    expect(&folder, &format!("check {reset}"), 0, &[]);
+    expect(&folder, &format!("check {reset}"), 2, &["`follower_state` took no effect"]);
     let show = format!("show {reset} --set split_fetches=true --violates isr-has-committed");
     expect(&folder, &show, 0, &["fails in 14 steps", "B still counts C at offset 1"]);
     expect(&folder, &format!("{show} --format yaml"), 2, &["has no traces"]);

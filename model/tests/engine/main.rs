@@ -14,6 +14,7 @@ mod controller;
 mod counterexamples;
 mod designs;
 mod early;
+mod effects;
 mod everyday;
 mod evidence;
 mod export;

@@ -223,9 +223,9 @@ fn any_timing_has_the_cheap_delays_and_names_the_others() {
 
 #[test]
 fn another_timing_that_fails_has_its_cause_and_one_that_is_too_large_is_a_detail() {
-    for (configuration, flags) in [("fencing/4.2", ""), ("fencing/4.4", "--rule KIP-1251=undone")] {
+    for (configuration, flags, code) in [("fencing/4.2", "", 0), ("fencing/4.4", "--rule KIP-1251=undone", 2)] {
         let (_, story) =
-            check(configuration, "steps: [commit a, join b]", flags, 0, &["The cause of", "KIP-1251, fixed"]);
+            check(configuration, "steps: [commit a, join b]", flags, code, &["The cause of", "KIP-1251, fixed"]);
         assert_eq!(story["variations"][0]["kafka_bug"], "KIP-1251");
     }
     for (flags, is_printed) in [("", false), ("--verbose", true)] {
@@ -242,14 +242,14 @@ fn a_named_fix_without_effect_gets_a_warning() {
     check("replication/4.4", &story("start B, elect B"), "--rule KIP-966=applied", 1, &[idle]);
     let (text, _) = check("replication/4.4", &story("start A 0, start B"), "--rule KIP-966=applied", 0, &[]);
     assert!(!text.contains("KIP-966 has") && !text.contains("every release has the bug"), "{text}");
-    for (release, rules, warns) in [
-        ("4.4", "KIP-279=applied", true),
-        ("1.1", "KIP-279=applied", false),
-        ("1.1", "KIP-279=undone", true),
-        ("4.4", "KIP-101=undone --rule KIP-279=applied", false),
+    for (release, rules, warns, code) in [
+        ("4.4", "KIP-279=applied", true, 0),
+        ("1.1", "KIP-279=applied", false, 2),
+        ("1.1", "KIP-279=undone", true, 0),
+        ("4.4", "KIP-101=undone --rule KIP-279=applied", false, 2),
     ] {
         let (text, _) =
-            check(&format!("replication/{release}"), "steps: [produce A]", &format!("--rule {rules}"), 0, &[]);
+            check(&format!("replication/{release}"), "steps: [produce A]", &format!("--rule {rules}"), code, &[]);
         assert_eq!(text.contains("KAFKA-6361 has no effect"), warns, "{release} {rules}: {text}");
     }
 }

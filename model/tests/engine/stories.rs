@@ -156,7 +156,8 @@ fn a_refused_step_and_an_idle_bound_name_the_missing_bounds() {
             0,
             &["no effect without `fences`"],
         );
-        expect(&folder, &format!("{command} {general} --set writes=1 --set fences=1"), 0, &["The key `fences`"]);
+        let code = if command == "check" { 2 } else { 0 };
+        expect(&folder, &format!("{command} {general} --set writes=1 --set fences=1"), code, &["The key `fences`"]);
     }
 }
 

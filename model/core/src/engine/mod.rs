@@ -18,6 +18,7 @@ pub mod world;
 // What the searches share.
 pub mod actors;
 pub mod assertion;
+pub(crate) mod effect;
 pub mod effort;
 pub mod facts;
 pub mod limits;

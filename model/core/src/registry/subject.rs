@@ -20,7 +20,7 @@ use crate::engine::events::Observed;
 use crate::engine::facts::Facts;
 use crate::engine::fair::{Runs, Stall};
 use crate::engine::goals::{AimError, MissError, Sought};
-use crate::engine::limits::{Limits, Observer};
+use crate::engine::limits::{Cut, Limits, Observer};
 use crate::engine::path::{Indices, PathError};
 use crate::engine::plot::{Played, Plot};
 use crate::engine::protocol::{Aim, Claim, Goal, Protocol, Tier, Walks};
@@ -192,6 +192,9 @@ pub trait Subject: Send + Sync {
     fn protocol(&self) -> &dyn Any;
     /// All states, for a comparison with other rules. `None` if there are more than `most`.
     fn graph(&self, most: usize) -> Option<Graph>;
+    /// True if a state that this configuration's search or walks reach has other successors in `other`, which has the same
+    /// model and bounds.
+    fn differs_from(&self, other: &dyn Subject, limits: &Limits) -> Result<bool, Cut>;
     /// Changes the bounds of a protocol from another crate.
     fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError>;
 }

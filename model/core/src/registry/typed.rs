@@ -21,11 +21,12 @@ use crate::engine::condition::ConditionScope;
 use crate::engine::distributed::fingerprint::{Encoder, Fingerprint, Width};
 use crate::engine::distributed::live::{Live, Stopped};
 use crate::engine::distributed::settle::{Explored, united};
+use crate::engine::effect::Pair;
 use crate::engine::events::Observed;
 use crate::engine::facts::Facts;
 use crate::engine::fair::{self, Runs, Stall};
 use crate::engine::goals::{self, AimError, MissError, Sought};
-use crate::engine::limits::{Limits, Observer};
+use crate::engine::limits::{Cut, Limits, Observer};
 use crate::engine::path::{Indices, PathError, States, walk};
 use crate::engine::plot::{Played, Plot};
 use crate::engine::protocol::{Aim, Claim, Configuration, Exported, Goal, Protocol, Tier, Walks};
@@ -409,6 +410,11 @@ impl<P: Exported> Subject for Typed<P> {
 
     fn graph(&self, most: usize) -> Option<Graph> {
         graph_of(&self.0.protocol, most)
+    }
+
+    fn differs_from(&self, other: &dyn Subject, limits: &Limits) -> Result<bool, Cut> {
+        let other = other.protocol().downcast_ref().expect("both have the same model");
+        Pair::new(&self.0.protocol, other).differs(self.0.walks, limits)
     }
 
     fn adjusted(&self, question: &Question) -> Result<Custom, QuestionError> {

@@ -126,7 +126,9 @@ impl<'a> Answer<'a> {
     /// The worst of a failure, in one line.
     pub(super) fn failure(&self) -> Option<String> {
         let violation = self.violations.first().filter(|one| !one.verdict.as_expected).map(Violation::line);
-        let untested = self.untested.as_ref().map(|advice| format!("nothing was tested: {advice}"));
+        let untested = self.untested.as_ref().map(|advice| {
+            if self.run.idle_keys.is_empty() { format!("nothing was tested: {advice}") } else { advice.clone() }
+        });
         let (first, second) = (self.problems.first().cloned(), violation);
         let failure = match (first, second) {
             (Some(limit), Some(violation)) if self.run.unviolated.is_none() => Some(format!("{violation}; {limit}")),

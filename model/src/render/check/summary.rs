@@ -134,12 +134,14 @@ impl<'a> Summary<'a> {
         let cost = format!("{} states in {seconds:.1} s", short(states));
         let (wrong, all) = (self.answers.iter().filter(|one| !one.passes).count(), self.answers.len());
         match conclusion.exit_code() {
-            _ if self.view.verbose || report.expected_collisions >= NOTABLE_COLLISIONS => totals(report, &conclusion),
+            _ if self.view.verbose || report.expected_collisions >= NOTABLE_COLLISIONS => {
+                totals(self.outcome, &conclusion)
+            }
             0 => format!("PASS  All as expected: {cost}.\n"),
             1 if wrong > 0 => {
                 format!("FAIL  Unexpected results in {wrong} of {}: {cost}.\n", overview::configurations(all))
             }
-            _ => totals(report, &conclusion),
+            _ => totals(self.outcome, &conclusion),
         }
     }
 

@@ -47,7 +47,7 @@ pub(crate) fn of_outcome(outcome: &Outcome, program: &str) -> String {
     details.retain(|detail| !detail.is_empty());
     let symbolic = outcome.runs.iter().filter(|run| matches!(run.decider, Decider::Symbolic { .. }));
     details.insert(0, table(&verdicts, &symbolic.map(|run| run.verdicts.start).collect::<Vec<_>>()));
-    details.join("\n") + &footer(&outcome.report, &outcome.conclusion(), program)
+    details.join("\n") + &footer(outcome, &outcome.conclusion(), program)
 }
 
 /// Formats the problems that concern no single configuration, such as stale matrix entries and unreached coverage
@@ -75,10 +75,11 @@ pub(super) fn notices(report: &Report, program: &str) -> String {
     text
 }
 
-fn footer(report: &Report, conclusion: &Conclusion, program: &str) -> String {
+fn footer(outcome: &Outcome, conclusion: &Conclusion, program: &str) -> String {
+    let report = &outcome.report;
     let mut text = notices(report, program) + "\n";
     places(&mut text, &report.places);
-    text + &totals(report, conclusion)
+    text + &totals(outcome, conclusion)
 }
 
 /// Appends one line of statistics per process of a distributed check.
@@ -204,15 +205,13 @@ pub(crate) fn numbered(steps: &[String]) -> String {
 }
 
 /// The questions that tested nothing, and the result of the whole check.
-pub(super) fn totals(report: &Report, conclusion: &Conclusion) -> String {
-    let mut text = String::new();
+pub(super) fn totals(outcome: &Outcome, conclusion: &Conclusion) -> String {
+    let (report, mut text) = (&outcome.report, String::new());
     for problem in conclusion.problems() {
-        let _ = write!(
-            text,
-            "NOTHING TESTED by {}\n{}",
-            problem.subject.as_deref().unwrap_or_default(),
-            paragraph(&problem.message)
-        );
+        let subject = problem.subject.as_deref().unwrap_or_default();
+        let is_partial = outcome.runs.iter().any(|run| !run.idle_keys.is_empty() && run.heading() == subject);
+        let lead = if is_partial { "A CHANGE WAS NOT TESTED" } else { "NOTHING TESTED" };
+        let _ = write!(text, "{lead} by {subject}\n{}", paragraph(&problem.message));
     }
     let all = report.verdicts.len();
     let failures = report.verdicts.iter().filter(|verdict| matches!(verdict.expected, Answer::FailsIn(_))).count();

@@ -9,6 +9,8 @@
 mod graph;
 mod search;
 
+use std::any::Any;
+
 use fencepost_fixtures::variants::KafkaRelease;
 
 pub use self::graph::Run;
@@ -43,6 +45,8 @@ pub struct Plot<'a> {
     pub turn: &'a dyn Fn(usize, &Move) -> Turn,
     /// The oldest release that the design stands for.
     pub release: Option<KafkaRelease>,
+    /// The same model without one of its rules, for [`Played::differs`].
+    pub baseline: Option<&'a dyn Any>,
 }
 
 /// A state, as the numbers of its parts. The initial state has only zeros.

@@ -36,6 +36,8 @@ pub struct Played {
     pub idle: BTreeMap<usize, String>,
     /// The lines at which the story's release did something else than the model does in some run.
     pub deviations: BTreeMap<usize, Since>,
+    /// True if a state of some run has other successors in the plot's baseline.
+    pub differs: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -136,7 +138,7 @@ pub(crate) fn play(model: &mut dyn Stepper, plot: &Plot<'_>, limits: &Limits) ->
     let counted = Counted { progress, failed, applied, ignored: None, cut, cost: Cost::since(start) };
     let stuck = (cut.is_none() && reached < end).then_some(reached);
     let deviations = deviations.by_line.into_iter().filter(|(_, since)| since.is_after(plot.release)).collect();
-    Played { counted, violations, calm, stuck, blocked, idle, deviations }
+    Played { counted, violations, calm, stuck, blocked, idle, deviations, differs: false }
 }
 
 impl Search<'_> {

@@ -5,6 +5,7 @@ use stateright::Model;
 use super::memo::Memo;
 use super::misses::{Compute, Misses, Step};
 use super::{Events, NETWORK, Parts, Tables, VIOLATED};
+use crate::engine::effect::Pair;
 use crate::engine::facts::Facts;
 use crate::engine::limits::Limits;
 use crate::engine::path::walk;
@@ -19,7 +20,10 @@ pub(crate) fn play<P: Reads>(protocol: &P, plot: &Plot<'_>, limits: &Limits) -> 
     let forgetter = Forgetter::for_story(protocol).filter(Forgetter::has_function);
     let (tables, verbs) =
         (Tables::new(World::new(protocol.clone()), forgetter), P::VERBS.expect("the model has stories"));
+    let baseline = plot.baseline.map(|other| Pair::new(protocol, other.downcast_ref().expect("the same model")));
+    let is_compared = baseline.is_some();
     let mut stepper = Cached {
+        baseline: baseline.filter(|pair| !pair.starts_apart()),
         tables: &tables,
         misses: Misses::new(&tables),
         unlimited: World::new((verbs.unlimited)(protocol)),
@@ -39,7 +43,7 @@ pub(crate) fn play<P: Reads>(protocol: &P, plot: &Plot<'_>, limits: &Limits) -> 
         let holds = protocol.properties()[*property].holds;
         assert!(states.iter().any(|(state, _)| !holds(&tables.world, state)), "a cached violation is a real one");
     }
-    played
+    Played { differs: is_compared && stepper.baseline.is_none(), ..played }
 }
 
 impl<P: Reads> Tables<P> {
@@ -68,6 +72,8 @@ struct Cached<'a, P: Reads> {
     misses: Misses<'a, P>,
     verbs: Verbs<P>,
     unlimited: World<P>,
+    /// The design to compare with, until a state differs in it.
+    baseline: Option<Pair<P>>,
     /// The entered state, in both forms. A step's name can depend on all of it.
     parts: Parts,
     state: WorldState<P>,
@@ -83,6 +89,7 @@ impl<P: Reads> Stepper for Cached<'_, P> {
     fn enter(&mut self, state: &Parts) {
         self.tables.rebuild(&mut self.state, &self.parts, state);
         self.parts = *state;
+        self.baseline.take_if(|pair| pair.common_successors(&self.state).is_none());
     }
 
     fn moves(&mut self, moves: &mut Vec<(Option<usize>, Move)>) {
