@@ -63,7 +63,6 @@ fn an_impossible_step_has_its_reason() {
         ("replication", "produce B", "B is not the leader"),
         ("replication", "hold B, elect B, produce B", "B has not applied the metadata"),
         ("replication", "fence B, elect B", "B is not in the ISR"),
-        ("consumer", "elect B, elect B", "B already leads"),
         ("compaction", "append k, clean, clean", "the cleaner has no work"),
         ("fencing", "crash a, commit a", "member a has crashed"),
     ] {

@@ -366,3 +366,10 @@ fn a_later_mention_of_a_routine_step_that_could_not_wait_hides_no_violation() {
         expect(&folder, "check s.yaml --rule KIP-1251=applied", 0, &[]);
     }
 }
+
+/// A reassignment raises the epoch without changing the leader (KAFKA-9212).
+#[test]
+fn electing_the_current_leader_in_a_consumer_story_meets_a_limit() {
+    let folder = with_file("configuration: consumer/2.3\nsteps: [append A, elect A]\n");
+    assert!(!expect(&folder, "check s.yaml", 4, &["meets a limit", "reassignment"]).contains("cannot happen"));
+}

@@ -226,7 +226,11 @@ fn at_broker(cluster: &Cluster, verb: &str, id: u8, is_unclean: bool) -> Option<
             let lacks_committed =
                 leader.is_some_and(|leader| !leader.alone && one.log.common_end(leader.log) < leader.high);
             Obstacle::first(&[
-                (is_elected, Story, "already leads"),
+                (
+                    is_elected,
+                    Limit,
+                    "already leads, and the model has no reassignment, which raises the epoch in that way",
+                ),
                 too_early,
                 (is_unclean && cluster.is_clean(id), Limit, "is in the ISR, and no replica leaves it in the model"),
                 (
