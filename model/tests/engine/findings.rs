@@ -258,3 +258,24 @@ fn clean_elections_do_not_rule_out_a_fetch_without_a_leader_epoch() {
         &["KAFKA-7747"],
     );
 }
+
+#[test]
+fn a_finding_states_the_conditions_of_the_paths_that_get_its_name() {
+    let folder = crate::program::Folder::new();
+    let flat = |arguments: &str| folder.run(arguments).1.split_whitespace().collect::<Vec<_>>().join(" ");
+    for (finding, question, condition) in [
+        (
+            "late-commit-after-smaller-subscription",
+            "fencing/4.4/general:other_partitions=1:targets=1:commits=1:subscriptions=1:interval=false --violates S3",
+            "without an interval",
+        ),
+        (
+            "size-counted-twice",
+            "tiering/4.4/general:uploaded=2:writes=1:rolls=1:retention_size=2:copy_switches=1 --violates T2",
+            "remote.log.copy.disable",
+        ),
+    ] {
+        assert!(flat(&format!("show {question}")).contains(&format!("Cause: finding {finding}")), "{question}");
+        assert!(flat(&format!("findings {finding}")).contains(condition), "{finding}");
+    }
+}
