@@ -26,7 +26,11 @@ pub(super) fn with_changes(name: &str, changes: impl Iterator<Item = String>) ->
 /// The variant of a file, with its mutant, its rules, its keys with Kafka's names and the bounds of `flags`.
 pub(super) fn design(given: &Question, custom: &Custom, flags: &[(String, String)], registry: &Registry) -> String {
     let Name { variant, mutant, .. } = Name::of(&given.base);
-    let variant = match KafkaRelease::named(variant) {
+    // A variant such as `kafka-4.3` lacks the bugs that Kafka fixed after that release.
+    let is_release = Name::of(custom.subject.name()).variant.starts_with(|c: char| c.is_ascii_digit());
+    let is_whole =
+        |release: &KafkaRelease| is_release || !variant.starts_with("kafka-") || *release == KafkaRelease::latest();
+    let variant = match KafkaRelease::named(variant).filter(is_whole) {
         Some(release) if !variant.contains('.') => format!("Kafka {release}"),
         Some(_) => format!("Kafka {}", variant.trim_start_matches("kafka-")),
         None if variant == FIXED => "the fixed variant".to_owned(),

@@ -193,3 +193,13 @@ fn a_hunt_fails_for_a_loss_that_the_settings_of_an_unconditional_file_permit() {
         assert_eq!(text.contains("The file is unconditional"), is_unconditional, "{text}");
     }
 }
+
+#[test]
+fn a_variant_that_lacks_the_bugs_of_its_release_is_not_called_that_release() {
+    for (name, code, heading) in
+        [("4.3", 1, "q.yaml: Kafka 4.3\n"), ("kafka-4.3", 0, "q.yaml: the variant kafka-4.3\n")]
+    {
+        let folder = with_file("q.yaml", &format!("configuration: fencing/{name}/fail-over\n"));
+        expect(&folder, "check q.yaml --format summary", code, &[heading]);
+    }
+}
