@@ -26,8 +26,8 @@ pub(super) struct Wanted {
     pub(super) alternatives: bool,
 }
 
-/// A bug, and the full names of the configurations of which one should show it. Only a bug of Kafka's history must appear.
-/// For any other, the matrix or the user's expectations decide the check.
+/// A bug, and the full names of the configurations of which one should show it. A bug of Kafka's history or a known limit
+/// must appear. For a finding, the matrix or the user's expectations decide the check.
 #[derive(Debug)]
 struct Evidence {
     bug: NamedBug,
@@ -75,6 +75,12 @@ impl NamedBugs {
                     mention_others(name, bugs.drain(1..).map(|bug| bug.known), "check");
                 }
                 for bug in bugs {
+                    if matches!(bug.known, Known::Limit(..)) && !has_rules && !wanted.is_single {
+                        let table = BugTable::of(bug, name, &changes, registry)?;
+                        named.compare(&table.before);
+                        named.add_table(table);
+                        continue;
+                    }
                     match bug.known {
                         _ if is_finding => named.others.push(argument.clone()),
                         _ if name != argument => named.single.push(argument.clone()),
@@ -235,7 +241,7 @@ impl NamedBugs {
             results.sort_by_key(Result::is_err);
             match results.first() {
                 Some(Ok(case)) => view.confirmed.push((bug.name(), confirmation(bug, case))),
-                _ if bug.past().is_none() => {}
+                _ if bug.finding().is_some() => {}
                 Some(Err(problem)) if results.len() == places.len() && *is_changed => {
                     // Of a KIP's tables, the one with the bug's usual bounds was meant to show it.
                     let bounds = |name: &str| Name::of(name.split(':').next().unwrap_or(name)).bounds.to_owned();
@@ -266,9 +272,9 @@ impl NamedBugs {
             let is_configuration = |other: &&String| registry.finding(other).is_none();
             self.others.iter().filter(is_configuration).any(|other| matches(other, name))
         };
-        let is_covered = |table: &BugTable, name: &str| match table.bug.past() {
-            Some(_) => !is_asked(name),
-            None => outcome.runs.iter().filter(|run| run.subject.name() == name).all(|run| {
+        let is_covered = |table: &BugTable, name: &str| match table.bug.finding() {
+            None => !is_asked(name),
+            Some(_) => outcome.runs.iter().filter(|run| run.subject.name() == name).all(|run| {
                 name == table.before && run.missing_evidence.is_none() && outcome.unexpected(run).next().is_none()
             }),
         };

@@ -221,3 +221,11 @@ fn typed_steps_keep_the_length_of_their_own_run() {
         assert!(String::from_utf8_lossy(&output.stdout).contains(length), "{output:?}");
     }
 }
+
+#[test]
+fn the_check_of_a_known_limit_passes_if_the_limit_appears() {
+    let folder = Folder::new();
+    for limit in ["last-leader-lacks-records", "position-outlives-topic"] {
+        expect(&folder, &format!("check {limit} --format summary"), 0, &["Its counterexample violates"]);
+    }
+}
