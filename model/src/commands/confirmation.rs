@@ -10,7 +10,7 @@ use crate::render::steps::counted;
 use crate::route::{BugRun, NamedBug};
 
 pub(super) fn confirmation(bug: &NamedBug, case: &Case) -> String {
-    let fix = if bug.fix.is_some() { " With its fix alone, the same steps do not." } else { "" };
+    let fix = if bug.safe_fix().is_some() { " With its fix alone, the same steps do not." } else { "" };
     format!("Its counterexample violates {} in {}.{fix}", case.property_name(), counted(case.path.steps()))
 }
 

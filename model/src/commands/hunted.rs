@@ -11,7 +11,7 @@ use fencepost_fixtures::program::printable;
 use indexmap::IndexMap;
 
 use super::expectations::with_causes;
-use super::overrides::Overrides;
+use super::overrides::{Overrides, refuse_unsafe_fixes};
 use super::wording::own_rules;
 use super::{CliError, advice};
 use crate::check::own::OwnCheck;
@@ -41,6 +41,7 @@ impl Hunted {
         [set, rule]: [&Changes; 2],
         registry: &Registry,
     ) -> Result<Vec<Self>, CliError> {
+        refuse_unsafe_fixes(rule)?;
         let mut all = IndexMap::<_, Self>::new();
         let checks = Overrides::of_files(files.to_vec()).checks(&[], None, registry)?;
         let variants = names.iter().map(|name| (Self::named(name, registry), &[][..]));

@@ -8,6 +8,8 @@ use fencepost_core::engine::keys::text;
 use fencepost_core::engine::protocol::Walks;
 use fencepost_core::registry::Registry;
 use fencepost_core::registry::custom::{Custom, Question, key_and_value};
+use fencepost_core::registry::release::fixes;
+use fencepost_fixtures::variants::design::{Fix, harm_of};
 
 use super::question_files::{self, files_in, is_question_file};
 use super::{CliError, warn, wording};
@@ -80,6 +82,7 @@ impl Overrides {
         walks: Option<Walks>,
         registry: &Registry,
     ) -> Result<Vec<OwnCheck>, CliError> {
+        refuse_unsafe_fixes(&self.rule)?;
         let mut checks = Vec::new();
         for name in names {
             let given = self.applied_to(question_named(name, registry)?, walks);
@@ -203,6 +206,22 @@ impl Overrides {
             _ => Err(CliError::Usage("this command cannot follow the `steps` of a story; use check, show or explore")),
         }
     }
+}
+
+/// A flag cannot apply a bug's fix if the rule that removes the bug adds a worse one. In a file, the name stands for that rule.
+pub(super) fn refuse_unsafe_fixes(rules: &[(String, String)]) -> Result<(), CliError> {
+    let applied = rules.iter().filter(|(_, value)| value.eq_ignore_ascii_case("applied"));
+    for fix in applied.flat_map(|(name, _)| Fix::named(fixes(), name)) {
+        if let Some((key, value, harm)) =
+            fix.rules.iter().find_map(|(key, value)| Some((key, value, harm_of(key, value)?)))
+        {
+            return Err(CliError::Invalid(format!(
+                "{} has no fix to apply. {harm}. To try that rule, use --rule {key}={value}",
+                fix.name
+            )));
+        }
+    }
+    Ok(())
 }
 
 /// Warns about each bound that a later one replaces with another value.

@@ -96,9 +96,14 @@ impl NamedBug {
         if let Known::Finding(finding) = self.known { Some(finding) } else { None }
     }
 
-    /// The full name of the configuration `buggy` with this bug's fix, if it has one.
+    /// Its fix, unless that rule adds a worse bug. Such a rule only serves to recognise the cause.
+    pub(crate) fn safe_fix(&self) -> Option<&Repair> {
+        self.fix.as_ref().filter(|fix| fix.warning().is_empty())
+    }
+
+    /// The full name of the configuration `buggy` with this bug's fix, if it has a safe one.
     pub(crate) fn with_fix(&self, buggy: &str, registry: &Registry) -> Result<Option<String>, QuestionError> {
-        let Some(fix) = &self.fix else { return Ok(None) };
+        let Some(fix) = self.safe_fix() else { return Ok(None) };
         Ok(Some(registry.customize(&repaired(&Question::parse(buggy)?, [fix]))?.subject.name().to_owned()))
     }
 

@@ -256,6 +256,21 @@ fn a_fix_that_adds_a_zombie_commit_gets_a_warning_and_fails_a_hunt() {
 }
 
 #[test]
+fn a_rule_that_adds_a_zombie_commit_is_offered_as_no_findings_fix() {
+    let (folder, bounds) = (Folder::new(), ALL_FIELDS.split(":rule.").next().expect("a name"));
+    for finding in ["late-subscription", "late-grant"] {
+        expect(&folder, &format!("check {bounds} --rule {finding}=applied"), 2, &["has no fix to apply"]);
+        expect(&folder, &format!("hunt fencing/4.4 --rule {finding}=applied"), 2, &["has no fix to apply"]);
+    }
+    let text = expect(&folder, "check late-subscription --format summary", 0, &["No safe fix is known"]);
+    assert!(!text.contains("our fix"), "{text}");
+    // A stored file keeps its meaning.
+    let file = format!("configuration: {bounds}\nrules: {{late-subscription: applied}}\n");
+    fs::write(folder.0.path().join("q.yaml"), file).expect("written");
+    expect(&folder, "check q.yaml", 1, &["With all fields"]);
+}
+
+#[test]
 fn a_fix_is_not_blamed_for_a_limit_that_only_its_own_bug_has_hidden() {
     // Without a session timeout, Kafka gives the returning static member a fatal error before H6 can happen.
     let pins = "--set sessions=0 --set members=1 --set interval=false";

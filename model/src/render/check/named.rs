@@ -85,7 +85,10 @@ fn bounds(grid: &Grid<'_>) -> String {
 /// What the second column changes, and what that costs.
 fn fix(bug: &NamedBug, grid: &Grid<'_>) -> String {
     let Some(fix) = &bug.fix else { return paragraph("No rule of its model fixes it.") };
-    let mut text = match &grid.designs[..] {
+    if bug.safe_fix().is_none() {
+        return paragraph(&format!("No safe fix is known. It disappears {fix}.{}", fix.warning()));
+    }
+    let text = match &grid.designs[..] {
         [before, with, ..] if with.column == Column::With => {
             // A search that was cut short may have missed a violation that the design had all along.
             let is_new = |name: &&str| before.run.unviolated.is_some() && before.violated().all(|old| old != *name);
@@ -95,6 +98,5 @@ fn fix(bug: &NamedBug, grid: &Grid<'_>) -> String {
         }
         _ => format!("The same design {fix} has the fix, but this run has not searched it."),
     };
-    text += &fix.warning();
     paragraph(&text) + &bug.finding().and_then(withdrawal).as_deref().map(paragraph).unwrap_or_default()
 }
