@@ -395,6 +395,7 @@ mod tests {
             let pins = Change::try_from(pins.to_owned()).expect("a change").0;
             for bounds in [Vec::new(), pins] {
                 let options = Options {
+                    refuses_losses: false,
                     seed: 0,
                     threads: 1,
                     limits: Limits::default(),

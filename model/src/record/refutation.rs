@@ -46,6 +46,7 @@ fn pinned(case: &Case, condition: &str) -> Option<String> {
 
 fn hunt(registry: &Registry, name: &str, seed: u64) -> Vec<Entry> {
     let options = Options {
+        refuses_losses: false,
         seed,
         threads: 1,
         limits: Limits::default(),
