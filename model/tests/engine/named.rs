@@ -152,7 +152,7 @@ fn the_further_columns_change_no_report() {
 fn a_findings_table_follows_the_users_bounds_and_keeps_its_counterexample() {
     let (folder, check) = (Folder::new(), "check replaced-record --format summary");
     expect(&folder, &format!("{check} --set commits=1"), 1, &["commits=1.", "with our fix", "FAIL  "]);
-    expect(&folder, &format!("{check} --set unclean=0 --set clean=1"), 0, &["did not confirm"]);
+    expect(&folder, &format!("{check} --set unclean=0 --set clean=1"), 2, &["did not confirm", "never occurred"]);
     assert!(!expect(&folder, &format!("{check} --time-limit 0"), 4, &["cut short"]).contains("holds"));
 }
 
