@@ -1,4 +1,4 @@
-schema: 0
+schema: 1
 id: replication/kip-279/leader-without-records-37b2d7d1/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
@@ -206,7 +206,7 @@ steps:
   state:
     B: {role: follower, leader_epoch: 2, log: [], high_watermark: 0, epochs: [], partition_epoch: 2, failed: false}
 ---
-schema: 0
+schema: 1
 id: replication/kip-279/zombie-follower/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
@@ -428,7 +428,7 @@ steps:
   state:
     C: {role: follower, leader_epoch: 1, log: [], high_watermark: 0, epochs: [], partition_epoch: 1, failed: false}
 ---
-schema: 0
+schema: 1
 id: replication/kip-320-with-answer-of-any-epoch/general-3fc290d7/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
@@ -722,7 +722,7 @@ steps:
       directories: {A: 1}
       fenced: [B, C]
 ---
-schema: 0
+schema: 1
 id: replication/kafka-4.0/general-3fc290d7/p1c
 title: 'Counterexample to: every in-sync and every eligible replica holds every committed record'
 protocol: replication
@@ -919,7 +919,7 @@ steps:
   state:
     A: {role: follower, leader_epoch: 3, log: [], high_watermark: 0, epochs: [], partition_epoch: 3, failed: false}
 ---
-schema: 0
+schema: 1
 id: compaction/segment-mtime-with-tracker-per-group/many-passes-two-keys-910a11ba/s8
 title: 'Counterexample to: a transaction marker is removed or emptied only after all data batches of its transaction'
 protocol: compaction
@@ -974,7 +974,7 @@ steps:
 - do: {read: {isolation: read_committed, from: 0}}
   answer: {records: []}
 ---
-schema: 0
+schema: 1
 id: replication/kip-320-with-latest-at-once/visible-end/p4d
 title: 'Counterexample to: the latest offset that the current leader reports to clients is committed, and never decreases'
 protocol: replication
@@ -1089,7 +1089,7 @@ steps:
   do: {list_offsets: {timestamp: latest}}
   answer: {offset: 0, epoch: 1}
 ---
-schema: 0
+schema: 1
 id: compaction/segment-mtime-with-emptied-marker-fails/general-84aed751/l5
 title: 'Counterexample to: every cleaning round advances the first dirty offset or reaches its upper bound, and none fails'
 protocol: compaction
@@ -1164,7 +1164,7 @@ steps:
     segments: [0, 1, 3, 4]
     aborted: []
 ---
-schema: 0
+schema: 1
 id: compaction/segment-mtime-with-empty-range-cleaned/deleted-records/l5
 title: 'Counterexample to: every cleaning round advances the first dirty offset or reaches its upper bound, and none fails'
 protocol: compaction
@@ -1198,7 +1198,7 @@ steps:
   answer: {from: 1, bound: 0, cleaned_to: 1, map_entries: 0}
   state: {log: [{first: 0, last: 0, records: [[0, k, v]]}], first_dirty: 1}
 ---
-schema: 0
+schema: 1
 id: consumer/kip-320-with-old-brokers-await/old-brokers/p7d
 title: 'Counterexample to: position validation either completes or throws'
 protocol: consumer
@@ -1503,7 +1503,7 @@ steps:
         open_transactions: []
         remote_segments: [[0, 0, copied]]
 ---
-schema: 0
+schema: 1
 id: fencing/kafka-4.3/general-ebf07715/l5
 title: 'Counterexample to: a fenced or removed client rejoins the group'
 protocol: fencing
@@ -1560,7 +1560,7 @@ steps:
   - {do: {fetch: {member: z, epoch: 1, partitions: [t-0], require_stable: false}}, error: UNKNOWN_MEMBER_ID}
   - {do: {leave: {member: z, epoch: -1}}, error: UNKNOWN_MEMBER_ID}
 ---
-schema: 0
+schema: 1
 id: fencing/kafka-4.3/static-restart/l1
 title: 'Counterexample to: the target assignment is current, every member is STABLE, and its client consumes its part of the topics that it subscribes to'
 protocol: fencing
@@ -4722,7 +4722,7 @@ steps:
   do: {tiering: {read: 2}}
   error: OFFSET_OUT_OF_RANGE
 ---
-schema: 0
+schema: 1
 id: replication/kip-279-with-equal-end-lags/general-f3a2b0b3/p7a
 title: 'Counterexample to: in a quiescent state, every live and unfenced replica is in the ISR and has reached the leader''s log end'
 protocol: replication
