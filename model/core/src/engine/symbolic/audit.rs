@@ -1,4 +1,4 @@
-//! Checks a protocol's [`Hints`](super::Hints) by visiting the states of the symbolic search one by one.
+//! Checks a protocol's [`Hints`](crate::engine::reads::Hints) by visiting the states of the symbolic search one by one.
 
 use super::judge::Judged;
 use super::shortest::Breadth;

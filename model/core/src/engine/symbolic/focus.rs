@@ -12,7 +12,7 @@ use super::values::NOTHING;
 use super::{Search, Stop};
 use crate::engine::facts::Facts;
 
-/// What the wanted properties read, according to [`Hints`](super::Hints).
+/// What the wanted properties read, according to [`Hints`](crate::engine::reads::Hints).
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Focus {
     #[default]

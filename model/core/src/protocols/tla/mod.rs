@@ -14,7 +14,7 @@
 //! | [`state`] | the variables, packed into bits |
 //! | [`module`] | the adapter that runs a module under [`World`](crate::engine::world::World) |
 //! | [`display`] | steps and states as text |
-//! | [`configurations`] | the constants that `check` runs |
+//! | `harness::tla` | the constants that `check` runs |
 //!
 //! # How states are counted
 //!

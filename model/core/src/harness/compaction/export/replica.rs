@@ -214,7 +214,8 @@ impl Replica {
         self.bytes(&batch) + stamped.map(|_| TIME_HEADER).sum::<u32>()
     }
 
-    /// Like [`Self::group`], with the batch sizes of `rules`.
+    /// Returns the number of batches in the round's next group, if a merged segment holds at most `limit` bytes.
+    /// The batches have their sizes under `rules`.
     pub(super) fn group_under(&self, rules: Option<&CompactionRules>, limit: Option<u32>) -> u8 {
         let Some(round) = &self.broker.round else { return 0 };
         let log = &self.broker.log;
