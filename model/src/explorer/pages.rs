@@ -8,6 +8,8 @@ use fencepost_core::findings::Finding;
 use fencepost_core::registry::OWN_MODEL;
 use fencepost_core::registry::{Registry, RenderError, Subject};
 use fencepost_fixtures::variants::KafkaRelease;
+use minijinja::syntax::SyntaxConfig;
+use minijinja::value::Serde;
 use minijinja::{Environment, UndefinedBehavior, Value, context};
 
 use super::catalogue::Counterexample;
@@ -48,8 +50,8 @@ impl<'a> Pages<'a> {
     pub(crate) fn new(mode: Mode, registry: &'a Registry) -> Self {
         let mut templates = Environment::new();
         templates.set_undefined_behavior(UndefinedBehavior::Strict);
-        templates.set_trim_blocks(true);
-        templates.set_lstrip_blocks(true);
+        let syntax = SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).build();
+        templates.set_syntax(syntax.expect("the delimiters are the default ones"));
         templates.add_global("alone", mode == Mode::Alone);
         templates.add_global("served", mode == Mode::Served);
         for (name, (_, text)) in ["style", "script"].into_iter().zip(ASSETS) {
@@ -84,6 +86,7 @@ impl<'a> Pages<'a> {
             index::list_once(&mut overview, &mut bugs);
         }
         let is_about_kafka = entries.iter().any(|entry| entry.subject.model() != OWN_MODEL);
+        let (entries, overview, bugs) = (Serde(entries), Serde(overview), Serde(bugs));
         self.render("index.html", context! { entries, releases, overview, bugs, complete, is_about_kafka })
     }
 
@@ -92,7 +95,7 @@ impl<'a> Pages<'a> {
         let is_its_own = |entry: &&Counterexample| {
             entry.named.as_ref().and_then(NamedBug::finding).is_some_and(|one| one.page_file() == finding.page_file())
         };
-        let counterexamples: Vec<_> = entries.iter().filter(is_its_own).collect();
+        let counterexamples = Serde(entries.iter().filter(is_its_own).collect::<Vec<_>>());
         let body = Value::from_safe_string(manual::body(finding, written));
         self.render(
             "finding.html",
@@ -111,7 +114,8 @@ impl<'a> Pages<'a> {
     ) -> Option<String> {
         let sheet = subject.story(path)?.sheet("", None, &|_| false);
         let context = context! {
-            sheet, headings,
+            sheet => Serde(sheet),
+            headings => Serde(headings),
             title => title.map_or_else(|| format!("A scenario in {}", subject.name()), str::to_owned),
             results => [&scenario::results(subject, path), notes].concat(),
             command => format!("{}{path}", scenario::command(subject)),
@@ -132,11 +136,11 @@ impl<'a> Pages<'a> {
         let fix = mistake.fix.as_ref();
         let mut runs = vec![context! {
             is_fixed => false,
-            sheet => story.sheet(property, fix.map(|fix| &fix.story), &|step| step == mistake.step),
+            sheet => Serde(story.sheet(property, fix.map(|fix| &fix.story), &|step| step == mistake.step)),
         }];
-        runs.extend(
-            fix.map(|fix| context! { is_fixed => true, sheet => fix.story.sheet(property, Some(&story), &|_| true) }),
-        );
+        runs.extend(fix.map(
+            |fix| context! { is_fixed => true, sheet => Serde(fix.story.sheet(property, Some(&story), &|_| true)) },
+        ));
         let fixed = fix.map(|fix| {
             let standing = |(subject, facts): &(Arc<dyn Subject>, _)| {
                 Unviolated::new(subject.as_ref(), *facts, false).standing(property)
@@ -145,17 +149,18 @@ impl<'a> Pages<'a> {
                 Some(Standing::Conditional(when) | Standing::NotChecked(when)) => Some(when),
                 _ => None,
             };
-            context! { design => fix.design, violates => fix.story.verdict(property).is_some(), unchecked }
+            context! { design => &fix.design, violates => fix.story.verdict(property).is_some(), unchecked }
         });
         let finding = entry.finding.map(|finding| {
-            context! { name => finding.name, reproductions => reproductions(finding), notes => finding, page => manual::link(finding) }
+            context! { name => finding.name, reproductions => reproductions(finding), notes => Serde(finding), page => manual::link(finding) }
         });
         let (yaml, no_trace) = match entry.yaml(&shortest, self.1) {
             Ok(yaml) => (Some(yaml), None),
             Err(error) => (None, Some(error.to_string())),
         };
         let context = context! {
-            entry, finding, runs, fixed, yaml, no_trace,
+            entry => Serde(entry),
+            finding, runs, fixed, yaml, no_trace,
             configuration => subject.name(),
             property => subject.property_name(property),
             property_id => property,
