@@ -110,3 +110,17 @@ fn the_error_names_a_process_that_never_connects() {
     let ended = Role { wait: 1, ..Role::new(&hosts, 0) }.start().ended_within(LIMIT);
     assert_refused(&ended, &format!("process 1 (127.0.0.1:{}) did not connect within 1 s", ports[1]));
 }
+
+#[test]
+fn a_process_waits_for_a_peer_whose_name_does_not_resolve() {
+    let directory = tempfile::tempdir().expect("a directory");
+    let (hosts, ports) = hosts_file(directory.path(), 1);
+    // The resolver rejects an empty label without asking a name server.
+    let (own, peer) = (format!("127.0.0.1:{}", ports[0]), "not..yet:2101");
+    for (process, lines) in [[own.as_str(), peer], [peer, &own]].into_iter().enumerate() {
+        std::fs::write(&hosts, lines.join("\n")).expect("written");
+        let ended = Role { wait: 1, ..Role::new(&hosts, process) }.start().ended_within(LIMIT);
+        assert_refused(&ended, &format!("({peer}) did not connect within 1 s"));
+        assert_eq!(ended.stderr.contains("failed to lookup"), process == 1, "{ended:?}");
+    }
+}

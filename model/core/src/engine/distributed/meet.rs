@@ -66,7 +66,7 @@ pub enum MeetError {
         /// The underlying I/O error.
         source: io::Error,
     },
-    /// An address in the hosts file cannot be resolved.
+    /// This process's bind address cannot be resolved.
     #[error("the hosts file has an invalid address: {0}")]
     Address(String),
     /// A peer has a different version, hosts file, option or model.
@@ -129,9 +129,6 @@ pub(super) fn meet(
 ) -> Result<Vec<Peer>, MeetError> {
     let bind = &hosts[process].bind;
     let addresses = resolve(bind).map_err(MeetError::Address)?;
-    for host in hosts {
-        resolve(&host.address).map_err(MeetError::Address)?;
-    }
     let in_bind = |source| MeetError::Bind { address: bind.clone(), source };
     let listener = TcpListener::bind(addresses.as_slice()).map_err(in_bind)?;
     listener.set_nonblocking(true).map_err(in_bind)?;
@@ -185,7 +182,11 @@ impl Meeting<'_> {
 
     /// Connects to a peer. The inner error is retriable, and the outer one is fatal.
     fn call(&self, peer: usize, purpose: Purpose) -> Result<Result<TcpStream, String>, MeetError> {
-        let addresses = resolve(&self.hosts[peer].address).map_err(MeetError::Address)?;
+        // A container platform publishes a name only once its container runs.
+        let addresses = match resolve(&self.hosts[peer].address) {
+            Ok(addresses) => addresses,
+            Err(why) => return Ok(Err(why)),
+        };
         let mut why = String::new();
         for address in addresses {
             let connected = TcpStream::connect_timeout(&address, HANDSHAKE_TIMEOUT).and_then(|mut stream| {
