@@ -1,10 +1,8 @@
 //! Kafka's framing and headers, for clients and servers, on top of the `kafka-protocol` crate.
 //!
 //! A frame is a 32-bit size, a header and a body. The encoders return a whole frame, ready to be written.
-//! [`read_frame`] returns a frame without its size, ready to be decoded. Decode a peer's bytes only through this
-//! module, because the crate trusts the lengths in a message.
+//! [`read_frame`] returns a frame without its size, ready to be decoded.
 
-mod checked;
 #[cfg(test)]
 mod tests;
 
@@ -13,9 +11,7 @@ use std::io::{self, Read};
 
 use bytes::{Buf, Bytes, BytesMut};
 use kafka_protocol::messages::{ApiKey, RequestHeader, ResponseHeader};
-use kafka_protocol::protocol::{Encodable, HeaderVersion, Request, StrBytes};
-
-pub(crate) use checked::decode;
+use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
 
 const SIZE_BYTES: usize = 4;
 const CLIENT_ID: &str = "fencepost";
@@ -58,6 +54,11 @@ pub(crate) fn read_frame(stream: &mut dyn Read, limit: usize) -> Result<Bytes, C
     let mut frame = vec![0; size as usize];
     stream.read_exact(&mut frame)?;
     Ok(frame.into())
+}
+
+/// Decodes one message from the start of `bytes`, and leaves the rest there.
+pub(crate) fn decode<M: Decodable>(bytes: &mut Bytes, version: i16) -> Result<M, CodecError> {
+    M::decode(bytes, version).map_err(CodecError::malformed)
 }
 
 pub(crate) fn encode_request<R: Request>(request: &R, version: i16, correlation_id: i32) -> Result<Bytes, CodecError> {

@@ -20,7 +20,7 @@ pub(super) struct TargetArgs {
     /// Time limit for a driver's or broker's response to one request
     #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = seconds, help_heading = "Target")]
     pub(super) step_timeout: std::time::Duration,
-    /// Time limit for a driver to start and respond to `hello`, or for a broker to finish one set-up step
+    /// Time limit for a driver to start and respond to `hello`, or for a broker to start or finish one set-up step
     #[arg(long, value_name = "SECONDS", default_value = "60", value_parser = seconds, help_heading = "Target")]
     pub(super) start_timeout: std::time::Duration,
 }

@@ -99,26 +99,12 @@ impl Connection {
     }
 
     fn send_version<R: Request<Response: Response>>(&mut self, request: &R, version: i16) -> Result<R::Response> {
-        self.exchange(
-            R::KEY,
-            version,
-            |id| codec::encode_request(request, version, id),
-            |frame, id| codec::decode_response::<R>(without_null_assignment(R::KEY, version, frame), version, id),
-        )
-    }
-
-    /// Sends one request frame and reads the response. The closures that encode and decode both receive the correlation
-    /// id.
-    pub(super) fn exchange<T: Response>(
-        &mut self,
-        key: i16,
-        version: i16,
-        encode: impl FnOnce(i32) -> std::result::Result<Bytes, CodecError>,
-        decode: impl FnOnce(Bytes, i32) -> std::result::Result<T, CodecError>,
-    ) -> Result<T> {
+        let key = R::KEY;
         self.correlation_id += 1;
         let id = self.correlation_id;
-        let response = encode(id).and_then(|frame| decode(self.round_trip(&frame)?, id));
+        let response = codec::encode_request(request, version, id).and_then(|frame| {
+            codec::decode_response::<R>(without_null_assignment(key, version, self.round_trip(&frame)?), version, id)
+        });
         let response = response.map_err(|error| self.explain(key, version, &error))?;
         Exchange::record(key, version, response.error_message().map(StrBytes::as_str));
         self.throttle = Duration::from_millis(response.throttle_time_ms().try_into().unwrap_or(0));
@@ -144,6 +130,10 @@ impl Connection {
             CodecError::Unencodable(_) => return Error::Unsupported(format!("{api} v{version}: {error}")),
             CodecError::Io(error) if error.kind() == io::ErrorKind::TimedOut => {
                 (FaultKind::TimedOut, format!("no response within {:?} (--step-timeout)", self.timeout))
+            }
+            // TLS reports a rejected certificate or record in this way.
+            CodecError::Io(cause) if cause.kind() == io::ErrorKind::InvalidData => {
+                (FaultKind::Garbage, error.to_string())
             }
             CodecError::Closed | CodecError::Io(_) => (FaultKind::Died, error.to_string()),
             _ => (FaultKind::Garbage, error.to_string()),

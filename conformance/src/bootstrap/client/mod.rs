@@ -7,15 +7,16 @@ mod properties;
 pub(super) mod response;
 mod sasl;
 mod tls;
-mod txn_offset_commit;
 mod versions;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, Write};
 use std::ops::RangeInclusive;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
+use fencepost_fixtures::program::printable;
 use kafka_protocol::messages::metadata_request::MetadataRequestTopic;
 use kafka_protocol::messages::{
     ApiVersionsRequest, BrokerId, FindCoordinatorRequest, MetadataRequest, MetadataResponse,
@@ -27,7 +28,7 @@ use crate::targets::{Fault, FaultKind};
 use connection::Connection;
 use error::{Error, Result, check};
 pub(crate) use properties::Security;
-use response::Response;
+use response::{Exchange, Response};
 pub(crate) use versions::VersionCap;
 
 const FIRST_BACKOFF: Duration = Duration::from_millis(5);
@@ -64,8 +65,15 @@ pub(crate) struct Client {
     invalid: versions::Invalid,
 }
 
+/// Why a cluster cannot be used.
+struct Unreachable {
+    message: String,
+    may_be_starting: bool,
+}
+
 impl Client {
-    /// Connects to the first of `addresses` that responds, and then to every broker that it advertises.
+    /// Connects to the first of `addresses` that responds, and then to every broker that it advertises. It waits for
+    /// a cluster that is still starting, for at most `retry_timeout`.
     pub(crate) fn connect(
         addresses: &[Address],
         security: Security,
@@ -87,29 +95,62 @@ impl Client {
             persistent: Arc::default(),
             invalid: None,
         };
-        let mut errors = Vec::new();
-        for address in addresses {
-            client.bootstrap.clone_from(address);
-            match client.cluster() {
-                Ok(cluster) => return client.check_listeners(&cluster).map(|()| client),
-                Err(error) => errors.push(error.to_string()),
+        let (start, mut has_waited) = (Instant::now(), false);
+        loop {
+            let Err(Unreachable { message, may_be_starting }) = client.reach(addresses) else { return Ok(client) };
+            if !may_be_starting {
+                return Err(message);
             }
+            let seconds = retry_timeout.as_secs_f64();
+            if start.elapsed() >= retry_timeout {
+                return Err(format!("{message}\nThe broker did not start within {seconds} s (--start-timeout)."));
+            }
+            // A wrong address looks the same, so the user must not wait for the cause.
+            if !std::mem::replace(&mut has_waited, true) {
+                let _ = writeln!(io::stderr(), "Waiting up to {seconds} s for the broker: {}", printable(&message));
+            }
+            client.wait(MAX_BACKOFF).map_err(|_| message)?;
         }
-        Err(errors.join("\n"))
     }
 
-    fn check_listeners(&self, cluster: &MetadataResponse) -> std::result::Result<(), String> {
+    fn reach(&mut self, addresses: &[Address]) -> std::result::Result<(), Unreachable> {
+        let (mut messages, mut may_be_starting) = (Vec::new(), false);
+        for address in addresses {
+            self.bootstrap.clone_from(address);
+            match self.first_contact(address) {
+                Ok(cluster) => return self.check_listeners(&cluster),
+                Err(failure) => {
+                    messages.push(failure.message);
+                    may_be_starting |= failure.may_be_starting;
+                }
+            }
+        }
+        Err(Unreachable { message: messages.join("\n"), may_be_starting })
+    }
+
+    fn first_contact(&self, broker: &str) -> std::result::Result<MetadataResponse, Unreachable> {
+        Exchange::forget();
+        self.metadata(broker, None).map_err(|error| {
+            // A container's published port accepts and closes connections until the broker listens. A broker that has
+            // responded once is running, and has closed the connection for another reason, such as missing credentials.
+            let is_silent = matches!(&error, Error::Fault(fault) if fault.kind != FaultKind::Garbage);
+            Unreachable { message: error.to_string(), may_be_starting: is_silent && Exchange::last().is_none() }
+        })
+    }
+
+    fn check_listeners(&self, cluster: &MetadataResponse) -> std::result::Result<(), Unreachable> {
         if cluster.brokers.is_empty() {
-            return Err(format!("{} lists no brokers", self.bootstrap));
+            return Err(Unreachable { message: format!("{} lists no brokers", self.bootstrap), may_be_starting: true });
         }
         for broker in &cluster.brokers {
             let advertised = address(&broker.host, broker.port);
-            let problem = match self.metadata(&advertised, None) {
+            let (problem, may_be_starting) = match self.first_contact(&advertised) {
                 Ok(other) if other.cluster_id == cluster.cluster_id => continue,
-                Ok(_) => format!("{advertised} belongs to another cluster"),
-                Err(error) => error.to_string(),
+                Ok(_) => (format!("{advertised} belongs to another cluster"), false),
+                Err(failure) => (failure.message, failure.may_be_starting),
             };
-            return Err(format!("check advertised.listeners of broker {}: {problem}", *broker.node_id));
+            let message = format!("check advertised.listeners of broker {}: {problem}", *broker.node_id);
+            return Err(Unreachable { message, may_be_starting });
         }
         Ok(())
     }
