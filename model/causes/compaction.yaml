@@ -51,6 +51,7 @@ limits:
   report:
     name: truncation-forgets-transaction
     impact: Aborted records become visible, and can replace a committed value
+    harm: wrong data
     features: [KIP-98]
 
 - cause: A producer snapshot outlives a cleaned marker, so loading it reopens that transaction.
@@ -65,6 +66,7 @@ limits:
   report:
     name: offline-follower-revives-keys
     impact: A deleted key comes back, or a transaction loses its outcome, when that follower becomes the leader
+    harm: wrong data
     advice: >-
       Keep the topic's delete.retention.ms above your longest outage, which keeps tombstones that much longer. After a longer outage, let the
       broker copy its compacted partitions again from an empty log. Remove its log only while the partition has a leader and at least

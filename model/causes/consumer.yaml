@@ -41,6 +41,7 @@ limits:
   report:
     name: stored-offset-outlives-topic
     impact: A consumer that resumes on a recreated topic silently skips records
+    harm: wrong data
     advice: >-
       Stop a topic's consumers and discard their stored offsets before you create it again. They then need auto.offset.reset=earliest, because
       the default skips the records that the new topic already has.
@@ -66,6 +67,7 @@ limits:
   report:
     name: position-outlives-topic
     impact: A running consumer silently skips records of a recreated topic
+    harm: wrong data
     advice: Stop a topic's consumers before you delete it and create it again.
 
 - cause: The position has no leader epoch, or brokers cannot be asked about it, so it is not validated.

@@ -58,6 +58,7 @@ limits:
   report:
     name: last-leader-lacks-records
     impact: Acknowledged records are lost after every eligible replica has crashed
+    harm: loss
     advice: >-
       Start a broker that has lost a disk only when all replicated partitions of that disk have a leader, or every
       record can be lost. If one has none although its other replicas run, hold an unclean election first. That elects

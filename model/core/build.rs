@@ -67,6 +67,11 @@ fn read(path: &Path) -> Result<(Option<u64>, bool, String), Box<dyn Error>> {
     for (key, value) in &keys {
         let value = match value {
             Value::Array(pair) if key == "rule" || key == "patch_rule" => format!("({})", items(pair)),
+            Value::String(words) if ["harm", "kind", "likelihood"].contains(&key.as_str()) => case(key, words),
+            Value::Array(all) if key == "takes" => {
+                let cases: Vec<_> = all.iter().map(|words| case(key, words.as_str().unwrap_or_default())).collect();
+                format!("&[{}]", cases.join(", "))
+            }
             other => literal(other),
         };
         let value = if OPTIONAL.contains(&key.as_str()) { format!("Some({value})") } else { value };
@@ -75,6 +80,12 @@ fn read(path: &Path) -> Result<(Option<u64>, bool, String), Box<dyn Error>> {
     let name = path.file_stem().unwrap_or_default().to_string_lossy();
     let finding = format!("Finding {{ name: {name:?}, {fields}..EMPTY }}");
     Ok((keys["rank"].as_u64(), keys.contains_key("configuration"), finding))
+}
+
+/// The case of the enum that is named after the key: `Harm::WrongData` for `"harm": "wrong data"`.
+fn case(key: &str, words: &str) -> String {
+    let capitalised = |word: &str| word.get(..1).unwrap_or_default().to_uppercase() + word.get(1..).unwrap_or_default();
+    format!("{}::{}", capitalised(key), words.replace('\'', "").split(' ').map(capitalised).collect::<String>())
 }
 
 fn literal(value: &Value) -> String {

@@ -94,7 +94,7 @@ impl Matrix {
     /// configuration.
     pub fn read(directory: &Path, protocol: &str) -> Result<Self, MatrixError> {
         let path = Self::file(directory, protocol);
-        let text = match std::fs::read_to_string(&path) {
+        let text = match fencepost_fixtures::program::read_text(&path, 64) {
             Ok(text) => text,
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Self::default()),
             Err(source) => return Err(MatrixError::File { path, source }),

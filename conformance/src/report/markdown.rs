@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Write as _};
 
-use fencepost_fixtures::program::printable;
+use fencepost_fixtures::program::escape_markdown;
 
 use super::causes::Cause;
 use super::{Summary, Tested, some_ids};
@@ -124,26 +124,8 @@ fn section(out: &mut String, heading: &str, rows: impl Iterator<Item = String>) 
 
 /// Shortens and escapes text, so that Markdown shows it literally on one line.
 fn cell(text: &str) -> String {
-    let characters: Vec<char> = printable(&text.replace(['\n', '\r', '\t'], " ")).chars().collect();
-    let mut cell = String::new();
-    for (index, &character) in characters.iter().enumerate().take(CELL_LIMIT) {
-        let next = characters.get(index + 1).copied().unwrap_or(' ');
-        let is_markup = match character {
-            '`' | '*' | '[' | ']' | '|' | '~' | '#' | '$' | '&' | '@' | '>' => true,
-            // An underscore within a word, as in Kafka's error names, is not emphasis.
-            '_' => !(cell.ends_with(char::is_alphanumeric) && next.is_alphanumeric()),
-            // A bare URL would become a link.
-            ':' => next == '/',
-            '.' => cell.ends_with("www"),
-            _ => false,
-        };
-        match character {
-            '<' => cell.push_str("&lt;"),
-            // Parsers disagree about an escaped backslash before a bar.
-            '\\' => cell.push_str("&#92;"),
-            _ if is_markup => cell.extend(['\\', character]),
-            _ => cell.push(character),
-        }
+    match text.char_indices().nth(CELL_LIMIT) {
+        Some((end, _)) => escape_markdown(&text[..end]) + "...",
+        None => escape_markdown(text),
     }
-    if characters.len() > CELL_LIMIT { cell + "..." } else { cell }
 }

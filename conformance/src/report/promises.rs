@@ -98,7 +98,7 @@ pub(crate) struct Judged {
 }
 
 pub(crate) fn histories(count: u64) -> String {
-    format!("{count} {}", if count == 1 { "history" } else { "histories" })
+    fencepost_fixtures::program::counted(count, "history", "histories")
 }
 
 impl PromiseResult {

@@ -4,9 +4,10 @@
 use std::path::Path;
 use std::sync::LazyLock;
 
+use fencepost_fixtures::program::pattern;
+
 use super::reading::parse;
 use super::{Scenario, combinations};
-use crate::pattern;
 
 macro_rules! files {
     ($($name:literal)*) => { &[$(include_str!(concat!("../../scenarios/", $name, ".yaml"))),*] };

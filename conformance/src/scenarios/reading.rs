@@ -1,19 +1,17 @@
 //! Finds and reads scenarios, and rejects those that cannot be played.
 
 use std::collections::BTreeSet;
-use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use fencepost_fixtures::program::{pattern, read_text};
 use fencepost_fixtures::yaml;
 
 use super::built_in::candidates;
 use super::{
     Condition, Effect, InjectedError, Produce, RequestKind, Scenario, Selector, Step, built_in, names_built_in,
 };
-use crate::pattern;
 
-const SIZE_LIMIT: u64 = 1 << 20;
 /// The most steps in a scenario, with every `repeat` written out.
 const STEPS_LIMIT: usize = 1000;
 /// The deepest subfolder that is read. A loop of links has no end.
@@ -76,9 +74,7 @@ fn files(path: &Path, depth: usize) -> io::Result<Vec<PathBuf>> {
 }
 
 fn read(path: &Path) -> Result<Scenario, String> {
-    let mut input = fs::File::open(path).map_err(|error| error.to_string())?.take(SIZE_LIMIT);
-    let text = io::read_to_string(&mut input).map_err(|error| error.to_string())?;
-    if input.limit() == 0 { Err("the file is larger than 1 MiB".to_owned()) } else { parse(&text) }
+    parse(&read_text(path, 1).map_err(|error| error.to_string())?)
 }
 
 /// Returns a scenario in which every `repeat` is written out.

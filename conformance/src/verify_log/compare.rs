@@ -9,6 +9,7 @@ use std::ops::Range;
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 
+use fencepost_fixtures::program::counted;
 use fencepost_fixtures::program::printable;
 use fencepost_reference::storage::comparison::{Merge, Records, Replica, Source};
 use serde::Serialize;
@@ -16,7 +17,6 @@ use serde::Serialize;
 use super::VerifyError;
 use super::checkpoints::Checkpoints;
 use super::epochs::Epochs;
-use super::inspection::counted;
 use super::listing::{Listing, SegmentFile};
 use super::live::ATTEMPTS;
 use super::log_dir::topic_id;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt::{self, Write};
 use std::path::PathBuf;
 
-use fencepost_fixtures::program::printable;
+use fencepost_fixtures::program::{counted, printable};
 use serde_json::{Value, json};
 
 use super::VerifyError;
@@ -115,10 +115,6 @@ impl fmt::Display for Inspection {
         }
         Ok(())
     }
-}
-
-pub(super) fn counted(count: u64, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
 }
 
 fn write_facts(out: &mut dyn Write, inspection: &Inspection) -> fmt::Result {

@@ -53,7 +53,8 @@ fn broker_with(key: ApiKey, version: i16, request: &[u8], advertised: SocketAddr
 }
 
 fn error(arguments: impl std::fmt::Display) -> String {
-    Sandbox::new().run(&format!("fencepost-conformance replay my-trace.yaml --bootstrap {arguments}"), 2)
+    Sandbox::new()
+        .run(&format!("fencepost-conformance replay my-trace.yaml --start-timeout 0.1 --bootstrap {arguments}"), 2)
 }
 
 #[test]
@@ -62,9 +63,29 @@ fn an_unreachable_address_or_advertised_listener_is_named() {
     let connection = TcpStream::connect(server(old_broker)).unwrap();
     let closed = connection.local_addr().unwrap();
     assert_contains(&error(closed), &format!("cannot connect to {closed}"));
+    assert_contains(&error(closed), "did not start within 0.1 s (--start-timeout)");
     let misconfigured = server(move |request, _| old_broker(request, closed));
     let expected = format!("advertised.listeners of broker 0: cannot connect to {closed}");
     assert_contains(&error(format!("{closed},{misconfigured}")), &expected);
+}
+
+#[test]
+fn a_broker_that_is_still_starting_is_awaited() {
+    // A container's published port closes each connection until the broker listens.
+    let (listener, broker) = (TcpListener::bind("127.0.0.1:0").unwrap(), server(old_broker));
+    let published = listener.local_addr().unwrap();
+    thread::spawn(move || {
+        for client in listener.incoming().flatten().skip(4) {
+            let server = TcpStream::connect(broker).unwrap();
+            for (mut from, mut to) in [(client.try_clone().unwrap(), server.try_clone().unwrap()), (server, client)] {
+                thread::spawn(move || std::io::copy(&mut from, &mut to));
+            }
+        }
+    });
+    let command = format!("fencepost-conformance replay 'compaction/black-box/log-*' --bootstrap {published}");
+    let report = Sandbox::new().run(&command, 2);
+    assert_eq!(report.matches("Waiting up to 60 s for the broker").count(), 1, "{report}");
+    assert_contains(&report, "the broker lacks CreateTopics");
 }
 
 #[test]
@@ -74,7 +95,9 @@ fn a_server_that_is_not_kafka_is_an_error() {
         (b"\x7f\xff\xff\xff", "claims 2147483647 bytes"),
         (b"\0\0\0\x0a\0\0\0\x01\0\0\x7f\xff\xff\xff", "malformed"),
     ] {
-        assert_contains(&error(server(move |_, _| response.to_vec())), expected);
+        let report = error(server(move |_, _| response.to_vec()));
+        assert_contains(&report, expected);
+        assert!(!report.contains("Waiting"), "{report}");
     }
     assert_contains(&error(format!("{} --step-timeout 0.5", server(|_, _| Vec::new()))), "no response within");
 }
@@ -94,7 +117,8 @@ fn invalid_settings_name_the_key_and_show_no_secret() {
     let (sandbox, address) = (Sandbox::new(), server(old_broker));
     for (properties, expected) in [
         ("security.protocol=hunter2", "security.protocol must be"),
-        ("\u{feff}security.protocol = hunter2\r\n", "security.protocol must be"),
+        ("\u{feff}security.protocol = hunter2\r\n", "line 1: the key has a byte order mark"),
+        ("\u{feff}# C:\\users\r\nsecurity.protocol = hunter2\u{a0}\r\n", "security.protocol has a no-break space"),
         ("sasl.jaas.config=hunter2", "no security.protocol"),
         ("a=hunter2\\uZZZZ", "line 1"),
         ("security.protocol=SASL_PLAINTEXT\nsasl.mechanism=hunter2", "sasl.mechanism must be"),

@@ -3,7 +3,8 @@
 use std::borrow::Borrow;
 use std::fmt::Write;
 
-use fencepost_core::drawing::canvas::wrap;
+use fencepost_fixtures::program::{counted, wrap};
+use fencepost_fixtures::variants::Harm;
 use indexmap::IndexMap;
 
 use super::advice;
@@ -59,8 +60,8 @@ fn totals(target: &Assessment) -> String {
         "In all, {applying} known bugs apply, and {possible} may.{partial}\n\
          Not shown above: {}, {}, and the lesser bugs.\n\
          `--format full` lists them. `findings WORD` looks up a name or a log line.\n",
-        if losses == 1 { "1 very rare loss".to_owned() } else { format!("{losses} very rare losses") },
-        if limits == 1 { "1 known limit".to_owned() } else { format!("{limits} known limits") },
+        counted(losses, "very rare loss", "very rare losses"),
+        counted(limits, "known limit", "known limits"),
     )
 }
 
@@ -157,7 +158,7 @@ fn later_fixes(assessment: &Assessment) -> String {
     let names: Vec<_> = waiting().map(|entry| qualified(entry.name, entry.is_partly_fixed_in(target), false)).collect();
     let mut out = format!("Kafka has fixed these bugs by {target}: {}.\n", some(&names));
     for bug in waiting().filter_map(Entry::fixed) {
-        if bug.impact.starts_with("Data loss") && bug.backport_request.is_empty() {
+        if bug.harm == Harm::Loss && bug.backport_request.is_empty() {
             let name = qualified(&bug.id, bug.uncovered_in(target).is_some(), false);
             out += &hanging("  - ", &format!("{}. [{name}]", bug.title));
         }

@@ -3,8 +3,8 @@
 
 use std::fmt::Write;
 
-use fencepost_core::findings::Finding;
-use fencepost_fixtures::variants::KafkaRelease;
+use fencepost_core::findings::{Finding, Likelihood, Takes};
+use fencepost_fixtures::variants::{Harm, KafkaRelease};
 use indexmap::IndexMap;
 
 use super::{Assessment, Entry};
@@ -54,7 +54,7 @@ pub(super) fn report(assessment: &Assessment) -> String {
 pub(super) fn omitted(assessment: &Assessment) -> (usize, usize) {
     let mut rest = likely(assessment);
     rest.retain(|entry| lines(entry.bug, assessment.release).is_empty());
-    let losses = rest.iter().filter(|entry| entry.finding().is_some_and(|finding| finding.harm == "loss"));
+    let losses = rest.iter().filter(|entry| entry.finding().is_some() && entry.harm == Harm::Loss);
     let limits = rest.iter().filter(|entry| entry.applies() && matches!(entry.bug, Known::Limit(..)));
     (losses.count(), limits.count())
 }
@@ -75,7 +75,7 @@ fn lines(bug: Known, release: KafkaRelease) -> Vec<(Heading, String)> {
         Known::Finding(finding) if gets_a_line(finding) => of_finding(finding, release),
         // A listed limit needs only ordinary faults, so it is not very rare.
         Known::Limit(limit, _) => {
-            let loss = limit.report.iter().filter(|report| report.impact.starts_with("Acknowledged records are lost"));
+            let loss = limit.report.iter().filter(|report| report.harm == Harm::Loss);
             loss.map(|report| match &report.advice {
                 Some(advice) => (Heading::Outage, advice.clone()),
                 None => (Heading::Unavoidable, format!("{}.", report.impact)),
@@ -88,7 +88,8 @@ fn lines(bug: Known, release: KafkaRelease) -> Vec<(Heading, String)> {
 }
 
 fn gets_a_line(finding: &Finding) -> bool {
-    finding.likelihood == "common" || (finding.harm == "loss" && finding.likelihood != "very rare")
+    finding.likelihood == Likelihood::Common
+        || (finding.harm == Harm::Loss && finding.likelihood != Likelihood::VeryRare)
 }
 
 /// Its sentences of advice, or else what happens, with its workaround unless that has failed on this line of Kafka.
@@ -101,10 +102,10 @@ fn of_finding(finding: &Finding, release: KafkaRelease) -> Vec<(Heading, String)
         return sentences;
     }
     let mut text = format!("{title}. Impact: {impact}.");
-    if finding.client && !title.contains("Java") {
+    if finding.client {
         text += " It is in the Java client.";
     }
-    if finding.takes.contains(&"an unclean election") && !title.contains("unclean election") {
+    if finding.takes.contains(&Takes::AnUncleanElection) {
         text += " It takes an unclean election.";
     }
     let has_failed = runs(name).any(|(ran, run)| ran.shares_branch(release) && run.workaround == Some(false));

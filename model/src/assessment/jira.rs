@@ -2,7 +2,8 @@
 
 use std::fmt::Write;
 
-use fencepost_core::findings::Finding;
+use fencepost_core::findings::{Finding, Kind};
+use fencepost_fixtures::variants::Harm;
 use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
 
@@ -16,9 +17,9 @@ pub(crate) fn report(finding: &'static Finding) -> String {
         out += "PRIVATE: one client can harm other tenants. Send this to security@kafka.apache.org, and do not file it in public.\n\n";
     }
     let (kind, priority) = match (finding.kind, finding.harm) {
-        ("bug", "loss") if !finding.early_expiry => ("Bug", "Critical"),
-        ("bug", "minor") => ("Bug", "Minor"),
-        ("bug", _) => ("Bug", "Major"),
+        (Kind::Bug, Harm::Loss) if !finding.early_expiry => ("Bug", "Critical"),
+        (Kind::Bug, Harm::Minor) => ("Bug", "Minor"),
+        (Kind::Bug, _) => ("Bug", "Major"),
         _ => ("Improvement", "Minor"),
     };
     let _ = writeln!(out, "Summary: {}\nType: {kind}\nPriority: {priority}", finding.title);

@@ -91,6 +91,7 @@ fn entry(entry: &Entry, assessment: &Assessment) -> Value {
         ("name", json!(entry.name)),
         ("title", json!(entry.bug.title())),
         ("impact", json!(entry.impact)),
+        ("harm", json!(entry.harm)),
         ("status", json!(status)),
         ("presence", json!(entry.presence.word())),
         ("grounds", json!(entry.presence.grounds())),
@@ -113,7 +114,7 @@ fn finding(finding: &Finding) -> Value {
         "fix_warning": finding.patch_withdrawn, "patch_review": finding.patch_review, "related": finding.related,
         "workaround_worked_on": workaround(true), "workaround_failed_on": workaround(false),
         "workaround_sets_up": finding.workaround_sets_up, "symptom": finding.actual, "symptoms": finding.symptoms,
-        "kind": finding.kind, "harm": finding.harm, "likelihood": finding.likelihood, "takes": finding.takes,
+        "kind": finding.kind, "likelihood": finding.likelihood, "takes": finding.takes,
         "root_cause": finding.root_cause, "same_cause_as": finding.same_cause_as,
         "upstream": finding.upstream, "searched": finding.searched, "jira": finding.jira, "fixed_in": finding.fixed_in,
     })

@@ -86,8 +86,8 @@ fn assert_lines_follow_the_rule(releases: &[KafkaRelease], given: &Given) -> usi
     assert!(short.contains(&format!("above: {omitted} very rare loss")), "{omitted}: {short}");
     assert!(short.contains(&format!(", {limits} known limit")), "{limits}: {short}");
     for bug in list("fixed_later").chain(list("unfixed")).filter(|bug| bug["status"] == "applies") {
-        let [name, impact] = ["name", "impact"].map(|key| bug[key].as_str().expect("text"));
-        assert!(!impact.starts_with("Data loss") || short.contains(name), "{name}: {short}");
+        let name = bug["name"].as_str().expect("text");
+        assert!(bug["harm"] != "loss" || short.contains(name), "{name}: {short}");
     }
     assert!(short.contains("that has lost a disk only when all replicated partitions"), "{short}");
     named.len()
@@ -98,6 +98,16 @@ fn the_short_report_has_a_line_for_each_common_bug_and_likely_loss_and_counts_th
     let lines: usize =
         cases().iter().map(|(releases, values)| assert_lines_follow_the_rule(releases, &given(values))).sum();
     assert!(lines > 1000, "{lines}");
+}
+
+#[test]
+fn bugs_with_one_impact_have_one_harm() {
+    let entries = assess(&[KafkaRelease::latest()], &given(&[])).remove(0).entries;
+    let mut first = std::collections::HashMap::new();
+    for entry in &entries {
+        let other = *first.entry(entry.impact).or_insert(entry);
+        assert_eq!(entry.harm, other.harm, "{} and {}", entry.name, other.name);
+    }
 }
 
 /// Half of the releases have ELR.

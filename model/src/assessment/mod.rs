@@ -11,8 +11,8 @@ pub(crate) mod text;
 mod upgrade;
 
 use fencepost_core::findings::{Finding, terms};
-use fencepost_fixtures::variants::KafkaRelease;
 use fencepost_fixtures::variants::history::{Bug, history};
+use fencepost_fixtures::variants::{Harm, KafkaRelease};
 
 use crate::bugs::{Evidence, Known, Outcome, Presence, Setup, counterexample, is_modelled, runs};
 use crate::embedded::MODELS;
@@ -68,6 +68,7 @@ pub(crate) struct Entry {
     pub(crate) bug: Known,
     pub(crate) name: &'static str,
     pub(crate) impact: &'static str,
+    harm: Harm,
     pub(crate) presence: Presence,
     /// The claims that were checked on this release's line.
     pub(crate) checks: Vec<Check>,
@@ -151,20 +152,21 @@ impl Assessment {
         let mut entries = Vec::new();
         for bug in Known::all().filter(|bug| is_wanted(*bug)) {
             let mut returns = Returns::default();
-            let (name, impact, presence, by_bounds) = match bug {
+            let (name, impact, harm, presence, by_bounds) = match bug {
                 Known::Finding(finding) => {
                     let presence = early_access(finding, release, &is_possible);
                     let presence = presence.unwrap_or_else(|| Presence::of(finding, release));
-                    (finding.name, finding.impact, presence, given.lacks_bounds_of(finding))
+                    (finding.name, finding.impact, finding.harm, presence, given.lacks_bounds_of(finding))
                 }
                 Known::Fixed(fixed) => {
                     returns = given.settings.returns(fixed, release);
-                    (fixed.id.as_str(), fixed.impact.as_str(), of_fixed(fixed, release, !returns.met.is_empty()), false)
+                    let presence = of_fixed(fixed, release, !returns.met.is_empty());
+                    (fixed.id.as_str(), fixed.impact.as_str(), fixed.harm, presence, false)
                 }
                 Known::Limit(limit, _) => {
                     let Some(report) = &limit.report else { continue };
                     let presence = Presence::of_limit(&report.name, &report.features, release);
-                    (report.name.as_str(), report.impact.as_str(), presence, false)
+                    (report.name.as_str(), report.impact.as_str(), report.harm, presence, false)
                 }
             };
             let presence = match presence {
@@ -180,7 +182,7 @@ impl Assessment {
             };
             let checks = checks(bug, release, &given.settings);
             let ruled_out = reason(&checks).or_else(|| by_bounds.then(|| "the bounds of --set".to_owned()));
-            entries.push(Entry { bug, name, impact, presence, checks, ruled_out, returns });
+            entries.push(Entry { bug, name, impact, harm, presence, checks, ruled_out, returns });
         }
         let mut losses = given.settings.losses(release, installed);
         if let Some(loss) = losses.permitted.iter_mut().find(|loss| loss.needs_elr())

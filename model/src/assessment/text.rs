@@ -347,7 +347,7 @@ fn scope(assessment: &Assessment, is_brief: bool) -> String {
     }
     if !missing.is_empty() {
         let sentence = format!("Not modelled for Kafka {release}: {}.", missing.join(", "));
-        let _ = writeln!(out, "{}", fencepost_core::drawing::canvas::wrap(&sentence, COLUMNS).join("\n"));
+        let _ = writeln!(out, "{}", fencepost_fixtures::program::wrap(&sentence, COLUMNS).join("\n"));
     }
     if is_brief && !assumptions.is_empty() {
         let zookeeper = assumptions.iter().any(|(_, text)| text.contains("ZooKeeper"));

@@ -55,7 +55,6 @@ fn a_model_shows_a_finding_on_the_releases_where_its_demo_does() {
 #[test]
 fn the_catalogue_is_complete_and_its_names_exist() {
     for finding @ Finding { name, .. } in Finding::all() {
-        assert!(["bug", "by design", "improvement"].contains(&finding.kind), "{name}");
         let texts = [
             finding.root_cause,
             finding.upstream,

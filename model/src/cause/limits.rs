@@ -57,6 +57,7 @@ pub(crate) struct Limit {
 pub(crate) struct Report {
     pub(crate) name: String,
     pub(crate) impact: String,
+    pub(crate) harm: fencepost_fixtures::variants::Harm,
     pub(crate) advice: Option<String>,
     /// The ids of the features that it needs.
     #[serde(default)]

@@ -1,7 +1,7 @@
 //! `fencepost-model findings`.
 
 use std::fs::File;
-use std::io::{self, IsTerminal, Read};
+use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
@@ -9,7 +9,9 @@ use fencepost_core::engine::keys::About;
 use fencepost_core::findings::{Finding, terms};
 use fencepost_core::registry::custom::{Question, key_and_value};
 use fencepost_core::registry::{GENERAL, Registry, UnknownName};
-use fencepost_fixtures::program::{Outputs, UNFINISHED, printable, write_interim_report, write_report};
+use fencepost_fixtures::program::{
+    Encoding, Outputs, UNFINISHED, decode, printable, read_bytes, write_interim_report, write_report,
+};
 use fencepost_fixtures::variants::KafkaRelease;
 
 use super::limits::CUT_SHORT;
@@ -22,7 +24,7 @@ use crate::route::kafka_bugs_named;
 use crate::settings::Setting;
 
 /// The output of `kafka-configs.sh --describe --all` has about 5 kB per topic.
-const MAX_FILE_BYTES: u64 = 256 << 20;
+const MAX_FILE_MIB: u64 = 256;
 /// A key of `--set` that is this similar to a known one gets a warning.
 const SIMILAR: f64 = 0.85;
 
@@ -130,8 +132,8 @@ impl Arguments {
     fn matches(&self, registry: &Registry) -> Result<(Vec<Match>, String), CliError> {
         let mut text = self.words.join(" ");
         if text == "-" {
-            let bytes = read(Path::new("-")).map_err(|source| CliError::File { path: "-".into(), source })?;
-            text = String::from_utf8_lossy(&bytes).into_owned();
+            let input = read(Path::new("-")).and_then(|bytes| decode(&bytes, Encoding::Unicode));
+            text = input.map_err(|source| CliError::File { path: "-".into(), source })?;
         }
         let matches = lookup::matches(&text);
         let mentioned = if kafka_bugs_named(&text).is_empty() { mentions(&text, registry) } else { None };
@@ -210,13 +212,11 @@ impl Arguments {
 }
 
 fn read(path: &Path) -> io::Result<Vec<u8>> {
-    let source: Box<dyn Read> =
-        if path == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
-    let mut bytes = Vec::new();
-    if source.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)? as u64 > MAX_FILE_BYTES {
-        return Err(io::Error::other("the file is larger than 256 MiB"));
+    if path == Path::new("-") {
+        read_bytes(io::stdin(), MAX_FILE_MIB)
+    } else {
+        read_bytes(File::open(path)?, MAX_FILE_MIB)
     }
-    Ok(bytes)
 }
 
 /// Handles one `--set`. `keys` are the bounds of all models, with their protocols.

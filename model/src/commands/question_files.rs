@@ -1,9 +1,9 @@
 //! Finds and reads the question files that the command line names.
 
-use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use fencepost_core::registry::Registry;
+use fencepost_fixtures::program::read_text;
 use fencepost_fixtures::yaml;
 use indexmap::IndexMap;
 use serde::de::IgnoredAny;
@@ -12,8 +12,6 @@ use super::{CliError, advice};
 use crate::question_file::ConfigFile;
 use crate::route::bugs_named;
 use crate::story::shipped;
-
-const MAX_BYTES: u64 = 1 << 20;
 
 fn is_yaml(path: &Path) -> bool {
     path.extension().is_some_and(|end| end.eq_ignore_ascii_case("yaml") || end.eq_ignore_ascii_case("yml"))
@@ -62,20 +60,14 @@ pub(super) fn contents(path: &Path) -> Result<String, CliError> {
     if let Some(text) = path.to_str().and_then(shipped).filter(|_| !path.exists()) {
         return Ok(text.to_owned());
     }
-    let mut text = String::new();
-    let read = std::fs::File::open(path).and_then(|file| file.take(MAX_BYTES + 1).read_to_string(&mut text));
-    if read.map_err(|source| CliError::File { path: path.to_owned(), source })? as u64 > MAX_BYTES {
-        return Err(CliError::Invalid(format!("{}: the file is larger than 1 MiB", path.display())));
-    }
-    Ok(text)
+    read_text(path, 1).map_err(|source| CliError::File { path: path.to_owned(), source })
 }
 
 /// True for a built-in story, and for a file that has a question's keys and not a trace's.
 pub(super) fn is_question_file(name: &str) -> bool {
     let is_readable_twice = Path::new(name).is_file() || shipped(name).is_some();
     let Some(Ok(text)) = is_readable_twice.then(|| contents(Path::new(name))) else { return false };
-    let text = text.trim_start_matches('\u{feff}');
-    let keys = yaml::from_str::<IndexMap<String, IgnoredAny>>(text);
+    let keys = yaml::from_str::<IndexMap<String, IgnoredAny>>(&text);
     let has = |key: &str| {
         keys.as_ref().map_or_else(|_| text.lines().any(|line| line.starts_with(key)), |all| all.contains_key(key))
     };
@@ -84,7 +76,7 @@ pub(super) fn is_question_file(name: &str) -> bool {
 
 pub(super) fn read(path: &Path) -> Result<ConfigFile, CliError> {
     let text = contents(path)?;
-    yaml::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| {
+    yaml::from_str(&text).map_err(|error| {
         if let Some(advice) = advice::for_file(path, &text) {
             return CliError::Invalid(format!("{}: {advice}", path.display()));
         }

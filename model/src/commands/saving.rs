@@ -55,7 +55,9 @@ pub(super) fn save(
 /// The first file for this cause that is free, or that a hunt of the same design has saved. Only such a file has the line
 /// `origin`.
 fn place(root: &Path, entry: &Entry, origin: &str) -> PathBuf {
-    let is_own = |file: &Path| std::fs::read_to_string(file).is_ok_and(|text| text.lines().any(|line| line == origin));
+    let is_own = |file: &Path| {
+        fencepost_fixtures::program::read_text(file, 1).is_ok_and(|text| text.lines().any(|line| line == origin))
+    };
     let stem = entry.name().replace(|c: char| !c.is_alphanumeric() && c != '_', "-");
     free_name(root, &stem, &is_own)
 }

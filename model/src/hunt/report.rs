@@ -31,7 +31,7 @@ pub(crate) fn text(outcome: &Outcome, registry: &Registry, verbose: bool) -> Str
     if verbose {
         return out + "\n" + &coverage(outcome);
     }
-    let covered = fencepost_core::drawing::canvas::wrap(&outcome.coverage.brief(), 100).join("\n");
+    let covered = fencepost_fixtures::program::wrap(&outcome.coverage.brief(), 100).join("\n");
     let notes: String = outcome.notes.iter().map(|note| paragraph(note)).collect();
     format!(
         "{out}\n{covered}\n{notes}{}--verbose says what else was not covered.\n",

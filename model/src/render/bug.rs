@@ -154,8 +154,8 @@ pub(crate) fn at_kafka(finding: &Finding) -> Option<String> {
 
 /// Its kind, its root cause, and the findings that share it.
 pub(crate) fn kind(finding: &Finding) -> String {
-    let mut text =
-        format!("Kind: {}, in {}. It requires: {}.", finding.kind, finding.root_cause, finding.takes.join(", "));
+    let takes: Vec<_> = finding.takes.iter().map(ToString::to_string).collect();
+    let mut text = format!("Kind: {}, in {}. It requires: {}.", finding.kind, finding.root_cause, takes.join(", "));
     let others: Vec<_> = same_cause(finding).map(|other| other.name).collect();
     if !others.is_empty() {
         let _ = write!(text, " Same root cause: {}.", others.join(", "));

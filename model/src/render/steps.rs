@@ -2,10 +2,10 @@
 
 use std::fmt::Write;
 
-use fencepost_core::drawing::canvas::wrap;
 use fencepost_core::engine::path::{Indices, PathError};
 use fencepost_core::engine::story::Story;
 use fencepost_core::registry::Subject;
+use fencepost_fixtures::program::wrap;
 use indexmap::IndexMap;
 
 use super::bug::withdrawal;
@@ -105,8 +105,8 @@ pub(crate) fn text(
     Ok(text)
 }
 
-pub(crate) fn counted(steps: impl TryInto<u8> + std::fmt::Display + Copy) -> String {
-    if matches!(steps.try_into(), Ok(1)) { "1 step".to_owned() } else { format!("{steps} steps") }
+pub(crate) fn counted(steps: impl std::fmt::Display) -> String {
+    fencepost_fixtures::program::counted(steps, "step", "steps")
 }
 
 /// The id of each property that the path violates, with the first step that does.

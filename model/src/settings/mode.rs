@@ -3,6 +3,7 @@
 //! A broker's setting proves `ZooKeeper` mode. The same words in a script, a pod or a command line are only a sign,
 //! which counts unless some node has the roles of `KRaft`.
 
+use fencepost_fixtures::program::lines;
 use fencepost_fixtures::variants::KafkaRelease;
 
 /// The condition of the history for a fix that needs `KRaft`.
@@ -74,7 +75,7 @@ impl Mode {
 
     /// Looks for signs of either mode in a whole file, including the parts that are not understood.
     pub(super) fn scan(&mut self, file: &str, text: &str) {
-        for (line, number) in text.lines().zip(1..) {
+        for (line, number) in lines(text).zip(1..) {
             let line = anstream::adapter::strip_str(line).to_string().to_ascii_lowercase().replace('_', ".");
             let line = line.split('#').next().unwrap_or_default().trim();
             let line = line.split_once(" sensitive=").map_or(line, |(setting, _)| setting);

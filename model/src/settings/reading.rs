@@ -1,10 +1,11 @@
 //! Assigns the keys of a file to a broker, a topic or a client.
 
+use fencepost_fixtures::program::{Encoding, decode, properties};
 use fencepost_fixtures::variants::KafkaRelease;
 
 use super::compose::Services;
 use super::manifests::{Reader, is_among};
-use super::syntax::{self, Content, Origin, Owner, Pair, Section, is_key, key_of_variable};
+use super::syntax::{self, Content, Origin, Owner, Pair, Refusal, Section, is_key, key_of_variable};
 use super::table::{Kind, Scope, Setting};
 use super::{Entity, Role, Settings, Value, tree};
 
@@ -24,7 +25,7 @@ These commands print a cluster's settings in a form that --config reads:
 impl Settings {
     /// Adds the settings in one file. The error has the file's name and the line.
     pub(crate) fn read(&mut self, file: &str, bytes: &[u8]) -> Result<(), String> {
-        let text = syntax::decode(bytes);
+        let text = decode(bytes, encoding(file, bytes)).map_err(|error| format!("{file}: {error}"))?;
         self.mode.scan(file, &text);
         let mut content = content(file, &text, &mut self.services).map_err(|cause| format!("{cause}\n{COMMANDS}"))?;
         let mut sections = std::mem::take(&mut content.sections);
@@ -198,6 +199,20 @@ impl Role {
     }
 }
 
+fn has_yaml_name(file: &str) -> bool {
+    [".yaml", ".yml", ".json"].iter().any(|end| file.to_ascii_lowercase().ends_with(end))
+}
+
+/// YAML and the output of a tool are Unicode. Any other file has properties, which Kafka reads as Latin-1.
+fn encoding(file: &str, bytes: &[u8]) -> Encoding {
+    let is_other_format = |text: String| syntax::is_nested(&text) || syntax::is_output_of_tool(&text);
+    if has_yaml_name(file) || decode(bytes, Encoding::Unicode).is_ok_and(is_other_format) {
+        Encoding::Unicode
+    } else {
+        Encoding::Latin1
+    }
+}
+
 /// Recognises the file's syntax. The error says why the file cannot be read.
 fn content(file: &str, text: &str, services: &mut Services) -> Result<Content, String> {
     let unknown = |place: String| {
@@ -206,21 +221,25 @@ fn content(file: &str, text: &str, services: &mut Services) -> Result<Content, S
              a ConfigMap or Strimzi, so it rules out nothing"
         )
     };
-    let at_line = |line| unknown(format!("{file}:{line}"));
     if text.contains('\0') {
-        return Err(unknown(file.to_owned()));
+        return Err(format!(
+            "{file}: the file is UTF-16 or binary; Kafka reads properties as Latin-1, so save it as ASCII"
+        ));
     }
-    let is_yaml = [".yaml", ".yml", ".json"].iter().any(|end| file.to_ascii_lowercase().ends_with(end));
-    if is_yaml && !text.trim().is_empty() || syntax::is_nested(text) {
-        let documents = tree::documents(text)
-            .map_err(|line| format!("{file}:{line}: this is not valid YAML or JSON, so it rules out nothing"))?;
+    if has_yaml_name(file) && !text.trim().is_empty() || syntax::is_nested(text) {
+        let documents = tree::documents(text).map_err(|(line, cause)| {
+            format!("{file}:{line}: this is not valid YAML or JSON{cause}, so it rules out nothing")
+        })?;
         let mut reader = Reader::new(text.len(), services);
         for document in &documents {
             reader.object(document);
         }
         return if reader.content.sections.is_empty() { Err(unknown(file.to_owned())) } else { Ok(reader.content) };
     }
-    let content = syntax::content(text).map_err(at_line)?;
+    let content = syntax::content(text).map_err(|refusal| match refusal {
+        Refusal::Foreign(line) => unknown(format!("{file}:{line}")),
+        Refusal::Invalid(invalid) => format!("{file}:{}: {}", invalid.line, invalid.cause),
+    })?;
     let sections = &content.sections;
     if sections.len() == 1 && sections[0].pairs.iter().all(|pair| pair.value.is_empty() || !is_key(&pair.key)) {
         return Err(format!("{file}: the file has no settings"));
@@ -229,13 +248,14 @@ fn content(file: &str, text: &str, services: &mut Services) -> Result<Content, S
 }
 
 fn unreadable(place: &str, setting: &Setting, key: &str, pair: &Pair, allowed: &str) -> String {
-    let is_one_word = pair.value.len() <= LONGEST_QUOTED_VALUE && !pair.value.contains(['=', ':', ' ']);
+    let is_one_word =
+        pair.value.len() <= LONGEST_QUOTED_VALUE && pair.value.is_ascii() && !pair.value.contains(['=', ':', ' ']);
     let may_quote = is_one_word && pair.origin != Origin::Joined && !matches!(setting.kind, Kind::Paths | Kind::Text);
     let value = if may_quote { format!(" `{}`", pair.value) } else { String::new() };
     let hint = match pair.origin {
-        Origin::Joined => "; the backslash at the end of the line joins the next line to it",
-        _ if pair.value.contains('#') => "; a comment must have its own line",
-        _ => "",
+        Origin::Joined => "; the backslash at the end of the line joins the next line to it".to_owned(),
+        _ if pair.value.contains('#') => "; a comment must have its own line".to_owned(),
+        _ => properties::first_invisible(&pair.value).map(|name| format!("; the value has {name}")).unwrap_or_default(),
     };
     format!("{place}: cannot read the value{value} of {key}; allowed: {allowed}{hint}")
 }

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use fencepost_fixtures::program::lines;
+use fencepost_fixtures::program::properties::{self, InvalidLine, Line};
+
 /// A longer name in a report could be a value, and so a password.
 const LONGEST_NAME: usize = 60;
 
@@ -116,26 +119,19 @@ pub(super) fn is_key(key: &str) -> bool {
     key.contains(['.', '_']) && !key.ends_with('.') || key == "acks" || key == "listeners" || key == "retries"
 }
 
-/// Decodes UTF-8, UTF-16 with a byte order mark, or else Latin-1, which Kafka itself assumes.
-pub(super) fn decode(bytes: &[u8]) -> String {
-    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        String::from_utf16_lossy(&rest.chunks_exact(2).map(|pair| unit([pair[0], pair[1]])).collect::<Vec<_>>())
-    };
-    let text = match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        _ => str::from_utf8(bytes).map_or_else(|_| bytes.iter().copied().map(char::from).collect(), str::to_owned),
-    };
-    // Joined files can have a byte order mark in the middle, and text from a web page has no-break spaces.
-    text.replace("\r\n", "\n")
-        .replace('\r', "\n")
-        .replace(['\u{feff}', '\u{200b}', '\u{1a}'], "")
-        .replace('\u{a0}', " ")
+/// True if the text has the output of one of Kafka's tools.
+pub(super) fn is_output_of_tool(text: &str) -> bool {
+    properties::lines(text).any(|line| heading(&uncoloured(&line), line.number).is_some())
+}
+
+/// A copy of a terminal can have colour codes.
+fn uncoloured(line: &Line) -> String {
+    anstream::adapter::strip_str(&line.text).to_string().trim().to_owned()
 }
 
 /// True if the text has the nesting of YAML or JSON.
 pub(super) fn is_nested(text: &str) -> bool {
-    let mut lines = text.lines().map(str::trim_end).filter(|line| !line.trim_start().starts_with(['#', '!', '$']));
+    let mut lines = lines(text).map(str::trim_end).filter(|line| !line.trim_start().starts_with(['#', '!', '$']));
     let opens = |line: &str| line.strip_suffix(':').is_some_and(|key| !key.trim().contains([' ', '=', '.']));
     let is_start = |line: &str| line == "---" || line.starts_with("apiVersion:") || line.starts_with(['{', '%']);
     // No manifest starts a line with an assignment, whereas a property's value can continue with any text.
@@ -145,16 +141,20 @@ pub(super) fn is_nested(text: &str) -> bool {
     !lines.clone().any(is_property) && lines.any(|line| is_start(line) || opens(line))
 }
 
-/// Fails if much of the text has another syntax, such as TOML, XML, HCL or source code. The error is the first such line.
-pub(super) fn content(text: &str) -> Result<Content, usize> {
+/// Why a text is no file of settings.
+pub(super) enum Refusal {
+    /// Much of it has another syntax, such as TOML, XML, HCL or source code. This is the first such line.
+    Foreign(usize),
+    Invalid(InvalidLine),
+}
+
+pub(super) fn content(text: &str) -> Result<Content, Refusal> {
     let mut sections = vec![Section { owner: Owner::Unnamed, pairs: Vec::new() }];
     let (mut content, mut foreign) = (Content::default(), Vec::new());
-    // A copy of a terminal can have colour codes.
-    let text = anstream::adapter::strip_str(text).to_string();
-    let mut lines = text.lines().map(str::trim_start).zip(1..);
-    while let Some((start, line)) = lines.next() {
+    for mut whole in properties::lines(text) {
+        let (start, line) = (&uncoloured(&whole), whole.number);
         if start.starts_with('[') && start.trim_end().ends_with(']') && !start.trim_end().contains(' ') {
-            return Err(line);
+            return Err(Refusal::Foreign(line));
         }
         // `$` starts the command in a copy of a terminal, and the others a comment or a tool's log message.
         if start.is_empty() || start.starts_with(['#', '!', '$', '[']) || start.starts_with("SLF4J") {
@@ -163,7 +163,6 @@ pub(super) fn content(text: &str) -> Result<Content, usize> {
             }
             continue;
         }
-        let start = start.strip_prefix("export ").unwrap_or(start);
         if let Some(section) = heading(start.trim_end(), line) {
             if section.owner == Owner::Unknown {
                 content.skip(line, "an unknown kind of entity");
@@ -187,14 +186,15 @@ pub(super) fn content(text: &str) -> Result<Content, usize> {
             pairs.push(Pair::new(key, value, line, if is_default { Origin::Default } else { Origin::Plain }));
             continue;
         }
-        let mut whole = start.to_owned();
-        while whole.chars().rev().take_while(|last| *last == '\\').count() % 2 == 1 {
-            whole.pop();
-            whole.push_str(lines.next().map_or("", |(next, _)| next));
+        if whole.text.starts_with("export KAFKA_") {
+            whole.text.drain(.."export ".len());
         }
-        let pair = property(&whole, line, if whole == start { Origin::Plain } else { Origin::Joined });
+        let (key, value) = whole.pair().map_err(Refusal::Invalid)?;
+        let pair =
+            Pair::new(&key, value.trim_ascii(), line, if whole.is_continued { Origin::Joined } else { Origin::Plain });
         let is_foreign = pair.key.contains(['"', '(', '{', '}', '<', ';']);
-        let has_separator = whole.get(pair.key.len()..).is_some_and(|rest| rest.trim_start().starts_with(['=', ':']));
+        let has_separator =
+            whole.text.get(pair.key.len()..).is_some_and(|rest| rest.trim_start().starts_with(['=', ':']));
         if is_foreign || pair.key.contains(['/', '$']) || !(has_separator || is_key(&pair.key)) {
             content.skip(line, "a line that is no setting");
         }
@@ -202,7 +202,7 @@ pub(super) fn content(text: &str) -> Result<Content, usize> {
         pairs.push(pair);
     }
     let pairs: usize = sections.iter().map(|section| section.pairs.len()).sum();
-    if 4 * foreign.len() > pairs { Err(foreign[0]) } else { Ok(Content { sections, ..content }) }
+    if 4 * foreign.len() > pairs { Err(Refusal::Foreign(foreign[0])) } else { Ok(Content { sections, ..content }) }
 }
 
 /// `kafka-topics.sh --describe` and `kafka-features.sh describe` print `Name: value` columns.
@@ -252,39 +252,9 @@ fn listed(list: &str, line: usize) -> Vec<Pair> {
     for item in list.split('\t').find(|column| !column.trim().is_empty()).unwrap_or_default().trim().split(',') {
         match (item.split_once('='), pairs.last_mut()) {
             (Some((key, value)), _) => pairs.push(Pair::new(key.trim(), value, line, Origin::Plain)),
-            (None, Some(pair)) => pair.value = format!("{},{item}", pair.value),
+            (None, Some(pair)) => pair.value.extend([",", item]),
             (None, None) => {}
         }
     }
     pairs
-}
-
-/// Splits a line as `java.util.Properties` does: at the first unescaped `=`, `:` or white space.
-fn property(text: &str, line: usize, origin: Origin) -> Pair {
-    let mut is_escaped = false;
-    let end = text.find(|letter: char| {
-        let separates = !is_escaped && (letter == '=' || letter == ':' || letter.is_whitespace());
-        is_escaped = !is_escaped && letter == '\\';
-        separates
-    });
-    let (key, rest) = text.split_at(end.unwrap_or(text.len()));
-    let value = rest.trim_start().strip_prefix(['=', ':']).unwrap_or(rest);
-    Pair { key: unescaped(key), value: unescaped(value.trim()), line, origin }
-}
-
-fn unescaped(text: &str) -> String {
-    let (mut out, mut letters) = (String::new(), text.chars());
-    while let Some(letter) = letters.next() {
-        out.extend(match letter {
-            '\\' => match letters.next() {
-                Some('u') => {
-                    u32::from_str_radix(&letters.by_ref().take(4).collect::<String>(), 16).ok().and_then(char::from_u32)
-                }
-                Some('t' | 'n' | 'r' | 'f') => Some(' '),
-                other => other,
-            },
-            _ => Some(letter),
-        });
-    }
-    out
 }

@@ -202,9 +202,9 @@ impl Setting {
 
     /// Returns the value in its one spelling, or the values that are allowed.
     pub(crate) fn parse(&self, value: &str) -> Result<String, String> {
-        let (value, lower) = (value.trim(), value.trim().to_ascii_lowercase());
+        let (value, lower) = (value.trim_ascii(), value.trim_ascii().to_ascii_lowercase());
         let items = |list: &str| {
-            let items = list.trim_start_matches('[').trim_end_matches(']').split(',').map(str::trim);
+            let items = list.trim_start_matches('[').trim_end_matches(']').split(',').map(str::trim_ascii);
             items.filter(|item| !item.is_empty()).map(str::to_owned).collect::<Vec<_>>()
         };
         // Only the presence of a text matters, so a variable will do there.

@@ -3,7 +3,9 @@
 use std::collections::HashMap;
 use std::rc::Rc;
 
-use fencepost_fixtures::yaml::reindented;
+use fencepost_fixtures::error::Place;
+use fencepost_fixtures::program::invisible;
+use fencepost_fixtures::yaml::{reindented, stray_character};
 use saphyr_parser::{Event, Parser, ScalarStyle};
 
 /// No file of settings is nested this deeply, and dropping a deeper tree could exhaust the stack.
@@ -27,9 +29,21 @@ enum Content {
     Unknown,
 }
 
-/// Returns the documents, or the line of the first error. The parser's message is dropped, because it can quote the file.
-pub(super) fn documents(text: &str) -> Result<Vec<Rc<Node>>, usize> {
-    parse(text).or_else(|line| reindented(text).and_then(|text| parse(&text).ok()).ok_or(line))
+/// Returns the documents, or the line of the first error and a clause that names an invisible cause. The parser's message
+/// is dropped, because it can quote the file.
+pub(super) fn documents(text: &str) -> Result<Vec<Rc<Node>>, (usize, String)> {
+    let parsed = parse(text).or_else(|line| reindented(text).and_then(|text| parse(&text).ok()).ok_or(line));
+    parsed.map_err(|line| match stray_character(text, Some(Place { line, column: 0 })) {
+        Some((place, name)) => (place.line, format!(", because of {name} in column {}", place.column)),
+        None => (line, String::new()),
+    })
+}
+
+/// True for an unquoted key or value that has swallowed a character which was meant as a space.
+fn has_false_blank(scalar: &str) -> bool {
+    let is_invisible = |character| invisible(character).is_some();
+    scalar.ends_with(is_invisible)
+        || scalar.split(':').any(|part| part.trim_start_matches('-').starts_with(is_invisible))
 }
 
 fn parse(text: &str) -> Result<Vec<Rc<Node>>, usize> {
@@ -53,7 +67,10 @@ fn parse(text: &str) -> Result<Vec<Rc<Node>>, usize> {
                     if event == Event::MappingEnd { Content::Map(pairs.collect()) } else { Content::List(children) };
                 (Rc::new(Node { line, content, height, is_tagged }), anchor)
             }
+            Event::Scalar(text, ScalarStyle::Plain, ..) if has_false_blank(&text) => return Err(line),
             Event::Scalar(text, style, anchor, tag) => {
+                // The span of a block starts at its indicator, and its text on the next line.
+                let line = line + usize::from(matches!(style, ScalarStyle::Literal | ScalarStyle::Folded));
                 let is_null = style == ScalarStyle::Plain && matches!(&*text, "" | "~" | "null");
                 let content = match tag {
                     Some(tag) if !tag.is_yaml_core_schema() => Content::Unknown,

@@ -252,6 +252,42 @@ fn a_value_that_cannot_be_read_is_an_error_with_its_line() {
 }
 
 #[test]
+fn properties_are_latin_1_and_other_files_are_unicode() {
+    let utf16 = |text: &str| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+    let compose = "services:\n  a:\n    image: apache/kafka:4.2.1\n    environment:\n      KAFKA_NODE_ID: 1\n";
+    let running =
+        "All configs for broker 1 are:\r\n  remote.log.storage.system.enable=false sensitive=false synonyms={}\r\n";
+    for (bytes, outcome) in [
+        (b"# caf\xe9\rnode.id=1\r\x1a".to_vec(), Ok(())),
+        ("\u{feff}# Notepad\r\nnode.id=1\r\n\u{a0}\r\n".into(), Ok(())),
+        (utf16(running), Ok(())),
+        (utf16(compose), Ok(())),
+        (compose.replace("ID: ", "ID:\t").into(), Ok(())),
+        ("\u{feff}node.id=1\n".into(), Err("f:1: the key has a byte order mark (U+FEFF)")),
+        ("node.id=1\n\u{a0} min.insync.replicas=2\n".into(), Err("f:2: the key has a no-break space")),
+        (b"node.id=1\nmin.insync.replicas\xa0=2\n".to_vec(), Err("f:2: the key has a no-break space")),
+        ("node.id=1\nmin.insync.replicas=2\u{a0}\n".into(), Err("the value has a no-break space")),
+        (b"node.id=1\nlog.dirs=C:\\users\n".to_vec(), Err("f:2: \\u must be followed by")),
+        (utf16("node.id=1\n"), Err("UTF-16")),
+        (
+            compose.replace("ID: ", "ID:\u{a0}").into(),
+            Err("f:5: this is not valid YAML or JSON, because of a no-break"),
+        ),
+        (
+            compose.replace("      KAFKA", "\tKAFKA").into(),
+            Err("f:5: this is not valid YAML or JSON, because of a tab"),
+        ),
+    ] {
+        let folder = Folder::new();
+        std::fs::write(folder.0.path().join("f"), bytes).expect("a file");
+        match outcome {
+            Ok(()) => statuses(&folder, "late-upload --config f", &[("late-upload", "ruled-out")]),
+            Err(cause) => drop(expect(&folder, "findings --config f", 2, &[cause])),
+        }
+    }
+}
+
+#[test]
 fn set_takes_kafkas_names_and_the_models_bounds() {
     let (folder, flags) = (
         Folder::new(),

@@ -2,16 +2,17 @@
 
 use std::collections::HashMap;
 use std::fs::File;
-use std::io::{self, Read};
+use std::io;
 use std::path::Path;
 use std::sync::Arc;
 
+use fencepost_fixtures::program::{Encoding, decode, properties, read_bytes, read_text};
 use rustls::ClientConfig;
 
 use super::sasl::Sasl;
 use super::tls;
 
-const SIZE_LIMIT: u64 = 4 << 20;
+const LIMIT_MIB: u64 = 4;
 
 /// The default is a plaintext connection without authentication.
 #[derive(Default)]
@@ -22,16 +23,23 @@ pub(crate) struct Security {
 
 impl Security {
     pub(crate) fn read(path: &Path) -> Result<Self, String> {
-        let security = read_file(path).map_err(|error| error.to_string()).and_then(|bytes| Self::parse(&bytes));
+        let text = File::open(path).and_then(|file| decode(&read_bytes(file, LIMIT_MIB)?, Encoding::Latin1));
+        let security = text.map_err(|error| error.to_string()).and_then(|text| Self::parse(&text));
         security.map_err(|error| format!("{}: {error}", path.display()))
     }
 
-    fn parse(bytes: &[u8]) -> Result<Self, String> {
-        let mut properties: HashMap<String, String> = java_properties::read(bytes)
-            .map_err(|error| format!("line {} is not a valid property", error.line_number().unwrap_or(1)))?;
+    fn parse(text: &str) -> Result<Self, String> {
+        let mut properties = properties::parse(text).map_err(|error| error.to_string())?;
         for value in properties.values_mut() {
-            *value = value.trim().to_owned();
+            *value = value.trim_ascii().to_owned();
         }
+        let stray = ["security.protocol", "sasl.mechanism", "sasl.jaas.config"].into_iter().find_map(|key| {
+            Some(format!("; the value of {key} has {}", properties::first_invisible(properties.get(key)?)?))
+        });
+        Self::new(properties).map_err(|error| error + &stray.unwrap_or_default())
+    }
+
+    fn new(mut properties: HashMap<String, String>) -> Result<Self, String> {
         let protocol = properties.get("security.protocol").map(|name| name.to_uppercase());
         let (has_tls, has_sasl) = match protocol.as_deref() {
             None if properties.keys().any(|key| key.starts_with("ssl.") || key.starts_with("sasl.")) => {
@@ -45,9 +53,10 @@ impl Security {
         };
         let mut setting = |key: &str, file_key: &str| {
             let Some(path) = properties.get(file_key).filter(|path| has_tls && !path.is_empty()) else { return Ok(()) };
-            let bytes = read_file(Path::new(path)).map_err(|error| format!("cannot read {file_key}: {error}"))?;
-            let text =
-                String::from_utf8(bytes).map_err(|_| format!("{file_key} must be a PEM file, not JKS or PKCS12"))?;
+            let text = read_text(Path::new(path), LIMIT_MIB).map_err(|error| match error.kind() {
+                io::ErrorKind::InvalidData => format!("{file_key} must be a PEM file, not JKS or PKCS12"),
+                _ => format!("cannot read {file_key}: {error}"),
+            })?;
             properties.insert(key.to_owned(), text);
             Ok::<(), String>(())
         };
@@ -59,13 +68,4 @@ impl Security {
             sasl: has_sasl.then(|| Sasl::new(&properties)).transpose()?,
         })
     }
-}
-
-fn read_file(path: &Path) -> io::Result<Vec<u8>> {
-    let (mut file, mut bytes) = (File::open(path)?.take(SIZE_LIMIT + 1), Vec::new());
-    file.read_to_end(&mut bytes)?;
-    if file.limit() == 0 {
-        return Err(io::Error::other(format!("the file is larger than {} MiB", SIZE_LIMIT >> 20)));
-    }
-    Ok(bytes)
 }

@@ -2,8 +2,6 @@
 //!
 //! A file can also be only that list, as in release 0.1.2. It is then judged by all promises.
 
-use std::fs::File;
-use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use fencepost_fixtures::yaml::{self, YamlError};
@@ -12,7 +10,6 @@ use serde::{Deserialize, Serialize};
 
 use super::Mode;
 
-const SIZE_LIMIT: u64 = 1 << 20;
 const FORM: &str = "A history has `promise: NAME` and `steps:`, or only the steps. Those are a YAML list with one step per \
                     line: `- VERB: ARGUMENT`, or `- VERB: {}` without one.";
 
@@ -68,7 +65,7 @@ fn position(error: &YamlError) -> (usize, usize) {
 
 /// The lines without comments and document markers.
 fn significant(text: &str) -> impl Iterator<Item = &str> {
-    let lines = text.trim_start_matches('\u{feff}').lines().map(|line| line.trim().trim_start_matches("---").trim());
+    let lines = text.lines().map(|line| line.trim().trim_start_matches("---").trim());
     lines.filter(|line| !line.is_empty() && !line.starts_with(['#', '%']))
 }
 
@@ -87,12 +84,7 @@ pub(super) fn steps<S: DeserializeOwned>(text: &str) -> Result<Vec<S>, YamlError
 
 /// Reads the text of a history.
 fn read(path: &Path) -> Result<String, String> {
-    let mut bytes = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(SIZE_LIMIT + 1).read_to_end(&mut bytes));
-    if read.map_err(|error| format!("cannot read {}: {error}", path.display()))? as u64 > SIZE_LIMIT {
-        return Err(format!("{} is larger than 1 MiB, so it is no history", path.display()));
-    }
-    String::from_utf8(bytes).map_err(|_| format!("{} is not UTF-8 text; save it as UTF-8", path.display()))
+    fencepost_fixtures::program::read_text(path, 1).map_err(|error| format!("cannot read {}: {error}", path.display()))
 }
 
 /// Writes one step per line.

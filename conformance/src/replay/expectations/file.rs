@@ -81,7 +81,6 @@ impl Block {
 }
 
 pub(super) fn parse(text: &str) -> Result<Vec<Block>, YamlError> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     // YAML takes a lone carriage return for a line break, but `str::lines` does not.
     let text = &text.replace("\r\n", "\n").replace('\r', "\n");
     let items = items(text)?;

@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 
 use fencepost_fixtures::TraceId;
+use fencepost_fixtures::program::pattern;
 
 use super::Entry;
-use crate::pattern;
 use crate::replay::runner::TraceResult;
 
 /// The entries of a list, each with its position.

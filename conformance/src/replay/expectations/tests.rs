@@ -188,7 +188,7 @@ fn an_update_keeps_the_comments_of_changed_and_removed_entries() {
 fn an_update_handles_any_yaml_style() {
     let a = "{trace: fencing/a, step: 1, message: m, reason: &shared why}";
     let b = "{trace: fencing/b, step: 1, message: m, reason: *shared}";
-    for text in [format!("# c\n[{a}, {b}]"), format!("\u{feff}--- # c\r\n  - {a}\r\n  - {b}\r\n...\r\n")] {
+    for text in [format!("# c\n[{a}, {b}]"), format!("--- # c\r\n  - {a}\r\n  - {b}\r\n...\r\n")] {
         let updated = rewritten(&text, &[result("fencing/a", Verdict::Passed)]);
         assert_eq!(updated, "# c\n- trace: fencing/b\n  step: '1'\n  message: m\n  reason: why\n");
     }

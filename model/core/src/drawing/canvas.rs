@@ -4,6 +4,8 @@
 
 use std::fmt::Write;
 
+use fencepost_fixtures::program::wrap;
+
 /// Sizes in pixels.
 pub(super) const WIDTH: usize = 840;
 pub(super) const MARGIN: usize = 12;
@@ -68,24 +70,6 @@ impl Canvas {
 
 pub(super) fn width_of(text: &str) -> usize {
     text.chars().count() * CHARACTER
-}
-
-/// Breaks text into lines of at most `columns` characters, at spaces where possible.
-#[must_use]
-pub fn wrap(text: &str, columns: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        for piece in word.chars().collect::<Vec<_>>().chunks(columns.max(1)) {
-            match lines.last_mut() {
-                Some(line) if line.chars().count() + piece.len() < columns => {
-                    line.push(' ');
-                    line.extend(piece);
-                }
-                _ => lines.push(piece.iter().collect()),
-            }
-        }
-    }
-    lines
 }
 
 fn escape(text: &str) -> String {

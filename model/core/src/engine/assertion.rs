@@ -8,6 +8,8 @@ use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 use serde::Serialize;
 
+use fencepost_fixtures::program::counted;
+
 use super::protocol::Protocol;
 use super::world::ActionOf;
 
@@ -32,8 +34,7 @@ impl FailedAssertion {
 
     #[must_use]
     pub fn headline(&self) -> String {
-        let plural = if self.steps.len() == 1 { "" } else { "s" };
-        format!("the assertion \"{}\" fails in {} step{plural}", self.message, self.steps.len())
+        format!("the assertion \"{}\" fails in {}", self.message, counted(self.steps.len(), "step", "steps"))
     }
 }
 

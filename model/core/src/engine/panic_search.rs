@@ -31,7 +31,7 @@ pub(crate) fn find<P: Protocol>(world: &World<P>, configuration: &str, limits: &
 }
 
 fn visit_first_states<P: Protocol>(world: &World<P>, limits: &Limits, taken: &mut Vec<ActionOf<P>>) {
-    let (hasher, mut seen) = (ahash::RandomState::with_seeds(1, 2, 3, 4), HashSet::default());
+    let (hasher, mut seen) = (super::world::STATE_HASHER, HashSet::default());
     let mut queue = VecDeque::from([(world.initial(), Vec::new())]);
     for expanded in 0_usize.. {
         let is_over = expanded.is_multiple_of(STATES_BETWEEN_LIMITS) && limits.reached(0).is_some();

@@ -33,7 +33,7 @@ fn take<P: Protocol>(
     observer: &dyn Observer,
     mut each: impl FnMut(&WorldState<P>, &Indices) -> bool,
 ) -> (Progress, Option<Cut>) {
-    let hasher = ahash::RandomState::with_seeds(0x6665_6e63, 0x6570_6f73, 0x745f_6d6f, 0x6465_6c73);
+    let hasher = super::world::STATE_HASHER;
     let mut seen = HashSet::<u64, BuildHasherDefault<NoHashHasher<u64>>>::default();
     let mut progress = Progress::default();
     let mut actions = Vec::new();

@@ -31,6 +31,10 @@ use crate::engine::condition::observation;
 use crate::engine::copying::overwrite;
 use crate::engine::protocol::{Claim, Protocol, Walk};
 
+/// Fingerprints states within one process. Its seeds are fixed, so that a run can be repeated.
+pub(super) const STATE_HASHER: ahash::RandomState =
+    ahash::RandomState::with_seeds(0x6665_6e63, 0x6570_6f73, 0x745f_6d6f, 0x6465_6c73);
+
 /// Stateright's id for the actor with this index.
 #[inline]
 pub(crate) fn to(index: u8) -> Id {

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use fencepost_fixtures::program::pattern;
 use strsim::normalized_damerau_levenshtein;
 
 use crate::engine::distributed::fingerprint::Fingerprint;
@@ -82,26 +83,6 @@ impl UnknownName {
 /// A glob also matches if it is a prefix of the name that ends at a `/`.
 #[must_use]
 pub fn matches(glob: &str, name: &str) -> bool {
-    fn whole(glob: &[u8], name: &[u8]) -> bool {
-        // On a mismatch, backtrack to the last `*` and let it match one more character.
-        let (mut at, mut from, mut star) = (0, 0, None);
-        while from < name.len() {
-            if at < glob.len() && glob[at] == b'*' {
-                star = Some((at, from));
-                at += 1;
-            } else if at < glob.len() && (glob[at] == b'?' || glob[at] == name[from]) {
-                at += 1;
-                from += 1;
-            } else if let Some((starred, swallowed)) = star {
-                star = Some((starred, swallowed + 1));
-                at = starred + 1;
-                from = swallowed + 1;
-            } else {
-                return false;
-            }
-        }
-        glob[at..].iter().all(|byte| *byte == b'*')
-    }
     let beginning = name.strip_prefix(glob.trim_end_matches('/')).is_some_and(|rest| rest.starts_with('/'));
-    beginning || whole(glob.as_bytes(), name.as_bytes())
+    beginning || pattern::matches(glob, name)
 }

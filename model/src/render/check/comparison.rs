@@ -2,11 +2,11 @@
 
 use std::fmt::Write;
 
-use fencepost_core::drawing::canvas::wrap;
 use fencepost_core::engine::keys::text;
 use fencepost_core::registry::Property;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::shipped::Shipped;
+use fencepost_fixtures::program::wrap;
 use fencepost_fixtures::variants::KafkaRelease;
 use indexmap::{IndexMap, IndexSet};
 

@@ -2,10 +2,10 @@
 
 use std::fmt::Write;
 
-use fencepost_core::drawing::canvas::wrap;
 use fencepost_core::engine::path::Indices;
 use fencepost_core::engine::story::Story;
 use fencepost_core::registry::{Registry, Subject};
+use fencepost_fixtures::program::wrap;
 
 use super::markdown::{code_block, escaped};
 use super::{COLUMNS, paragraph};

@@ -7,14 +7,7 @@ const MOST_BYTES: usize = 500_000;
 
 /// Text that stays text, also in a table's cell.
 pub(crate) fn escaped(text: &str) -> String {
-    let (mut out, mut previous) = (String::new(), ' ');
-    for letter in printable(text).chars() {
-        // An underscore within a word starts no emphasis.
-        out.extend(("\\`*[]<>|&~$".contains(letter) || letter == '_' && !previous.is_alphanumeric()).then_some('\\'));
-        out.push(letter);
-        previous = letter;
-    }
-    out
+    fencepost_fixtures::program::escape_markdown(text)
 }
 
 /// An indented code block. A fenced block could be closed early by backticks in the text.

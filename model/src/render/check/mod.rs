@@ -22,7 +22,7 @@ const COLUMNS: usize = 100;
 
 /// Wraps text, indented by two spaces.
 pub(crate) fn paragraph(text: &str) -> String {
-    format!("  {}\n", fencepost_core::drawing::canvas::wrap(text, COLUMNS - 2).join("\n  "))
+    format!("  {}\n", fencepost_fixtures::program::wrap(text, COLUMNS - 2).join("\n  "))
 }
 
 /// Wraps text beside `start`, or below it if that leaves too little room.
@@ -31,7 +31,7 @@ pub(crate) fn hanging(start: &str, text: &str) -> String {
     if start.len() > DEEPEST {
         return format!("{}\n{}", start.trim_end(), hanging(&" ".repeat(9), text));
     }
-    let lines = fencepost_core::drawing::canvas::wrap(text, COLUMNS - start.len());
+    let lines = fencepost_fixtures::program::wrap(text, COLUMNS - start.len());
     format!("{start}{}\n", lines.join(&format!("\n{}", " ".repeat(start.len()))))
 }
 
@@ -50,18 +50,8 @@ pub(crate) fn assumptions(all: &[String]) -> String {
 
 /// Lists `items` after `start`, and continues on lines that are indented by `indent`.
 pub(crate) fn wrapped(start: &str, indent: usize, items: impl IntoIterator<Item = String>) -> String {
-    let (mut text, mut width) = (start.to_owned(), start.len());
-    for (index, item) in items.into_iter().enumerate() {
-        if index > 0 {
-            text.push(',');
-            width += 1;
-        }
-        if width + item.len() + 2 > COLUMNS {
-            width = indent - 1;
-            text = format!("{text}\n{:width$}", "");
-        }
-        width += 1 + item.len();
-        text = format!("{text} {item}");
-    }
-    text + "\n"
+    let mut pieces: Vec<_> = std::iter::once(start.to_owned()).chain(items).collect();
+    pieces.iter_mut().skip(1).rev().skip(1).for_each(|item| item.push(','));
+    let lines = fencepost_fixtures::program::wrap_pieces(&pieces, [COLUMNS, COLUMNS - indent]);
+    lines.join(&format!("\n{:indent$}", "")) + "\n"
 }

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use fencepost_core::drawing::canvas::wrap;
 use fencepost_core::findings::FINDINGS;
 use fencepost_core::registry::names::Name;
 use fencepost_core::registry::shipped::Shipped;
+use fencepost_fixtures::program::wrap;
 use indexmap::IndexMap;
 
 use super::{COLUMNS, wrapped};

@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
-use fencepost_core::drawing::canvas::wrap;
 use fencepost_core::findings::FINDINGS;
 use fencepost_core::registry::Registry;
+use fencepost_fixtures::program::wrap;
 use indexmap::IndexMap;
 
 use super::answer::{Answer, Caveat};

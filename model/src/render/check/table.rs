@@ -20,15 +20,7 @@ pub(super) const NOTABLE_COLLISIONS: f64 = 0.001;
 /// Formats a number with thousands separators, as in `128,883`.
 #[must_use]
 pub(crate) fn grouped(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
+    indicatif::HumanCount(number).to_string()
 }
 
 /// Formats the table, the explanations and the totals. The output stream strips the ANSI colours if necessary.

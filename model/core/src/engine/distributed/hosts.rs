@@ -10,11 +10,10 @@
 
 use std::collections::BTreeSet;
 use std::fmt;
-use std::io::Read;
 use std::net::{IpAddr, SocketAddr, ToSocketAddrs};
 use std::path::{Path, PathBuf};
 
-const MAX_BYTES: u64 = 1 << 20;
+use fencepost_fixtures::program::{invisible, lines, read_text};
 
 /// The addresses of one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,16 +65,8 @@ pub enum HostsError {
 
 /// Reads a hosts file, and checks that it has a line for the index `process`.
 pub fn read(path: &Path, process: usize) -> Result<Vec<Host>, HostsError> {
-    let (mut text, unreadable) = (String::new(), |source| HostsError::File { path: path.to_owned(), source });
-    let read = std::fs::File::open(path).and_then(|file| file.take(MAX_BYTES + 1).read_to_string(&mut text));
-    if read.map_err(unreadable)? as u64 > MAX_BYTES {
-        return Err(unreadable(std::io::Error::other("the file is larger than 1 MiB")));
-    }
-    let hosts = parse(text.trim_start_matches('\u{feff}')).map_err(|(line, message)| HostsError::Line {
-        path: path.to_owned(),
-        line,
-        message,
-    })?;
+    let text = read_text(path, 1).map_err(|source| HostsError::File { path: path.to_owned(), source })?;
+    let hosts = parse(&text).map_err(|(line, message)| HostsError::Line { path: path.to_owned(), line, message })?;
     if process >= hosts.len() {
         return Err(HostsError::Process { path: path.to_owned(), hosts: hosts.len(), process });
     }
@@ -85,7 +76,7 @@ pub fn read(path: &Path, process: usize) -> Result<Vec<Host>, HostsError> {
 fn parse(text: &str) -> Result<Vec<Host>, (usize, String)> {
     let mut hosts: Vec<Host> = Vec::new();
     let mut addresses = BTreeSet::new();
-    for (number, line) in text.lines().enumerate() {
+    for (number, line) in lines(text).enumerate() {
         let wrong = |message: String| (number + 1, message);
         let line = line.split('#').next().unwrap_or_default();
         let words: Vec<&str> = line.split_whitespace().collect();
@@ -96,6 +87,10 @@ fn parse(text: &str) -> Result<Vec<Host>, (usize, String)> {
             _ => return Err(wrong("a line has HOST:PORT, and where to bind if that differs".to_owned())),
         };
         for word in [address, bind] {
+            // Such a name would never resolve, and the process would wait for it.
+            if let Some(character) = word.chars().find_map(invisible) {
+                return Err(wrong(format!("the address has {character}")));
+            }
             let port = word
                 .rsplit_once(':')
                 .and_then(|(host, port)| if host.is_empty() { None } else { port.parse::<u16>().ok() });

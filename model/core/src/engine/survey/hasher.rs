@@ -7,9 +7,7 @@ use twox_hash::XxHash3_64;
 /// Mixes each field by itself, which suits a state of a few words.
 #[inline]
 pub(super) fn by_field(state: &impl Hash) -> u64 {
-    const HASHER: ahash::RandomState =
-        ahash::RandomState::with_seeds(0x6665_6e63, 0x6570_6f73, 0x745f_6d6f, 0x6465_6c73);
-    HASHER.hash_one(state)
+    crate::engine::world::STATE_HASHER.hash_one(state)
 }
 
 const ROOM: usize = 512;

@@ -197,7 +197,7 @@ pub fn message(msg: &Msg) -> String {
 }
 
 fn keys(count: u8) -> String {
-    format!("{count} {}", if count == 1 { "key" } else { "keys" })
+    fencepost_fixtures::program::counted(count, "key", "keys")
 }
 
 fn timer(timer: Timer) -> String {
