@@ -5,7 +5,7 @@
 use serde::Serialize;
 
 use crate::engine::scene::{Cell, Harm, Row, Status, label_at};
-use crate::engine::story::{Message, Story, Violation};
+use crate::engine::story::{Story, Violation};
 
 #[derive(Serialize)]
 struct Sheet {
@@ -45,7 +45,8 @@ struct Step {
 struct Verdict {
     name: &'static str,
     statement: &'static str,
-    text: String,
+    /// The violation in concrete values, if the protocol describes it.
+    text: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -174,13 +175,9 @@ impl Story {
             arrow: self.output(frame, event),
             differs: twin.is_some_and(|twin| !twin.events.contains(event)),
         });
-        let counterpart = |own: &Message| {
-            let other = compared?;
-            let is_alike = |one: &&Message| one.sent == own.sent && other.lanes[one.dst] == self.lanes[own.dst];
-            let alike =
-                other.in_flight(step).map(|(_, one)| one).filter(is_alike).max_by_key(|one| one.text == own.text);
-            difference(Some(&own.text), alike.map(|one| one.text.clone()))
-        };
+        let pairs = compared.map(|other| self.paired_messages(other, step));
+        let counterpart =
+            |index, text| difference(Some(text), pairs.as_ref()?.get(&index).map(|other| other.text.clone()));
         let is_arrival = frame.message.is_some() || !frame.scene.targets.is_empty();
         let is_silent = frame.scene.events.is_empty() && self.messages.iter().all(|message| message.sent != step);
         Step {
@@ -193,12 +190,12 @@ impl Story {
             requests: self.requests(step),
             notes: notes.collect(),
             rows: rows.collect(),
-            in_flight: self.in_flight(step).map(|(index, message)| (index, counterpart(message))).collect(),
+            in_flight: self.in_flight(step).map(|(index, one)| (index, counterpart(index, &one.text))).collect(),
             harmful: harm.delivery,
             verdict: violation.map(|one| Verdict {
                 name: one.name,
                 statement: one.statement,
-                text: self.explain(step, one),
+                text: one.harm.as_ref().map(|harm| harm.text.clone()),
             }),
             violated: frame.violations.iter().map(|violation| violation.name).collect(),
             state: frame.state.clone(),

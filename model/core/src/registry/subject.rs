@@ -102,8 +102,7 @@ pub trait Subject: Send + Sync {
     ///
     /// The processes of a distributed search compare it, to check that they have the same model.
     fn identity(&self) -> u64;
-    /// Serves Stateright's explorer, and blocks while it runs. After the properties, the status has an example for each bit
-    /// of [`Facts::applied`].
+    /// Serves Stateright's explorer, and blocks while it runs.
     fn serve(&self, address: SocketAddr);
     /// The descriptive name of the property with this id.
     fn property_name(&self, id: &'static str) -> &'static str;

@@ -389,10 +389,7 @@ impl<P: Exported> Subject for Typed<P> {
 
     fn serve(&self, address: SocketAddr) {
         let mut world = World { draw: diagram::svg, ..self.observing_world() };
-        // Stateright finds a property's result by its name. The process serves one model, so this leaks only once.
-        for (index, example) in world.properties.iter_mut().enumerate().skip(self.0.protocol.properties().len()) {
-            example.name = format!("example {index}").leak();
-        }
+        world.properties.truncate(self.0.protocol.properties().len());
         world.checker().serve(address);
     }
 

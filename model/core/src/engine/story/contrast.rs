@@ -1,5 +1,7 @@
 //! Compares a path with its repetition under a fix, to find where and how the design errs.
 
+use std::collections::BTreeMap;
+
 use super::{Message, Story};
 use crate::engine::scene::{Cell, Event, Row};
 
@@ -81,11 +83,29 @@ impl Story {
         })
     }
 
+    /// Pairs the messages in flight after a step, by their indices, with those that `other` has between the same lanes.
+    /// Equal messages are paired first, whenever they were sent, and then those that the same step sent.
+    pub(crate) fn paired_messages<'a>(&self, other: &'a Self, step: usize) -> BTreeMap<usize, &'a Message> {
+        let (mut pairs, mut free) = (BTreeMap::new(), other.in_flight(step).map(|(_, one)| one).collect::<Vec<_>>());
+        let rounds: [fn(&Message, &Message) -> bool; 3] =
+            [|own, one| own.text == one.text, |own, one| own.sent == one.sent, |_, _| true];
+        for is_alike in rounds {
+            for (index, own) in self.in_flight(step) {
+                let lanes = [&self.lanes[own.src], &self.lanes[own.dst]];
+                let fits =
+                    |one: &&Message| [&other.lanes[one.src], &other.lanes[one.dst]] == lanes && is_alike(own, one);
+                if let Some(at) = free.iter().position(fits).filter(|_| !pairs.contains_key(&index)) {
+                    pairs.insert(index, free.remove(at));
+                }
+            }
+        }
+        pairs
+    }
+
     fn other_flight(&self, fixed: &Self, step: usize) -> Option<String> {
-        self.in_flight(step).find_map(|(_, own)| {
-            let (_, other) = fixed.in_flight(step).find(|(_, one)| one.sent == own.sent && one.text != own.text)?;
-            Some(format!("Here \"{}\" is in flight. With the fix, it is \"{}\".", own.text, other.text))
-        })
+        let mut pairs = self.paired_messages(fixed, step).into_iter().map(|(index, one)| (&self.messages[index], one));
+        let (own, other) = pairs.find(|(own, other)| own.text != other.text)?;
+        Some(format!("Here \"{}\" is in flight. With the fix, it is \"{}\".", own.text, other.text))
     }
 
     fn other_message(&self, fixed: &Self, step: usize) -> Option<String> {
